@@ -1,11 +1,13 @@
-/** Routes, timeouts, gRPC, limits behind proxies, and a CDN with each type of origin. */
+/** Routes, timeouts, gRPC, authentication, limits behind proxies, and a CDN with each type of origin. */
 export const TRAFFIC = `
   architecture traffic "Request paths"
   region eu "eu-west-1" { zones: 2 }
   users visitors { rate: 20/s }
   cdn edge
   object_storage files { in: eu }
-  api_gateway door { in: eu }
+  api_gateway door { in: eu  authentication: oidc  authorization: scopes }
+  api_gateway members { in: eu  authentication: session }
+  load_balancer partners { in: eu  tls: terminate  authentication: mtls }
   function items { in: eu }
   load_balancer inner { in: eu  public: off  rate_limit: 5/s per client }
   load_balancer entry { in: eu  tls: terminate  rate_limit: 5/s per client  algorithm: random  sticky: on }
@@ -19,6 +21,8 @@ export const TRAFFIC = `
   flow report { route: "GET /reports/*"  visitors -> edge { timeout: 90s }  edge -> entry -> orders }
   flow price { route: "POST /shop.Prices/*"  visitors -> edge -> entry -> prices { protocol: "grpc" } }
   flow watch { visitors -> stream -> prices { protocol: "grpc" } }
+  flow profile { visitors -> members -> items }
+  flow supply { visitors -> partners -> orders }
   expect p99(order) < 500ms
   expect availability(order) >= 99%
   expect availability(page) >= 99.9%

@@ -356,8 +356,12 @@ export interface GatewayPlan extends Managed {
   readonly throttle: { readonly rate: number; readonly burst: number };
   /** The longest timeout of its routes. */
   readonly timeoutMs: number;
-  /** The authorization: a token of a user pool, IAM permission, or null for none. */
-  readonly authorization: { readonly by: 'tokens'; readonly users: string } | { readonly by: 'iam' } | null;
+  /** A token, a Lambda authorizer of the owner, IAM permission, or null for none. `users` is the key of a user pool, or null for another provider. */
+  readonly authorization:
+    | { readonly by: 'tokens'; readonly users: string | null; readonly needsScope?: true }
+    | { readonly by: 'function' }
+    | { readonly by: 'iam' }
+    | null;
 }
 
 export interface RoutePlan {

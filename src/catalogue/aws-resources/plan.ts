@@ -334,6 +334,8 @@ export interface BalancerPlan {
   readonly firewall: FirewallPlan | null;
   /** Authentication with OpenID Connect. `users` is the key of a user pool, or null for a provider outside the design. */
   readonly signIn: { readonly users: string | null } | null;
+  /** Set if its listener verifies the certificates of clients. */
+  readonly mutualTls?: true;
   /** True for access logs. Network Load Balancers have them for TLS only. */
   readonly logs: boolean;
 }

@@ -13,6 +13,9 @@ import { awsExport, type AwsExport } from './aws.js';
 import type { Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
 import type { Decisions } from './edits/assessment.js';
 import type { DataLoss } from './edits/losses.js';
+import { protectsTools } from './monitoring/protections.js';
+import { protectsOnAws } from './protections/aws.js';
+import type { Protects } from './protections/stated.js';
 import type { Consequence } from './differences/consequence.js';
 
 export type { ExportFile, ExportFolder } from './files.js';
@@ -41,7 +44,7 @@ export interface Exported extends Variant {
   readonly warnings: readonly PlanNote[];
   /** Data that a deployment would destroy, compared with the earlier exports. Accepted losses are left out. */
   readonly losses: readonly DataLoss[];
-  /** Changed verdicts, broken flows and added cost. Absent before `withDifferences`. */
+  /** Missing protections, changed verdicts, broken flows and added cost, ranked by harm. Absent before `withDifferences`. */
   readonly consequences?: readonly Consequence[];
   /** Names of resources, for the manifest. The next export uses them again. */
   readonly kept: PreviousExport | null;
@@ -63,7 +66,10 @@ export function exportArchitecture(
 
 /** An export before it is compared with its design. */
 export interface Draft {
+  readonly target: ExportTarget;
   readonly exported: Exported;
+  /** Null for a target that deploys nothing. */
+  readonly protects: Protects | null;
   /** Null for a target other than AWS. */
   readonly plan: Plan | null;
   /** The resources and notes of the same export for another design, as text. */
@@ -87,12 +93,13 @@ export function draftOf(
     kept = null,
     plan = null,
     planOf,
+    protects = plan && protectsOnAws(architecture, plan),
   } = filesFor(architecture, target, previous, decisions, system);
   const paths = files.map(({ path }) => path);
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
   const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : filesFor(other, target, previous, decisions));
-  return { exported: { ...variantOf(architecture), files, notes, warnings, losses, kept }, plan, outputOf };
+  return { target, protects, exported: { ...variantOf(architecture), files, notes, warnings, losses, kept }, plan, outputOf };
 }
 
 function filesFor(
@@ -101,14 +108,14 @@ function filesFor(
   previous: string | null,
   decisions: Decisions,
   system?: string,
-): Pick<Exported, 'files' | 'notes'> & Partial<AwsExport> {
+): Pick<Exported, 'files' | 'notes'> & Partial<AwsExport> & { readonly protects?: Protects } {
   switch (target) {
     case 'compose':
       return composeFiles(architecture, previous);
     case 'kubernetes':
       return kubernetesFiles(architecture, previous);
     case 'monitoring':
-      return monitoringFiles(architecture);
+      return { ...monitoringFiles(architecture), protects: protectsTools };
     case 'k6':
       return k6Files(architecture);
     case 'terraform':

@@ -17,6 +17,11 @@ interface ReadmeParts {
 export const REGENERATE =
   'To change these files, edit the design and export it again. The export merges its changes with your edits of these files.';
 
+/** The section of a target that is not judged. Without a note it is left out, because differences can still exist. */
+export function knownDifferences(notes: readonly string[]): string[] {
+  return notes.length === 0 ? [] : ['## Known differences from the design', notes.map((note) => `- ${markdownSentence(note)}`).join('\n')];
+}
+
 /** The README of an export to AWS. */
 export function readme(plan: Plan, parts: ReadmeParts): string {
   const rows = plan.placements.map(({ origin, built }) => [
@@ -31,7 +36,7 @@ export function readme(plan: Plan, parts: ReadmeParts): string {
   });
   const notes =
     plan.notes.length === 0
-      ? 'None.'
+      ? 'No component has a note.'
       : table(
           ['Component', 'Difference'],
           plan.notes.map(({ component, message }) => [`\`${component}\``, markdownSentence(message)]),

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { LEAST_PROCESSOR_TIME } from '../../../.config/scripts/test/test-workers.js';
 import type { ExportFile } from '../../../src/features/export/files.js';
-import { externalContext } from '../../../src/features/export/cdk/external-services.js';
+import { textContext } from '../../../src/features/export/cdk/text-settings.js';
 import { programContext } from '../../../src/features/export/cdk/program.js';
 import { domainsOf } from '../../../src/features/export/cdk/project.js';
 import { kebab } from '../../../src/catalogue/aws-resources/names.js';
@@ -60,7 +60,7 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
   const named = new Map(domainsOf(plan, 'example.com'));
   fill('domains', (wanted) => named.get(wanted) ?? '');
   fill('certificates', () => 'arn:aws:acm:eu-west-1:123456789012:certificate/00000000-0000-0000-0000-000000000000');
-  for (const [group, examples] of Object.entries(externalContext(plan, 'examples') ?? {}))
+  for (const [group, examples] of Object.entries(textContext(plan, 'examples')))
     fill(group, (wanted) => new Map(examples).get(wanted) ?? '');
   // The default of the CDK CLI. With it, a nested stack has the path of its template.
   const metadata = { 'aws:cdk:enable-asset-metadata': true };

@@ -4,6 +4,7 @@ import type { BalancerPlan, RegionPlan, TargetPlan } from '../../../catalogue/aw
 import { domainCertificate } from './certificate.js';
 import { call, constant, inline, create, object, path, perform, type Code, type Given, type Statement } from './code.js';
 import { acknowledge, camel, pascal, tagged, type Scope } from './scope.js';
+import { mutualAuthentication } from './authentication.js';
 import { afterSignIn } from './sign-in.js';
 
 function seconds(value: number): Code {
@@ -74,6 +75,7 @@ export function forwardStatements(region: RegionPlan, balancer: BalancerPlan, ga
       ['protocol', path(`${application ? 'elbv2.ApplicationProtocol' : 'elbv2.Protocol'}.${balancer.listener.protocol}`)],
       ['certificates', balancer.certificate ? [path(`${camel(origin.key)}Certificate`)] : undefined],
       ['sslPolicy', encrypted ? path('elbv2.SslPolicy.TLS13_RES') : undefined],
+      ['mutualAuthentication', mutualAuthentication(balancer)],
       ['alpnPolicy', balancer.alpn ? path('elbv2.AlpnPolicy.HTTP2_PREFERRED') : undefined],
       // The network stack has the rules of the security group.
       ['open', application ? false : undefined],

@@ -172,7 +172,9 @@ export function needsData(region: RegionPlan): boolean {
         calls.some(({ on, key }) => (on === 'cache' || on === 'database') && inData(key)) || uses.some(({ key }) => inData(key)),
     ) ||
     region.balancers.some(({ signIn }) => signIn?.users) ||
-    gatewaysOf(region).some(({ authorization }) => authorization?.by === 'tokens' && inData(authorization.users)) ||
+    gatewaysOf(region).some(
+      ({ authorization }) => authorization?.by === 'tokens' && authorization.users !== null && inData(authorization.users),
+    ) ||
     schedulesOf(region).some(({ target }) => inData(target)) ||
     cdnsOf(region).some(({ origins }) => origins.some(({ on, to }) => on === 'bucket' && inData(to))) ||
     region.alarms.some(({ watches }) => inData(watches))

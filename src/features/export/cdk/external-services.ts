@@ -1,6 +1,6 @@
 import type { ExternalCall } from '../../../catalogue/aws-resources/plan-parts.js';
-import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
-import { EXAMPLE_URL, exampleSecret, externalCallsOf, externalSecretsOf, externalServicesOf } from '../external-services.js';
+import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { externalCallsOf } from '../external-services.js';
 import { call, constant, GAP, path, type Statement } from './code.js';
 import { camel, pascal, sourceComment } from './scope.js';
 
@@ -20,14 +20,4 @@ export function externalStatements(region: RegionPlan): Statement[] {
     const secret = call('secretsmanager.Secret.fromSecretCompleteArn', path('this'), `${pascal(service.origin.key)}.ApiKey`, arn);
     return [GAP, sourceComment(service.origin), constant(externalSecretName(service), secret)];
   });
-}
-
-type Entries = (readonly [name: string, value: string])[];
-
-/** The context for the external services. Values that the design does not have are empty, or examples. Null without external services. */
-export function externalContext(plan: Plan, missing: 'empty' | 'examples'): { externalUrls: Entries; externalSecrets: Entries } | null {
-  const or = (example: string): string => (missing === 'empty' ? '' : example);
-  const externalUrls = externalServicesOf(plan).map(({ origin, url }) => [camel(origin.key), url ?? or(EXAMPLE_URL)] as const);
-  const externalSecrets = externalSecretsOf(plan).map(({ secret, code }) => [camel(secret), or(exampleSecret(code))] as const);
-  return externalUrls.length > 0 ? { externalUrls, externalSecrets } : null;
 }

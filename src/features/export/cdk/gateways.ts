@@ -1,5 +1,5 @@
 import { isInNetwork, type GatewayPlan } from '../../../catalogue/aws-resources/managed-services.js';
-import { userPoolOf } from './connections.js';
+import { authorizerProps } from './authentication.js';
 import { domainsTo, type Origin, type Plan, type PlanNote, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { gatewayRoutes } from '../listener-rules.js';
 import { domainCertificate } from './certificate.js';
@@ -26,7 +26,7 @@ export function vpcLinkNotes({ regions }: Plan): PlanNote[] {
 }
 
 export function createGateway(scope: Scope, plan: GatewayPlan): Statement[] {
-  const { origin, authorization, throttle } = plan;
+  const { origin, throttle } = plan;
   scope.recordConstruct(origin, pascal(origin.key));
   const name = managedName(plan);
   const needsVpcLink = plan.routes.some(({ on }) => on === 'balancer');
@@ -35,8 +35,7 @@ export function createGateway(scope: Scope, plan: GatewayPlan): Statement[] {
     ['securityGroup', needsVpcLink ? path(`groups.${camel(origin.key)}`) : undefined],
     ['timeoutMs', plan.timeoutMs],
     ['throttle', fields(throttle)],
-    ['users', authorization?.by === 'tokens' ? userPoolOf(scope.plan, authorization.users) : undefined],
-    ['signed', authorization?.by === 'iam' ? true : undefined],
+    ...authorizerProps(scope.plan, plan),
     ['logsKey', path('network.logsKey')],
     ['logRetention', path('config.logRetention')],
   ]);

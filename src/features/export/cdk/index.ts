@@ -23,6 +23,7 @@ import { appFile, backupRegions, stacksFile } from './stacks.js';
 import { externalSection } from '../external-services.js';
 import { externalSettings } from './external-services.js';
 import { testFile } from './test-file.js';
+import { authenticationSteps } from './authentication.js';
 import { oidcSteps } from './sign-in.js';
 
 /** Prints a plan as an AWS CDK project in TypeScript. `sections` are those on cost and on the design for its README, and `division` assigns components to stacks. */
@@ -66,6 +67,7 @@ export function cdkFiles(plan: Plan, sections: string, division: Division): Expo
           [
             DEPLOY,
             ...oidcSteps(plan),
+            ...authenticationSteps(plan),
             ...(canBeSmall(plan) ? [FOR_TESTS] : []),
             ...(division.nested.size + division.parts.size > 0 ? [DIVIDED] : []),
           ].join('\n'),

@@ -2,7 +2,6 @@ import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { connectionsContext } from './connections.js';
 import { ENVIRONMENT_LENGTH, PROJECT_LENGTH } from '../../../catalogue/aws-resources/names.js';
 import type { Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
-import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
 import type { ExportFile } from '../files.js';
 import { needsHealthCommand } from '../security-group-members.js';
 import { isReserved } from '../reserved-domains.js';
@@ -10,7 +9,7 @@ import { needsSignInDomain } from '../sign-in.js';
 import { canBeSmall, SMALL } from '../small-environment.js';
 import { imageContext, programContext } from './program.js';
 import { object } from './code.js';
-import { externalContext } from './external-services.js';
+import { textContext, textSettingsOf } from './text-settings.js';
 import { telemetryLines } from './telemetry.js';
 import { printCode, quote, WIDTH } from './print.js';
 import { cdnsOf } from './managed.js';
@@ -165,7 +164,7 @@ export function contextFile(plan: Plan): ExportFile {
         certificates: Object.fromEntries(certificates.map((name) => [name, ''])),
         images: imageContext(plan),
         ...programContext(plan, 'empty'),
-        ...Object.fromEntries(Object.entries(externalContext(plan, 'empty') ?? {}).map(([name, all]) => [name, Object.fromEntries(all)])),
+        ...Object.fromEntries(Object.entries(textContext(plan, 'empty')).map(([name, all]) => [name, Object.fromEntries(all)])),
         ...connectionsContext(plan, 'empty'),
         ...(health.length > 0 && { healthCommands: Object.fromEntries(health.map((name) => [name, BASELINE.taskHealth.command])) }),
         ...(standby.length > 0 && { takesOver: Object.fromEntries(standby.map((name) => [name, false])) }),
@@ -187,21 +186,19 @@ function namesConstant(name: string, all: readonly string[]): string {
   return line.length <= WIDTH ? line : `const ${name} = [\n${all.map((each) => `  ${quote(each)},\n`).join('')}] as const;`;
 }
 
-/** The lines of `lib/config.ts` for external services, each with its line break. They are empty without one. */
-function externalLines(plan: Plan): Readonly<Record<'names' | 'fields' | 'patterns' | 'values', string>> {
-  const context = externalContext(plan, 'empty');
-  if (!context) return { names: '', fields: '', patterns: '', values: '' };
-  const [urls = [], secrets = []] = Object.values(context).map((all) => all.map(([name]) => name));
-  return {
-    names: `${namesConstant('EXTERNAL_URLS', urls)}\n${namesConstant('EXTERNAL_SECRETS', secrets)}\n`,
-    fields: `  /** Base URLs of external services. */
-  readonly externalUrls: Record<(typeof EXTERNAL_URLS)[number], string>;
-  /** ARNs of the secrets with their API keys, in the region of the callers. */
-  readonly externalSecrets: Record<(typeof EXTERNAL_SECRETS)[number], string>;
-`,
-    patterns: `  externalUrls: ${String(new RegExp(URL_PATTERN))},\n  externalSecrets: /^arn:aws:secretsmanager:[a-z0-9-]+:${SECRET_PATTERN}/,\n`,
-    values: `    externalUrls: all('externalUrls', EXTERNAL_URLS),\n    externalSecrets: all('externalSecrets', EXTERNAL_SECRETS),\n`,
-  };
+/** The lines of `lib/config.ts` for the groups of texts, each with its line break. */
+function textLines(plan: Plan): Readonly<Record<'names' | 'fields' | 'patterns' | 'values', string>> {
+  const lines = { names: '', fields: '', patterns: '', values: '' };
+  for (const [group, settings] of textSettingsOf(plan)) {
+    const constant = group.replace(/[A-Z]/g, '_$&').toUpperCase();
+    const keys = settings.map(({ key }) => key);
+    const { description = '', pattern = '' } = settings[0] ?? {};
+    lines.names += `${namesConstant(constant, keys)}\n`;
+    lines.fields += `  /** ${description} */\n  readonly ${group}: Record<(typeof ${constant})[number], string>;\n`;
+    lines.patterns += `  ${group}: ${String(new RegExp(pattern))},\n`;
+    lines.values += `    ${group}: all('${group}', ${constant}),\n`;
+  }
+  return lines;
 }
 
 /** Length limit of a given prefix. Replica buckets and the vaults for copies of backups have fixed names, with little room. */
@@ -215,7 +212,7 @@ function prefixLength({ regions }: Plan): number {
 /** `lib/config.ts`, which reads and validates the context. */
 export function configFile(plan: Plan): ExportFile {
   const { images, health, domains, zones, certificates, cidrs, standby } = inputsOf(plan);
-  const external = externalLines(plan);
+  const texts = textLines(plan);
   const telemetry = telemetryLines(plan);
   return {
     path: 'lib/config.ts',
@@ -231,7 +228,7 @@ ${namesConstant(
   domains.map(([name]) => name),
 )}
 ${namesConstant('CERTIFICATES', certificates)}
-${external.names}${namesConstant(
+${texts.names}${namesConstant(
       'CIDRS',
       cidrs.map(([name]) => name),
     )}${standby.length > 0 ? `\n${namesConstant('STANDBY', standby)}` : ''}${zones.length > 0 ? `\n${namesConstant('ZONES', zones)}` : ''}
@@ -278,7 +275,7 @@ ${
   }
   /** ARNs of ACM certificates for load balancers without a domain in the design. */
   readonly certificates: Record<(typeof CERTIFICATES)[number], string>;
-${external.fields}${telemetry.fields}  /** CIDR blocks of the VPCs. */
+${texts.fields}${telemetry.fields}  /** CIDR blocks of the VPCs. */
   readonly cidrs: Record<(typeof CIDRS)[number], string>;${
     standby.length > 0
       ? `
@@ -298,7 +295,7 @@ const PATTERNS = {
   images: /^[^\\s@:]+(:\\d+)?(\\/[^\\s@:]+)*(:[\\w.-]+|@sha256:[0-9a-f]{64})$/,
   domains: /^([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)+[a-z]([a-z0-9-]*[a-z0-9])?$/,
   certificates: /^arn:aws:acm:/,
-${external.patterns}${health.length > 0 ? `  healthCommands: /^/,\n` : ''}${zones.length > 0 ? `  hostedZones: /^(Z[A-Z0-9]+)?$/,\n` : ''}  tags: /^[\\p{L}\\p{Z}\\p{N}_.:/=+@-]*$/u,
+${texts.patterns}${health.length > 0 ? `  healthCommands: /^/,\n` : ''}${zones.length > 0 ? `  hostedZones: /^(Z[A-Z0-9]+)?$/,\n` : ''}  tags: /^[\\p{L}\\p{Z}\\p{N}_.:/=+@-]*$/u,
   cidrs: /^\\d+\\.\\d+\\.\\d+\\.\\d+\\/(1[6-9]|20)$/,
 };
 
@@ -349,7 +346,7 @@ ${plan.budget ? `    monthlyBudget: Number(context('monthlyBudget') ?? ${plan.bu
     ) as Config['programs'],
 ${health.length > 0 ? `    healthCommands: all('healthCommands', HEALTH),\n` : ''}    domains: all('domains', DOMAINS),
 ${zones.length > 0 ? `    hostedZones: all('hostedZones', ZONES),\n` : ''}    certificates: all('certificates', CERTIFICATES),
-${external.values}${telemetry.values}    cidrs,${
+${texts.values}${telemetry.values}    cidrs,${
       standby.length > 0
         ? `
     takesOver: Object.fromEntries(

@@ -4,7 +4,7 @@ import { exampleVpcs } from './system.js';
 import { connectionsContext } from './connections.js';
 import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import type { ExportFile } from '../files.js';
-import { externalContext } from './external-services.js';
+import { textContext } from './text-settings.js';
 import { printCode, quote } from './print.js';
 import { domainsOf } from './project.js';
 import { camel } from './scope.js';
@@ -27,7 +27,7 @@ export function testFile(plan: Plan): ExportFile {
       ),
     ),
     cidrs: plan.regions.map(({ key, network }) => [camel(key), network.cidr] as const),
-    ...externalContext(plan, 'examples'),
+    ...textContext(plan, 'examples'),
   };
   const record = (entries: readonly (readonly [string, string])[]): string =>
     entries.length === 0

@@ -9,15 +9,17 @@ import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
 import { deploymentName, readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
-import { markdownSentence, table } from '../markdown.js';
+import { table } from '../markdown.js';
 import { programEnvironment } from './program.js';
-import { REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme.js';
 import { isVolume, partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
 import { externalSettings } from './external-services.js';
 import { LISTEN } from './haproxy.js';
-import { proxyOf } from './proxy.js';
+import type { Protects } from '../protections/stated.js';
+import { protectsInCompose } from './protections.js';
+import { proxyOf, type Proxy } from './proxy.js';
 import { containerOf, type ComponentContainer, type ComposeService } from './services.js';
 import { keptOnVolumes } from './earlier-folder.js';
 import type { Project } from './project.js';
@@ -38,7 +40,7 @@ const NOT_RUNNING = ['place', 'source', 'fact'];
 export function composeFiles(
   architecture: Architecture,
   previous: string | null,
-): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport } {
+): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport; protects?: Protects } {
   const keys = new Keys();
   const graph = callGraph(architecture);
   const notes: string[] = [];
@@ -95,6 +97,7 @@ export function composeFiles(
   const portOffset = PORTS_PER_ENVIRONMENT * (position + 1);
   let nextPort = FIRST_PORT + portOffset;
   const rows: string[][] = [];
+  const proxies = new Map<string, Proxy>();
   const warnings: PlanNote[] = [];
   const { edges } = trafficOf(architecture);
   const note: Project['note'] = (id, message, warning) => {
@@ -115,6 +118,7 @@ export function composeFiles(
         if (warning) warnings.push({ component: id, message, warning });
       });
       if (!proxy) continue;
+      proxies.set(id, proxy);
       files.push({ path: `haproxy/${host}.cfg`, text: proxy.text });
       service = {
         image: 'haproxy:3.0-alpine',
@@ -207,6 +211,7 @@ export function composeFiles(
       ...files,
       { path: 'README.md', text: readme(architecture, rows, secrets, notes) },
     ],
+    protects: protectsInCompose(proxies),
     notes,
     warnings,
     kept: { ...NO_PREVIOUS_EXPORT, extras: [...onVolumes.values()] },
@@ -247,8 +252,7 @@ function readme(architecture: Architecture, rows: readonly string[][], secrets: 
       '- Data is in named volumes. It survives `docker compose down`, but not `down --volumes`.',
       '- Ports are published on localhost only.',
     ].join('\n'),
-    '## Differences from the design',
-    notes.length === 0 ? 'None.' : notes.map((note) => `- ${markdownSentence(note)}`).join('\n'),
+    ...knownDifferences(notes),
   ]
     .join('\n\n')
     .concat('\n');

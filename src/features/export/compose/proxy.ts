@@ -21,8 +21,16 @@ interface Project {
   readonly callees: (id: string) => readonly string[];
 }
 
-/** The HAProxy of a load balancer or an API gateway, with the containers behind it. Null without a target. */
-export function proxyOf(component: Component, project: Project, note: Note): { readonly text: string; readonly targets: string[] } | null {
+export interface Proxy {
+  readonly text: string;
+  /** The containers behind it. */
+  readonly targets: string[];
+  readonly layer: Balancing['layer'];
+  readonly hasRateLimit: boolean;
+}
+
+/** The HAProxy of a load balancer or an API gateway. Null without a target. */
+export function proxyOf(component: Component, project: Project, note: Note): Proxy | null {
   const backends = backendsOf(component, project, note, []);
   if (backends.length === 0) {
     note('It is not exported, because none of the components behind it is.');
@@ -32,8 +40,11 @@ export function proxyOf(component: Component, project: Project, note: Note): { r
   const path = plainPath(healthPath(balancer.check?.path ?? '/', note), note);
   if (isKind(component, 'load_balancer')) for (const each of differences(viewOf<'load_balancer'>(component))) note(each);
   else note('HAProxy replaces it here. It applies the rate limit, but neither authenticates nor validates requests.');
+  const limit = limitOf(component, project, note);
   return {
-    text: haproxy(balancer, backends, path, limitOf(component, project, note)),
+    text: haproxy(balancer, backends, path, limit),
+    layer: balancer.layer,
+    hasRateLimit: limit !== null,
     targets: backends.map(({ id }) => id).filter((id) => project.containers.has(id)),
   };
 }

@@ -6,7 +6,7 @@ import { groupBy, listed, shortList } from '../../../base/index.js';
 import { gapsOf } from '../../../catalogue/aws-plan/deployed/calls.js';
 import { deployedDesign, type DeployedChange, type DeployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
 import { addedCostOf, costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
-import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { Harm, Plan } from '../../../catalogue/aws-resources/plan.js';
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
 import type { AddedCost, ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
@@ -27,6 +27,8 @@ export interface AsDeployed {
   readonly changes: readonly DeployedChange[];
   /** The verdicts of the design and of its scenarios. */
   readonly verdicts: readonly ExpectationResult[];
+  /** A sentence for each expectation that does not hold as deployed, and that already fails as designed. */
+  readonly failedBefore: readonly string[];
 }
 
 interface Pair {
@@ -58,6 +60,7 @@ export function asDeployed(design: Architecture, plan: Plan): AsDeployed {
     ],
     changes: deployed.changes,
     verdicts,
+    failedBefore: judged.flatMap((each) => each.failedBefore),
   };
 }
 
@@ -65,7 +68,7 @@ function brokenFlows(design: Architecture, plan: Plan): Consequence[] {
   return [...groupBy(gapsOf(design, plan), ({ cause }) => cause)].map(([cause, gaps]) => {
     const flows = [...new Set(gaps.flatMap((gap) => gap.flows))].map((name) => `\`${name}\``);
     const subject = flows.length > 1 ? `flows ${shortList(flows)} do` : `flow ${listed(flows)} does`;
-    return { about: 'flow', message: `The ${subject} not run as designed: ${cause}.`, isBlocking: true };
+    return { about: 'flow', harm: 'outage', message: `The ${subject} not run as designed: ${cause}.`, isBlocking: true };
   });
 }
 
@@ -75,13 +78,14 @@ function manualFailovers({ changes }: DeployedDesign): Consequence[] {
     .filter(({ property }) => property === 'promote')
     .map(({ component }) => ({
       about: 'flow',
+      harm: 'outage',
       message: `Writes to \`${component.id}\` fail until someone promotes it: AWS does not promote a replica in another region.`,
       isBlocking: true,
     }));
 }
 
 /** The written design runs only when an expectation does not hold as deployed. */
-function compared(pair: Pair, scenario: Scenario | null): { verdicts: ExpectationResult[]; changed: Consequence[] } {
+function compared(pair: Pair, scenario: Scenario | null): Pick<AsDeployed, 'verdicts' | 'failedBefore'> & { changed: Consequence[] } {
   const { design, deployed, added } = pair;
   const judge = (architecture: Architecture, solved: Results): readonly ExpectationResult[] =>
     verdictsOf(architecture, { simulate: 'undecided', scenario: scenario?.name ?? null, solved }).expectations;
@@ -99,20 +103,36 @@ function compared(pair: Pair, scenario: Scenario | null): { verdicts: Expectatio
     return { ...verdict, value, passed: verdict.passed === null ? null : holds(value, expectation.comparison, expectation.limit) };
   });
   const former = verdicts.every(({ passed }) => passed === true) ? [] : judge(design, pair.before);
+  const nameOf = ({ text }: ExpectationResult): string => `\`${text}\`${scenario ? ` in \`${scenario.name}\`` : ''}`;
+  const failedBefore = verdicts
+    .filter(({ passed }, index) => passed !== true && former[index]?.passed === false)
+    .map((is) => `${nameOf(is)} fails as designed, and ${verdictText(is, 'deployed')}.`);
   const changed = verdicts.flatMap((is, index): Consequence | [] => {
     const was = former[index];
     if (!was || is.passed === true || was.passed === false) return [];
-    const name = `\`${is.text}\`${scenario ? ` in \`${scenario.name}\`` : ''}`;
+    const name = nameOf(is);
     if (was.passed === is.passed)
-      return { about: 'unknown', message: `${name} ${verdictText(is, 'designed or deployed')}.`, isBlocking: true };
+      return { about: 'unknown', harm: harmOf(is), message: `${name} ${verdictText(is, 'designed or deployed')}.`, isBlocking: true };
     const cause = is.passed === null || isTotalCost(is) ? '' : causeText(pair, is.subject ?? '', scenario);
     return {
       about: 'verdict',
+      harm: harmOf(is),
       message: `${name} ${verdictText(was, 'designed')}, and ${verdictText(is, 'deployed')}.${cause}${polling(index) > 0 ? ' Lambda polls each shard once a second.' : ''}`,
       isBlocking: true,
     };
   });
-  return { verdicts, changed };
+  return { verdicts, changed, failedBefore };
+}
+
+/** An expectation on another metric protects against an outage. */
+const METRICS_OF_HARM: readonly (readonly [Harm, readonly string[]])[] = [
+  ['exposure', ['attack_share', 'blocked']],
+  ['data', ['rpo', 'durability', 'annual_loss', 'lost_messages', 'lost_updates', 'lost_writes']],
+  ['cost', ['cost', 'cost_per_run', 'egress_cost', 'standby_cost']],
+];
+
+function harmOf({ metric = '' }: ExpectationResult): Harm {
+  return METRICS_OF_HARM.find(([, metrics]) => metrics.includes(metric))?.[0] ?? 'outage';
 }
 
 function raised(verdict: ExpectationResult, { comparison, limit }: Expectation, by: number): ExpectationResult {
@@ -148,6 +168,7 @@ function lostRequests(pair: Pair): Consequence[] {
   const [before, after] = [pair.before.peak ?? pair.before, pair.after.peak ?? pair.after];
   const line = (subject: string, what: string, was: number, is: number): Consequence => ({
     about: 'flow',
+    harm: 'outage',
     message: `The ${what} of \`${subject}\` is ${formatQuantity(was, 'percent', 3)} as designed, and ${formatQuantity(is, 'percent', 3)} as deployed.${causeText(pair, subject, null)}`,
     isBlocking: true,
   });
@@ -175,5 +196,12 @@ function addedCost({ design, plan, before, after, added, lacksPrice }: Pair, ver
   const isOpen = is - was > Math.max(SMALL.usd, SMALL.share * was) && !verdicts.some(isTotalCost);
   const bound = after.whole.cost?.value === null || lacksPrice !== null ? 'at least ' : '';
   const message = `The export adds ${dollars(is - was)} for ${listed([...added.items, ...(dearer.length > 0 ? [`other resources of ${shortList(dearer)}`] : [])])}. The bill${plan.system === undefined ? '' : ' of the whole design'} is ${bound}${dollars(is)} instead of ${dollars(was)}${lacksPrice === null ? '' : `; ${lacksPrice}`}.`;
-  return [{ about: 'cost', message: isOpen ? `${message} An expectation on \`cost()\` can allow this.` : message, isBlocking: isOpen }];
+  return [
+    {
+      about: 'cost',
+      harm: 'cost',
+      message: isOpen ? `${message} An expectation on \`cost()\` can allow this.` : message,
+      isBlocking: isOpen,
+    },
+  ];
 }

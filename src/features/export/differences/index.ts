@@ -3,21 +3,33 @@ import { expectationCountText } from '../../../catalogue/contracts/scenarios/exp
 import type { Architecture } from '../../../model/index.js';
 import type { Draft, Exported } from '../index.js';
 import { markdownSentence, table } from '../markdown.js';
+import { protectionSection, refusalsOf, uncheckedNotes } from '../protections/report.js';
+import { protectionsOf } from '../protections/stated.js';
 import { asDeployed, type AsDeployed } from './as-deployed.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
+import { byHarm } from './ranking.js';
 import { unusedValues, type UnusedValues } from './unused-values.js';
 
 /** Adds the consequences of an export and the values that it does not use, also to its README. It can simulate for some seconds. */
-export function withDifferences(design: Architecture, { exported, plan, outputOf }: Draft): Exported {
+export function withDifferences(design: Architecture, { target, exported, plan, protects, outputOf }: Draft): Exported {
   if (exported.files.length === 0) return exported;
   const judged = plan && asDeployed(design, plan);
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
-  const consequences: Consequence[] = [
-    ...broken.map(({ component, message }) => ({ about: 'flow', message: `\`${component}\`: ${message}`, isBlocking: true }) as const),
+  const protections = protects ? protectionsOf(design, protects) : [];
+  const consequences = byHarm([
+    ...refusalsOf(protections),
+    ...broken.map(({ component, message, harm = 'outage' }): Consequence => ({
+      about: 'flow',
+      harm,
+      message: `\`${component}\`: ${message}`,
+      isBlocking: true,
+    })),
     ...(judged?.consequences ?? []),
-  ];
-  const values = unusedValues(design, outputOf, exported.notes, new Set(plan?.unbuilt?.map(({ component }) => component)));
+    ...(target === 'kubernetes' || target === 'compose' ? [notJudged(design)] : []),
+  ]);
+  const named = [...exported.notes, ...protections.map(({ component, text }) => `${component.id}: ${text}`)];
+  const values = unusedValues(design, outputOf, named, new Set(plan?.unbuilt?.map(({ component }) => component)));
   const remarks = [
     ...(plan && values.unused.some(({ name }) => name === 'encryption')
       ? ['Stored data is always encrypted on AWS, whatever `encryption` says.']
@@ -28,14 +40,26 @@ export function withDifferences(design: Architecture, { exported, plan, outputOf
   ];
   const completed = (readme: string): string => {
     const [title = '', origin = '', ...rest] = readme.trimEnd().split('\n\n');
-    return `${[title, origin, ...firstSection(design, consequences, judged), ...rest, ...lastSection(values), ...remarks].join('\n\n')}\n`;
+    const first = [...firstSection(design, consequences, judged), ...protectionSection(protections)];
+    return `${[title, origin, ...first, ...rest, ...lastSection(values), ...remarks].join('\n\n')}\n`;
   };
   return {
     ...exported,
     files: exported.files.map((file) => (file.path === 'README.md' ? { ...file, text: completed(file.text) } : file)),
-    notes: [...exported.notes, ...[...unusedNotes(values), ...remarks].map((note) => `${design.name}: ${note}`)],
+    notes: [
+      ...exported.notes,
+      ...[...uncheckedNotes(protections), ...unusedNotes(values), ...remarks].map((note) => `${design.name}: ${note}`),
+    ],
+    warnings: byHarm(exported.warnings),
     consequences,
   };
+}
+
+function notJudged(design: Architecture): Consequence {
+  const count = [design, ...design.scenarios].flatMap(({ expectations }) => expectations).length;
+  const subject = count > 0 ? `${counted(count, 'expectation')} ${count > 1 ? 'are' : 'is'}` : 'its capacity and availability are';
+  const message = `Spandrel does not judge this target, so ${subject} not known as deployed.`;
+  return { about: 'unknown', harm: 'outage', message, isBlocking: count > 0 };
 }
 
 function firstSection(design: Architecture, consequences: readonly Consequence[], judged: AsDeployed | null): string[] {
@@ -46,6 +70,7 @@ function firstSection(design: Architecture, consequences: readonly Consequence[]
       judged.verdicts.length > 0
         ? `- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`
         : '- The design has no expectations to judge.',
+      ...judged.failedBefore.map((sentence) => `  - ${markdownSentence(sentence)}`),
     );
   }
   const rows = changeTexts(design, judged?.changes ?? []).map(([id, values]) => [`\`${id}\``, markdownSentence(values)]);

@@ -3,7 +3,7 @@ import { documentationSection } from '../documentation.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { markdownSentence, plain, table } from '../markdown.js';
-import { REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme.js';
 import { usersOf, type Users } from './load.js';
 import { DEFAULTS, script } from './script.js';
 import { thresholdsOf, type Threshold } from './thresholds.js';
@@ -68,8 +68,7 @@ function readme(
     '## Thresholds',
     'Expectations are checked in the step at 100%. The `count` of `throughput` is the answers per second, and must be above 0. k6 ends with 99 when a threshold fails.',
     table(['Expectation', 'Threshold'], [...thresholdRows, ['k6 sends the whole load', '`dropped_iterations`: `count==0`']]),
-    '## Differences from the design',
-    notes.length === 0 ? 'None.' : notes.map((note) => `- ${markdownSentence(note)}`).join('\n'),
+    ...knownDifferences(notes),
     ...documentationSection(architecture),
   ]
     .join('\n\n')

@@ -8,6 +8,7 @@ import { metadata, selector, type KubernetesObject, type Named } from './objects
 
 /** An entry point for users: a Gateway for HTTP, or a LoadBalancer Service for layer 4. */
 export interface Entry extends Named {
+  readonly id: string;
   readonly layer: 'l4' | 'l7';
   readonly secure: boolean;
   /** Domain names that point to it. */

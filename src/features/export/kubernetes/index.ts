@@ -18,6 +18,8 @@ import { ACCESS } from './policies.js';
 import { addsPods, withAdditions, type BasicSite } from './additions.js';
 import { EarlierFolder, migrationNotes } from './earlier-folder.js';
 import { programEnvironment } from './program.js';
+import type { Protects } from '../protections/stated.js';
+import { protectsInClusters } from './protections.js';
 import { readme } from './readme.js';
 import { cronJob } from './schedule.js';
 import { siteFiles, type Site } from './site.js';
@@ -55,7 +57,7 @@ const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monito
 export function kubernetesFiles(
   architecture: Architecture,
   manifest: string | null,
-): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport } {
+): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport; protects?: Protects } {
   const previous = pathsIn(manifest);
   const notes: string[] = [];
   const addNote = (component: string, message: string): void => {
@@ -73,6 +75,7 @@ export function kubernetesFiles(
   const warnings = cluster.closedEntries(previous);
   const namespace = deploymentName(architecture);
   return {
+    protects: protectsInClusters(architecture, sites),
     files: [...sites.flatMap((site) => siteFiles(site, namespace)), { path: 'README.md', text: readme(architecture, sites, notes) }],
     notes: [
       ...sites.flatMap((site) => migrationNotes(site, previous)),

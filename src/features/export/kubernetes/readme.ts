@@ -1,8 +1,8 @@
 import type { Architecture } from '../../../model/index.js';
 import { documentationSection } from '../documentation.js';
-import { markdownSentence, table } from '../markdown.js';
+import { table } from '../markdown.js';
 import { deploymentName, readmeTitle } from '../environment.js';
-import { REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme.js';
 import { certificateOf } from './entry.js';
 import type { PodSize } from './objects.js';
 import { ACCESS } from './policies.js';
@@ -87,8 +87,7 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
       '- Operators generate the passwords of their stores. Kustomize reads all others from `secrets.env`, which is not committed.',
       '- Argo CD and Flux do not prune the namespace and the stores of operators. `kubectl delete -k` deletes them with their data.',
     ].join('\n'),
-    '## Differences from the design',
-    notes.length === 0 ? 'None.' : notes.map((note) => `- ${markdownSentence(note)}`).join('\n'),
+    ...knownDifferences(notes),
   ]
     .join('\n\n')
     .concat('\n');

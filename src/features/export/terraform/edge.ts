@@ -8,6 +8,7 @@ import { printLogBucket } from './log-bucket.js';
 import { subnetIds } from './network.js';
 import { policy, statement } from './policy.js';
 import { printFirewall } from './firewall.js';
+import { mutualAuthentication } from './authentication.js';
 import { encryptedTransportOnly } from './security.js';
 import { describeOrigin, type Scope } from './scope.js';
 import { printSignInClient, signInAction } from './sign-in.js';
@@ -139,6 +140,7 @@ function printListeners(scope: Scope, region: RegionPlan, balancer: BalancerPlan
       ['certificate_arn', certificateArn(balancer)],
       null,
       ['tags', scope.tags(origin)],
+      mutualAuthentication(balancer),
       signInAction('default_action', balancer),
       nested('default_action', [['type', 'forward'], ['order', balancer.signIn ? 2 : undefined], forward(balancer, first)]),
     ],

@@ -34,6 +34,7 @@ import { variableBlocks, type Input } from './input.js';
 import { accountInputs } from './account-inputs.js';
 import { existingInputs } from './existing-inputs.js';
 import { migrationInputs } from './cluster-migration.js';
+import { authenticationInputs } from './authentication.js';
 import { signInInputs } from './sign-in.js';
 import { isCluster } from '../../../catalogue/aws-resources/managed-services.js';
 import { hasAccountInputs } from '../../../catalogue/aws-plan/network-needs.js';
@@ -208,7 +209,7 @@ function inputsOf(scope: Scope): Input[] {
     });
   }
   for (const region of plan.regions) {
-    inputs.push(...region.balancers.flatMap(signInInputs), ...region.caches.flatMap(migrationInputs));
+    inputs.push(...region.balancers.flatMap(signInInputs), ...authenticationInputs(region), ...region.caches.flatMap(migrationInputs));
     for (const { origin, certificate } of region.balancers) {
       if (certificate?.from !== 'given') continue;
       const name = `${origin.key}_certificate_arn`;

@@ -7,6 +7,7 @@ import { jsonText } from './json.js';
 import type { Terminal } from './terminal.js';
 import { unifiedDiff } from './unified-diff.js';
 import { blockingOf } from '../../../features/export/differences/consequence.js';
+import { furtherNotes, rankedDifferences } from '../../../features/export/differences/ranking.js';
 
 /** The result of `spandrel export`. */
 export interface ExportRun {
@@ -26,15 +27,17 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
 };
 
 /** Prints the consequences, warnings and losses, before the files are written. */
-export function printWarnings({ consequences = [], losses, warnings }: Exported, terminal: Terminal): void {
+export function printWarnings(exported: Exported, terminal: Terminal): void {
+  const { losses, warnings } = exported;
   const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
-  for (const { message, isBlocking } of consequences)
-    if (isBlocking) terminal.error(`warning: ${message}`);
-    else terminal.note(`note: ${message}`);
-  for (const { component, message } of warnings.filter(({ warning }) => warning !== 'broken'))
-    terminal.error(`warning: ${component}: ${message}`);
-  for (const { component, message, protection, migration } of losses)
-    for (const line of [`data loss: ${component}: ${message}`, `  ${protection}`, `  ${migration}`]) terminal.error(line);
+  for (const each of rankedDifferences(exported)) {
+    if (each.is === 'loss')
+      for (const line of [`data loss: ${each.component}: ${each.message}`, `  ${each.protection}`, `  ${each.migration}`])
+        terminal.error(line);
+    else if (each.is === 'warning') terminal.error(`warning: ${each.component}: ${each.message}`);
+    else if (each.isBlocking) terminal.error(`warning: ${each.message}`);
+    else terminal.note(`note: ${each.message}`);
+  }
   if (losses.length > 0) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${names(losses)}`);
   const affected = [...warnings.filter(({ warning }) => warning === 'kept'), ...losses];
   if (affected.length > 0) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);
@@ -67,8 +70,7 @@ export function printExport(run: ExportRun, { output, format, strict }: ExportOp
     );
     return;
   }
-  const warned = new Set(exported.warnings.map(({ component, message }) => `${component}: ${message}`));
-  for (const note of exported.notes) if (!warned.has(note)) terminal.note(`note: ${note}`);
+  for (const note of furtherNotes(exported)) terminal.note(`note: ${note}`);
   const counts = `${withVariant(output, exported)}: ${plural(write.length, 'file')} written, ${unchanged.length} up to date`;
   if (marked.length > 0) terminal.error(`${counts}. Resolve the conflicts before you deploy.`);
   else terminal.note(`✓ ${counts}${blocking > 0 ? `; ${plural(blocking, 'warning')} about the deployed system` : ''}`);
@@ -82,7 +84,7 @@ function jsonOf({ target, exported, comparison, isWritten }: ExportRun, folder: 
     target,
     folder,
     ...variantOf(exported),
-    consequences: consequences.map(({ about, message, isBlocking }) => ({ about, message, blocking: isBlocking })),
+    consequences: consequences.map(({ about, harm, message, isBlocking }) => ({ about, harm, message, blocking: isBlocking })),
     written: isWritten ? paths(write) : [],
     merged: isWritten ? merged : [],
     unchanged,

@@ -18,7 +18,8 @@ export async function exportTo(target: string, file: string, options: ExportOpti
   requireTarget(target);
   if ((options.notDeployed ?? options.acceptLoss) && target !== 'terraform' && target !== 'cdk')
     throw new CommandError('--not-deployed and --accept-loss apply only to terraform and cdk');
-  if (options.strict && target !== 'terraform' && target !== 'cdk') throw new CommandError('--strict applies only to terraform and cdk');
+  if (options.strict && (isNotation(target) || target === 'k6'))
+    throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
   const makeAndWarn = (previous: string | null): Exported => {
     const exported = exportDesign(design, { target, previous, decisions: options, system: options.system });

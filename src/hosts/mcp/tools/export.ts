@@ -14,7 +14,7 @@ import { inVariant } from '../answer/results.js';
 import { solveDraft, type Solved } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
-import { blockingOf } from '../../../features/export/differences/consequence.js';
+import { furtherNotes, rankedDifferences } from '../../../features/export/differences/ranking.js';
 
 /** Share of an answer that the text of a file can take. */
 const TEXT_SHARE = 0.8;
@@ -34,9 +34,13 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
     input.folder === undefined
       ? { exported: make(null), summary: 'Nothing was written; `folder` writes the files, and `show` returns one.' }
       : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), input.file, workspace);
-  const { files, consequences = [] } = exported;
-  const notes = [...consequences.map(({ message }) => message), ...exported.notes];
-  const blocking = blockingOf(exported).length;
+  const { files } = exported;
+  const ranked = rankedDifferences(exported);
+  const notes = [
+    ...ranked.map((each) => (each.is === 'consequence' ? each.message : `${each.component}: ${each.message}`)),
+    ...furtherNotes(exported),
+  ];
+  const blocking = ranked.filter((each) => each.is !== 'consequence' || each.isBlocking).length;
   const summary = blocking > 0 ? `The notes begin with ${plural(blocking, 'warning')} about the deployed system. ${outcome}` : outcome;
   const shown = input.show === undefined ? (files.length === 1 ? files[0] : undefined) : files.find((file) => file.path === input.show);
   const size = JSON.stringify(shown?.text ?? '').length / TEXT_SHARE;

@@ -5,6 +5,7 @@ import type { Comparison } from '../../../features/export/folder.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
 import { isMergeable, type Conflict } from '../../../features/export/reconcile.js';
 import { blockingOf } from '../../../features/export/differences/consequence.js';
+import { byHarm, rankedDifferences, type Difference } from '../../../features/export/differences/ranking.js';
 
 export function lossText({ component, message, protection, migration }: Exported['losses'][number]): string {
   return `Data loss in ${component}: ${message} ${protection} ${migration}`;
@@ -19,24 +20,25 @@ const KEEP = 'Do Not Export';
 export async function askAboutDeployment(exported: Exported): Promise<Decisions | 'continue' | undefined> {
   const { losses } = exported;
   const warnings = exported.warnings.filter(({ warning }) => warning !== 'broken');
-  // The dialog has room for a few, and a changed verdict matters most.
-  const blocking = blockingOf(exported).sort((a, b) => Number(b.about === 'verdict') - Number(a.about === 'verdict'));
+  // The dialog has room for a few, and a changed verdict matters most among equal harms.
+  const blocking = byHarm(blockingOf(exported).sort((a, b) => Number(b.about === 'verdict') - Number(a.about === 'verdict')));
   // Nearly every export adds some cost. The notification and the README name it, without a question.
-  const differs = blocking.some(({ about }) => about === 'flow' || about === 'verdict');
+  const differs = blocking.some(({ about }) => about !== 'cost' && about !== 'unknown');
   if (losses.length === 0 && warnings.length === 0 && !differs) return 'continue';
   const lost = componentsOf(losses);
   const affected = componentsOf([...losses, ...warnings.filter(({ warning }) => warning === 'kept')]);
+  const headlines = [
+    ...(blocking.some(({ about }) => about === 'protection') ? ['This export lacks protections that the design states.'] : []),
+    ...(lost.length > 0 ? [`A deployment of this export loses the data of ${lost.join(', ')}.`] : []),
+  ];
   const question =
-    lost.length > 0
-      ? `A deployment of this export loses the data of ${lost.join(', ')}.`
-      : differs
-        ? 'The deployed system differs from the design.'
-        : `The deployment of ${componentsOf(warnings).join(', ')} needs your attention.`;
+    headlines.join(' ') ||
+    (differs
+      ? 'The deployed system differs from the design.'
+      : `The deployment of ${componentsOf(warnings).join(', ')} needs your attention.`);
   const detail = [
-    ...losses.map(({ component, message, protection, migration }) => `${component}: ${message}\n${protection}\n${migration}`),
-    ...blocking.slice(0, SHOWN).map(({ message }) => message.replaceAll('`', '')),
+    ...rankedDifferences({ ...exported, warnings, consequences: blocking.slice(0, SHOWN) }).map(dialogText),
     ...(blocking.length > SHOWN ? [`The README of the export has ${blocking.length - SHOWN} more.`] : []),
-    ...warnings.map(({ component, message }) => `${component}: ${message}`),
     ...(lost.length > 0 ? ['Each export reports a loss until you accept it.'] : []),
   ].join('\n\n');
   const buttons = [
@@ -57,6 +59,12 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
       : 'Select the components whose earlier state was exported but never deployed',
   });
   return chosen && (isAccepted ? { acceptLoss: chosen } : { notDeployed: chosen });
+}
+
+function dialogText(difference: Difference): string {
+  if (difference.is === 'consequence') return difference.message.replaceAll('`', '');
+  const text = `${difference.component}: ${difference.message}`;
+  return difference.is === 'loss' ? `${text}\n${difference.protection}\n${difference.migration}` : text;
 }
 
 function componentsOf(all: readonly { readonly component: string }[]): string[] {

@@ -107,6 +107,8 @@ async function pickSystem(target: Target, systems: readonly string[]): Promise<{
 
 async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
   const { exported, comparison, isWritten } = await run(folder, { decisions: {} });
+  const [missing] = exported.consequences?.filter(({ about }) => about === 'protection') ?? [];
+  if (missing) void vscode.window.showWarningMessage(missing.message.replaceAll('`', ''));
   for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
   if (isWritten) await showReadme(folder);
   return outcomeOf(folder, comparison, isWritten);

@@ -1,5 +1,6 @@
 import { isKind, type Component } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
+import { isSet } from '../../../contracts/stated.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import { dependenciesOf, isService, plannedProgram } from '../../../aws-resources/container-service.js';
 import type { FunctionPlan } from '../../../aws-resources/managed-services.js';
@@ -65,7 +66,7 @@ function planFunction(view: View<'function'>, context: PlanContext): PlannedReso
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A function is not reachable from the internet. Place an API gateway in front of it.');
   // Reserved concurrency reduces the concurrency of all other functions. A new account has 1000, and Lambda leaves at least 100 unreserved.
-  const reserved = isWritten(component, 'concurrency_limit') ? Math.max(1, Math.round(view.concurrency_limit)) : null;
+  const reserved = isSet(component, 'concurrency_limit') ? Math.max(1, Math.round(view.concurrency_limit)) : null;
   const provisioned = Math.min(reserved ?? Infinity, Math.max(0, Math.round(view.provisioned)));
   const calls = dependenciesOf(view, context);
   for (const { on } of calls)

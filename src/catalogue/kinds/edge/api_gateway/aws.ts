@@ -1,13 +1,14 @@
 import { isKind } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
-import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import { kebab, slug } from '../../../aws-resources/names.js';
-import type { GatewayPlan, RoutePlan } from '../../../aws-resources/managed-services.js';
+import type { RoutePlan } from '../../../aws-resources/managed-services.js';
 import { GATEWAY_CLIENT_HEADER } from '../../../aws-resources/firewall.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/proxy-calls.js';
 import { brokenFor, routed, type Destination, type Note } from '../../../aws-resources/routing.js';
 import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 import { isSocket } from '../../../contracts/protocol.js';
+import { authorizationOf } from './aws-authorization.js';
 import { withParameterNames } from './aws-parameters.js';
 import { throttleOf } from './aws-throttle.js';
 
@@ -16,10 +17,22 @@ type Gateway = View<'api_gateway'>;
 export const apiGatewayOnAws = cloudKind<'api_gateway'>({
   kind: 'api_gateway',
   phase: 'gateways',
-  exported: ['in', 'authentication', 'identity_provider', 'rate_limit', 'burst', 'timeout', 'tls', 'public', 'encryption', 'owner', 'tags'],
+  exported: [
+    'in',
+    'authentication',
+    'authorization',
+    'identity_provider',
+    'rate_limit',
+    'burst',
+    'timeout',
+    'tls',
+    'public',
+    'encryption',
+    'owner',
+    'tags',
+  ],
   external: {
-    authorization: 'is up to the application behind it',
-    validate_requests: 'is up to the application behind it: an HTTP API does not validate bodies',
+    validate_requests: 'is not exported: an HTTP API does not validate bodies, so the application behind it has to',
   },
   unsupported: {
     cache: 'is not exported: an HTTP API has no response cache',
@@ -56,7 +69,7 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
   if (view.tls === 'passthrough')
     context.note(component, '`tls: passthrough` is exported as `terminate`, because API Gateway reads the requests.');
   if (typeof view.rate_limit === 'number' && routes.some(({ matches }) => matches.length > 0))
-    note('An HTTP API applies `rate_limit` to each of its routes, so more requests pass in total.');
+    note('`rate_limit` applies to each route of an HTTP API, so more requests pass in total.');
   return {
     as: 'managed',
     plan: {
@@ -66,7 +79,7 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
       routes,
       throttle: throttleOf(view, context),
       timeoutMs: Math.max(...routes.map(({ timeoutMs }) => timeoutMs)),
-      authorization: authorizationOf(view, context),
+      authorization: authorizationOf(view, context, note),
     },
   };
 }
@@ -122,42 +135,4 @@ function noteProtocols({ calls }: Target, note: Note): void {
       `The calls of ${flowsOf(streams)} fail, because an HTTP API carries no gRPC, sockets or event streams. Use a load balancer.`,
       'broken',
     );
-}
-
-function authorizationOf(view: Gateway, context: PlanContext): GatewayPlan['authorization'] {
-  const { component } = view;
-  if (context.isPrivate(view.id)) {
-    context.note(
-      component,
-      'It is private, and an HTTP API has no private endpoint, so IAM authorization protects it. Callers must sign their requests with Signature Version 4, and need `execute-api:Invoke`. The servers and functions that call it in its region have that permission.',
-      'action',
-    );
-    if (view.authentication !== 'none')
-      context.note(
-        component,
-        `\`authentication: ${view.authentication}\` is up to the application behind it, because a route has only one type of authorization.`,
-        'action',
-      );
-    return { by: 'iam' };
-  }
-  const users = context.find(view.identity_provider);
-  if (view.authentication === 'oidc' && users && context.managed(users)?.is === 'users')
-    return { by: 'tokens', users: context.originOf(users).key };
-  if (view.authentication === 'mtls' || view.authentication === 'api_key') {
-    context.note(
-      component,
-      `\`authentication: ${view.authentication}\` is exported as IAM authorization, because an HTTP API without a custom domain does not support it. Clients sign their requests.`,
-    );
-    return { by: 'iam' };
-  }
-  if (view.authentication !== 'none')
-    context.note(
-      component,
-      view.authentication === 'oidc'
-        ? 'It has no exported `identity_provider`, so it accepts all requests.'
-        : '`authentication: session` is up to the application behind it. The API accepts all requests.',
-    );
-  else if (isWritten(component, 'identity_provider'))
-    context.note(component, 'It does not validate tokens without `authentication: oidc`.');
-  return null;
 }

@@ -210,7 +210,7 @@ function healthOf(view: Dns, target: Component, routing: Routing, context: PlanC
   if (isWritten(component, 'health_check') && wanted.timeout !== 5 && first)
     context.note(component, 'The timeout of its health check is fixed by Route 53.');
   const gateway = context.managed(target);
-  const authenticates = gateway?.is === 'gateway' && gateway.authorization !== null;
+  const authenticates = gateway?.is === 'gateway' ? gateway.authorization !== null : context.balancer(target)?.mutualTls === true;
   if (authenticates)
     context.note(component, `\`${target.id}\` rejects unauthenticated requests, so its health check only opens a connection to the port.`);
   const needsHttp2 = (context.balancer(target)?.targets[0]?.version ?? 'HTTP1') !== 'HTTP1';

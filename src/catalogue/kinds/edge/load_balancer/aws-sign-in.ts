@@ -11,7 +11,7 @@ type Balancer = View<'load_balancer'>;
  */
 export function signInOf(view: Balancer, listener: BalancerPlan['listener'], context: PlanContext): BalancerPlan['signIn'] {
   const { component, authentication } = view;
-  if (authentication === 'none') return null;
+  if (authentication === 'none' || hasMutualTls(view, listener, context)) return null;
   const obstacle = obstacleTo(view, listener, context);
   if (obstacle !== null) {
     context.note(
@@ -40,12 +40,17 @@ export function signInOf(view: Balancer, listener: BalancerPlan['listener'], con
   return { users: pool ? context.originOf(pool).key : null };
 }
 
+/** True if the listener verifies client certificates (docs.aws.amazon.com/elasticloadbalancing/latest/application/mutual-authentication.html). */
+export function hasMutualTls(view: Balancer, listener: BalancerPlan['listener'], context: PlanContext): boolean {
+  return view.authentication === 'mtls' && obstacleTo(view, listener, context) === null;
+}
+
 function obstacleTo({ id, authentication }: Balancer, { protocol }: BalancerPlan['listener'], context: PlanContext): string | null {
-  if (authentication === 'mtls') return 'the design has no trust store';
   if (protocol !== 'HTTPS') return 'AWS needs `layer: l7` and TLS for it';
   const proxy = context.components.find(
     (each) =>
       context.originsOfCdn(each.id).includes(id) || (isKind(each, 'api_gateway') && context.callsFrom(each.id).some(({ to }) => to === id)),
   );
+  if (proxy && authentication === 'mtls') return `the TLS connections of its clients end at \`${proxy.id}\``;
   return proxy ? `users reach it under the host name of \`${proxy.id}\`, and would not return there after they sign in` : null;
 }

@@ -10,7 +10,7 @@ import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../aws-resour
 import { brokenFor, routed, type Destination, type Note, type Routed } from '../../../aws-resources/routing.js';
 import { idleTimeoutOf, needsHttp2, noteClientProtocols, targetVersion, type Front } from './aws-connections.js';
 import { withWeights } from './split.js';
-import { signInOf } from './aws-sign-in.js';
+import { hasMutualTls, signInOf } from './aws-sign-in.js';
 import { engineOf } from './engines/index.js';
 import { healthCheckOf, layerOf } from './settings.js';
 
@@ -41,7 +41,7 @@ export const loadBalancerOnAws = cloudKind<'load_balancer'>({
     'tags',
   ],
   external: {
-    authorization: 'is up to the application behind it',
+    authorization: 'is not exported: a load balancer of AWS checks no permissions, so the application behind it has to',
     encryption: 'is exported by `tls`',
   },
   unsupported: {
@@ -127,6 +127,7 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
     ),
     firewall: application ? firewallOf(view, open, context) : noFirewall(view, context),
     signIn: front.signIn,
+    ...(hasMutualTls(view, listener, context) && { mutualTls: true }),
     logs: application || encrypted,
   };
   return { as: 'balancer', plan };

@@ -1,5 +1,5 @@
 import type { GatewayPlan, RoutePlan } from '../../../../catalogue/aws-resources/managed-services.js';
-import { givenOr, issuerOf } from '../connections.js';
+import { printAuthorizer, routeAuthorization } from '../authentication.js';
 import { domainsTo, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import { gatewayRoutes } from '../../listener-rules.js';
@@ -15,7 +15,7 @@ import { ZONE_WITHOUT_VPC_LINKS } from '../../../../catalogue/providers/aws/vpc-
 const FILE = 'edge.tf';
 
 export function printGateway(scope: Scope, region: RegionPlan, plan: GatewayPlan): void {
-  const { origin, authorization, throttle } = plan;
+  const { origin, throttle } = plan;
   const { key } = origin;
   scope.heading(FILE, origin, 'API Gateway');
   scope.resource(
@@ -41,24 +41,7 @@ export function printGateway(scope: Scope, region: RegionPlan, plan: GatewayPlan
       region,
     );
   }
-  if (authorization?.by === 'tokens') {
-    scope.resource(
-      FILE,
-      'aws_apigatewayv2_authorizer',
-      key,
-      [
-        ['api_id', api],
-        ['name', 'tokens'],
-        ['authorizer_type', 'JWT'],
-        ['identity_sources', list(['$request.header.Authorization'])],
-        nested('jwt_configuration', [
-          ['audience', list([givenOr(region, authorization.users, 'client_id', `aws_cognito_user_pool_client.${authorization.users}.id`)])],
-          ['issuer', issuerOf(region, authorization.users)],
-        ]),
-      ],
-      region,
-    );
-  }
+  printAuthorizer(scope, region, plan);
   for (const route of plan.routes) printRoute(scope, region, plan, route);
   printLogGroup(scope, region, FILE, origin, `${key}_requests`, '-requests');
   scope.resource(
@@ -144,7 +127,6 @@ function printCustomDomains(scope: Scope, region: RegionPlan, { origin }: Gatewa
 
 function printRoute(scope: Scope, region: RegionPlan, plan: GatewayPlan, route: RoutePlan): void {
   const { key } = plan.origin;
-  const { authorization } = plan;
   const api = ref(`aws_apigatewayv2_api.${key}.id`);
   const target = region.managed.find(({ origin }) => origin.key === route.to);
   scope.resource(
@@ -185,8 +167,7 @@ function printRoute(scope: Scope, region: RegionPlan, plan: GatewayPlan, route: 
         ['api_id', api],
         ['route_key', routeKey],
         ['target', template('integrations/', ref(`aws_apigatewayv2_integration.${route.key}.id`))],
-        ['authorization_type', authorization === null ? 'NONE' : authorization.by === 'tokens' ? 'JWT' : 'AWS_IAM'],
-        ['authorizer_id', authorization?.by === 'tokens' ? ref(`aws_apigatewayv2_authorizer.${key}.id`) : undefined],
+        ...routeAuthorization(plan),
       ],
       region,
     );

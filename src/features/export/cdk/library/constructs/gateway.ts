@@ -29,8 +29,12 @@ export interface GatewayProps {
   readonly securityGroup?: ec2.ISecurityGroup;
   readonly timeoutMs: number;
   readonly throttle: { readonly rate: number; readonly burst: number };
-  /** User pool whose JWTs authorize callers. */
+  /** User pool or OIDC provider whose JWTs authorize callers. */
   readonly users?: { readonly issuer: string; readonly clientId: string };
+  /** A JWT needs one of these scopes. */
+  readonly scopes?: string[];
+  /** Lambda function that authorizes each request. */
+  readonly authorizerArn?: string;
   /** True if callers sign requests with IAM credentials. */
   readonly signed?: boolean;
   readonly logsKey: kms.IKey;
@@ -72,6 +76,7 @@ export class Gateway extends Managed {
         identitySource: ['$request.header.Authorization'],
         jwtConfiguration: { audience: [props.users.clientId], issuer: props.users.issuer },
       });
+    if (props.authorizerArn !== undefined) this.authorizer = this.functionAuthorizer(props.authorizerArn);
     const requests = new logs.LogGroup(this, 'Requests', {
       retention: props.logRetention,
       encryptionKey: props.logsKey,
@@ -103,6 +108,30 @@ export class Gateway extends Managed {
     }
   }
 
+  /** Without identity sources, the function also decides on requests without a session, such as a login. */
+  private functionAuthorizer(arn: string): apigateway.CfnAuthorizer {
+    this.allowInvocation('Sessions.Permission', arn);
+    const functions = 'arn:aws:apigateway:' + Stack.of(this).region + ':lambda:path/2015-03-31/functions/';
+    return new apigateway.CfnAuthorizer(this, 'Sessions', {
+      apiId: this.api.ref,
+      name: 'sessions',
+      authorizerType: 'REQUEST',
+      authorizerUri: functions + arn + '/invocations',
+      authorizerPayloadFormatVersion: '2.0',
+      authorizerResultTtlInSeconds: 0,
+      enableSimpleResponses: true,
+    });
+  }
+
+  private allowInvocation(id: string, functionName: string): void {
+    new lambda.CfnPermission(this, id, {
+      action: 'lambda:InvokeFunction',
+      functionName,
+      principal: 'apigateway.amazonaws.com',
+      sourceArn: this.arns[0],
+    });
+  }
+
   /** Leaves out the zones in the context `zonesWithoutVpcLinks`: a list of names, or a text with commas. */
   private linkSubnets(vpc: ec2.IVpc): string[] {
     const skipped = String(this.node.tryGetContext('zonesWithoutVpcLinks') ?? '').split(/[\s,]+/);
@@ -113,6 +142,7 @@ export class Gateway extends Managed {
   /** Adds the routes. Their targets can be created after the callers of the API. */
   addRoutes(routes: Route[]): void {
     const { api, vpcLink, authorizer, props } = this;
+    const authorizerType = props.users ? 'JWT' : 'CUSTOM';
     for (const { name, routeKeys, timeoutMs = props.timeoutMs, clientHeader, listenerArn, functionArn } of routes) {
       const integration = new apigateway.CfnIntegration(this, name, {
         apiId: api.ref,
@@ -139,18 +169,11 @@ export class Gateway extends Managed {
           apiId: api.ref,
           routeKey,
           target: 'integrations/' + integration.ref,
-          authorizationType: authorizer ? 'JWT' : props.signed ? 'AWS_IAM' : 'NONE',
-          ...(authorizer && { authorizerId: authorizer.ref }),
+          authorizationType: authorizer ? authorizerType : props.signed ? 'AWS_IAM' : 'NONE',
+          ...(authorizer && { authorizerId: authorizer.ref, authorizationScopes: props.scopes }),
         });
       }
-      if (functionArn !== undefined) {
-        new lambda.CfnPermission(this, name + 'Permission', {
-          action: 'lambda:InvokeFunction',
-          functionName: functionArn,
-          principal: 'apigateway.amazonaws.com',
-          sourceArn: this.arns[0],
-        });
-      }
+      if (functionArn !== undefined) this.allowInvocation(name + 'Permission', functionArn);
     }
   }
 

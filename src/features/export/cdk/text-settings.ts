@@ -1,0 +1,45 @@
+// The groups of required texts in the context that only some designs have.
+import { groupBy } from '../../../base/index.js';
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import { authenticationInputsOf } from '../authentication-inputs.js';
+import { EXAMPLE_URL, exampleSecret, externalSecretsOf, externalServicesOf, SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
+import { camel } from './scope.js';
+
+export interface TextSetting {
+  readonly group: string;
+  readonly key: string;
+  /** This and `pattern` are the same within a group. */
+  readonly description: string;
+  readonly pattern: string;
+  /** The value in the design. */
+  readonly value?: string | null;
+  readonly example: string;
+}
+
+export function textSettingsOf(plan: Plan): ReadonlyMap<string, readonly TextSetting[]> {
+  const all: TextSetting[] = [
+    ...externalServicesOf(plan).map(({ origin, url }) => ({
+      group: 'externalUrls',
+      key: camel(origin.key),
+      description: 'Base URLs of external services.',
+      pattern: URL_PATTERN,
+      value: url,
+      example: EXAMPLE_URL,
+    })),
+    ...externalSecretsOf(plan).map(({ secret, code }) => ({
+      group: 'externalSecrets',
+      key: camel(secret),
+      description: 'ARNs of the secrets with their API keys, in the region of the callers.',
+      pattern: `^arn:aws:secretsmanager:[a-z0-9-]+:${SECRET_PATTERN}`,
+      example: exampleSecret(code),
+    })),
+    ...plan.regions.flatMap(authenticationInputsOf).map((input) => ({ ...input, key: camel(input.origin.key) })),
+  ];
+  return groupBy(all, ({ group }) => group);
+}
+
+/** The entries of each group. Values that the design does not have are empty, or examples. */
+export function textContext(plan: Plan, missing: 'empty' | 'examples'): Record<string, (readonly [key: string, value: string])[]> {
+  const entry = ({ key, value, example }: TextSetting): readonly [string, string] => [key, value ?? (missing === 'empty' ? '' : example)];
+  return Object.fromEntries([...textSettingsOf(plan)].map(([group, settings]) => [group, settings.map(entry)]));
+}

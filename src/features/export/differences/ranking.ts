@@ -1,0 +1,47 @@
+// The order in which every host shows the differences of an export.
+import type { Harm, PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import type { DataLoss } from '../edits/losses.js';
+import type { Consequence } from './consequence.js';
+
+const HARMS: readonly Harm[] = ['exposure', 'data', 'outage', 'cost'];
+
+/** Entries with the same harm keep their order. */
+export function byHarm<T extends { readonly harm?: Harm }>(all: readonly T[]): T[] {
+  const rank = ({ harm = 'outage' }: T): number => HARMS.indexOf(harm);
+  return all.toSorted((a, b) => rank(a) - rank(b));
+}
+
+export type Difference =
+  | (DataLoss & { readonly is: 'loss'; readonly harm: Harm })
+  | (Consequence & { readonly is: 'consequence' })
+  | (PlanNote & { readonly is: 'warning' });
+
+interface Differences {
+  readonly consequences?: readonly Consequence[];
+  readonly losses: readonly DataLoss[];
+  readonly warnings: readonly PlanNote[];
+  readonly notes: readonly string[];
+}
+
+/** The losses, consequences and warnings in one list. A warning that is also a consequence appears once. */
+export function rankedDifferences({ consequences = [], losses, warnings }: Differences): Difference[] {
+  const others = warnings.filter(({ component, message }) => !isAmong(consequences, component, message));
+  return byHarm<Difference>([
+    ...losses.map((each) => ({ ...each, is: 'loss', harm: 'data' }) as const),
+    ...consequences.map((each) => ({ ...each, is: 'consequence' }) as const),
+    ...others.map((each) => ({ ...each, is: 'warning' }) as const),
+  ]);
+}
+
+/** The notes that `rankedDifferences` lacks. */
+export function furtherNotes({ consequences = [], warnings, notes }: Differences): string[] {
+  const warned = new Set(warnings.map(({ component, message }) => `${component}: ${message}`));
+  return notes.filter((note) => {
+    const colon = note.indexOf(': ');
+    return !warned.has(note) && !isAmong(consequences, note.slice(0, colon), note.slice(colon + 2));
+  });
+}
+
+function isAmong(consequences: readonly Consequence[], component: string, message: string): boolean {
+  return consequences.some((each) => each.message.endsWith(`: ${message}`) && each.message.includes(`\`${component}\``));
+}

@@ -1,0 +1,45 @@
+// Finds each protection in the objects of the clusters.
+import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
+import { isExisting } from '../../../catalogue/contracts/existing.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
+import { isKind, type Architecture } from '../../../model/index.js';
+import { isProxy, refused, type Coverage, type Protection, type Protects } from '../protections/stated.js';
+import type { Entry } from './entry.js';
+import type { Site } from './site.js';
+import { wantsTls } from './stores/store.js';
+
+export function protectsInClusters(design: Architecture, sites: readonly Site[]): Protects {
+  const running = sites.flatMap(({ workloads, stores, volumes, spark, telemetry }) =>
+    [workloads, stores, volumes, spark, telemetry.tools].flat(),
+  );
+  return (protection) => {
+    const { name } = protection;
+    // A topic has the protections of its brokers.
+    const component = sharedBrokers(protection.component, (id) => componentAt(design, id)) ?? protection.component;
+    if (isExisting(design, component)) return 'operator';
+    const entry = sites.flatMap(({ entries }) => entries).find(({ id }) => id === component.id);
+    if (entry) return inEntry(protection, entry);
+    const isBypassed = (isProxy(component) && !isKind(component, 'cdn')) || isKind(component, 'backup');
+    if (!isBypassed && !running.some(({ id }) => id === component.id)) return 'operator';
+    if (name === 'private' || name === 'ingestion_limit') return 'export';
+    if (isBypassed) return refused(protection, 'the cluster has no object for the component');
+    if (name === 'at_rest') return refused(protection, 'the storage class decides on it. Choose one that encrypts');
+    if (name !== 'in_transit') return refused(protection, 'its objects in Kubernetes have no such setting');
+    const runner = engineOfComponent(component)?.kubernetes;
+    if (runner !== 'CloudNativePG' && runner !== 'Strimzi') return refused(protection, 'its pods have no certificates. Use a service mesh');
+    return wantsTls(component) ? 'export' : refused(protection, `the \`encryption\` of \`${component.id}\` decides on it`);
+  };
+}
+
+function inEntry(protection: Protection, { layer }: Entry): Coverage {
+  const { name, component } = protection;
+  const { tls } = component.properties;
+  // It stores nothing.
+  if (name === 'at_rest') return 'export';
+  const isEncryption = name === 'tls' || name === 'in_transit';
+  if (layer === 'l4')
+    return isEncryption && tls === 'passthrough' ? 'export' : refused(protection, 'a LoadBalancer Service only forwards connections');
+  if (name === 'tls' && tls !== 'terminate') return refused(protection, 'its Gateway ends TLS, and forwards plain text');
+  return isEncryption ? 'export' : refused(protection, 'it depends on the implementation of the Gateway. Add a policy of yours');
+}

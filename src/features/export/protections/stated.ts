@@ -1,0 +1,96 @@
+// The protections that a design states. A target must account for each one, so a protection that it does not know is refused.
+import { isExisting } from '../../../catalogue/contracts/existing.js';
+import { isSet } from '../../../catalogue/contracts/stated.js';
+import { isKind, type Architecture, type Component, type Value } from '../../../model/index.js';
+import { isApplication } from '../software.js';
+
+interface Definition {
+  /** Default: the name of the protection. */
+  readonly property?: string;
+  /** The values that protect. Default: all but `none` and `off`. */
+  readonly values?: readonly Value[];
+  /** True if the code of a server provides it, when the server states it. */
+  readonly isInProgram?: true;
+  /** True if it prevents a loss of data. The others prevent an exposure. */
+  readonly keepsData?: true;
+}
+
+/** The most serious is first. */
+const DEFINITIONS = {
+  private: { property: 'public', values: [false] },
+  authentication: { isInProgram: true },
+  authorization: { isInProgram: true },
+  mfa: {},
+  tls: { isInProgram: true },
+  in_transit: { property: 'encryption', values: ['in_transit', 'both'] },
+  at_rest: { property: 'encryption', values: ['at_rest', 'both'] },
+  client_side_encryption: {},
+  firewall: { property: 'mode', values: ['block'] },
+  validate_requests: { isInProgram: true },
+  rate_limit: { isInProgram: true },
+  connection_limit: {},
+  socket_limit: { isInProgram: true },
+  concurrency_limit: {},
+  ingestion_limit: {},
+  shed: {},
+  immutable: { keepsData: true },
+  versioning: { keepsData: true },
+} as const satisfies Record<string, Definition>;
+
+export type ProtectionName = keyof typeof DEFINITIONS;
+
+export interface Protection {
+  readonly component: Component;
+  readonly name: ProtectionName;
+  readonly property: string;
+  /** As in a message: `` `authentication: oidc` ``. */
+  readonly text: string;
+  readonly harm: 'exposure' | 'data';
+}
+
+/** The provider of a protection. `program` is the user's code, and `operator` runs a component outside the export. `refusal` has whole sentences. */
+export type Coverage = 'export' | 'program' | 'operator' | { readonly refusal: string };
+
+/** The answer of a target. Null for a component of a kind that the target is not about. */
+export type Protects = (protection: Protection) => Coverage | null;
+
+export interface CoveredProtection extends Protection {
+  readonly coverage: Coverage;
+}
+
+/** `reason` is a clause, which further sentences can follow. */
+export function refused({ text }: Protection, reason: string): Coverage {
+  return { refusal: `${text} is not exported, because ${reason}.` };
+}
+
+/** True for a component that callers bypass when an export leaves it out. */
+export function isProxy(component: Component): boolean {
+  return ['load_balancer', 'api_gateway', 'waf', 'cdn'].some((kind) => isKind(component, kind));
+}
+
+export function protectionsOf(design: Architecture, protects: Protects): CoveredProtection[] {
+  const components = design.components.filter((each) => isKind(each, 'placed') || isKind(each, 'backup'));
+  return (Object.entries(DEFINITIONS) as [ProtectionName, Definition][]).flatMap(([name, definition]) =>
+    components.flatMap((component): CoveredProtection | [] => {
+      const protection = stated(component, name, definition);
+      const coverage = protection && protects(protection);
+      if (!protection || !coverage) return [];
+      const isInCode = name === 'client_side_encryption' || (definition.isInProgram && isApplication(component));
+      return { ...protection, coverage: isInCode && !isExisting(design, component) ? 'program' : coverage };
+    }),
+  );
+}
+
+function stated(component: Component, name: ProtectionName, { property = name, values, keepsData }: Definition): Protection | null {
+  const value = component.properties[property];
+  // A WAF blocks unless the design says otherwise.
+  if (value === undefined || !(name === 'firewall' ? isKind(component, 'waf') : isSet(component, property))) return null;
+  if (values ? !values.includes(value) : value === 'none' || value === false) return null;
+  return { component, name, property, text: textOf(name, property, value), harm: keepsData ? 'data' : 'exposure' };
+}
+
+function textOf(name: ProtectionName, property: string, value: Value): string {
+  if (property === 'encryption') return `\`encryption\` ${name.replace('_', ' ')}`;
+  if (value === false) return `\`${property}: off\``;
+  return typeof value === 'string' ? `\`${property}: ${value}\`` : `\`${property}\``;
+}

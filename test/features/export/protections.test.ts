@@ -1,0 +1,99 @@
+import { describe, expect, test } from 'vitest';
+import { exportDesign } from '../../../src/api/export.js';
+import { furtherNotes, rankedDifferences } from '../../../src/features/export/differences/ranking.js';
+import { reconcile, type ExportTarget } from '../../../src/features/export/index.js';
+import { design, FLAT } from './design.js';
+
+async function exported(text: string, target: ExportTarget = 'terraform', previous = target === 'terraform' ? FLAT : null) {
+  const result = exportDesign({ architecture: await design(`users u { rate: 5/s }  app_server app\n${text}`) }, { target, previous });
+  return {
+    ...result,
+    file: (name: string) => result.files.find(({ path }) => path === name)?.text ?? '',
+    refusals: result.consequences!.filter(({ about }) => about === 'protection').map(({ message }) => message),
+  };
+}
+
+describe('A gateway with OIDC and without an identity provider', () => {
+  const text = 'api_gateway door { authentication: oidc  authorization: scopes  rate_limit: 500/s }  flow f { u -> door -> app }';
+
+  test('has required variables in Terraform', async () => {
+    const { file, refusals } = await exported(text);
+    expect(file('edge.tf').match(/authorization_type += .*/g)).toEqual([expect.stringContaining('"JWT"')]);
+    for (const name of ['door_token_issuer', 'door_token_audience', 'door_token_scopes']) {
+      expect(file('edge.tf')).toContain(`var.${name}`);
+      expect(new RegExp(`variable "${name}" \\{[^]*?\\n\\}`).exec(file('variables.tf'))![0]).not.toContain('default');
+    }
+    expect(refusals).toEqual([]);
+  });
+
+  test('has empty settings in the CDK, which it rejects', async () => {
+    const { file } = await exported(text, 'cdk');
+    const empty = { door: '' };
+    expect(JSON.parse(file('cdk.json'))).toMatchObject({ context: { tokenIssuers: empty, tokenAudiences: empty, tokenScopes: empty } });
+    expect(file('lib/config.ts')).toContain('tokenIssuers: /^https:\\/\\/\\S+$/');
+  });
+});
+
+test.each([
+  ['cdn c  load_balancer x { authentication: oidc }  flow f { u -> c -> x -> app }', 'under the host name of `c`'],
+  ['cdn c  load_balancer x { authentication: mtls }  flow f { u -> c -> x -> app }', 'end at `c`'],
+  ['cdn c  load_balancer x { rate_limit: 9/s per client }  flow f { u -> c -> x -> app }', 'can forge'],
+  ['load_balancer x { rate_limit: 5/min per client }  flow f { u -> x -> app }', '10 requests in 60 s'],
+  ['waf x { rate_limit: 9/s }  load_balancer b { rate_limit: 90/s }  flow f { u -> x -> b -> app }', '5400 requests in 60 s'],
+  ['waf x  load_balancer b { layer: l4 }  flow f { u -> x -> b -> app }', 'cannot check the requests of `b`'],
+  ['waf x  api_gateway g  function fn  flow f { u -> x -> g -> fn }', 'cannot check the requests of `g`'],
+  ['waf x { public: off }  load_balancer b { public: on }  flow f { u -> x -> b -> app }', 'the public `b`'],
+  ['api_gateway x { public: off  authentication: oidc }  flow f { u -> x -> app }', 'only one authorizer'],
+  ['api_gateway x { rate_limit: 9/s }  function fn  flow f { route: "GET /a/:id"  u -> x -> fn }', 'each route'],
+  ['load_balancer x { public: off  encryption: in_transit }  flow f { u -> x -> app }', 'Write `tls: terminate`'],
+  ['load_balancer b  app_server x { encryption: in_transit }  flow f { u -> b -> x }', '`tls: reencrypt`'],
+  ['kind strict extends api_gateway { validate_requests: on }  strict x  flow f { u -> x -> app }', '`validate_requests`'],
+])('AWS refuses %s', async (text, reason) => {
+  const { refusals } = await exported(text);
+  expect(refusals).toEqual([expect.stringContaining(reason)]);
+  expect(refusals[0]).toMatch(/^`x`: /);
+});
+
+test.each([
+  'waf x { rate_limit: 9/s per client }  cdn c  load_balancer b  flow f { u -> x -> c -> b -> app }',
+  'waf x { rate_limit: 9/s per client }  api_gateway g  flow f { u -> x -> g -> app }',
+  'load_balancer b { tls: reencrypt }  app_server x { encryption: both }  flow f { u -> b -> x }',
+  'kind small extends function { concurrency_limit: 3 }  small x  app -> x',
+])('AWS has %s', async (text) => {
+  expect((await exported(text)).refusals).toEqual([]);
+});
+
+test('protections of programs and of existing components are named', async () => {
+  const { notes, refusals, file } = await exported(`
+    load_balancer b { existing: on  connection_limit: 9 }  web_server web { authentication: oidc }  flow f { u -> b -> web }`);
+  expect(refusals).toEqual([]);
+  expect(notes.join('\n')).toMatch(
+    /Your programs must .* `authentication: oidc` of `web`\.\n.*outside this export .* `connection_limit` of `b`/,
+  );
+  expect(file('README.md')).toMatch(/`authentication: oidc` +\| `web` +\| Your program/);
+});
+
+test('differences are ranked: exposure, loss of data, outage, cost', async () => {
+  const { files, kept } = await exported('sql_database db  app -> db', 'terraform', null);
+  const { manifest } = reconcile(files, null, new Map(), { kept });
+  const edited = await exported(
+    'load_balancer b { connection_limit: 900 }  u -> b -> app  flow f { u -> app }',
+    'terraform',
+    manifest.text,
+  );
+  expect([...new Set(rankedDifferences(edited).map(({ harm = 'outage' }) => harm))]).toEqual(['exposure', 'data', 'outage', 'cost']);
+  expect(edited.file('README.md')).toContain('## As deployed\n\n- **Warning.** `b`: `connection_limit` is not exported');
+  expect(furtherNotes(edited).join()).not.toContain('connection_limit');
+});
+
+test('the README names an expectation that fails as designed too', async () => {
+  const { file } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1us');
+  expect(file('README.md')).toContain('`mean(f) < 1us` fails as designed, and fails as deployed');
+});
+
+test.each(['kubernetes', 'compose'] as const)('%s says that it is not judged', async (target) => {
+  const { file, consequences } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1s', target);
+  expect(consequences).toMatchObject([{ about: 'unknown', isBlocking: true }]);
+  expect(file('README.md')).toContain('1 expectation is not known as deployed');
+  expect(file('README.md')).not.toContain('None.');
+});
