@@ -39,6 +39,12 @@ export interface PreviousExport {
   readonly extras?: readonly string[];
   /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
   readonly sizes?: readonly string[];
+  /** The Kubernetes namespace. It stays the same when the architecture is renamed. */
+  readonly namespace?: string;
+  /** The regions with a Kubernetes cluster. */
+  readonly clusters?: readonly string[];
+  /** The Kubernetes objects of each loss that the user has not accepted. The oldest is first. */
+  readonly lost?: readonly string[];
 }
 
 /** A resource with a price that version 0.1 exported without a need of the design. */
@@ -105,11 +111,15 @@ export function readPreviousExport(value: unknown): PreviousExport {
     .map(readRevision)
     .filter((revision) => revision.length > 0);
   const { home, project, system, unbuilt, environment, extras, sizes, networks, modules } = Object(value) as Record<string, unknown>;
+  const { namespace, clusters, lost } = Object(value) as Record<string, unknown>;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),
     ...(typeof system === 'string' && { system }),
     ...(Array.isArray(unbuilt) && { unbuilt: unbuilt.filter(isKey) }),
+    ...(typeof namespace === 'string' && /^[a-z][a-z0-9-]{0,62}$/.test(namespace) && { namespace }),
+    ...(Array.isArray(clusters) && { clusters: textsOf(value, 'clusters', /^[a-z0-9-]+$/) }),
+    ...(Array.isArray(lost) && { lost: textsOf(value, 'lost', /^[\w./ -]+$/) }),
     home: isKey(home) ? home : null,
     components: components.filter(({ key }, index) => components.findIndex((each) => each.key === key) === index),
     stores: readStores(entriesOf(value, 'stores')),

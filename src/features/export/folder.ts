@@ -1,7 +1,7 @@
 import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
 import type { ExportFile, ExportFolder } from './files.js';
 import { ownerOf, type DesignFile } from './folder-owner.js';
-import { completed, MANIFEST, newerManifest, otherEnvironment, pathsIn } from './manifest.js';
+import { completed, MANIFEST, newerManifest, otherEnvironment, pathsIn, withTexts } from './manifest.js';
 import { isSafePath } from './paths.js';
 import { pathsToRead, reconcile, type ReconcileOptions, type Reconciliation } from './reconcile.js';
 import { ExportRefused, inTurn, isLocked, type Holder } from './export-lock.js';
@@ -45,7 +45,8 @@ export async function exportInto<E extends Exportable>(
     const owner = options.design && !options.force ? await ownerOf(previous, options.design) : null;
     if (owner?.is === 'other')
       throw new ExportRefused(`this folder belongs to ${owner.name}; choose another folder for ${options.source ?? 'this design'}`);
-    const exported = await make(completed(previous, await textsOf(folder, pathsIn(previous))));
+    const texts = await textsOf(folder, pathsIn(previous));
+    const exported = await make(withTexts(completed(previous, texts), texts));
     const refusal = otherEnvironment(previous, exported.environment);
     if (refusal !== null) throw new ExportRefused(refusal);
     const preview = await compare(folder, exported, previous, options);

@@ -106,7 +106,7 @@ function filesFor(
     case 'compose':
       return composeFiles(architecture, previous);
     case 'kubernetes':
-      return kubernetesFiles(architecture, previous);
+      return kubernetesFiles(architecture, previous, decisions);
     case 'monitoring':
       return monitoringFiles(architecture);
     case 'k6':

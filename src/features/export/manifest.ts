@@ -124,6 +124,24 @@ export function pathsIn(manifest: string | null): string[] {
   return [...new Set([...filesIn(value).keys(), ...filesIn(field(value, 'next')).keys()])];
 }
 
+/** The exported texts in a manifest, by path. */
+export function textsIn(manifest: string | null): Map<string, string> {
+  return new Map([...filesIn(parsed(manifest))].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
+}
+
+/** Version 0.1 stored neither texts nor names for Compose and Kubernetes. This adds the texts of the folder, which can have edits of a user. */
+export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
+  const value = parsed(manifest);
+  const entries = [...filesIn(value)];
+  if (keptOf(value) !== null || entries.every(([, { text }]) => text !== null)) return manifest;
+  const files = entries.map(([path, { sha256: hash, text }]) => ({
+    path,
+    sha256: hash,
+    lines: (text ?? current.get(path))?.split(/\r?\n/),
+  }));
+  return JSON.stringify({ ...(value as object), files });
+}
+
 /**
  * Completes the manifest of an interrupted export that had written all its files, because a user can have applied them. Any other manifest is
  * returned unchanged.

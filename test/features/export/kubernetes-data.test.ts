@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { exported, find } from './cluster.js';
 
-const RELEASED = readFileSync('test/compatibility/0.2/project/kubernetes/.spandrel.json', 'utf8');
+/** Without its texts, whose objects belong to another design. */
+const RELEASED = JSON.stringify(
+  JSON.parse(readFileSync('test/compatibility/0.2/project/kubernetes/.spandrel.json', 'utf8')),
+  (key, value: unknown) => (key === 'lines' ? undefined : value),
+);
 const STORES = `app_server api
   key_value_store locks { replicas: 5  storage: 4GiB  election_timeout: 300ms }
   search_engine texts { engine: solr  nodes: 4  shards: 6  replicas: 2  heap: 3GiB  storage: 70GiB  refresh_interval: 5s }

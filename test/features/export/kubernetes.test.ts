@@ -153,11 +153,11 @@ describe('A Kubernetes export', () => {
     });
     const api = find(cluster, 'Deployment', 'api', 'spec.template.spec.containers.0');
     expect(at(api, 'env')).toEqual([
-      { name: 'PAGES_PASSWORD', valueFrom: { secretKeyRef: { name: 'passwords', key: 'PAGES_PASSWORD' } } },
+      { name: 'PAGES_PASSWORD', valueFrom: { secretKeyRef: { name: 'secret--pages-password', key: 'PAGES_PASSWORD' } } },
       { name: 'ORDERS_PASSWORD', valueFrom: { secretKeyRef: { name: 'orders-app', key: 'password' } } },
     ]);
     expect(parse(cluster.files.get('kustomization.yaml') ?? '')).toMatchObject({
-      secretGenerator: [{ name: 'passwords', envs: ['secrets.env'] }],
+      secretGenerator: [{ name: 'passwords', envs: ['secrets.env'] }, { name: 'secret--pages-password' }],
       images: [{ name: 'web' }, { name: 'api' }, { name: 'lonely' }],
     });
     expect(cluster.files.get('secrets.env.example')).toBe('PAGES_PASSWORD=\n');

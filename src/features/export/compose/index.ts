@@ -1,13 +1,12 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { trafficOf } from '../../../catalogue/aws-plan/traffic.js';
 import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { Keys, kebab } from '../../../catalogue/aws-resources/names.js';
-import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
 import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
-import { deploymentName, readmeTitle } from '../environment.js';
+import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { markdownSentence, table } from '../markdown.js';
 import { programEnvironment } from './program.js';
@@ -20,6 +19,7 @@ import { LISTEN } from './haproxy.js';
 import { proxyOf } from './proxy.js';
 import { containerOf, type ComponentContainer, type ComposeService } from './services.js';
 import { keptOnVolumes } from './earlier-folder.js';
+import { withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
 import type { Project } from './project.js';
 import { addSpark } from './spark.js';
 import { addStorage } from './storage.js';
@@ -35,15 +35,14 @@ const PORTS_PER_ENVIRONMENT = 100;
 const NOT_RUNNING = ['place', 'source', 'fact'];
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
-export function composeFiles(
-  architecture: Architecture,
-  previous: string | null,
-): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport } {
-  const keys = new Keys();
+export function composeFiles(architecture: Architecture, previous: string | null): ComposeExport {
+  return withKeptNames(architecture, previous, (names) => projectFiles(architecture, previous, names));
+}
+
+function projectFiles(architecture: Architecture, previous: string | null, { projectName, hosts }: ComposeNames): ComposeExport {
   const graph = callGraph(architecture);
   const notes: string[] = [];
   const byId = new Map(architecture.components.map((component) => [component.id, component]));
-  const hosts = new Map(architecture.components.map(({ id }) => [id, kebab(keys.take(id))]));
   const containers = new Map<string, ComponentContainer>();
   const find = (id: string): Component | null => byId.get(id) ?? null;
   for (const component of architecture.components) {
@@ -198,7 +197,7 @@ export function composeFiles(
         path: 'docker-compose.yml',
         text: yaml({
           // Without a name, Compose names containers and volumes after the folder.
-          ...(architecture.environment !== undefined && { name: deploymentName(architecture) }),
+          ...(architecture.environment !== undefined && { name: projectName }),
           services,
           ...(Object.keys(volumes).length > 0 ? { volumes } : {}),
         }),

@@ -1,22 +1,101 @@
 import { slug } from '../../../catalogue/aws-resources/names.js';
-import { keptIn, pathsIn } from '../manifest.js';
-import { MONITORS, type Site } from './site.js';
-import type { Context } from './stores/store.js';
+import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { keptIn, pathsIn, textsIn } from '../manifest.js';
+import type { Software } from '../software.js';
+import { clustersIn, inventoryOf, replicasOf, type AppliedText } from './inventory.js';
+import { MONITORS, secretsOf, type Site } from './site.js';
+import { singlePod } from './stores/single-pod.js';
+import type { Context, OperatedStore } from './stores/store.js';
+import type { Workload } from './workload.js';
 
-/** The state of a folder that version 0.2 or earlier has exported. These versions ran fewer components in the cluster, and listed no `extras`. */
+/** The last export into a folder, and the settings that the next one keeps. Version 0.2 and earlier ran fewer components in the cluster, and listed no `extras`. */
 export class EarlierFolder {
   /** The entries for the next manifest. */
   readonly extras: string[] = [];
+  /** Names of the components whose earlier objects have a warning of their own. */
+  readonly announced = new Set<string>();
+  readonly kept: PreviousExport;
+  readonly paths: readonly string[];
+  readonly clusters: readonly string[];
+  readonly objects: readonly AppliedText[];
+  readonly namespace: string;
   private readonly previous: readonly string[] | undefined;
-  private readonly paths: readonly string[];
+  private readonly texts: ReadonlyMap<string, string>;
 
-  constructor(manifest: string | null) {
-    this.previous = keptIn(manifest).extras;
+  /** `namespace` is that of a first export. The components `notDeployed` keep nothing. */
+  constructor(
+    manifest: string | null,
+    namespace: string,
+    private readonly notDeployed: readonly string[] = [],
+  ) {
+    this.kept = keptIn(manifest);
+    this.previous = this.kept.extras;
     this.paths = pathsIn(manifest);
+    this.texts = textsIn(manifest);
+    this.clusters = this.kept.clusters ?? clustersIn(this.texts);
+    this.objects = inventoryOf(this.texts, this.clusters, namespace);
+    this.namespace = this.kept.namespace ?? this.objects[0]?.namespace ?? namespace;
+  }
+
+  /** The single pod with the data of a store. Only version 0.1, which had no PodMonitors, created them. */
+  keptPod(software: Software, context: Context): OperatedStore | null {
+    const { id, name } = context.named;
+    if (this.notDeployed.includes(id)) return null;
+    const entry = `${slug(name)}=pod`;
+    if (!(this.previous?.includes(entry) ?? !this.paths.some((path) => path.endsWith(`${MONITORS}.yaml`)))) return null;
+    const cluster = this.objects.find(({ owner }) => owner === name)?.cluster;
+    const text = cluster === undefined ? undefined : this.texts.get(`${this.clusters.length > 1 ? `${cluster}/` : ''}${name}.yaml`);
+    const store = text === undefined ? null : singlePod(text, software, context);
+    if (!store) return null;
+    this.extras.push(entry);
+    context.note(
+      `It stays the single pod of an earlier export, and its properties change nothing. To give its callers a new, empty store, dump its data, delete \`${entry}\` from .spandrel.json and export again.`,
+      'kept',
+    );
+    return store;
+  }
+
+  /** True if all pods keep reading one Secret, because other names would restart them. Folders with separate Secrets list their clusters. */
+  sharesSecret(sites: readonly Site[], note: Context['note']): boolean {
+    const entry = 'passwords=shared';
+    const hasKeptPods = sites.some(({ stores }) => stores.some(({ keptFile }) => keptFile));
+    const wasShared = this.kept.clusters ? this.previous?.includes(entry) : this.paths.some((path) => path.endsWith('secrets.env.example'));
+    if (!wasShared && !hasKeptPods) return false;
+    this.extras.push(entry);
+    if (!hasKeptPods && sites.some((site) => secretsOf(site).length > 1))
+      note(
+        `A change in \`secrets.env\` restarts all pods that read any of its keys, as in earlier exports. To restart only those of the changed key, delete \`${entry}\` from .spandrel.json and export again. That restarts them once.`,
+      );
+    return true;
+  }
+
+  /** A Deployment that gets an autoscaler keeps `replicas`, because Kubernetes sets a removed field to 1. */
+  withHeldReplicas(workload: Workload, { note }: Context): Workload {
+    const { name, scaling } = workload;
+    if (!scaling || this.notDeployed.includes(workload.id)) return workload;
+    const find = (type: string): AppliedText | undefined => this.objects.find((each) => each.type === type && each.name === name);
+    const entry = `${slug(name)}=replicas`;
+    const deployment = find('deployment.apps');
+    if (!deployment || replicasOf(deployment) <= 1) return workload;
+    if (find('horizontalpodautoscaler.autoscaling') && !this.previous?.includes(entry)) return workload;
+    const heldReplicas = Math.max(scaling.min, Math.min(scaling.max, replicasOf(deployment)));
+    const target = `-n ${this.namespace} deployment/${name}`;
+    this.extras.push(entry);
+    note(
+      [
+        `Its Deployment keeps \`replicas: ${heldReplicas}\`, because Kubernetes would drop to one pod without the field. Later applies reset its autoscaler, or conflict with it, until you hand the field over.`,
+        `After this apply, run \`kubectl annotate ${target} kubectl.kubernetes.io/last-applied-configuration-\`.`,
+        `If you apply server-side and it still has ${heldReplicas} pods, also run \`kubectl scale ${target} --current-replicas=${heldReplicas} --replicas=${heldReplicas + 1}\`.`,
+        `Then delete \`${entry}\` from .spandrel.json, export and apply.`,
+      ].join(' '),
+      'action',
+    );
+    return { ...workload, heldReplicas };
   }
 
   /** True if an etcd or a Solr stays outside the cluster. Version 0.1, which had no PodMonitors, ran them inside. */
   keepsOutside({ named, note }: Context): boolean {
+    if (this.notDeployed.includes(named.id)) return false;
     const entry = `${slug(named.name)}=outside`;
     if (!(this.previous?.includes(entry) ?? this.paths.some((path) => path.endsWith(`${MONITORS}.yaml`)))) return false;
     this.extras.push(entry);
@@ -49,7 +128,7 @@ export class EarlierFolder {
 /** Warnings for a folder of version 0.1, which ran each store as a single pod and had no PodMonitors. */
 export function migrationNotes({ folder, stores, external }: Site, previous: readonly string[]): string[] {
   if (previous.includes(`${folder}${MONITORS}.yaml`)) return [];
-  return [...stores, ...external]
+  return [...stores.filter(({ keptFile }) => !keptFile), ...external]
     .filter(({ name }) => previous.includes(`${folder}${name}.yaml`))
     .map(
       ({ id, name }) =>

@@ -1,7 +1,7 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { existingService } from './existing.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';
-import { Keys, kebab, slug } from '../../../catalogue/aws-resources/names.js';
+import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
 import { fileName } from '../../../catalogue/aws-resources/origin.js';
 import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
 import { trafficOf, type Traffic } from '../../../catalogue/aws-plan/traffic.js';
@@ -9,14 +9,13 @@ import { isDomain } from '../../../catalogue/kinds/edge/dns/domain-name.js';
 import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
-import { deploymentName } from '../environment.js';
-import type { ExportFile } from '../files.js';
+import type { Decisions } from '../edits/assessment.js';
 import { emitsMetrics, isApplication, isVolume, softwareOf } from '../software.js';
 import { selector, type KubernetesObject, type Named, type Variables } from './objects.js';
 import { entryTargets, type Entry } from './entry.js';
 import { ACCESS } from './policies.js';
 import { addsPods, withAdditions, type BasicSite } from './additions.js';
-import { EarlierFolder, migrationNotes } from './earlier-folder.js';
+import { migrationNotes, type EarlierFolder } from './earlier-folder.js';
 import { programEnvironment } from './program.js';
 import { readme } from './readme.js';
 import { cronJob } from './schedule.js';
@@ -33,8 +32,8 @@ import { application, cache, type WorkloadContext } from './workloads.js';
 import { layerOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
 import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
 import { KeptSizes } from '../../../catalogue/aws-plan/kept-sizes.js';
-import { keptIn, pathsIn } from '../manifest.js';
-import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { afterLastExport, type KubernetesExport } from './second-apply.js';
+import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
 
 /** Kinds without a Kubernetes object, with the reason. */
 const OMITTED_KINDS: readonly (readonly [kind: string, why: string])[] = [
@@ -48,39 +47,42 @@ const OMITTED_KINDS: readonly (readonly [kind: string, why: string])[] = [
 /** Kinds of components that run nothing. */
 const NOT_RUNNING = ['place', 'source', 'fact'];
 
-/** Names of files and policies of the export itself. */
-const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
-
 /** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `manifest` is that of the last export. */
-export function kubernetesFiles(
-  architecture: Architecture,
-  manifest: string | null,
-): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport } {
-  const previous = pathsIn(manifest);
+export function kubernetesFiles(architecture: Architecture, manifest: string | null, decisions: Decisions): KubernetesExport {
+  return afterLastExport(architecture, manifest, decisions, (earlier, names) => manifestsOf(architecture, earlier, names));
+}
+
+function manifestsOf(architecture: Architecture, earlier: EarlierFolder, names: ReadonlyMap<string, string>): KubernetesExport {
+  const { paths: previous, namespace } = earlier;
   const notes: string[] = [];
   const addNote = (component: string, message: string): void => {
     const note = `${component}: ${message}`;
     if (!notes.includes(note)) notes.push(note);
   };
   const wasExported = (key: string): boolean => previous.some((path) => `/${path}`.endsWith(`/${kebab(key)}.yaml`));
-  const sizes = new KeptSizes(keptIn(manifest).sizes, wasExported, addNote);
-  const earlier = new EarlierFolder(manifest);
-  const cluster = new Cluster(architecture, addNote, sizes, earlier);
+  const sizes = new KeptSizes(earlier.kept.sizes, wasExported, addNote);
+  const cluster = new Cluster(architecture, addNote, sizes, earlier, names);
   const sites = cluster.sites();
   if (sites.length === 0) {
     return { files: [], notes: [...notes, `${architecture.name}: No component runs in a cluster, so nothing is exported.`] };
   }
   const warnings = cluster.closedEntries(previous);
-  const namespace = deploymentName(architecture);
+  for (const { component } of warnings) earlier.announced.add(names.get(component) ?? '');
+  const sharesSecret = earlier.sharesSecret(sites, (message) => {
+    addNote(architecture.name, message);
+  });
   return {
-    files: [...sites.flatMap((site) => siteFiles(site, namespace)), { path: 'README.md', text: readme(architecture, sites, notes) }],
+    files: [
+      ...sites.flatMap((site) => siteFiles(site, namespace, sharesSecret)),
+      { path: 'README.md', text: readme(architecture, sites, notes, namespace) },
+    ],
     notes: [
       ...sites.flatMap((site) => migrationNotes(site, previous)),
       ...warnings.map(({ component, message }) => `${component}: ${message}`),
       ...notes,
     ],
     warnings: [...warnings, ...cluster.warnings],
-    kept: { ...NO_PREVIOUS_EXPORT, sizes: sizes.entries(), extras: earlier.extras },
+    kept: { ...NO_PREVIOUS_EXPORT, sizes: sizes.entries(), extras: earlier.extras, clusters: sites.map(({ region }) => region) },
   };
 }
 
@@ -88,7 +90,6 @@ class Cluster {
   /** The notes that are also warnings. */
   readonly warnings: PlanNote[] = [];
   private readonly byId: ReadonlyMap<string, Component>;
-  private readonly names: ReadonlyMap<string, string>;
   private readonly traffic: Traffic;
   private readonly workloads = new Map<string, Workload>();
   private readonly stores = new Map<string, OperatedStore>();
@@ -103,11 +104,9 @@ class Cluster {
     private readonly note: (component: string, message: string) => void,
     private readonly sizes: KeptSizes,
     private readonly earlier: EarlierFolder,
+    private readonly names: ReadonlyMap<string, string>,
   ) {
-    const keys = new Keys();
-    for (const name of OWN_NAMES) keys.reserve(name);
     this.byId = new Map(architecture.components.map((component) => [component.id, component]));
-    this.names = new Map(architecture.components.map(({ id }) => [id, kebab(keys.take(id))]));
     this.traffic = trafficOf(architecture);
     for (const component of architecture.components)
       if (isExisting(architecture, component) && !isVolume(component) && !this.brokersOf(component)) this.addExisting(component);
@@ -127,6 +126,7 @@ class Cluster {
     return regions.map((region, index) => {
       const site = withAdditions(this.siteOf(region, regions.length > 1), {
         architecture,
+        namespace: this.earlier.namespace,
         traffic,
         contextOf: (component) => this.contextOf(component),
         isHere: (id) => Math.max(0, regions.indexOf(this.regionOf(id))) === index,
@@ -148,7 +148,7 @@ class Cluster {
           .filter((path) => path.split('/').at(-1) === `${this.names.get(id) ?? ''}.yaml`)
           .map((path): PlanNote => ({
             component: id,
-            message: `It is private, but an earlier export has opened it to the internet, and \`kubectl apply\` deletes nothing. Run \`kubectl delete -n ${deploymentName(this.architecture)} -f ${path}\`, then delete that file.`,
+            message: `It is private, but an earlier export has opened it to the internet, and \`kubectl apply\` deletes nothing. Run \`kubectl delete -n ${this.earlier.namespace} -f ${path}\`, then delete that file.`,
             warning: 'action',
           })),
       );
@@ -192,7 +192,9 @@ class Cluster {
           calls: starts.map(({ name }) => name),
         })),
       ],
-      watched: [...workloads.filter(({ id, own }) => !own || instrumented.has(id)), ...stores].map(({ id }) => id),
+      watched: [...workloads.filter(({ id, own }) => !own || instrumented.has(id)), ...stores.filter(({ keptFile }) => !keptFile)].map(
+        ({ id }) => id,
+      ),
     };
   }
 
@@ -209,9 +211,11 @@ class Cluster {
   private build(component: Component): void {
     if (isEntry(component) || isVolume(component) || addsPods(component)) return;
     const brokers = this.brokersOf(component);
+    const context = this.contextOf(component);
     if (brokers) this.note(component.id, `It is a topic of \`${brokers.id}\`.`);
-    else if (isKind(component, 'external_service')) this.external.set(component.id, externalService(component, this.contextOf(component)));
-    else if (isApplication(component)) this.workloads.set(component.id, application(component, this.contextOf(component)));
+    else if (isKind(component, 'external_service')) this.external.set(component.id, externalService(component, context));
+    else if (isApplication(component))
+      this.workloads.set(component.id, this.earlier.withHeldReplicas(application(component, context), context));
     else this.addStore(component);
   }
 
@@ -221,7 +225,10 @@ class Cluster {
     const runner = engineOfComponent(component)?.kubernetes;
     const context = this.contextOf(component);
     const software = softwareOf(component, slug(context.named.name));
+    const isValkey = runner === 'pod' && component.properties.managed !== true;
+    const keptPod = software && !isValkey && this.earlier.keptPod(software, context);
     if (!software) this.noteOmitted(component);
+    else if (keptPod) this.stores.set(id, keptPod);
     else if (component.properties.managed === true) this.external.set(id, externalStore(component, software, context));
     else if (runner === 'CloudNativePG') this.stores.set(id, postgres(viewOf<'sql_database'>(component), context));
     else if (runner === 'Strimzi') this.stores.set(id, kafka(viewOf<'message_queue'>(component), context, this.topicsOf(component)));

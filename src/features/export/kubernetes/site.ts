@@ -7,6 +7,7 @@ import { podMonitor, ruleObjects } from './monitors.js';
 import { protectedFromPruning, type KubernetesObject } from './objects.js';
 import { imageEntry } from './program.js';
 import { callersOf, networkPolicies, type Party } from './policies.js';
+import { SECRET_KEYS, separateSecrets, SHARED_SECRET, withSeparateSecrets } from './secrets.js';
 import { SPARK_FIELDS, type SparkApplication } from './spark.js';
 import type { ExternalStore } from './stores/external.js';
 import type { OperatedStore, Operator } from './stores/store.js';
@@ -14,7 +15,7 @@ import { TELEMETRY_INPUTS } from './telemetry/buckets.js';
 import { telemetryFiles } from './telemetry/files.js';
 import type { Telemetry } from './telemetry/index.js';
 import type { Volume } from './volumes.js';
-import { objectsOf, PASSWORDS, type Workload } from './workload.js';
+import { objectsOf, type Workload } from './workload.js';
 
 /** The contents of the cluster of one region. */
 export interface Site {
@@ -40,12 +41,14 @@ export const MONITORS = 'pod-monitors';
 const FIELDS = 'kustomize-fields.yml';
 
 /** The keys that the user sets in `secrets.env`. */
-export function secretsOf({ workloads, stores, spark, telemetry }: Site): string[] {
-  return inputsOf([
-    ...[...workloads, ...spark].map(({ environment }) => environment),
-    ...stores.map(({ account }) => account),
-    ...telemetry.tools.map(({ inputs = {} }) => inputs),
-  ]);
+export function secretsOf(site: Site): string[] {
+  const kept = site.stores.flatMap(({ keptFile }) => keptFile?.secrets ?? []);
+  return [...new Set([...podSecretsOf(site), ...kept, ...inputsOf(site.telemetry.tools.map(({ inputs = {} }) => inputs))])];
+}
+
+/** The keys that the pods of the kustomization read. */
+function podSecretsOf({ workloads, stores, spark }: Site): string[] {
+  return inputsOf([...[...workloads, ...spark].map(({ environment }) => environment), ...stores.map(({ account }) => account)]);
 }
 
 export function operatorsOf({ stores, spark, telemetry }: Site): Operator[] {
@@ -53,16 +56,19 @@ export function operatorsOf({ stores, spark, telemetry }: Site): Operator[] {
 }
 
 /** The manifests of a site, with their kustomization. */
-export function siteFiles(site: Site, namespace: string): ExportFile[] {
+export function siteFiles(site: Site, namespace: string, sharesSecret: boolean): ExportFile[] {
   const { workloads, stores, entries, parties, spark, telemetry } = site;
   const alerts = ruleObjects({ name: 'missing-data' }, [['missing-data', missingDataRules(site.watched, [])]]);
+  const keptFiles = new Map(stores.flatMap(({ name, keptFile }) => (keptFile ? [[name, keptFile.text] as const] : [])));
+  const monitored = [...workloads, ...stores].filter(({ metricsPorts }) => metricsPorts.length > 0);
   const manifests = new Map<string, readonly KubernetesObject[]>([
     [
       'namespace',
       [
         namespaceObject(
           namespace,
-          operatorsOf(site).every(({ restricted }) => restricted),
+          operatorsOf(site).every(({ restricted }) => restricted) &&
+            [...keptFiles.values()].every((text) => text.includes('runAsNonRoot: true')),
         ),
       ],
     ],
@@ -74,13 +80,17 @@ export function siteFiles(site: Site, namespace: string): ExportFile[] {
     ...spark.map(({ name, objects }) => [name, objects] as const),
     ...telemetry.tools.map(({ name, objects = [] }) => [name, objects] as const),
     ['network-policies', [...networkPolicies(parties, entries, site.external), ...telemetry.policiesIn(namespace)]],
-    [MONITORS, [...[...workloads, ...stores].map((each) => podMonitor(each)), ...alerts, ...telemetry.monitors]],
+    [MONITORS, [...monitored.map((each) => podMonitor(each)), ...alerts, ...telemetry.monitors]],
   ]);
-  for (const [name, objects] of manifests) if (objects.length === 0) manifests.delete(name);
+  for (const [name, objects] of manifests) if (objects.length === 0 && !keptFiles.has(name)) manifests.delete(name);
   const forCharts = telemetry.tools.some(({ inputs }) => inputs)
     ? [{ name: TELEMETRY_INPUTS, envs: ['secrets.env'], options: { disableNameSuffixHash: true } }]
     : [];
   const secrets = secretsOf(site);
+  const { generators, replacements } = sharesSecret
+    ? { generators: [SHARED_SECRET], replacements: [] }
+    : separateSecrets(podSecretsOf(site));
+  const print = (object: KubernetesObject): string => yaml(replacements.length > 0 ? withSeparateSecrets(object) : object);
   const gatewayClass = { target: { kind: 'Gateway' }, patch: `- { op: replace, path: /spec/gatewayClassName, value: ${GATEWAY_CLASS} }` };
   const kustomization = {
     apiVersion: 'kustomize.config.k8s.io/v1beta1',
@@ -90,12 +100,14 @@ export function siteFiles(site: Site, namespace: string): ExportFile[] {
     resources: [...manifests.keys()].map((name) => `${name}.yaml`),
     images: [...workloads.filter(({ own }) => own), ...spark].map(imageEntry),
     ...(entries.some(({ layer }) => layer === 'l7') && { patches: [gatewayClass] }),
-    ...(secrets.length > 0 && { secretGenerator: [{ name: PASSWORDS, envs: ['secrets.env'] }, ...forCharts] }),
+    ...(secrets.length > 0 && { secretGenerator: [...generators, ...forCharts] }),
+    ...(replacements.length > 0 && { replacements: [{ path: SECRET_KEYS }] }),
     ...(spark.length > 0 && { configurations: [FIELDS] }),
   };
   return [
     { path: 'kustomization.yaml', text: yaml(kustomization) },
-    ...[...manifests].map(([name, objects]) => ({ path: `${name}.yaml`, text: objects.map(yaml).join('---\n') })),
+    ...[...manifests].map(([name, objects]) => ({ path: `${name}.yaml`, text: keptFiles.get(name) ?? objects.map(print).join('---\n') })),
+    ...(replacements.length > 0 ? [{ path: SECRET_KEYS, text: yaml(replacements) }] : []),
     ...telemetryFiles(telemetry),
     ...(spark.length > 0 ? [{ path: FIELDS, text: yaml(SPARK_FIELDS) }] : []),
     ...(secrets.length > 0

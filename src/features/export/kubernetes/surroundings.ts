@@ -6,6 +6,7 @@ import type { Context } from './stores/store.js';
 /** The design as one cluster sees it. */
 export interface Surroundings {
   readonly architecture: Architecture;
+  readonly namespace: string;
   readonly traffic: Traffic;
   readonly contextOf: (component: Component) => Context;
   /** True if a component belongs to this cluster. The first cluster also has those of the regions without one. */

@@ -1,4 +1,5 @@
 import { sha256 } from '../sha256.js';
+import { probeFields, updateFields, type Lifecycle } from './lifecycle.js';
 import { metadata, resources, selector, type KubernetesObject, type Mounts, type Named, type Running, type Variables } from './objects.js';
 
 /** The workload of a component: a program of the user, or a cache. */
@@ -10,13 +11,15 @@ export interface Workload extends Running {
   readonly appProtocol?: string | undefined;
   readonly args: readonly string[];
   readonly scaling: { readonly min: number; readonly max: number; readonly metrics: readonly object[]; readonly cooldown: number } | null;
+  /** The `replicas` of a Deployment whose new autoscaler has not taken the field over. */
+  readonly heldReplicas?: number;
   readonly environment: Variables;
   /** A second container that serves its metrics; null when it serves them itself. */
   readonly exporter: Pick<Workload, 'image' | 'args' | 'environment'> | null;
   /** The path of its data in the container, and the size of its volume; null without data. */
   readonly data: { readonly path: string; readonly size: string } | null;
   readonly mounts?: Mounts;
-  readonly probe: Probe;
+  readonly lifecycle: Lifecycle;
   /** Zones that its pods are spread over. `must` is set when the design gives the number. */
   readonly zones: { readonly count: number; readonly must: boolean } | null;
   /** Seconds to finish open requests after SIGTERM. */
@@ -30,18 +33,8 @@ export interface Workload extends Running {
 /** The user ID for programs of the user, as in images without root (github.com/GoogleContainerTools/distroless). */
 export const OWN_USER = 65532;
 
-export interface Probe {
-  readonly by: { readonly path: string } | { readonly command: readonly string[] } | 'port';
-  readonly interval: number;
-  readonly timeout: number;
-  readonly failures: number;
-}
-
 /** The name of the Secret with the passwords. */
 export const PASSWORDS = 'passwords';
-
-/** Seconds that software can take to start before it is restarted. Our estimate, with room for a database that recovers. */
-const START_LIMIT = 300;
 
 const UNPRIVILEGED = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, readOnlyRootFilesystem: true };
 
@@ -68,17 +61,16 @@ function configMap(workload: Workload): KubernetesObject[] {
 }
 
 function deployment(workload: Workload): KubernetesObject {
+  const replicas = workload.scaling ? workload.heldReplicas : workload.replicas;
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: metadata(workload),
     spec: {
       // The autoscaler sets the number of pods, if there is one.
-      ...(workload.scaling ? {} : { replicas: workload.replicas }),
+      ...(replicas !== undefined && { replicas }),
       selector: { matchLabels: selector(workload) },
-      strategy: workload.mounts?.isExclusive
-        ? { type: 'Recreate' }
-        : { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: 0 } },
+      ...updateFields(workload.lifecycle, workload.mounts?.isExclusive === true),
       template: podTemplate(workload),
     },
   };
@@ -151,7 +143,7 @@ function podTemplate(workload: Workload): unknown {
           ...(Object.keys(settings).length > 0 ? { envFrom: [{ configMapRef: { name: workload.name } }] } : {}),
           ...environmentOf(workload),
           resources: resources(workload),
-          ...probes(workload),
+          ...probeFields(workload.lifecycle, workload.port),
           securityContext: UNPRIVILEGED,
           ...(mounts.length > 0 ? { volumeMounts: mounts } : {}),
         },
@@ -180,23 +172,6 @@ function environmentOf({ environment }: Pick<Workload, 'environment'>): { env?: 
     typeof value === 'string' ? [] : [{ name, valueFrom: { secretKeyRef: { name: value.of ?? PASSWORDS, key: value.secret } } }],
   );
   return env.length > 0 ? { env } : {};
-}
-
-function probes({ port, probe }: Workload): object {
-  const open = { tcpSocket: { port: 'main' } };
-  const { by } = probe;
-  const ready = by === 'port' ? open : 'path' in by ? { httpGet: { path: by.path, port } } : { exec: { command: by.command } };
-  const period = Math.max(1, probe.interval);
-  return {
-    startupProbe: { ...open, periodSeconds: 5, failureThreshold: START_LIMIT / 5 },
-    readinessProbe: {
-      ...ready,
-      periodSeconds: period,
-      timeoutSeconds: Math.max(1, probe.timeout),
-      failureThreshold: Math.max(1, probe.failures),
-    },
-    livenessProbe: { ...open, periodSeconds: 10, failureThreshold: 3 },
-  };
 }
 
 function spread(workload: Workload): unknown[] {

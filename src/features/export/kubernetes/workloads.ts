@@ -1,6 +1,5 @@
 import { isKind, type Component } from '../../../model/index.js';
 import { DEFAULT_TASK } from '../../../catalogue/aws-resources/offerings.js';
-import { healthPath } from '../../../catalogue/aws-resources/health-path.js';
 import { requestedTaskSize } from '../../../catalogue/aws-resources/container-service.js';
 import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
@@ -10,9 +9,9 @@ import { programOf } from '../../../catalogue/contracts/program.js';
 import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
 import { unexpanded } from '../application/containers.js';
 import { scalingMetrics } from './scaling-metrics.js';
-import { noteEncryption, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
-import { OWN_USER, type Probe, type Workload } from './workload.js';
-import { healthCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import { noteEncryption, noteShards, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
+import { OWN_USER, type Workload } from './workload.js';
+import { lifecycleOf, USUAL_LIFECYCLE } from './lifecycle.js';
 import { replicaRange, rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
@@ -85,7 +84,7 @@ export function application(component: Component, context: WorkloadContext): Wor
     metricsPorts: [METRICS_PORT],
     exporter: null,
     data: null,
-    probe: probeOf(context),
+    lifecycle: lifecycleOf(component, context.balancers, context.note),
     // The default of Kubernetes (30 s), or the `drain` of a load balancer.
     grace: Math.ceil(Math.max(30, ...drains)),
     own: true,
@@ -102,27 +101,6 @@ function appProtocolOf({ incoming, balancers }: WorkloadContext): string | undef
   return protocols.has('websocket') ? 'kubernetes.io/ws' : undefined;
 }
 
-/** The health check of the first load balancer in front; otherwise a TCP check. */
-function probeOf(context: WorkloadContext): Probe {
-  const [check] = context.balancers.flatMap((each) =>
-    isKind(each, 'load_balancer') ? [healthCheckOf(viewOf<'load_balancer'>(each))] : [],
-  );
-  if (!check) return { by: 'port', interval: 10, timeout: 1, failures: 3 };
-  return {
-    by:
-      check.protocol === 'tcp'
-        ? 'port'
-        : {
-            path: healthPath(check.path, (message) => {
-              context.note(message);
-            }),
-          },
-    interval: Math.round(check.interval),
-    timeout: Math.round(check.timeout),
-    failures: Math.round(check.failures),
-  };
-}
-
 /** Valkey with a password, and with an exporter beside it. */
 export function cache(component: Component, software: Software, context: WorkloadContext): Workload {
   const view = viewOf<'cache'>(component);
@@ -131,7 +109,8 @@ export function cache(component: Component, software: Software, context: Workloa
   const password = { secret: variableName(named.name, 'PASSWORD') };
   const exporter = typeof software.metrics === 'object' ? software.metrics : null;
   noteEncryption(component, context, false);
-  if (view.replicas > 1 || shards > 1) note('It is one pod here, without replicas and shards.');
+  noteShards(shards, context);
+  if (view.replicas > 1) note('It is one pod here, without replicas and shards.');
   if (software.data !== null && 2 * capacity > CACHE_VOLUME)
     note(
       `Its volume has ${volumeSize(CACHE_VOLUME)}. Enlarge its PersistentVolumeClaim to ${volumeSize(2 * capacity)}, so that it can rewrite its log.`,
@@ -156,7 +135,10 @@ export function cache(component: Component, software: Software, context: Workloa
       environment: { REDIS_PASSWORD: password },
     },
     data: software.data === null ? null : { path: software.data, size: volumeSize(CACHE_VOLUME) },
-    probe: { by: software.ready ? { command: software.ready } : 'port', interval: 10, timeout: 3, failures: 3 },
+    lifecycle: {
+      ...USUAL_LIFECYCLE,
+      readiness: { by: software.ready ? { command: software.ready } : 'port', interval: 10, timeout: 3, failures: 3 },
+    },
     grace: 60,
     own: false,
     runsAs: VALKEY_USER,

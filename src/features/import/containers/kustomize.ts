@@ -20,7 +20,7 @@ interface Item {
 
 const FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 /** Fields that need the real tool. */
-const UNSUPPORTED = ['helmCharts', 'replacements', 'vars', 'generators', 'transformers'];
+const UNSUPPORTED = ['helmCharts', 'vars', 'generators', 'transformers'];
 /** Features that the real tool does not apply with `--render` either. */
 const NEEDS_MORE = ['its remote resources', '`helmCharts`'];
 /** Lists whose items have names of their own, which refer to no object. */
@@ -146,8 +146,10 @@ export class Kustomize {
     for (const key of UNSUPPORTED) if (list(own, key).length > 0 && !(key === 'transformers' && isHarmless)) this.skipped.add(`\`${key}\``);
     if (list(own, 'transformers').length > 0 && !isHarmless) items = this.doubted(items);
     const replacements = list(own, 'replacements').flatMap((each) =>
-      text(each, 'path') === '' ? [each] : this.documents(this.file(path, text(each, 'path')) ?? ''),
+      text(each, 'path') === '' ? [each] : this.documents(this.file(path, text(each, 'path')) ?? '').flat(),
     );
+    if (replacements.length < list(own, 'replacements').length) this.skipped.add('`replacements`');
+    for (const replacement of replacements) items = this.withReplacement(items, replacement);
     for (const target of deep(replacements, 'targets'))
       if (texts(target, 'fieldPaths').some((field) => /replicas|instances|Probe/.test(field)))
         items = this.doubted(items, at(target, 'select'));
@@ -157,6 +159,26 @@ export class Kustomize {
       text(own, 'namePrefix'),
       text(own, 'nameSuffix'),
     );
+  }
+
+  /** Applies a replacement that copies a key from one generated Secret to others. Any other needs the real tool. */
+  private withReplacement(items: readonly Item[], replacement: unknown): Item[] {
+    const source = at(replacement, 'source');
+    const targets = list(replacement, 'targets');
+    const key = /^data\.(\w+)$/.exec(text(source, 'fieldPath'))?.[1];
+    this.budget.spend(items.length * (1 + targets.length));
+    const secrets = items.filter(({ value }) => text(value, 'kind') === 'Secret');
+    const data = at(secrets.find((item) => isTarget(item, source))?.value, 'stringData');
+    const isCopy = targets.every(
+      (each) => text(each, 'select', 'kind') === 'Secret' && texts(each, 'fieldPaths').join() === text(source, 'fieldPath'),
+    );
+    if (key === undefined || data === undefined || !isCopy || deep(replacement, 'options', 'reject').length > 0) {
+      this.skipped.add('`replacements`');
+      return [...items];
+    }
+    const patch = { stringData: { [key]: at(data, key) ?? null } };
+    const changed = new Set(secrets.filter((item) => targets.some((each) => isTarget(item, at(each, 'select')))));
+    return items.map((item) => (changed.has(item) ? { ...item, value: patched(item.value, patch) } : item));
   }
 
   /** Marks the objects that a step which is not applied can change. */

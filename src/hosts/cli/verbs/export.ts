@@ -16,8 +16,8 @@ import { blockingOf } from '../../../features/export/differences/consequence.js'
 /** `spandrel export TARGET FILE -o DIR`: writes an export to a folder. Nothing is written when one of its files is in conflict. */
 export async function exportTo(target: string, file: string, options: ExportOptions, host: Host, terminal: Terminal): Promise<number> {
   requireTarget(target);
-  if ((options.notDeployed ?? options.acceptLoss) && target !== 'terraform' && target !== 'cdk')
-    throw new CommandError('--not-deployed and --accept-loss apply only to terraform and cdk');
+  if ((options.notDeployed ?? options.acceptLoss) && target !== 'terraform' && target !== 'cdk' && target !== 'kubernetes')
+    throw new CommandError('--not-deployed and --accept-loss apply only to terraform, cdk and kubernetes');
   if (options.strict && target !== 'terraform' && target !== 'cdk') throw new CommandError('--strict applies only to terraform and cdk');
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
   const makeAndWarn = (previous: string | null): Exported => {

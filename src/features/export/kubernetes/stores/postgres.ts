@@ -1,7 +1,17 @@
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
-import { noteEncryption, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
+import {
+  noteEncryption,
+  noteShards,
+  spreadOut,
+  storeSize,
+  volumeSize,
+  wantsTls,
+  type Context,
+  type OperatedStore,
+  type Operator,
+} from './store.js';
 
 const OPERATOR: Operator = {
   name: 'CloudNativePG',
@@ -90,7 +100,7 @@ function noteDifferences(view: Database, context: Context): void {
     note(
       'It is PostgreSQL here, with its own `storage` and `replication` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
     );
-  if (view.shards > 1) note(`It has one shard here instead of ${view.shards}.`);
+  noteShards(view.shards, context);
   if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`);
   if (view.write_to !== 'primary') note('It has one primary here.');
   if (view.pooler) note('`pooler` is not exported: add a Pooler of CloudNativePG.');

@@ -34,6 +34,8 @@ export interface Operator {
 export interface OperatedStore extends Running {
   readonly operator?: Operator;
   readonly objects: (callers: readonly Labels[]) => KubernetesObject[];
+  /** The file of an earlier export that stands for its objects, with its keys of `secrets.env`. */
+  readonly keptFile?: { readonly text: string; readonly secrets: readonly string[] };
 }
 
 export const ZONE = 'topology.kubernetes.io/zone';
@@ -82,6 +84,15 @@ export function spreadOut(matchLabels: Labels): object[] {
     whenUnsatisfiable: 'ScheduleAnyway',
     labelSelector: { matchLabels },
   }));
+}
+
+/** Warns of a store that is built as one of its shards. */
+export function noteShards(shards: number, { note }: Context): void {
+  if (shards > 1)
+    note(
+      `It has one shard here instead of ${shards}, which gets all requests and all data. Size it without \`shards\`, or write \`managed: on\` and run it outside the cluster.`,
+      'broken',
+    );
 }
 
 export function wantsTls({ properties: { encryption } }: Component): boolean {

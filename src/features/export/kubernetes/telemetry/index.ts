@@ -3,7 +3,6 @@ import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machin
 import { replicaRange } from '../../../../catalogue/contracts/deployment/scaling.js';
 import { componentAt, componentsOf } from '../../../../catalogue/contracts/view.js';
 import { exportsOf } from '../../../../catalogue/kinds/observability/telemetry.js';
-import { deploymentName } from '../../environment.js';
 import { ruleGroups } from '../../monitoring/alerting.js';
 import { emitsMetrics, isApplication, MIB } from '../../software.js';
 import { receiverOf } from '../../telemetry/routes.js';
@@ -95,7 +94,7 @@ class Placement {
     private readonly around: Surroundings,
   ) {
     const { architecture, contextOf } = around;
-    this.namespace = deploymentName(architecture);
+    this.namespace = around.namespace;
     const here = architecture.components.filter(({ id }) => around.isHere(id));
     for (const component of here) {
       const kind = toolOf(component);

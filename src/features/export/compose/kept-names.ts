@@ -1,0 +1,67 @@
+// Compose names a volume after its project and its service, so both keep their names.
+import type { Architecture } from '../../../model/index.js';
+import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
+import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { deploymentName } from '../environment.js';
+import type { ExportFile } from '../files.js';
+import { hostNames, type ExportedPart } from '../host-names.js';
+import { keptIn, textsIn } from '../manifest.js';
+
+const PROJECT_FILE = 'docker-compose.yml';
+
+export interface ComposeNames {
+  readonly projectName: string;
+  /** By the ID of the component. */
+  readonly hosts: ReadonlyMap<string, string>;
+}
+
+export interface ComposeExport {
+  readonly files: ExportFile[];
+  readonly notes: string[];
+  readonly warnings?: PlanNote[];
+  readonly kept?: PreviousExport;
+}
+
+/** Builds a project with the names of the last export, and warns of the volumes that it no longer mounts. */
+export function withKeptNames(
+  architecture: Architecture,
+  manifest: string | null,
+  build: (names: ComposeNames) => ComposeExport,
+): ComposeExport {
+  const text = textsIn(manifest).get(PROJECT_FILE) ?? '';
+  const previous = keptIn(manifest).components;
+  const projectName = /^name: ([a-z0-9-]+)$/m.exec(text)?.[1] ?? deploymentName(architecture);
+  const volumesOf = ({ files }: ComposeExport): ExportedPart[] => volumesIn(files.find(({ path }) => path === PROJECT_FILE)?.text ?? '');
+  const before = volumesIn(text);
+  const { names, components, renamed } = hostNames(architecture, previous, {
+    before,
+    after: (hosts) => volumesOf(build({ projectName, hosts })),
+  });
+  const built = build({ projectName, hosts: names });
+  const mounted = new Set(volumesOf(built).map(({ name }) => name));
+  const left = before
+    .filter(({ name }) => !mounted.has(name))
+    .map(({ name }): PlanNote => ({
+      component: previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name),
+      message: `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
+      warning: 'action',
+      harm: 'data',
+    }));
+  const edits = [...left, ...renamed];
+  return {
+    ...built,
+    notes: [...edits.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
+    warnings: [...edits.filter(({ warning }) => warning), ...(built.warnings ?? [])],
+    kept: { ...(built.kept ?? NO_PREVIOUS_EXPORT), components },
+  };
+}
+
+/** The volumes of components in an exported project, each with the service of its name. File and block storage have none. */
+function volumesIn(project: string): ExportedPart[] {
+  const [services = '', volumes = ''] = project.split(/^volumes:$/m);
+  return [...volumes.matchAll(/^ {2}"?([a-z][a-z0-9]*(?:-[a-z0-9]+)*)"?:/gm)].map(([, name = '']) => {
+    const text = new RegExp(`^ {2}"?${name}"?:\\n(?: {4}.*\\n)*`, 'm').exec(services)?.[0] ?? '';
+    return { name, type: /image: ([^:\n]+)/.exec(text)?.[1] ?? '', text };
+  });
+}

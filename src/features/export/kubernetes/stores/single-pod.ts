@@ -1,0 +1,26 @@
+import { slug } from '../../../../catalogue/aws-resources/names.js';
+import { imageParts } from '../../../../catalogue/contracts/program.js';
+import { accountOf, secretsOf, type Software } from '../../software.js';
+import { selector, variablesOf } from '../objects.js';
+import type { Context, OperatedStore } from './store.js';
+
+/** A store that version 0.1 ran as one pod, with the text of its file. Null if the design has other software now. */
+export function singlePod(text: string, software: Software, { named }: Context): OperatedStore | null {
+  if (!text.includes(imageParts(software.image).name ?? software.image)) return null;
+  const number = (pattern: RegExp): number => Number(pattern.exec(text)?.[1] ?? 0);
+  const secrets = [...text.matchAll(/name: passwords\n +key: (\w+)/g)].map(([, key = '']) => key);
+  const hasLogin = secretsOf(software).every((key) => secrets.includes(key));
+  const port = number(/containerPort: (\d+)/) || software.port;
+  return {
+    ...named,
+    cpu: number(/cpu: (\d+)m/),
+    memory: number(/memory: (\d+)Mi/),
+    pods: selector(named),
+    replicas: 1,
+    port,
+    metricsPorts: [],
+    account: { ...variablesOf(named, { ADDRESS: `${named.name}:${port}` }), ...(hasLogin && accountOf(software, slug(named.name))) },
+    objects: () => [],
+    keptFile: { text, secrets },
+  };
+}
