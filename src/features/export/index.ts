@@ -113,7 +113,7 @@ function filesFor(
     case 'compose':
       return composeFiles(architecture, previous);
     case 'kubernetes':
-      return kubernetesFiles(architecture, previous);
+      return kubernetesFiles(architecture, previous, decisions);
     case 'monitoring':
       return { ...monitoringFiles(architecture), protects: protectsTools };
     case 'k6':

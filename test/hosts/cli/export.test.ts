@@ -23,9 +23,9 @@ describe('export', () => {
   test.each(['terraform', 'cdk', 'kubernetes', 'compose'])('shows a missing protection first, and --strict fails for %s', async (target) => {
     const text = (more: string) => `users u { rate: 1/s }  load_balancer b { ${more} }  app_server s  u -> b -> s`;
     const { spandrel } = workspace({ 'a.arch': text('shed: 90%'), 'b.arch': text('') });
-    const { exit, stderr } = await spandrel(`export ${target} a.arch -o out --strict`);
+    const { exit, err } = await spandrel(`export ${target} a.arch -o out --strict`);
     expect(exit).toBe(2);
-    expect(stderr).toMatch(/^warning: `b`: `shed` is not exported[^]*Nothing was written/);
+    expect(err).toMatch(/^warning: `b`: `shed` is not exported[^]*Nothing was written/);
     if (target === 'kubernetes' || target === 'compose') expect((await spandrel(`export ${target} b.arch -o out --strict`)).exit).toBe(0);
   });
 
