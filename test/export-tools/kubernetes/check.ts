@@ -13,6 +13,7 @@ type Model = new (data: object) => { validate(): void };
 /** APIs whose schemas only a cluster with their definitions has. */
 const CUSTOM = new Set([
   'gateway.networking.k8s.io/v1',
+  'gateway.envoyproxy.io/v1alpha1',
   'monitoring.coreos.com/v1',
   'postgresql.cnpg.io/v1',
   'kafka.strimzi.io/v1',

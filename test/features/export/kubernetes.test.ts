@@ -192,15 +192,6 @@ describe('A Kubernetes export', () => {
     });
   });
 
-  test('has a note on encryption that the cluster does not provide', async () => {
-    const { notes } = await exported(
-      SHOP.replace('storage: 50GiB', 'storage: 50GiB encryption: at_rest').replace('eviction: lfu', 'encryption: both'),
-    );
-    expect(notes).toContain('orders: The storage class of its volume decides on encryption at rest');
-    expect(notes).toContain('pages: Connections to it are not encrypted inside the cluster');
-    expect(notes).not.toContain('orders: Connections');
-  });
-
   test('lists exactly its files in the kustomization', async () => {
     const { files } = await exported(SHOP);
     const { resources } = parse(files.get('kustomization.yaml') ?? '') as { resources: string[] };

@@ -15,7 +15,7 @@ export function ownText(files: readonly ExportFile[], target: Target, name: stri
   if (target !== 'cdk') return texts(new RegExp(`(^|/)${name}[./]|loki|tempo`)).join('\n');
   const statements = texts(/^lib\/[\w-]+\.ts$/)
     .flatMap((text) => text.split(';\n'))
-    .filter((each) => new RegExp(`new (?!Connected)[\\w.]+\\(this,\\s+'${name}\\w*'|\\b${name}\\w*\\.add`, 'i').test(each));
+    .filter((each) => new RegExp(`new (?!Connected)[\\w.]+\\(this,\\s+'${name}\\w*'|\\b${name}\\w*\\.add(?!ress)`, 'i').test(each));
   const classes = statements.flatMap((each) => /new (\w+)\(/.exec(each)?.[1] ?? []);
   return [...statements, ...texts(/^lib\/constructs/).filter((text) => classes.some((each) => text.includes(`class ${each} `)))].join('\n');
 }
@@ -91,7 +91,9 @@ export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
     'tls: terminate': [/mode: Terminate/],
     'tls: passthrough': [/type: LoadBalancer[^]*port: 443/],
     'encryption: in_transit': [/mode: Terminate|hostnossl all all all reject|tls: true/],
-    'encryption: at_rest': [/kind: Gateway|type: LoadBalancer/],
+    'encryption: at_rest': [/[cC]lass(Name)?: (shared-files-)?encrypted/, /kind: Gateway|type: LoadBalancer/, /kind: Deployment[^]*valkey/],
+    'authentication: oidc': [/kind: SecurityPolicy[^]*kind: Gateway\n +name: x\n +(jwt|oidc):/],
+    'authentication: api_key': [/kind: SecurityPolicy[^]*kind: Gateway\n +name: x\n +apiKeyAuth:/],
     'ingestion_limit: 7MiB/s': [/ingestion_rate_mb: 7\n|rate_limit_bytes: 7340032/],
   },
   compose: {

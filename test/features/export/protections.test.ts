@@ -97,3 +97,35 @@ test.each(['kubernetes', 'compose'] as const)('%s says that it is not judged', a
   expect(file('README.md')).toContain('1 expectation is not known as deployed');
   expect(file('README.md')).not.toContain('None.');
 });
+
+describe('Kubernetes', () => {
+  test('needs the provider of a gateway before it applies anything', async () => {
+    const { file, refusals } = await exported('api_gateway door { authentication: oidc }  flow f { u -> door -> app }', 'kubernetes');
+    expect(file('kustomization.yaml')).toContain('- path: door.oidc.yml\n');
+    expect(file('door.oidc.yml')).toBe('');
+    expect(file('door.oidc.yml.example')).toContain('issuer: https://login.invalid');
+    expect(refusals).toEqual([]);
+  });
+
+  test('refuses the authentication of a gateway behind a load balancer', async () => {
+    const text = 'load_balancer b  api_gateway door { authentication: oidc }  flow f { u -> b -> door -> app }';
+    expect((await exported(text, 'kubernetes')).refusals).toEqual([expect.stringMatching(/^`door`: `authentication: oidc`/)]);
+  });
+
+  test.each(['sql_database x {', 'message_queue x {', 'key_value_store x {', 'file_storage x {', 'cache x { persistence: on', 'loki x {'])(
+    'never changes the storage class of %s }',
+    async (start) => {
+      for (const [before, after] of [
+        ['none', 'at_rest'],
+        ['at_rest', 'none'],
+        ['at_rest', 'at_rest'],
+      ]) {
+        const { files, kept } = await exported(`${start} encryption: ${before} }  app -> x`, 'kubernetes');
+        const { manifest } = reconcile(files, null, new Map(), { kept });
+        const next = await exported(`${start} encryption: ${after} }  app -> x`, 'kubernetes', manifest.text);
+        expect(next.files.some(({ text }) => /: (shared-files-)?encrypted$/m.test(text))).toBe(before === 'at_rest');
+        expect(next.refusals).toEqual(before === 'none' ? [expect.stringContaining('keep their storage class')] : []);
+      }
+    },
+  );
+});

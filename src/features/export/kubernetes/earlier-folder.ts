@@ -37,6 +37,11 @@ export class EarlierFolder {
     this.namespace = this.kept.namespace ?? this.objects[0]?.namespace ?? namespace;
   }
 
+  /** The deployed objects of a component. */
+  objectsOf(id: string, name: string): AppliedText[] {
+    return this.notDeployed.includes(id) ? [] : this.objects.filter(({ owner }) => owner === name);
+  }
+
   /** The single pod with the data of a store. Only version 0.1, which had no PodMonitors, created them. */
   keptPod(software: Software, context: Context): OperatedStore | null {
     const { id, name } = context.named;

@@ -5,12 +5,16 @@ import type { Note } from '../../../catalogue/aws-resources/routing.js';
 import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
 import { proxyTargets, sharing, type ProxyTarget } from '../proxy-targets.js';
 import { metadata, selector, type KubernetesObject, type Named } from './objects.js';
+import { securityPolicies, type Authentication } from './authentication.js';
 
 /** An entry point for users: a Gateway for HTTP, or a LoadBalancer Service for layer 4. */
 export interface Entry extends Named {
   readonly id: string;
   readonly layer: 'l4' | 'l7';
   readonly secure: boolean;
+  readonly authentication: Authentication | null;
+  /** True if programs call it too. They use the Services behind it. */
+  readonly isBypassed: boolean;
   /** Domain names that point to it. */
   readonly hosts: readonly string[];
   /** The first workload gets the requests that no path selects. */
@@ -49,7 +53,7 @@ export const GATEWAY_CLASS = 'eg';
 const ROUTE_LIMIT = 16;
 
 export function entryObjects(entry: Entry): KubernetesObject[] {
-  return entry.layer === 'l7' ? [gateway(entry), ...routes(entry)] : [balancer(entry)];
+  return entry.layer === 'l7' ? [gateway(entry), ...securityPolicies(entry), ...routes(entry)] : [balancer(entry)];
 }
 
 /** Public entry points use TLS, even if the design has none. */

@@ -35,6 +35,8 @@ import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
 import { KeptSizes } from '../../../catalogue/aws-plan/kept-sizes.js';
 import { afterLastExport, type KubernetesExport } from './second-apply.js';
 import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
+import { authenticationOf, authenticationSteps } from './authentication.js';
+import { encryptsVolumes } from './storage-class.js';
 
 /** Kinds without a Kubernetes object, with the reason. */
 const OMITTED_KINDS: readonly (readonly [kind: string, why: string])[] = [
@@ -152,6 +154,7 @@ class Cluster {
             component: id,
             message: `It is private, but an earlier export has opened it to the internet, and \`kubectl apply\` deletes nothing. Run \`kubectl delete -n ${this.earlier.namespace} -f ${path}\`, then delete that file.`,
             warning: 'action',
+            harm: 'exposure',
           })),
       );
   }
@@ -254,18 +257,20 @@ class Cluster {
     return topics.map((topic) => ({ view: viewOf<'message_queue'>(topic), context: this.contextOf(topic) }));
   }
 
-  private contextOf({ id, kind, nameSource }: Component): WorkloadContext {
+  private contextOf(component: Component): WorkloadContext {
+    const { id, kind, nameSource } = component;
     const region = this.regionOf(id);
     return {
       named: { id, kind, name: this.names.get(id) ?? '', source: fileName(nameSource.file) },
       balancers: this.balancersOf(id),
       incoming: this.traffic.edges.filter(({ to }) => to === id),
+      encrypts: encryptsVolumes(component, this.earlier.objectsOf(id, this.names.get(id) ?? '')),
       keepsSize: () => this.sizes.keeps(id, slug(this.names.get(id) ?? ''), 'size'),
       zones: region ? viewOf<'region'>(region).zones : null,
-      note: (message, warning) => {
+      note: (message, warning, harm) => {
         this.note(id, message);
         if (warning && !this.warnings.some((each) => each.component === id && each.message === message))
-          this.warnings.push({ component: id, message, warning });
+          this.warnings.push({ component: id, message, warning, ...(harm && { harm }) });
       },
     };
   }
@@ -306,10 +311,9 @@ class Cluster {
       return targets.includes(id) && isDomain(title) ? [title.toLowerCase()] : [];
     });
     if (balancer)
-      for (const name of ['algorithm', 'sticky', 'rate_limit', 'connection_limit', 'circuit_breaker', 'shed', 'retry', 'passive_check'])
+      for (const name of ['algorithm', 'sticky', 'circuit_breaker', 'retry', 'passive_check'])
         if (component.written.some((each) => each.name === name))
           this.note(id, `\`${name}\` is not exported: set it in your Gateway implementation or cloud load balancer.`);
-    if (!balancer) this.note(id, 'A Gateway replaces it, without authentication, validation and rate limit.');
     const design = { edges: this.traffic.edges, regionOf: (of: string) => this.regionOf(of), forwards: (of: string) => !this.calleeAt(of) };
     const targets = entryTargets(component, behind, design, this.contextOf(component).note);
     for (const to of this.behind(id))
@@ -318,9 +322,12 @@ class Cluster {
       ...this.contextOf(component).named,
       layer,
       secure: balancer?.tls !== 'none',
+      authentication: layer === 'l7' ? authenticationOf(component) : null,
+      isBypassed: this.traffic.edges.some(({ from, to }) => to === id && from !== null),
       hosts,
       behind: targets,
     };
+    if (entry.authentication) this.contextOf(component).note(authenticationSteps(entry), 'action', 'exposure');
     this.entries.set(id, entry);
   }
 

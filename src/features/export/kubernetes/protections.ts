@@ -3,11 +3,12 @@ import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/
 import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
-import { isKind, type Architecture } from '../../../model/index.js';
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { isProxy, refused, type Coverage, type Protection, type Protects } from '../protections/stated.js';
 import type { Entry } from './entry.js';
 import type { Site } from './site.js';
 import { wantsTls } from './stores/store.js';
+import { CLAIM, ENCRYPTED } from './storage-class.js';
 
 export function protectsInClusters(design: Architecture, sites: readonly Site[]): Protects {
   const running = sites.flatMap(({ workloads, stores, volumes, spark, telemetry }) =>
@@ -24,15 +25,26 @@ export function protectsInClusters(design: Architecture, sites: readonly Site[])
     if (!isBypassed && !running.some(({ id }) => id === component.id)) return 'operator';
     if (name === 'private' || name === 'ingestion_limit') return 'export';
     if (isBypassed) return refused(protection, 'the cluster has no object for the component');
-    if (name === 'at_rest') return refused(protection, 'the storage class decides on it. Choose one that encrypts');
+    if (name === 'at_rest') return atRest(protection, component, sites);
     if (name !== 'in_transit') return refused(protection, 'its objects in Kubernetes have no such setting');
     const runner = engineOfComponent(component)?.kubernetes;
-    if (runner !== 'CloudNativePG' && runner !== 'Strimzi') return refused(protection, 'its pods have no certificates. Use a service mesh');
+    const isOperated = sites.some(({ stores }) => stores.some(({ id, operator }) => id === component.id && operator));
+    if (!isOperated || (runner !== 'CloudNativePG' && runner !== 'Strimzi'))
+      return refused(protection, 'its pods have no certificates. Use a service mesh');
     return wantsTls(component) ? 'export' : refused(protection, `the \`encryption\` of \`${component.id}\` decides on it`);
   };
 }
 
-function inEntry(protection: Protection, { layer }: Entry): Coverage {
+function atRest(protection: Protection, owner: Component, sites: readonly Site[]): Coverage {
+  const encrypts = new Map(sites.flatMap(volumeEncryption)).get(owner.id);
+  // A cache without a volume stores nothing.
+  if (encrypts ?? isKind(owner, 'cache')) return 'export';
+  if (encrypts === undefined) return refused(protection, 'its pods use the disks of their nodes. Encrypt those');
+  if (owner !== protection.component) return refused(protection, `the volumes of \`${owner.id}\` lack it`);
+  return refused(protection, 'its volumes keep their storage class. Check that this class encrypts');
+}
+
+function inEntry(protection: Protection, { layer, authentication, isBypassed }: Entry): Coverage {
   const { name, component } = protection;
   const { tls } = component.properties;
   // It stores nothing.
@@ -40,6 +52,23 @@ function inEntry(protection: Protection, { layer }: Entry): Coverage {
   const isEncryption = name === 'tls' || name === 'in_transit';
   if (layer === 'l4')
     return isEncryption && tls === 'passthrough' ? 'export' : refused(protection, 'a LoadBalancer Service only forwards connections');
+  if (name === 'authentication' && authentication !== null)
+    return isBypassed
+      ? { refusal: '`authentication` applies only to users: its callers in the cluster use the Services behind it.' }
+      : 'export';
   if (name === 'tls' && tls !== 'terminate') return refused(protection, 'its Gateway ends TLS, and forwards plain text');
   return isEncryption ? 'export' : refused(protection, 'it depends on the implementation of the Gateway. Add a policy of yours');
+}
+
+/** The IDs of the components with volumes, each with true for an encrypting class. */
+export function volumeEncryption({ workloads, stores, volumes, telemetry }: Site): (readonly [id: string, encrypts: boolean])[] {
+  const owners = [
+    ...stores.map(({ id, objects, keptFile }) => [id, keptFile?.text ?? JSON.stringify(objects([]))] as const),
+    ...volumes.map(({ id, claim }) => [id, JSON.stringify(claim)] as const),
+    ...telemetry.tools.map(({ id, objects, release }) => [id, JSON.stringify([objects, release])] as const),
+  ];
+  return [
+    ...workloads.flatMap(({ id, data }) => (data ? [[id, data.encrypts] as const] : [])),
+    ...owners.filter(([, text]) => CLAIM.test(text)).map(([id, text]) => [id, ENCRYPTED.test(text)] as const),
+  ];
 }

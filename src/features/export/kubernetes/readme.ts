@@ -10,6 +10,9 @@ import { MONITORS, operatorsOf, secretsOf, type Site } from './site.js';
 import { telemetryCommands } from './telemetry/files.js';
 import { SHARED_CLASS } from './volumes.js';
 import type { Workload } from './workload.js';
+import { authenticationSteps } from './authentication.js';
+import { volumeEncryption } from './protections.js';
+import { ENCRYPTED_CLASS } from './storage-class.js';
 
 /** The README of a Kubernetes export. */
 export function readme(architecture: Architecture, sites: readonly Site[], notes: readonly string[], namespace: string): string {
@@ -31,6 +34,9 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
   const passwords =
     sites.flatMap(secretsOf).length > 0 ? `cp ${folder}/secrets.env.example ${folder}/secrets.env   # then set its values\n` : '';
   const certificates = [...new Set(sites.flatMap(({ entries }) => entries.filter(({ layer }) => layer === 'l7').map(certificateOf)))];
+  const authenticating = sites.flatMap(({ entries }) => entries).filter(({ authentication }) => authentication);
+  const gateway =
+    authenticating.length > 0 ? 'Envoy Gateway, for the SecurityPolicies' : 'An implementation of the Gateway API, such as Envoy Gateway';
   const operators = new Set(sites.flatMap(operatorsOf));
   const installs = [...operators].flatMap(({ install }) => install(namespace));
   return [
@@ -43,14 +49,12 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
     table(
       ['Install', 'Label of the namespace of its pods'],
       [
-        ...(certificates.length > 0 ? [['An implementation of the Gateway API, such as Envoy Gateway', `\`${ACCESS.gateway}=true\``]] : []),
+        ...(certificates.length > 0 ? [[gateway, `\`${ACCESS.gateway}=true\``]] : []),
         ...[...operators].map(({ name, version, ports }) => [
           `${name} ${version}, watching this namespace`,
           ports.length > 0 ? `\`${ACCESS.operator}=true\`` : '',
         ]),
-        ...(sites.some(({ volumes }) => volumes.some(({ isShared }) => isShared))
-          ? [[`A storage class \`${SHARED_CLASS}\` with ReadWriteMany, such as NFS or Amazon EFS`, '']]
-          : []),
+        ...[...new Set(sites.flatMap(storageClassesOf))].map((text) => [text, '']),
         ...(sites.every(({ telemetry }) => telemetry.tools.some(({ scrapes }) => scrapes))
           ? []
           : [
@@ -68,6 +72,7 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
     '## Deployment',
     `\`\`\`sh\n${passwords}kubectl diff -k ${folder}\nkubectl apply -k ${folder}\n\`\`\``,
     [
+      ...new Set(authenticating.map((entry) => `- \`${entry.id}\`: ${authenticationSteps(entry)}`)),
       '- Set the images of your programs under `images` in `kustomization.yaml`.',
       '- A program listens on `PORT`, serves `/metrics` on `METRICS_PORT`, runs as user 65532 and can write only to `/tmp`.',
       '- The variables `…_ADDRESS`, `…_USER`, `…_PASSWORD` and `…_DATABASE` have the address and the login of each component that it calls.',
@@ -91,6 +96,16 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
   ]
     .join('\n\n')
     .concat('\n');
+}
+
+function storageClassesOf(site: Site): string[] {
+  return volumeEncryption(site).flatMap(([id, encrypts]) => {
+    if (!site.volumes.some((each) => each.id === id && each.isShared))
+      return encrypts ? `A storage class \`${ENCRYPTED_CLASS}\` that encrypts its volumes` : [];
+    return encrypts
+      ? `A storage class \`${SHARED_CLASS}-${ENCRYPTED_CLASS}\` with ReadWriteMany that encrypts its volumes`
+      : `A storage class \`${SHARED_CLASS}\` with ReadWriteMany, such as NFS or Amazon EFS`;
+  });
 }
 
 function telemetrySection(sites: readonly Site[]): string[] {

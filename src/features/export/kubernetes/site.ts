@@ -16,6 +16,7 @@ import { telemetryFiles } from './telemetry/files.js';
 import type { Telemetry } from './telemetry/index.js';
 import type { Volume } from './volumes.js';
 import { objectsOf, type Workload } from './workload.js';
+import { providerPatches } from './authentication.js';
 
 /** The contents of the cluster of one region. */
 export interface Site {
@@ -92,6 +93,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     : separateSecrets(podSecretsOf(site));
   const print = (object: KubernetesObject): string => yaml(replacements.length > 0 ? withSeparateSecrets(object) : object);
   const gatewayClass = { target: { kind: 'Gateway' }, patch: `- { op: replace, path: /spec/gatewayClassName, value: ${GATEWAY_CLASS} }` };
+  const providers = entries.flatMap(providerPatches);
   const kustomization = {
     apiVersion: 'kustomize.config.k8s.io/v1beta1',
     kind: 'Kustomization',
@@ -99,7 +101,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     labels: [{ pairs: { 'app.kubernetes.io/part-of': namespace }, includeSelectors: false }],
     resources: [...manifests.keys()].map((name) => `${name}.yaml`),
     images: [...workloads.filter(({ own }) => own), ...spark].map(imageEntry),
-    ...(entries.some(({ layer }) => layer === 'l7') && { patches: [gatewayClass] }),
+    ...(entries.some(({ layer }) => layer === 'l7') && { patches: [gatewayClass, ...providers.map(({ path }) => ({ path }))] }),
     ...(secrets.length > 0 && { secretGenerator: [...generators, ...forCharts] }),
     ...(replacements.length > 0 && { replacements: [{ path: SECRET_KEYS }] }),
     ...(spark.length > 0 && { configurations: [FIELDS] }),
@@ -108,6 +110,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     { path: 'kustomization.yaml', text: yaml(kustomization) },
     ...[...manifests].map(([name, objects]) => ({ path: `${name}.yaml`, text: keptFiles.get(name) ?? objects.map(print).join('---\n') })),
     ...(replacements.length > 0 ? [{ path: SECRET_KEYS, text: yaml(replacements) }] : []),
+    ...providers.map(({ path, text }) => ({ path: `${path}.example`, text })),
     ...telemetryFiles(telemetry),
     ...(spark.length > 0 ? [{ path: FIELDS, text: yaml(SPARK_FIELDS) }] : []),
     ...(secrets.length > 0

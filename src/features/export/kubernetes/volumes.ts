@@ -4,8 +4,9 @@ import { componentAt, viewOf } from '../../../catalogue/contracts/view.js';
 import { volumeGibibytes } from '../../../catalogue/kinds/storage/block_storage/aws.js';
 import { isVolume } from '../software.js';
 import { metadata, protectedFromPruning, variablesOf, type KubernetesObject, type Mounts, type Named } from './objects.js';
-import { noteEncryption, volumeClaim } from './stores/store.js';
+import { volumeClaim } from './stores/store.js';
 import type { Surroundings } from './surroundings.js';
+import { ENCRYPTED_CLASS } from './storage-class.js';
 
 /** The storage class of volumes that pods on several nodes mount. Default classes seldom allow that. */
 export const SHARED_CLASS = 'shared-files';
@@ -58,14 +59,14 @@ function volume(component: Component, users: readonly VolumeUser[], { architectu
   if (!isShared) note('Only one node can mount it, so an update stops its pod before it starts the next.');
   else if (isDisk) note(`Up to ${pods} pods mount it, but a disk serves one node. It is a shared file system here.`, 'action');
   note('Its storage class decides on its IOPS, bandwidth and replication. Snapshots are not exported.');
-  noteEncryption(component, context, false);
   const size = volumeGibibytes(view, {
     find: (id) => (id === undefined ? null : componentAt(architecture, id)),
     note: (_, message) => {
       note(message);
     },
   });
-  const spec = { ...volumeClaim(size * 2 ** 30), ...(isShared && { accessModes: ['ReadWriteMany'], storageClassName: SHARED_CLASS }) };
+  const storageClassName = context.encrypts ? `${SHARED_CLASS}-${ENCRYPTED_CLASS}` : SHARED_CLASS;
+  const spec = { ...volumeClaim(size * 2 ** 30, context), ...(isShared && { accessModes: ['ReadWriteMany'], storageClassName }) };
   const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: protectedFromPruning(metadata(named)), spec };
   return { ...named, isShared, users: users.map(({ id }) => id), claim };
 }

@@ -1,6 +1,7 @@
 import { sha256 } from '../sha256.js';
 import { probeFields, updateFields, type Lifecycle } from './lifecycle.js';
 import { metadata, resources, selector, type KubernetesObject, type Mounts, type Named, type Running, type Variables } from './objects.js';
+import { classField } from './storage-class.js';
 
 /** The workload of a component: a program of the user, or a cache. */
 export interface Workload extends Running {
@@ -17,7 +18,7 @@ export interface Workload extends Running {
   /** A second container that serves its metrics; null when it serves them itself. */
   readonly exporter: Pick<Workload, 'image' | 'args' | 'environment'> | null;
   /** The path of its data in the container, and the size of its volume; null without data. */
-  readonly data: { readonly path: string; readonly size: string } | null;
+  readonly data: { readonly path: string; readonly size: string; readonly encrypts: boolean } | null;
   readonly mounts?: Mounts;
   readonly lifecycle: Lifecycle;
   /** Zones that its pods are spread over. `must` is set when the design gives the number. */
@@ -93,7 +94,11 @@ function statefulSet(workload: Workload): KubernetesObject {
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',
           metadata: { name: 'data', labels: selector(workload) },
-          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: workload.data?.size } } },
+          spec: {
+            accessModes: ['ReadWriteOnce'],
+            resources: { requests: { storage: workload.data?.size } },
+            ...(workload.data && classField(workload.data)),
+          },
         },
       ],
     },

@@ -9,7 +9,7 @@ import { programOf } from '../../../catalogue/contracts/program.js';
 import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
 import { unexpanded } from '../application/containers.js';
 import { scalingMetrics } from './scaling-metrics.js';
-import { noteEncryption, noteShards, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
+import { noteShards, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
 import { OWN_USER, type Workload } from './workload.js';
 import { lifecycleOf, USUAL_LIFECYCLE } from './lifecycle.js';
 import { replicaRange, rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
@@ -108,7 +108,6 @@ export function cache(component: Component, software: Software, context: Workloa
   const { named, note } = context;
   const password = { secret: variableName(named.name, 'PASSWORD') };
   const exporter = typeof software.metrics === 'object' ? software.metrics : null;
-  noteEncryption(component, context, false);
   noteShards(shards, context);
   if (view.replicas > 1) note('It is one pod here, without replicas and shards.');
   if (software.data !== null && 2 * capacity > CACHE_VOLUME)
@@ -134,7 +133,7 @@ export function cache(component: Component, software: Software, context: Workloa
       args: exporter.settings('localhost').command ?? [],
       environment: { REDIS_PASSWORD: password },
     },
-    data: software.data === null ? null : { path: software.data, size: volumeSize(CACHE_VOLUME) },
+    data: software.data === null ? null : { path: software.data, size: volumeSize(CACHE_VOLUME), encrypts: context.encrypts },
     lifecycle: {
       ...USUAL_LIFECYCLE,
       readiness: { by: software.ready ? { command: software.ready } : 'port', interval: 10, timeout: 3, failures: 3 },

@@ -28,19 +28,20 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
 
 /** Prints the consequences, warnings and losses, before the files are written. */
 export function printWarnings(exported: Exported, terminal: Terminal): void {
-  const { losses, warnings } = exported;
   const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
-  for (const each of rankedDifferences(exported)) {
+  const ranked = rankedDifferences(exported);
+  const losses = ranked.filter((each) => each.is === 'loss');
+  const affected = ranked.filter((each) => each.is !== 'consequence').filter((each) => each.is === 'loss' || each.warning === 'kept');
+  for (const each of ranked) {
     if (each.is === 'loss')
       for (const line of [`data loss: ${each.component}: ${each.message}`, `  ${each.protection}`, `  ${each.migration}`])
         terminal.error(line);
     else if (each.is === 'warning') terminal.error(`warning: ${each.component}: ${each.message}`);
     else if (each.isBlocking) terminal.error(`warning: ${each.message}`);
     else terminal.note(`note: ${each.message}`);
+    if (each === losses.at(-1)) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${names(losses)}`);
+    if (each === affected.at(-1)) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);
   }
-  if (losses.length > 0) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${names(losses)}`);
-  const affected = [...warnings.filter(({ warning }) => warning === 'kept'), ...losses];
-  if (affected.length > 0) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);
 }
 
 export function printExport(run: ExportRun, { output, format, strict }: ExportOptions, terminal: Terminal): void {

@@ -13,7 +13,7 @@ import {
 import { podSecurity, UNPRIVILEGED_CONTAINER } from '../security.js';
 import { disruptionBudget, OWN_USER } from '../workload.js';
 import { setupJob } from './setup-job.js';
-import { noteEncryption, spreadOut, storeSize, volumeClaim, type Context, type OperatedStore } from './store.js';
+import { spreadOut, storeSize, volumeClaim, type Context, type OperatedStore } from './store.js';
 
 const PORTS = { client: 2379, peer: 2380, metrics: 2381 } as const;
 /** Room to defragment the largest advised quota of 8 GiB. Kubernetes refuses to change the size in a StatefulSet. */
@@ -44,7 +44,6 @@ export function etcd(view: Store, { image }: Software, context: Context): Operat
   const pods = selector(named);
   const peers = `${named.name}--peers`;
   const login = { ADDRESS: `${named.name}:${PORTS.client}`, USER: 'root', PASSWORD: { secret: variableName(named.name, 'PASSWORD') } };
-  noteEncryption(view.component, context, false);
   note('A Job sets its password. A later change of the password or of `replicas` needs `etcdctl`.');
   if (view.backup) note('`backup` is not exported: schedule `etcdctl snapshot save`.');
   const service = (name: string, port: keyof typeof PORTS, more: object): KubernetesObject => ({
@@ -79,7 +78,7 @@ export function etcd(view: Store, { image }: Software, context: Context): Operat
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',
           metadata: { name: 'member', labels: pods },
-          spec: volumeClaim(Math.max(MIN_VOLUME, 2.5 * view.storage)),
+          spec: volumeClaim(Math.max(MIN_VOLUME, 2.5 * view.storage), context),
         },
       ],
     },

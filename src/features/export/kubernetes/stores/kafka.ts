@@ -10,17 +10,8 @@ import {
   type Named,
   type PodSize,
 } from '../objects.js';
-import {
-  noteEncryption,
-  spreadOut,
-  storeSize,
-  volumeSize,
-  wantsTls,
-  ZONE,
-  type Context,
-  type OperatedStore,
-  type Operator,
-} from './store.js';
+import { spreadOut, storeSize, volumeSize, wantsTls, ZONE, type Context, type OperatedStore, type Operator } from './store.js';
+import { classField } from '../storage-class.js';
 
 const OPERATOR: Operator = {
   name: 'Strimzi',
@@ -50,10 +41,9 @@ export function kafka(view: Queue, context: Context, topics: readonly Topic[]): 
   const replicas = Math.max(1, view.replicas);
   const tls = wantsTls(view.component);
   const user = `${name}-app`;
-  noteEncryption(view.component, context, true);
   const members = [
-    nodePool(named, 'controller', CONTROLLERS),
-    nodePool(named, 'broker', { ...size, replicas, storage: view.storage }),
+    nodePool(context, 'controller', CONTROLLERS),
+    nodePool(context, 'broker', { ...size, replicas, storage: view.storage }),
     member(name, 'KafkaUser', { ...named, name: user }, { authentication: { type: 'scram-sha-512' } }),
     ...topics.map((topic) => member(name, 'KafkaTopic', topic.context.named, topicSpec(topic, replicas))),
   ];
@@ -120,7 +110,7 @@ function clusterSpec(view: Queue, { named, zones }: Context, callers: readonly L
 }
 
 function nodePool(
-  cluster: Named,
+  { named: cluster, encrypts }: Context,
   role: 'broker' | 'controller',
   nodes: PodSize & { readonly replicas: number; readonly storage: number },
 ): KubernetesObject {
@@ -133,7 +123,12 @@ function nodePool(
     {
       roles: [role],
       replicas: nodes.replicas,
-      storage: { type: 'jbod', volumes: [{ id: 0, type: 'persistent-claim', size: volumeSize(nodes.storage), deleteClaim: false }] },
+      storage: {
+        type: 'jbod',
+        volumes: [
+          { id: 0, type: 'persistent-claim', size: volumeSize(nodes.storage), deleteClaim: false, ...classField({ encrypts }, 'class') },
+        ],
+      },
       resources: resources(nodes),
       template: { pod: { topologySpreadConstraints: spreadOut({ 'strimzi.io/pool-name': name }) } },
     },

@@ -1,17 +1,8 @@
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
-import {
-  noteEncryption,
-  noteShards,
-  spreadOut,
-  storeSize,
-  volumeSize,
-  wantsTls,
-  type Context,
-  type OperatedStore,
-  type Operator,
-} from './store.js';
+import { noteShards, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
+import { classField } from '../storage-class.js';
 
 const OPERATOR: Operator = {
   name: 'CloudNativePG',
@@ -42,7 +33,7 @@ export function postgres(view: Database, context: Context): OperatedStore {
     spec: {
       instances: replicas,
       imageName: `ghcr.io/cloudnative-pg/postgresql:${majorVersion(view, context)}-standard-trixie`,
-      storage: { size: volumeSize(view.storage) },
+      storage: { size: volumeSize(view.storage), ...classField(context, 'storageClass') },
       resources: resources(size),
       topologySpreadConstraints: spreadOut(pods),
       // The disruption budget of a single instance would block the drain of its node.
@@ -95,7 +86,6 @@ function majorVersion({ version = DEFAULT_VERSION }: Database, { note }: Context
 
 function noteDifferences(view: Database, context: Context): void {
   const { note } = context;
-  noteEncryption(view.component, context, true);
   if (engineOfComponent(view.component)?.sharedStorage)
     note(
       'It is PostgreSQL here, with its own `storage` and `replication` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',

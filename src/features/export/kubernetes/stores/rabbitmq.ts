@@ -1,7 +1,8 @@
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { metadata, protectedFromPruning, resources, variablesOf, selector, type KubernetesObject } from '../objects.js';
 import { disruptionBudget } from '../workload.js';
-import { noteEncryption, spreadOut, storeSize, volumeSize, type Context, type OperatedStore, type Operator } from './store.js';
+import { spreadOut, storeSize, volumeSize, type Context, type OperatedStore, type Operator } from './store.js';
+import { classField } from '../storage-class.js';
 
 const OPERATOR: Operator = {
   name: 'RabbitMQ Cluster Operator',
@@ -21,14 +22,13 @@ export function rabbitmq(view: View<'message_queue'>, context: Context): Operate
   const size = storeSize(view.component, context);
   const replicas = Math.max(1, view.replicas);
   const of = `${named.name}-default-user`;
-  noteEncryption(view.component, context, false);
   const cluster: KubernetesObject = {
     apiVersion: 'rabbitmq.com/v1beta1',
     kind: 'RabbitmqCluster',
     metadata: protectedFromPruning(metadata(named)),
     spec: {
       replicas,
-      persistence: { storage: volumeSize(view.storage) },
+      persistence: { storage: volumeSize(view.storage), ...classField(context) },
       resources: resources(size),
       rabbitmq: { additionalConfig: 'default_queue_type = quorum' },
       override: { statefulSet: { spec: { template: { spec: { containers: [], topologySpreadConstraints: spreadOut(pods) } } } } },

@@ -3,7 +3,7 @@ import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject, type Labels, type Variables } from '../objects.js';
 import { setupJob } from './setup-job.js';
-import { noteEncryption, spreadOut, storeSize, volumeClaim, type Context, type OperatedStore, type Operator } from './store.js';
+import { spreadOut, storeSize, volumeClaim, type Context, type OperatedStore, type Operator } from './store.js';
 
 const VERSION = '0.9.1';
 const PORT = 8983;
@@ -36,7 +36,6 @@ export function solr(view: Search, context: Context): OperatedStore {
   const heap = Math.min(Math.ceil(view.heap / MIB), Math.floor(0.75 * size.memory));
   if (heap < view.heap / MIB) note(`Its \`heap\` is ${heap} MiB, three quarters of the memory of its pods.`);
   if (view.backup) note('`backup` is not exported: add a repository and a SolrBackup.');
-  noteEncryption(view.component, context, false);
   const login = {
     ADDRESS: `${name}-solrcloud-common:${PORT}`,
     // The operator creates no other user who may index documents.
@@ -55,7 +54,7 @@ export function solr(view: Search, context: Context): OperatedStore {
       solrOpts: `-Dsolr.autoSoftCommit.maxTime=${Math.max(1, Math.round(view.refresh_interval * 1000))}`,
       solrAddressability: { commonServicePort: PORT },
       solrSecurity: { authenticationType: 'Basic' },
-      dataStorage: { persistent: { reclaimPolicy: 'Retain', pvcTemplate: { spec: volumeClaim(view.storage) } } },
+      dataStorage: { persistent: { reclaimPolicy: 'Retain', pvcTemplate: { spec: volumeClaim(view.storage, context) } } },
       customSolrKubeOptions: {
         podOptions: { resources: resources(size), topologySpreadConstraints: spreadOut({ ...pods, technology: 'solr-cloud' }) },
       },
@@ -88,12 +87,12 @@ export function solr(view: Search, context: Context): OperatedStore {
   };
 }
 
-function ensemble(view: Search, pods: Labels, { note }: Context): object {
+function ensemble(view: Search, pods: Labels, { note, encrypts }: Context): object {
   const replicas = Math.min(7, view.master_eligible);
   if (replicas < view.master_eligible) note(`Its ZooKeeper has ${replicas} members instead of ${view.master_eligible}.`);
   return {
     replicas,
-    persistence: { reclaimPolicy: 'Retain', spec: volumeClaim(5 * 2 ** 30) },
+    persistence: { reclaimPolicy: 'Retain', spec: volumeClaim(5 * 2 ** 30, { encrypts }) },
     zookeeperPodPolicy: {
       labels: pods,
       resources: resources(HELPER),

@@ -7,13 +7,16 @@ import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objec
 import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machine.js';
 import { plainType } from '../../../../catalogue/providers/aws/instance-types.js';
 import { isDeepEqual } from '../../../../base/index.js';
+import { classField } from '../storage-class.js';
 
 /** The parts of the design that the objects of a component depend on. */
 export interface Context {
   readonly named: Named & { readonly id: string };
   /** Number of zones in its region; null without a region. */
   readonly zones: number | null;
-  readonly note: (message: string, warning?: PlanNote['warning']) => void;
+  readonly note: (message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
+  /** True if its volumes need a storage class that encrypts. */
+  readonly encrypts: boolean;
   /** True if its pods keep the size of an earlier export. Ask only when the design has another. */
   readonly keepsSize: () => boolean;
 }
@@ -72,8 +75,8 @@ export function volumeSize(bytes: number): string {
 }
 
 /** The specification of a claim for a disk. */
-export function volumeClaim(bytes: number): object {
-  return { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: volumeSize(bytes) } } };
+export function volumeClaim(bytes: number, context: Pick<Context, 'encrypts'>): object {
+  return { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: volumeSize(bytes) } }, ...classField(context) };
 }
 
 /** Spreads pods over zones and nodes, as far as the cluster has them. */
@@ -97,13 +100,4 @@ export function noteShards(shards: number, { note }: Context): void {
 
 export function wantsTls({ properties: { encryption } }: Component): boolean {
   return encryption === 'in_transit' || encryption === 'both';
-}
-
-/** Notes on the encryption that the export does not provide. */
-export function noteEncryption(component: Component, { note }: Context, hasTls: boolean): void {
-  const { encryption } = component.properties;
-  if (encryption === 'at_rest' || encryption === 'both')
-    note('The storage class of its volume decides on encryption at rest: choose one that encrypts.');
-  if (wantsTls(component) && !hasTls)
-    note('Connections to it are not encrypted inside the cluster. Use a service mesh or its own certificates for that.');
 }

@@ -29,7 +29,13 @@ const OPERATOR: Operator = {
 /** HTTPS and mail. */
 const RECEIVER_PORTS = [443, 465, 587];
 
-function server(kind: string, { named, replicas, size }: ToolContext, pods: Labels, storage: number, spec: object): KubernetesObject {
+function server(
+  kind: string,
+  { named, replicas, size, encrypts }: ToolContext,
+  pods: Labels,
+  storage: number,
+  spec: object,
+): KubernetesObject {
   return {
     apiVersion: MONITORING_API,
     kind,
@@ -37,7 +43,7 @@ function server(kind: string, { named, replicas, size }: ToolContext, pods: Labe
     spec: {
       replicas,
       resources: resources(size),
-      storage: { volumeClaimTemplate: { spec: volumeClaim(storage) } },
+      storage: { volumeClaimTemplate: { spec: volumeClaim(storage, { encrypts }) } },
       securityContext: podSecurity(65534),
       topologySpreadConstraints: spreadOut(pods),
       ...spec,

@@ -11,6 +11,7 @@ import { spreadOut, volumeSize } from '../stores/store.js';
 import { OWN_USER } from '../workload.js';
 import { release } from './charts.js';
 import type { ToolContext, ToolParts } from './tool.js';
+import { classField } from '../storage-class.js';
 
 const POD_LOGS = '/var/log/pods';
 /** The folder of buffers and file positions. The chart of Fluentd mounts its volume here. */
@@ -115,7 +116,11 @@ export function fluentd(context: ToolContext): ToolParts {
       : {
           kind: 'StatefulSet',
           topologySpreadConstraints: spreadOut(selector(named)),
-          persistence: { enabled: view.buffer_on === 'disk', size: volumeSize(1.25 * buffers * view.buffer) },
+          persistence: {
+            enabled: view.buffer_on === 'disk',
+            size: volumeSize(1.25 * buffers * view.buffer),
+            ...classField(context, 'storageClass'),
+          },
         }),
     ...values,
     // The image of the chart has no plugin for Loki.

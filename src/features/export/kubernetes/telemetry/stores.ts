@@ -10,6 +10,7 @@ import { bucketAccess, bucketEnv, bucketWith } from './buckets.js';
 import { release } from './charts.js';
 import { withExtension } from './collector.js';
 import { peerService, peersOf, type ToolContext, type ToolParts } from './tool.js';
+import { classField } from '../storage-class.js';
 
 const BUCKET = bucketWith((variable) => `\${${variable}}`);
 /** The user of all three images. */
@@ -51,7 +52,7 @@ export function loki(context: ToolContext): ToolParts {
     singleBinary: {
       replicas,
       resources: resources(size),
-      persistence: { size: volumeSize(volume) },
+      persistence: { size: volumeSize(volume), ...classField(context, 'storageClass') },
       topologySpreadConstraints: spreadOut(selector(named)),
       ...(bucket && { extraEnv: bucketEnv(named.name) }),
     },
@@ -88,7 +89,7 @@ export function tempo(context: ToolContext): ToolParts {
       ...(bucket && { extraArgs: { 'config.expand-env': true }, extraEnv: bucketEnv(named.name) }),
     },
     securityContext: podSecurity(USER),
-    persistence: { enabled: true, size: volumeSize(volume) },
+    persistence: { enabled: true, size: volumeSize(volume), ...classField(context) },
     affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [apart] } },
     config: embedded(yaml({ ...tempoConfig(view, '/var/tempo', bucket), ...(hasPeers && ring) })),
   };
@@ -128,7 +129,12 @@ export function jaeger(context: ToolContext): ToolParts {
     release: release(named, 'jaeger', { jaeger: values }),
     objects: [
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata(named), data: { 'config.yaml': embedded(text) } },
-      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: protectedFromPruning(metadata(named)), spec: volumeClaim(volume) },
+      {
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: protectedFromPruning(metadata(named)),
+        spec: volumeClaim(volume, context),
+      },
     ],
     port: PORTS.jaeger,
     replicas,
