@@ -45,6 +45,12 @@ export interface PreviousExport {
   readonly written?: string;
   /** The settings that changed without an edit of the design, as `COMPONENT: SENTENCE`. They stay until the user deletes them. */
   readonly changes?: readonly string[];
+  /** The Kubernetes namespace. It stays the same when the architecture is renamed. */
+  readonly namespace?: string;
+  /** The regions with a Kubernetes cluster. */
+  readonly clusters?: readonly string[];
+  /** The Kubernetes objects of each loss that the user has not accepted. The oldest is first. */
+  readonly lost?: readonly string[];
 }
 
 /** A resource with a price that version 0.1 exported without a need of the design. */
@@ -110,15 +116,16 @@ export function readPreviousExport(value: unknown): PreviousExport {
   const history = entriesOf(value, 'history')
     .map(readRevision)
     .filter((revision) => revision.length > 0);
-  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules, behaviour, written } = Object(value) as Record<
-    string,
-    unknown
-  >;
+  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules } = Object(value) as Record<string, unknown>;
+  const { namespace, clusters, lost, behaviour, written } = Object(value) as Record<string, unknown>;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),
     ...(typeof system === 'string' && { system }),
     ...(Array.isArray(unbuilt) && { unbuilt: unbuilt.filter(isKey) }),
+    ...(typeof namespace === 'string' && /^[a-z][a-z0-9-]{0,62}$/.test(namespace) && { namespace }),
+    ...(Array.isArray(clusters) && { clusters: textsOf(value, 'clusters', /^[a-z0-9-]+$/) }),
+    ...(Array.isArray(lost) && { lost: textsOf(value, 'lost', /^[\w./ -]+$/) }),
     home: isKey(home) ? home : null,
     components: components.filter(({ key }, index) => components.findIndex((each) => each.key === key) === index),
     stores: readStores(entriesOf(value, 'stores')),

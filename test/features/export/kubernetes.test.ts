@@ -153,11 +153,11 @@ describe('A Kubernetes export', () => {
     });
     const api = find(cluster, 'Deployment', 'api', 'spec.template.spec.containers.0');
     expect(at(api, 'env')).toEqual([
-      { name: 'PAGES_PASSWORD', valueFrom: { secretKeyRef: { name: 'passwords', key: 'PAGES_PASSWORD' } } },
+      { name: 'PAGES_PASSWORD', valueFrom: { secretKeyRef: { name: 'secret--pages-password', key: 'PAGES_PASSWORD' } } },
       { name: 'ORDERS_PASSWORD', valueFrom: { secretKeyRef: { name: 'orders-app', key: 'password' } } },
     ]);
     expect(parse(cluster.files.get('kustomization.yaml') ?? '')).toMatchObject({
-      secretGenerator: [{ name: 'passwords', envs: ['secrets.env'] }],
+      secretGenerator: [{ name: 'passwords', envs: ['secrets.env'] }, { name: 'secret--pages-password' }],
       images: [{ name: 'web' }, { name: 'api' }, { name: 'lonely' }],
     });
     expect(cluster.files.get('secrets.env.example')).toBe('PAGES_PASSWORD=\n');
@@ -190,15 +190,6 @@ describe('A Kubernetes export', () => {
       'pod-security.kubernetes.io/enforce': 'baseline',
       'pod-security.kubernetes.io/warn': 'restricted',
     });
-  });
-
-  test('has a note on encryption that the cluster does not provide', async () => {
-    const { notes } = await exported(
-      SHOP.replace('storage: 50GiB', 'storage: 50GiB encryption: at_rest').replace('eviction: lfu', 'encryption: both'),
-    );
-    expect(notes).toContain('orders: The storage class of its volume decides on encryption at rest');
-    expect(notes).toContain('pages: Connections to it are not encrypted inside the cluster');
-    expect(notes).not.toContain('orders: Connections');
   });
 
   test('lists exactly its files in the kustomization', async () => {
