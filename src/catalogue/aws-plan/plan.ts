@@ -297,10 +297,9 @@ class Planner {
       const component = this.byId.get(id);
       return component && this.built.get(id) && this.sites.of(component).key === site.key ? (this.origins.get(id)?.key ?? null) : null;
     });
-    const origin = site.component ? (this.origins.get(site.component.id) ?? null) : null;
     return {
       key: site.key,
-      origin,
+      origin: site.component ? (this.origins.get(site.component.id) ?? null) : null,
       code: site.code,
       functionQuota: site.component ? viewOf<'region'>(site.component).concurrent_executions : FUNCTION_QUOTA,
       network: site.network,

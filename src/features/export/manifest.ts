@@ -129,11 +129,11 @@ export function textsIn(manifest: string | null): Map<string, string> {
   return new Map([...filesIn(parsed(manifest))].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
 }
 
-/** Version 0.1 stored neither texts nor names for Compose and Kubernetes. This adds the texts of the folder, which can have edits of a user. */
+/** Version 0.1 stored only digests. This adds the texts of the folder, which can have edits of a user. */
 export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
   const value = parsed(manifest);
   const entries = [...filesIn(value)];
-  if (keptOf(value) !== null || entries.every(([, { text }]) => text !== null)) return manifest;
+  if (entries.every(([, { text }]) => text !== null)) return manifest;
   const files = entries.map(([path, { sha256: hash, text }]) => ({
     path,
     sha256: hash,
@@ -158,19 +158,6 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
 /** The files of the last complete export. */
 export function writtenFilesIn(manifest: string | null): ReadonlyMap<string, WrittenFile> {
   return filesIn(parsed(manifest));
-}
-
-/** Adds the texts in the folder to a manifest of version 0.1, which stored only digests. The text of an edited file does not have its digest. */
-export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
-  const value = parsed(manifest);
-  const files = [...filesIn(value)];
-  if (files.every(([, { text }]) => text !== null)) return manifest;
-  const entries = files.map(([path, { sha256: hash, text }]) => ({
-    path,
-    sha256: hash,
-    lines: (text ?? current.get(path))?.split(/\r?\n/),
-  }));
-  return JSON.stringify({ ...(value as object), files: entries });
 }
 
 function keptOf(value: unknown): PreviousExport | null {

@@ -57,7 +57,14 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
 
   test('that a release has weakened fails the comparison', () => {
     const found = weakenings(folderOf('0.2', tool).files, folderOf(UNSAFE, tool).files).join('\n');
-    for (const part of ['1000 in place of 5', '60 in place of 360', '10000 in place of 50', '9999 in place of 10', '/loans has no route', 'a function gains'])
+    for (const part of [
+      '1000 in place of 5',
+      '60 in place of 360',
+      '10000 in place of 50',
+      '9999 in place of 10',
+      '/loans has no route',
+      'a function gains',
+    ])
       expect(found).toContain(part);
     expect(found).toMatch(/gains (?:SizeRestrictions_BODY|allowLargeBodies)/);
     const { files } = folderOf('0.2', tool);
@@ -69,7 +76,13 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
     const folder = folderOf(UNSAFE, tool);
     const { warnings, architecture, plan } = await folder.exportAgain();
     expect((await folder.exportAgain((text) => text.replace('replicas: 2', 'replicas: 3'))).notes).toContain('README.md lists');
-    for (const change of [/jobs.* from 1000 to 5/, /jobs.* from 60( s)? to 360/, /jobs.* from 300 to 1800/, /door.* from 10000 to 120/, /counter.* from 9999 to 10/])
+    for (const change of [
+      /jobs.* from 1000 to 5/,
+      /jobs.* from 60( s)? to 360/,
+      /jobs.* from 300 to 1800/,
+      /door.* from 10000 to 120/,
+      /counter.* from 9999 to 10/,
+    ])
       for (const text of [warnings, folder.files.get('README.md')]) expect(text).toMatch(change);
     // The function may rely on its lack of retries.
     expect(callsIn(deployedDesign(architecture, plan).architecture.flows.at(-1)!)[0]!.options.retries).toBe(0);
@@ -100,7 +113,9 @@ describe('A kept value', () => {
   test('yields to a written one, and does not return', async () => {
     const folder = folderOf('0.2', 'terraform');
     await folder.exportAgain();
-    const { warnings } = await folder.exportAgain((text) => text.replace('prints {', '$& visibility_timeout: 45s ').replace('50/s per', '500/s per'));
+    const { warnings } = await folder.exportAgain((text) =>
+      text.replace('prints {', '$& visibility_timeout: 45s ').replace('50/s per', '500/s per'),
+    );
     expect(warnings).not.toContain(' changes ');
     for (const line of ['visibility_timeout_seconds = 45\n', 'throttling_rate_limit = 500\n']) expect(folder.code()).toContain(line);
     expect((await folder.exportAgain()).behaviour!.join()).not.toMatch(/visibility|throttle/);
@@ -119,14 +134,20 @@ describe('A kept value', () => {
   test('stays when its component is renamed', async () => {
     const folder = folderOf('0.2', 'terraform');
     const { behaviour } = await folder.exportAgain();
-    expect((await folder.exportAgain((text) => text.replaceAll('letters', 'mail').replaceAll('loans', 'lending'))).behaviour).toEqual(behaviour);
+    expect((await folder.exportAgain((text) => text.replaceAll('letters', 'mail').replaceAll('loans', 'lending'))).behaviour).toEqual(
+      behaviour,
+    );
   });
 
   test('is judged as deployed', async () => {
     const { warnings, architecture, plan } = await folderOf('0.2', 'terraform').exportAgain((text) => text.replace('30/s', '125/s'));
     expect(warnings).toContain('door: Its kept throttle of 50/s is below its peak load');
     // 100 requests per second reach the gateway.
-    expect(asDeployed(architecture, plan).consequences.map(({ message }) => message).join('\n')).toMatch(/availability of `look`.* 50% as deployed/);
+    expect(
+      asDeployed(architecture, plan)
+        .consequences.map(({ message }) => message)
+        .join('\n'),
+    ).toMatch(/availability of `look`.* 50% as deployed/);
   });
 });
 
@@ -136,9 +157,14 @@ test('An edit of a file of version 0.1 is no change of the export', async () => 
   expect((await folder.exportAgain()).warnings).not.toContain('backup_retention_period');
 });
 
-test.each(['', '{[('.repeat(5000), 'resource "a" "b" { c = "${'])('A missing or damaged earlier text gives a warning (%#)', async (text) => {
-  const { files } = folderOf('0.1', 'terraform');
-  const manifest = withTexts(files.get(MANIFEST)!, new Map(text === '' ? [] : [['messaging.tf', text]]));
-  const { warnings } = draftOf(await design('architecture library  message_queue jobs { engine: sqs }'), 'terraform', manifest).exported;
-  expect(warnings.map(({ message }) => message).join()).toMatch(text === '' ? /is not known: .*`messaging.tf`/ : '`aws_sqs_queue.jobs` is new');
-});
+test.each(['', '{[('.repeat(5000), 'resource "a" "b" { c = "${'])(
+  'A missing or damaged earlier text gives a warning (%#)',
+  async (text) => {
+    const { files } = folderOf('0.1', 'terraform');
+    const manifest = withTexts(files.get(MANIFEST)!, new Map(text === '' ? [] : [['messaging.tf', text]]));
+    const { warnings } = draftOf(await design('architecture library  message_queue jobs { engine: sqs }'), 'terraform', manifest).exported;
+    expect(warnings.map(({ message }) => message).join()).toMatch(
+      text === '' ? /is not known: .*`messaging.tf`/ : '`aws_sqs_queue.jobs` is new',
+    );
+  },
+);

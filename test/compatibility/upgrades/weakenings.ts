@@ -17,8 +17,19 @@ const STAYING =
 /** Settings that a resource must not gain. */
 const OPENING = /SizeRestrictions_BODY|(?:allowLargeBodies|rateOnly|countOnly): true|count \{\}|ReportBatchItemFailures|reportsFailures/g;
 
-const NEVER_HIGHER = [/(?:maxReceiveCount +=|maxReceives:|\btries:) (\d+)/, /(?:throttling_rate_limit +=|throttle: \{ rate:) ([\d.]+)/, /(?:throttling_burst_limit +=|burst:) (\d+)/, /\blimit(?: +=|:) (\d+)/, /(?:starting_position[^]*maximum_retry_attempts +=|sources:[^]*retries:) (\d+)/];
-const NEVER_LOWER = [/visibility(?:_timeout_seconds += |: Duration.seconds\()(\d+)/, /(?:backup_retention_period +=|backupDays:) (\d+)/, /(?:message_retention_seconds += |\bretention: Duration.\w+\()(\d+)/, /\ballocated_storage += (?:.* : )?(\d+)/];
+const NEVER_HIGHER = [
+  /(?:maxReceiveCount +=|maxReceives:|\btries:) (\d+)/,
+  /(?:throttling_rate_limit +=|throttle: \{ rate:) ([\d.]+)/,
+  /(?:throttling_burst_limit +=|burst:) (\d+)/,
+  /\blimit(?: +=|:) (\d+)/,
+  /(?:starting_position[\s\S]*maximum_retry_attempts +=|sources:[\s\S]*retries:) (\d+)/,
+];
+const NEVER_LOWER = [
+  /visibility(?:_timeout_seconds += |: Duration.seconds\()(\d+)/,
+  /(?:backup_retention_period +=|backupDays:) (\d+)/,
+  /(?:message_retention_seconds += |\bretention: Duration.\w+\()(\d+)/,
+  /\ballocated_storage += (?:.* : )?(\d+)/,
+];
 
 /** The texts of resources and constructs by `TYPE.NAME`. A construct also has its stack. */
 function resourcesIn(files: Texts): Map<string, string> {
@@ -26,7 +37,7 @@ function resourcesIn(files: Texts): Map<string, string> {
     [...files].flatMap(([file, text]) => {
       if (!/^[\w-]+\.tf$|^lib\/(?!constructs).*\.ts$/.test(file)) return [];
       const isTerraform = file.endsWith('.tf');
-      const found = text.matchAll(isTerraform ? /^resource "(\w+)" "(\w+)" \{$[^]*?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[^]*?\);$/gm);
+      const found = text.matchAll(isTerraform ? /^resource "(\w+)" "(\w+)" \{$[\s\S]+?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[\s\S]*?\);$/gm);
       return [...found].map(([body, type, name]) => [`${type}.${name}${isTerraform ? '' : ` in ${file}`}`, body] as const);
     }),
   );
@@ -38,7 +49,8 @@ const matches = (text: string, pattern: RegExp): string[] => (text.match(pattern
 export function weakenings(before: Texts, after: Texts): string[] {
   const [earlier, later] = [resourcesIn(before), resourcesIn(after)];
   if (earlier.size === 0) return ['the earlier folder has no resources'];
-  const lacking = (pattern: RegExp, from: string, to: string): string[] => matches(from, pattern).filter((each) => !matches(to, pattern).includes(each));
+  const lacking = (pattern: RegExp, from: string, to: string): string[] =>
+    matches(from, pattern).filter((each) => !matches(to, pattern).includes(each));
   const found = [...earlier].flatMap(([address, was]) => {
     const is = later.get(address);
     if (is === undefined) return STORE.test(address) || GUARD.test(address) ? [`${address} is removed`] : [];
@@ -55,10 +67,14 @@ export function weakenings(before: Texts, after: Texts): string[] {
       ...moved(NEVER_LOWER, -1),
     ].map((each) => `${address} ${each}`);
   });
-  const [was = '', is = ''] = [before, after].map((files) => [...files].flatMap(([file, text]) => (/^[\w-]+\.tf$|^lib\/.*stacks?\.ts$/.test(file) ? text : [])).join('\n'));
+  const [was = '', is = ''] = [before, after].map((files) =>
+    [...files].flatMap(([file, text]) => (/^[\w-]+\.tf$|^lib\/.*stacks?\.ts$/.test(file) ? text : [])).join('\n'),
+  );
   return [
     ...found,
-    ...[...later].flatMap(([address, text]) => (/ingress_rule[^]*0\.0\.0\.0\/0/.test(text) && !earlier.has(address) ? `${address} opens a port` : [])),
+    ...[...later].flatMap(([address, text]) =>
+      /ingress_rule[\s\S]*0\.0\.0\.0\/0/.test(text) && !earlier.has(address) ? `${address} opens a port` : [],
+    ),
     ...lacking(/(?<=["' ])\/[a-z-]+(?=\/\*["']|\/\{proxy\+\}|', (?:function|listener)Arn)/g, was, is).map((path) => `${path} has no route`),
     ...lacking(/prefix \+ '[\w-]+'/g, was, is).map((stack) => `the stack ${stack} is removed`),
     ...lacking(/(?:maximum_retry_attempts +=|asyncRetries:) 0/g, is, was).map((each) => `a function gains ${each}`),

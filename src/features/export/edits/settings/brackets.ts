@@ -12,7 +12,7 @@ const CLOSING: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')'
 /** No export has deeper brackets. The rest of such a text is not read. */
 const MAX_DEPTH = 60;
 
-const TOKEN = /(?:#|\/\/).*|\/\*[^]*?(?:\*\/|$)|"(?:\\.|\$\{[^{}\n]*\}|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|-?[\w.$]+|[=!<>]=+|=>|\n|\S/g;
+const TOKEN = /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|"(?:\\.|\$\{[^{}\n]*\}|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|-?[\w.$]+|[=!<>]=+|=>|\n|\S/g;
 
 /** The comment above the resources of a component. */
 const ORIGIN = /^(?:# [^:]+:|\/\/) (\S+) .*?\([\p{L}\p{N}_.]+\), /u;
