@@ -37,10 +37,20 @@ function resourcesIn(files: Texts): Map<string, string> {
     [...files].flatMap(([file, text]) => {
       if (!/^[\w-]+\.tf$|^lib\/(?!constructs).*\.ts$/.test(file)) return [];
       const isTerraform = file.endsWith('.tf');
-      const found = text.matchAll(isTerraform ? /^resource "(\w+)" "(\w+)" \{$[\s\S]+?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[\s\S]*?\);$/gm);
+      const found = withDefaultZones(text, files).matchAll(
+        isTerraform ? /^resource "(\w+)" "(\w+)" \{$[\s\S]+?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[\s\S]*?\);$/gm,
+      );
       return [...found].map(([body, type, name]) => [`${type}.${name}${isTerraform ? '' : ` in ${file}`}`, body] as const);
     }),
   );
+}
+
+/** An input of zones whose default has the keys of the subnets gives the same zones as these keys. */
+function withDefaultZones(text: string, files: Texts): string {
+  return text.replace(/var\.(\w+_zones)\[each\.value\]/g, (whole, name: string) => {
+    const zones = new RegExp(`variable "${name}" [^]*?default += \\[(.*)\\]`).exec(files.get('variables.tf') ?? '')?.[1]?.split(', ');
+    return zones?.every((zone, index) => [...files.values()].some((each) => each.includes(`${zone} = ${index}`))) ? 'each.key' : whole;
+  });
 }
 
 const matches = (text: string, pattern: RegExp): string[] => (text.match(pattern) ?? []).map((each) => each.trim().replace(/ +/g, ' '));
@@ -72,11 +82,16 @@ export function weakenings(before: Texts, after: Texts): string[] {
   );
   return [
     ...found,
+    ...matches(was, /(?<=vault: ')[\w-]+(?=-' \+)/g).flatMap((prefix) =>
+      after.get('lib/config.ts')?.includes(`?? '${prefix}'`) || is.includes(`vault: '${prefix}-`)
+        ? []
+        : `the vaults of ${prefix} get no copies`,
+    ),
     ...[...later].flatMap(([address, text]) =>
       /ingress_rule[\s\S]*0\.0\.0\.0\/0/.test(text) && !earlier.has(address) ? `${address} opens a port` : [],
     ),
     ...lacking(/(?<=["' ])\/[a-z-]+(?=\/\*["']|\/\{proxy\+\}|', (?:function|listener)Arn)/g, was, is).map((path) => `${path} has no route`),
-    ...lacking(/prefix \+ '[\w-]+'/g, was, is).map((stack) => `the stack ${stack} is removed`),
+    ...lacking(/(?<=scope, )prefix \+ '[\w-]+'/g, was, is).map((stack) => `the stack ${stack} is removed`),
     ...lacking(/(?:maximum_retry_attempts +=|asyncRetries:) 0/g, is, was).map((each) => `a function gains ${each}`),
   ];
 }

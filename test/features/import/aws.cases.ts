@@ -195,7 +195,7 @@ resource "aws_sqs_queue_redrive_policy" "jobs" {
 });
 
 test.each([
-  ['aws_sqs_queue', '', /visibility_timeout: 30s[^]*max_receives: 1000/],
+  ['aws_sqs_queue', '', /visibility_timeout: 30s[\s\S]*max_receives: 1000/],
   ['aws_kinesis_stream', '', /max_receives: (?:assumed )?1000/],
   ['aws_kinesis_stream', 'maximum_retry_attempts = 2', /max_receives: 3\b/],
 ])('%s has the deliveries of AWS, not those of the model: %s', async (type, retries, settings) => {

@@ -17,7 +17,7 @@ const WITHOUT_EFFECT =
   /(?:^|\.)(?:tags|depends_on|\w*[dD]escription|comment|label|reason|error_message|precondition|id)(?:$|[.[])|^CfnOutput$/;
 
 /** Props of the CDK that pass on optional inputs, or the place of a construct. */
-const WIRING = /^(?:Network (?:existing|isPublic)|Gateway vpc|clusterOf .+|\S+ (?:program\.settings|env\b.*))$/;
+const WIRING = /^(?:Network (?:existing|isPublic)|Gateway vpc|clusterOf .+|\S+ (?:program\.settings|firstShard|env\b.*))$/;
 
 /** A program ignores the variables that it does not know. */
 const VARIABLES = /(?:^|\.)(?:environment|secrets)(?:$|[.[])/;
@@ -27,7 +27,6 @@ const DEFAULTS: readonly (readonly [path: RegExp, value: string])[] = [
   [/ asyncRetries$|_event_invoke_config maximum_retry_attempts$/, '2'],
   [/\.origin_read_timeout$|^Cdn origins.*\.timeout$/, '30'],
   [/^Cache clustered$/, 'false'],
-  [/ firstShard$/, "'Primary'"],
   [/^Keyspace endpoint$/, 'true'],
   [/ partitionKey\.name$/, "'id'"],
   [/ partitionKey\.type$/, 'dynamodb.AttributeType.STRING'],

@@ -12,6 +12,7 @@ const RENAMED: readonly (readonly [type: RegExp, from: string, to: string, form?
   [/^Bucket$/, 'oldDays', 'noncurrentDays'],
   [/^Firewall$/, 'counts', 'countOnly'],
   [/^Firewall$/, 'uploads', 'allowLargeBodies'],
+  [/^Backup/, 'keepDays', 'retentionDays'],
   [/./, 'secretCopies', 'secretReplicas'],
   [/^(?:Service|ImageFunction)$/, 'securityGroup', 'securityGroups', '[$&]'],
   [/ListenerRule$/, 'targetGroups', 'action', 'elbv2.ListenerAction.forward($&)'],
@@ -31,7 +32,7 @@ export function withCurrentProps(resource: Resource): Resource {
   };
   for (const [type, from, to, form] of RENAMED) {
     if (!type.test(resource.type) || !settings.has(from)) continue;
-    move(from, to);
+    for (const item of [from, ...itemsAt(resource, from)]) move(item, to + item.slice(from.length));
     if (form !== undefined) settings.set(to, (settings.get(to) ?? '').replace(/.+/, form));
   }
   switch (resource.type) {
