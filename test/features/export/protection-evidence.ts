@@ -40,8 +40,8 @@ const CDK_TLS = [/sslPolicy: /, /REDIRECT_TO_HTTPS/, ALWAYS_TLS.cdk];
 /** One of the patterns shows a written line. A line without patterns must not count as exported. */
 export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
   terraform: {
-    'authentication: oidc': [/issuer += var\.x_token_issuer[^]*authorization_type += "JWT"/, /"authenticate-oidc"/],
-    'authentication: session': [/var\.x_authorizer_arn[^]*authorization_type += "CUSTOM"/],
+    'authentication: oidc': [/issuer += var\.x_token_issuer[\s\S]*authorization_type += "JWT"/, /"authenticate-oidc"/],
+    'authentication: session': [/var\.x_authorizer_arn[\s\S]*authorization_type += "CUSTOM"/],
     'authentication: mtls': [/mode += "verify"\s+trust_store_arn += var\.x_trust_store_arn/],
     'mfa: on': [/mfa_configuration += "ON"/],
     'tls: terminate': TERRAFORM_TLS,
@@ -57,8 +57,8 @@ export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
       ALWAYS_ENCRYPTED.terraform,
     ],
     'mode: block': [/override_action \{\s+none/],
-    'rate_limit: 7/s': [/throttling_rate_limit += 7\n/, /limit += 420\n[^]*"CONSTANT"|"CONSTANT"[^]*limit += 420\n/],
-    'rate_limit: 7/s per client': [/limit += 420\n[^]*"IP"|"IP"[^]*limit += 420\n/],
+    'rate_limit: 7/s': [/throttling_rate_limit += 7\n/, /limit += 420\n[\s\S]*"CONSTANT"|"CONSTANT"[\s\S]*limit += 420\n/],
+    'rate_limit: 7/s per client': [/limit += 420\n[\s\S]*"IP"|"IP"[\s\S]*limit += 420\n/],
     'concurrency_limit: 7': [/reserved_concurrent_executions += 7\n/],
     'immutable: on': [/aws_s3_bucket_object_lock_configuration|aws_backup_vault_lock_configuration/],
     'versioning: on': [/versioning_configuration \{\s+status += "Enabled"/],
@@ -89,11 +89,15 @@ export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
   },
   kubernetes: {
     'tls: terminate': [/mode: Terminate/],
-    'tls: passthrough': [/type: LoadBalancer[^]*port: 443/],
+    'tls: passthrough': [/type: LoadBalancer[\s\S]*port: 443/],
     'encryption: in_transit': [/mode: Terminate|hostnossl all all all reject|tls: true/],
-    'encryption: at_rest': [/[cC]lass(Name)?: (shared-files-)?encrypted/, /kind: Gateway|type: LoadBalancer/, /kind: Deployment[^]*valkey/],
-    'authentication: oidc': [/kind: SecurityPolicy[^]*kind: Gateway\n +name: x\n +(jwt|oidc):/],
-    'authentication: api_key': [/kind: SecurityPolicy[^]*kind: Gateway\n +name: x\n +apiKeyAuth:/],
+    'encryption: at_rest': [
+      /[cC]lass(Name)?: (shared-files-)?encrypted/,
+      /kind: Gateway|type: LoadBalancer/,
+      /kind: Deployment[\s\S]*valkey/,
+    ],
+    'authentication: oidc': [/kind: SecurityPolicy[\s\S]*kind: Gateway\n +name: x\n +(jwt|oidc):/],
+    'authentication: api_key': [/kind: SecurityPolicy[\s\S]*kind: Gateway\n +name: x\n +apiKeyAuth:/],
     'ingestion_limit: 7MiB/s': [/ingestion_rate_mb: 7\n|rate_limit_bytes: 7340032/],
   },
   compose: {

@@ -123,7 +123,7 @@ describe('Kubernetes', () => {
         const { files, kept } = await exported(`${start} encryption: ${before} }  app -> x`, 'kubernetes');
         const { manifest } = reconcile(files, null, new Map(), { kept });
         const next = await exported(`${start} encryption: ${after} }  app -> x`, 'kubernetes', manifest.text);
-        expect(next.files.some(({ text }) => /: (shared-files-)?encrypted$/m.test(text))).toBe(before === 'at_rest');
+        expect(next.files.some(({ text }) => /: (?:shared-files-)?encrypted$/m.test(text))).toBe(before === 'at_rest');
         expect(next.refusals).toEqual(before === 'none' ? [expect.stringContaining('keep their storage class')] : []);
       }
     },

@@ -20,14 +20,17 @@ describe('export', () => {
     expect((await spandrel('export k6 b.arch -o load --strict')).exit).toBe(64);
   });
 
-  test.each(['terraform', 'cdk', 'kubernetes', 'compose'])('shows a missing protection first, and --strict fails for %s', async (target) => {
-    const text = (more: string) => `users u { rate: 1/s }  load_balancer b { ${more} }  app_server s  u -> b -> s`;
-    const { spandrel } = workspace({ 'a.arch': text('shed: 90%'), 'b.arch': text('') });
-    const { exit, err } = await spandrel(`export ${target} a.arch -o out --strict`);
-    expect(exit).toBe(2);
-    expect(err).toMatch(/^warning: `b`: `shed` is not exported[^]*Nothing was written/);
-    if (target === 'kubernetes' || target === 'compose') expect((await spandrel(`export ${target} b.arch -o out --strict`)).exit).toBe(0);
-  });
+  test.each(['terraform', 'cdk', 'kubernetes', 'compose'])(
+    'shows a missing protection first, and --strict fails for %s',
+    async (target) => {
+      const text = (more: string) => `users u { rate: 1/s }  load_balancer b { ${more} }  app_server s  u -> b -> s`;
+      const { spandrel } = workspace({ 'a.arch': text('shed: 90%'), 'b.arch': text('') });
+      const { exit, err } = await spandrel(`export ${target} a.arch -o out --strict`);
+      expect(exit).toBe(2);
+      expect(err).toMatch(/^warning: `b`: `shed` is not exported[\s\S]*Nothing was written/);
+      if (target === 'kubernetes' || target === 'compose') expect((await spandrel(`export ${target} b.arch -o out --strict`)).exit).toBe(0);
+    },
+  );
 
   test('writes each file once, and keeps files that the user has changed', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });

@@ -37,9 +37,10 @@ export function protectsInClusters(design: Architecture, sites: readonly Site[])
 
 function atRest(protection: Protection, owner: Component, sites: readonly Site[]): Coverage {
   const encrypts = new Map(sites.flatMap(volumeEncryption)).get(owner.id);
+  if (encrypts === true) return 'export';
   // A cache without a volume stores nothing.
-  if (encrypts ?? isKind(owner, 'cache')) return 'export';
-  if (encrypts === undefined) return refused(protection, 'its pods use the disks of their nodes. Encrypt those');
+  if (encrypts === undefined)
+    return isKind(owner, 'cache') ? 'export' : refused(protection, 'its pods use the disks of their nodes. Encrypt those');
   if (owner !== protection.component) return refused(protection, `the volumes of \`${owner.id}\` lack it`);
   return refused(protection, 'its volumes keep their storage class. Check that this class encrypts');
 }
