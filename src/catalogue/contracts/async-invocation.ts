@@ -1,4 +1,5 @@
-import { isKind, providerOf, type CallStep, type Component } from '../../model/index.js';
+import { isKind, type CallStep, type Component } from '../../model/index.js';
+import { infrastructureOf } from '../providers/infrastructure.js';
 
 /** Lambda's default and maximum for the retries of an asynchronous invocation. */
 export const ASYNC_RETRIES = 2;
@@ -9,7 +10,7 @@ export function invokesAsynchronously(caller: Component, { mode }: Pick<CallStep
 }
 
 export function isLambda(component: Component): boolean {
-  return isKind(component, 'function') && providerOf(component) === 'aws';
+  return isKind(component, 'function') && infrastructureOf(component).repeatsEvents === true;
 }
 
 /** The retries of a call: the written ones, or those that Lambda makes itself. */

@@ -39,6 +39,8 @@ export interface Infrastructure {
   bandwidths(type: string): Bandwidths;
   /** True when the network bandwidth of a type does not limit the bytes that it receives. */
   readonly limitsOnlyEgress?: true;
+  /** True when its functions run on Lambda, which repeats failed events itself. */
+  readonly repeatsEvents?: true;
   /** The rates of the volume of some bytes that a machine gets by default. `software` has the names of a managed service. Null without a volume. */
   volume(type: string, bytes: number, software: readonly string[]): VolumeRates | null;
   /** The families that can replace that of a type for some software. */
@@ -78,6 +80,7 @@ const NO_TABLES: Omit<Infrastructure, 'name' | 'title' | 'regions' | 'region' | 
 export const INFRASTRUCTURES: Readonly<Record<ProviderName, Infrastructure>> = {
   aws: {
     name: 'aws',
+    repeatsEvents: true,
     title: 'AWS',
     regions: [...REGIONS.keys()],
     usualRegion: DEFAULT_REGION,
