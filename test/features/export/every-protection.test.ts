@@ -9,7 +9,7 @@ import { EVIDENCE, ownText, type Target } from './protection-evidence.js';
 const { kinds } = (await design('users u')).catalogue;
 
 /** By name, so that a new limit or type of authentication fails here until the exports know it. private.test.ts reads the files for `public: off`. */
-const PROTECTS = /^(public|authentication|authorization|mfa|tls|\w*encryption|validate_requests|\w+_limit|shed|immutable|versioning)$/;
+const PROTECTS = /^(?:public|authentication|authorization|mfa|tls|\w*encryption|validate_requests|\w+_limit|shed|immutable|versioning)$/;
 
 const VALUES: Record<string, string[]> = {
   flag: ['on'],
