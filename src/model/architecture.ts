@@ -80,6 +80,8 @@ export interface Component {
   readonly written: readonly WrittenProperty[];
   /** The properties whose values come from a kind of the design instead of the standard library. Absent without any. */
   readonly setByKind?: readonly string[];
+  /** Set in a deployed design, for a database whose commits wait for a standby while its read replicas lag. */
+  readonly hasLaggingReaders?: boolean;
   /** Set in a file with `defaults: assumed`: the properties that it does not set are not known. */
   readonly assumesDefaults?: true;
   /** The full statement. */
@@ -161,6 +163,8 @@ export interface CallStep {
   readonly label?: string;
   /** Set for the calls of a line that begins with `assumed`. */
   readonly assumed?: true;
+  /** Set in a deployed design, for a call that a CDN caches for each client of these users. */
+  readonly cachedFor?: { readonly users: string; readonly clients: number };
   readonly options: CallOptions;
   /** The options that the file sets, with their positions. A fix can replace them. */
   readonly written?: readonly WrittenProperty[];

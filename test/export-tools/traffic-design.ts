@@ -1,4 +1,4 @@
-/** Routes, timeouts, gRPC, limits behind proxies, and a CDN with each type of origin. */
+/** Routes, timeouts, gRPC, limits behind proxies, slow starts, and a CDN with each type of origin. */
 export const TRAFFIC = `
   architecture traffic "Request paths"
   region eu "eu-west-1" { zones: 2 }
@@ -10,7 +10,9 @@ export const TRAFFIC = `
   load_balancer inner { in: eu  public: off  rate_limit: 5/s per client }
   load_balancer entry { in: eu  tls: terminate  rate_limit: 5/s per client  algorithm: random  sticky: on }
   load_balancer stream { in: eu  layer: l4  tls: terminate }
-  app_server orders { in: eu }
+  app_server orders { in: eu  replicas: 8  startup: 6m  liveness: { interval: 30s }  rollout: { batch: 1 }  authentication: api_key }
+  app_server stock { in: eu  startup: 6m  liveness: { interval: 20s, failures: 15 } }
+  orders -> stock
   app_server prices { in: eu }
   flow page { visitors -> edge -> files: read }
   flow item { route: "GET /api/items/:id"  visitors -> edge -> door -> items }

@@ -125,6 +125,7 @@ export function missingCause(id: string, metric: AnomalyMetric, architecture: Ar
 }
 
 function isSynchronous(store: Component): boolean {
+  if (store.hasLaggingReaders) return false;
   const leader = isKind(store, 'data_store') ? replicationOf(store)?.leader?.(viewOf(store)) : null;
   return Boolean(leader && leader.followers > 0 && !leader.sharesVolume && leader.acknowledgements >= leader.followers);
 }

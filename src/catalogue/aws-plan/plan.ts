@@ -18,6 +18,7 @@ import { alarmsOf } from './alarms.js';
 import { awsPart } from './aws-part.js';
 import { budgetOf } from './budget.js';
 import { connected, crossRegionCalls, peeringsOf, type CrossRegionCall } from './cross-region-calls.js';
+import { deployedProcess } from './deployed/process.js';
 import { withExternalCalls } from './external-calls.js';
 import { withPlacedFirewalls } from './firewall-places.js';
 import { fanOutPlacements, withFanOut } from './fan-out.js';
@@ -142,8 +143,11 @@ class Planner {
       originOf: (component) => this.origins.get(component.id) ?? this.makeOrigin(component),
     });
     for (const region of regions)
-      for (const service of region.services.filter(({ origin }) => this.byId.has(origin.component)))
-        for (const message of missingSignals(region, service)) this.noteAbout(service.origin.component, message);
+      for (const service of region.services.filter(({ origin }) => this.byId.has(origin.component))) {
+        const note = this.noteAbout.bind(this, service.origin.component);
+        for (const message of missingSignals(region, service)) note(message);
+        deployedProcess(region, service, note);
+      }
     const domains = withoutUnusedHealthChecks(allDomains, this.noteAbout);
     const peerings = peeringsOf([...calls, ...forwarded]);
     const home = this.home(regions);

@@ -27,11 +27,6 @@ export const BASELINE = {
   unloggedHeaders: ['authorization', 'cookie'],
   /** The requests in WAF logs: those that a rule blocked or counted (docs.aws.amazon.com/waf/latest/APIReference/API_ActionCondition.html). */
   loggedActions: ['BLOCK', 'COUNT', 'EXCLUDED_AS_COUNT'],
-  /**
-   * The health check of containers without a load balancer: the defaults of ECS, after a start period of one minute
-   * (docs.aws.amazon.com/AmazonECS/latest/APIReference/API_HealthCheck.html).
-   */
-  taskHealth: { command: 'wget -q -O /dev/null http://localhost:$PORT/ || exit 1', interval: 30, timeout: 5, retries: 3, startPeriod: 60 },
   /** TLS 1.2 or later for CloudFront distributions with their own domain (CKV_AWS_174). */
   edgeTlsPolicy: 'TLSv1.2_2021',
   /** The default root object of CloudFront distributions that serve files. */

@@ -32,6 +32,8 @@ export interface CloudKind<K extends KindName = KindName> {
    * `unsupported`.
    */
   readonly unsupportedValues?: Readonly<Partial<Record<keyof Properties[K], (view: View<K>) => string | null>>>;
+  /** Unsupported properties that describe the program, its load or its operators. The deployed design keeps them, like the `external` ones. */
+  readonly facts?: readonly (keyof Properties[K])[];
   /** The lists of properties for an engine that runs on another service. Null for the other engines. */
   forEngine?(view: View<K>): PropertySupport<K> | null;
   /** The phase in which the kind is planned. Default: `resources`. */

@@ -66,6 +66,7 @@ export function planService(view: ServiceView, context: PlanContext): PlannedRes
       Math.max(2, Math.ceil(Math.max(...balancers.map(({ drain }) => drain), balancers.length > 0 ? 0 : STOP_TIMEOUT.default))),
     ),
     grace: balancers.length > 0 ? Math.ceil(view.scaling?.delay ?? 60) : null,
+    ...processOf(component, context),
     discoverable: services.length > 0,
     connect,
     calls: dependenciesOf(view, context),
@@ -73,6 +74,22 @@ export function planService(view: ServiceView, context: PlanContext): PlannedRes
     after: startDependencies(view, context),
   };
   return { as: 'service', plan: isScheduled(component, context) ? scheduledTask(plan, component, context) : plan };
+}
+
+function processOf(component: Component, context: PlanContext): Pick<ServicePlan, 'process'> {
+  if (!isKind(component, 'app_server')) return {};
+  const { id, startup, startup_calls, liveness, rollout } = viewOf<'app_server'>(component);
+  const hasService = !isScheduled(component, context);
+  for (const [property, callees = []] of Object.entries({ startup_calls, liveness: hasService ? liveness?.calls : [] }))
+    for (const to of callees.filter((callee) => callee !== id && !context.callsFrom(id).some((edge) => edge.to === callee)))
+      context.note(
+        component,
+        `Its \`${property}\` cannot reach \`${to}\`, so its tasks keep restarting. Add the connection \`${id} -> ${to}\`, which gets an address and permissions.`,
+        'broken',
+      );
+  if (!hasService && (liveness ?? rollout)) context.note(component, 'A scheduled task has neither `liveness` nor `rollout`.');
+  const process = { ...(startup !== undefined && { startup }), ...(liveness && { liveness }), ...(rollout && { rollout }) };
+  return hasService && Object.keys(process).length > 0 ? { process } : {};
 }
 
 export function plannedProgram(component: Component, context: PlanContext): Program {

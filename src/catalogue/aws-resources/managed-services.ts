@@ -377,6 +377,8 @@ export interface CdnPlan extends Managed {
   readonly home: string;
   /** The first entry gets the requests that no path selects. */
   readonly origins: readonly CdnOriginPlan[];
+  /** The headers in the cache key of services. */
+  readonly keyHeaders: readonly string[];
   /** Seconds to cache an object when its origin sets no cache headers. */
   readonly ttl: number;
   readonly compress: boolean;
@@ -398,6 +400,8 @@ export interface CdnOriginPlan {
   /** Seconds that CloudFront waits for an answer; null for a bucket. */
   readonly timeout: number | null;
   readonly grpc: boolean;
+  /** The flows whose clients send credentials, and so share no responses. */
+  readonly privateFlows: readonly string[];
   /** The replica of the bucket in another region, for failover. */
   readonly spare: RemoteResource | null;
 }

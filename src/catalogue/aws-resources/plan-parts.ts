@@ -1,4 +1,5 @@
-/** Types that the plans of all services share. */
+// Types that the plans of all services share.
+import type { Properties } from '../contracts/generated/kinds.js';
 
 /** The component of a resource, with its place in the design. */
 export interface Origin {
@@ -69,3 +70,6 @@ export interface FirewallPlan {
   /** True to allow bodies of any size, for uploads. */
   readonly uploads: boolean;
 }
+
+/** The start, the probe and the rollout of a server, as the design states them. */
+export type Process = Pick<Properties['app_server'], 'startup' | 'liveness' | 'rollout'>;

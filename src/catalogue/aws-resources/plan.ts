@@ -1,6 +1,6 @@
 import type { ManagedPlan, UsePlan } from './managed-services.js';
 import type { PreviousExport } from './previous-export.js';
-import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
+import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, Process } from './plan-parts.js';
 import type { ConnectPlan } from './service-connect.js';
 import type { TelemetryPlan } from './telemetry.js';
 import type { Program } from '../contracts/program.js';
@@ -284,8 +284,10 @@ export interface ServicePlan {
   readonly zones: readonly string[];
   /** Seconds for a stopping task to finish its requests. */
   readonly stopTimeout: number;
-  /** Seconds after the start during which failed health checks are ignored; null without a load balancer in front. */
+  /** The shortest grace period of health checks, in seconds; null without a load balancer in front. */
   readonly grace: number | null;
+  /** `lifecycleOf` has its settings of ECS. */
+  readonly process?: Process;
   /** True if other services call it by name. */
   readonly discoverable: boolean;
   /** It applies only to a discoverable service. */

@@ -1,6 +1,5 @@
 import { isCluster, isInNetwork, type DocumentsPlan, type GraphPlan } from '../../catalogue/aws-resources/managed-services.js';
-import { withConnected } from '../../catalogue/aws-resources/connected.js';
-import type { DatabasePlan, Origin, Plan, RegionPlan, ServicePlan } from '../../catalogue/aws-resources/plan.js';
+import type { DatabasePlan, Origin, Plan, RegionPlan } from '../../catalogue/aws-resources/plan.js';
 
 /** The security groups of a region: one for each component that runs in its network, and the shared ones. */
 export function securityGroupMembers({
@@ -53,9 +52,4 @@ export function originsOf(plan: Plan): Origin[] {
   ]);
   const byKey = new Map([...built, ...plan.domains.map(({ origin }) => origin)].map((origin) => [origin.key, origin] as const));
   return [...byKey.values()];
-}
-
-/** True if a service needs a health check command of its own: others call it by name, and no load balancer checks it. */
-export function needsHealthCommand(region: RegionPlan, { origin, discoverable }: ServicePlan): boolean {
-  return discoverable && !withConnected(region).balancers.some(({ targets }) => targets.some(({ service }) => service === origin.key));
 }

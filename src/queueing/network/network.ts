@@ -211,7 +211,7 @@ export interface ReplicaSet {
   readonly primaries: readonly number[];
   /** The station of the read replicas of each shard. Null for a shard without replicas. */
   readonly followers: readonly (number | null)[];
-  /** With `shared`, the members use one storage: followers lag as with `async`, and a failover loses no commit. */
+  /** With `shared`, the members use one storage, or a standby has each commit: followers lag as with `async`, and a failover loses no commit. */
   readonly replication: 'sync' | 'async' | 'semi_sync' | 'shared';
   /** Seconds from a commit until it is visible on a follower or on another leader. */
   readonly lag: Distribution;

@@ -57,6 +57,7 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
     const service = services.find(({ key }) => camel(key) === wanted)!;
     return `123456789012.dkr.ecr.${service.code}.amazonaws.com/${kebab(service.key)}:1.0.0`;
   });
+  for (const service of Object.keys(context.healthCommands ?? {})) context.healthCommands![service] ??= '';
   const named = new Map(domainsOf(plan, 'example.com'));
   fill('domains', (wanted) => named.get(wanted) ?? '');
   fill('certificates', () => 'arn:aws:acm:eu-west-1:123456789012:certificate/00000000-0000-0000-0000-000000000000');

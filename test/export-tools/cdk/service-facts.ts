@@ -56,6 +56,7 @@ export function services(all: All, componentOf: ComponentOf): Facts['services'] 
           public: network.AssignPublicIp === 'ENABLED',
           subnets: (network.Subnets as unknown[]).length,
           rollback: properties.DeploymentConfiguration.DeploymentCircuitBreaker.Rollback,
+          percents: [properties.DeploymentConfiguration.MinimumHealthyPercent, properties.DeploymentConfiguration.MaximumPercent],
           grace: properties.HealthCheckGracePeriodSeconds ?? null,
           rebalancing: properties.AvailabilityZoneRebalancing,
           behind: sorted(

@@ -56,6 +56,7 @@ export function services(all: All, componentOf: ComponentOf): Facts['services'] 
           public: network?.assign_public_ip,
           subnets: (network!.subnets as string[]).length,
           rollback: service.deployment_circuit_breaker[0].rollback,
+          percents: [service.deployment_minimum_healthy_percent ?? 100, service.deployment_maximum_percent ?? 200],
           grace: service.health_check_grace_period_seconds ?? null,
           rebalancing: service.availability_zone_rebalancing,
           behind: sorted(

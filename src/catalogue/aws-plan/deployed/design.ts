@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../../base/index.js';
+import { isDeepEqual, listed } from '../../../base/index.js';
 import {
   copyTable,
   engineDefaultsOf,
@@ -21,6 +21,8 @@ import { valuesOf, type Values } from './values.js';
 import { componentAt, viewOf } from '../../contracts/view.js';
 import { losesAsynchrony } from '../call-limits.js';
 import { isPolled } from '../stream-polling.js';
+import { cloudKindOf } from '../../kinds/registry.js';
+import { privateFlowsOf, withCacheKeys } from './cache-keys.js';
 
 /** A value in which the deployment differs from the design. */
 export interface DeployedChange {
@@ -30,6 +32,8 @@ export interface DeployedChange {
   readonly property: string;
   /** Undefined for a property that the deployment lacks. */
   readonly value: Value | undefined;
+  /** Describes a difference that the language has no property for. */
+  readonly text?: string;
 }
 
 export interface DeployedDesign {
@@ -46,18 +50,35 @@ export function deployedDesign(design: Architecture, plan: Plan): DeployedDesign
       .filter(([name, value]) => declared.has(name) && !isDeepEqual(plain(component.properties[name]), value))
       .map(([property, value]) => ({ component, property, value }));
     changes.push(...own);
-    return own.reduce(changed, component);
+    const flows = privateFlowsOf(plan, component.id).map((name) => `\`${name}\``);
+    if (flows.length > 0)
+      changes.push({ component, property: 'cache key', value: 'client', text: `a cache key for each client of ${listed(flows)}` });
+    const deployed = own.reduce(changed, component);
+    if (!hasLaggingReaders(plan, deployed)) return deployed;
+    changes.push({ component, property: 'read replicas', value: 'async', text: 'asynchronous read replicas' });
+    return { ...deployed, hasLaggingReaders: true };
   });
-  const architecture = withCalls({ ...design, components }, (written) => {
-    const call: CallStep = losesAsynchrony(design, plan, written) ? { ...written, mode: 'sync' } : written;
-    const timeout = timeoutOf(plan, call);
-    const component = componentAt(design, call.from);
-    if (!component || timeout >= (call.options.timeout ?? Infinity)) return call;
-    if (!changes.some((each) => each.component === component && each.property === 'timeout'))
-      changes.push({ component, property: 'timeout', value: timeout });
-    return { ...call, options: { ...call.options, timeout } };
-  });
+  const architecture = withCalls(
+    { ...design, components, flows: design.flows.map((flow) => withCacheKeys(flow, design, plan)) },
+    (written) => {
+      const call: CallStep = losesAsynchrony(design, plan, written) ? { ...written, mode: 'sync' } : written;
+      const timeout = timeoutOf(plan, call);
+      const component = componentAt(design, call.from);
+      if (!component || timeout >= (call.options.timeout ?? Infinity)) return call;
+      if (!changes.some((each) => each.component === component && each.property === 'timeout'))
+        changes.push({ component, property: 'timeout', value: timeout });
+      return { ...call, options: { ...call.options, timeout } };
+    },
+  );
   return { architecture, changes };
+}
+
+/** True if the commits of a database wait for a replica, but not for those that serve its reads. */
+function hasLaggingReaders(plan: Plan, component: Component): boolean {
+  const resource = resourcesIn(plan).get(component.id);
+  if (resource?.is !== 'database' || resource.storage === 0 || resource.replicas === 0) return false;
+  const { replication, read_from } = viewOf<'sql_database'>(component);
+  return replication !== 'async' && read_from !== 'primary';
 }
 
 const plain = (value: Value | undefined): unknown =>
@@ -68,6 +89,7 @@ function deployedValues(design: Architecture, plan: Plan, component: Component):
   // The callers of a CDN that is left out reach its origins.
   if (!resource) return isKind(component, 'cdn') && isLeftOut(plan, component) ? { capacity: 0 } : {};
   const optional = new Set(declarationOf(design, component)?.properties.flatMap((each) => (each.default === null ? each.name : [])));
+  for (const fact of cloudKindOf(component)?.facts ?? []) optional.delete(fact);
   const lacking = unsupportedProperties(component).filter(({ property, isUnsupported }) => isUnsupported && optional.has(property));
   return {
     ...Object.fromEntries(lacking.map(({ property }) => [property, undefined])),

@@ -1,10 +1,10 @@
 import { memoiseByObject } from '../../../base/index.js';
 import type { ManagedPlan, TopicPlan } from '../../aws-resources/managed-services.js';
-import type { BalancerPlan, CachePlan, DatabasePlan, DomainPlan, Plan, ServicePlan } from '../../aws-resources/plan.js';
+import type { BalancerPlan, CachePlan, DatabasePlan, DomainPlan, Plan, RegionPlan, ServicePlan } from '../../aws-resources/plan.js';
 
 export type Resource =
   | ManagedPlan
-  | (ServicePlan & { readonly is: 'service' })
+  | (ServicePlan & { readonly is: 'service'; readonly region: RegionPlan })
   | (BalancerPlan & { readonly is: 'balancer' })
   | (CachePlan & { readonly is: 'cache' })
   | (DatabasePlan & { readonly is: 'database' })
@@ -15,13 +15,13 @@ export type Resource =
 export const resourcesIn = memoiseByObject(({ regions, domains }: Plan): ReadonlyMap<string, Resource> => {
   const tagged = <T, Is extends string>(all: readonly T[], is: Is): (T & { is: Is })[] => all.map((each) => ({ ...each, is }));
   const all: Resource[] = [
-    ...regions.flatMap(({ services, balancers, caches, databases, managed }) => [
-      ...tagged(services, 'service'),
-      ...tagged(balancers, 'balancer'),
-      ...tagged(caches, 'cache'),
-      ...tagged(databases, 'database'),
-      ...managed,
-      ...managed.flatMap((each) => (each.is === 'kafka' ? tagged(each.topics, 'kafka topic') : [])),
+    ...regions.flatMap((region) => [
+      ...tagged(region.services, 'service').map((each) => ({ ...each, region })),
+      ...tagged(region.balancers, 'balancer'),
+      ...tagged(region.caches, 'cache'),
+      ...tagged(region.databases, 'database'),
+      ...region.managed,
+      ...region.managed.flatMap((each) => (each.is === 'kafka' ? tagged(each.topics, 'kafka topic') : [])),
     ]),
     ...tagged(domains, 'domain'),
   ];

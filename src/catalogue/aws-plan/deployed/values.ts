@@ -8,6 +8,7 @@ import { viewOf } from '../../contracts/view.js';
 import { plainType } from '../../providers/aws/instance-types.js';
 import type { Resource } from './resources.js';
 import { ALIAS_TTL } from '../../kinds/edge/dns/aws.js';
+import { deployedProcess } from './process.js';
 
 /** Undefined removes a property. */
 export type Values = Readonly<Record<string, Value | undefined>>;
@@ -20,7 +21,7 @@ export const FAILOVER = { instance: 60, cluster: 30 };
 export function valuesOf(resource: Resource, component: Component): Values {
   switch (resource.is) {
     case 'service':
-      return serviceValues(resource, component);
+      return { ...serviceValues(resource, component), ...deployedProcess(resource.region, resource) };
     case 'balancer':
       return balancerValues(resource, component);
     case 'cache':
@@ -155,6 +156,14 @@ function cacheValues({ shards, replicas, nodeType, parameters }: CachePlan, comp
   return { shards, replicas: replicas + 1, ...machine(nodeType, component), ...(eviction !== undefined && { eviction }) };
 }
 
+/** A commit of RDS waits for the standby, and for no read replica. */
+function replicationOf(hasStandby: boolean, component: Component): string {
+  const { replication, replicas } = viewOf<'sql_database'>(component);
+  if (replicas === 0) return replication;
+  if (!hasStandby) return 'async';
+  return replicas === 1 && replication !== 'semi_sync' ? 'sync' : 'semi_sync';
+}
+
 function databaseValues({ storage, shards, replicas, multiAz, instanceClass, follows }: DatabasePlan, component: Component): Values {
   const isCluster = storage === 0;
   return {
@@ -164,7 +173,7 @@ function databaseValues({ storage, shards, replicas, multiAz, instanceClass, fol
     acid: true,
     write_to: 'primary',
     promote: 'manual',
-    ...(follows && { replication: 'async' }),
+    ...(!isCluster && { replication: follows ? 'async' : replicationOf(multiAz, component) }),
     ...(!isCluster && { storage: storage * GIB }),
     ...machine(instanceClass, component),
     ...failover(isCluster ? FAILOVER.cluster : FAILOVER.instance, component),

@@ -115,7 +115,7 @@ export function replicationOf(leader: Leader, net: NetworkBuilder): Omit<Replica
   return {
     owner: leader.id,
     ...(records && { records: Math.ceil(records.count / leader.shards.length), popularity: records.popularity }),
-    replication: leader.sharesVolume ? 'shared' : mode,
+    replication: leader.sharesVolume || leader.component.hasLaggingReaders ? 'shared' : mode,
     lag: leader.lag,
     failover: leader.failover,
     acknowledgements: Math.min(acknowledgements, followers),
@@ -331,7 +331,8 @@ const INVISIBLE = 1e-3;
 function staleReads(leader: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
   const isAtPrimary = leader.readFrom === 'primary' || (leader.readFrom === 'primary_preferred' && set.staleReads.value === null);
   if (leader.followers === 0 || isAtPrimary) return known(0, 'reads go to the primary');
-  if (leader.acknowledgements >= leader.followers) return known(0, 'a commit waits for every replica');
+  if (leader.acknowledgements >= leader.followers && !leader.component.hasLaggingReaders)
+    return known(0, 'a commit waits for every replica');
   return staleShare(leader, set, measured);
 }
 

@@ -1,7 +1,7 @@
 import { kebab } from '../../../catalogue/aws-resources/names.js';
 import { appOffers } from './offers.js';
 import { connectionModules, connectionStatements, given, hasConnections, joinStatements, secretKeys } from './connections.js';
-import { connectedAt, withConnected } from '../../../catalogue/aws-resources/connected.js';
+import { connectedAt } from '../../../catalogue/aws-resources/connected.js';
 import type { MachinePlan, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { scalingPolicies } from '../../../catalogue/aws-resources/scaling-policies.js';
 import type { ExportFile } from '../files.js';
@@ -33,13 +33,15 @@ import { telemetryProps } from './telemetry.js';
 import { connectProps, programProps } from './program.js';
 import { usesEdge } from './edge-stack.js';
 import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
-import { groupsOf, needsHealthCommand } from '../security-group-members.js';
+import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf, TASK_HEALTH } from '../../../catalogue/aws-resources/task-lifecycle.js';
+import { isDeepEqual } from '../../../base/index.js';
+import { groupsOf } from '../security-group-members.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { databaseClass, hasData } from './data-stack.js';
 import { lastDataStack, lastNetworkStack } from './stack-parts.js';
 import { remoteDatabaseName } from './peerings.js';
 import { camel, sourceComment, pascal, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
-import { takesOver, tasks } from './environment-size.js';
+import { bySize, takesOver, tasks } from './environment-size.js';
 import { scalingStatements } from './scaling.js';
 import { signInStatements } from './sign-in.js';
 import { leaseStatements } from './leases.js';
@@ -251,7 +253,7 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
   const name = `${camel(origin.key)}Service`;
   scope.recordConstruct(origin, pascal(origin.key));
   const grants = grantsOf(region, service);
-  const hasBalancer = withConnected(region).balancers.some(({ targets }) => targets.some((target) => target.service === origin.key));
+  const { grace, health, maximumPercent } = lifecycleOf(region, service);
   const mounts = mountsOf(region, service).map((files) =>
     inline([
       ['name', kebab(files.origin.key)],
@@ -264,7 +266,8 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
     ['name', kebab(origin.key)],
     ['image', path(`config.images.${camel(origin.key)}`)],
     ['port', service.port],
-    ['healthCommand', needsHealthCommand(region, service) ? path(`config.healthCommands.${camel(origin.key)}`) : undefined],
+    ['healthCommand', health ? path(`config.healthCommands.${camel(origin.key)}`) : undefined],
+    ['health', health && !isDeepEqual(health, TASK_HEALTH) ? inline(Object.entries(health)) : undefined],
     ['cpu', service.cpu],
     ['memory', service.memory],
     ['capacityProvider', machine ? path(`${camel(origin.key)}Machines.capacityProvider`) : undefined],
@@ -285,8 +288,8 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
     ['availabilityZones', service.zones.length < region.network.zones.length ? service.zones : undefined],
     ['securityGroups', groupsOf(region, origin.key).map((key) => path(`groups.${camel(key)}`))],
     ['stopTimeout', seconds(service.stopTimeout)],
-    // ECS rejects it for a service without a load balancer.
-    ['grace', service.grace === null || !hasBalancer ? undefined : seconds(service.grace)],
+    ['grace', grace === null ? undefined : seconds(grace)],
+    ['maxHealthyPercent', maximumPercent === null ? undefined : bySize('config', DEFAULT_MAXIMUM_PERCENT, maximumPercent)],
     ['discoverable', service.discoverable],
     ['connect', connectProps(service)],
     ['telemetry', telemetryProps(region, service)],

@@ -48,6 +48,7 @@ export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
       ),
     ],
     ['paths', paths.length > 0 ? object(paths) : undefined],
+    ['keyHeaders', plan.keyHeaders.length > 1 ? plan.keyHeaders : undefined],
     ['ttl', plan.ttl],
     ['compress', plan.compress],
     ['additionalMetrics', scope.plan.regions.some((region) => needsAdditionalMetrics(region, plan)) || undefined],

@@ -1,10 +1,9 @@
-import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { connectionsContext } from './connections.js';
 import { ENVIRONMENT_LENGTH, PROJECT_LENGTH } from '../../../catalogue/aws-resources/names.js';
 import type { Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
 import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
 import type { ExportFile } from '../files.js';
-import { needsHealthCommand } from '../security-group-members.js';
+import { healthCommandsOf } from '../health-commands.js';
 import { isReserved } from '../reserved-domains.js';
 import { needsSignInDomain } from '../sign-in.js';
 import { canBeSmall, SMALL } from '../small-environment.js';
@@ -29,7 +28,7 @@ const VERSIONS = {
   typescript: '5.9.3',
 };
 
-type Json = string | number | boolean | readonly Json[] | { readonly [key: string]: Json };
+type Json = null | string | number | boolean | readonly Json[] | { readonly [key: string]: Json };
 
 /** JSON with lists on one line, as Prettier formats short lists. */
 function json(value: Json): string {
@@ -37,7 +36,7 @@ function json(value: Json): string {
 }
 
 function printed(value: Json, depth: number): string {
-  if (typeof value !== 'object') return JSON.stringify(value);
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map((item) => printed(item, depth)).join(', ')}]`;
   const entries = Object.entries(value);
   if (entries.length === 0) return '{}';
@@ -103,14 +102,18 @@ interface Inputs {
   readonly standby: readonly string[];
 }
 
+const REQUIRE_COMMANDS = `  const unset = HEALTH.find((name) => Object(context('healthCommands'))[name] === null);
+  if (unset) {
+    throw new Error('Set "healthCommands.' + unset + '" in the context of cdk.json to a command that the image has');
+  }
+`;
+
 function inputsOf(plan: Plan): Inputs {
   return {
     images: plan.regions.flatMap(({ services, managed }) =>
       [...services, ...managed.filter(({ is }) => is === 'function')].map(({ origin }) => camel(origin.key)),
     ),
-    health: plan.regions.flatMap((region) =>
-      region.services.filter((service) => needsHealthCommand(region, service)).map(({ origin }) => camel(origin.key)),
-    ),
+    health: healthCommandsOf(plan).map(({ origin }) => camel(origin.key)),
     domains: domainsOf(plan),
     zones: plan.domains.map(({ origin }) => camel(origin.key)),
     certificates: plan.regions.flatMap(({ balancers }) =>
@@ -167,7 +170,9 @@ export function contextFile(plan: Plan): ExportFile {
         ...programContext(plan, 'empty'),
         ...Object.fromEntries(Object.entries(externalContext(plan, 'empty') ?? {}).map(([name, all]) => [name, Object.fromEntries(all)])),
         ...connectionsContext(plan, 'empty'),
-        ...(health.length > 0 && { healthCommands: Object.fromEntries(health.map((name) => [name, BASELINE.taskHealth.command])) }),
+        ...(health.length > 0 && {
+          healthCommands: Object.fromEntries(healthCommandsOf(plan).map(({ origin, proposal }) => [camel(origin.key), proposal])),
+        }),
         ...(standby.length > 0 && { takesOver: Object.fromEntries(standby.map((name) => [name, false])) }),
         '@aws-cdk/core:validateAgainstDefaultRules': true,
         '@aws-cdk/core:annotationsInValidationReport': true,
@@ -264,7 +269,7 @@ ${plan.budget ? `  /** Monthly budget of the project in US dollars. With 0, no b
   >;
 ${
   health.length > 0
-    ? `  /** Health check commands in images that no load balancer checks. They must fail when the task is unhealthy. An empty command disables the check. */
+    ? `  /** Health check commands in the images. They must fail when the task is unhealthy. An empty command disables the check. */
   readonly healthCommands: Record<(typeof HEALTH)[number], string>;
 `
     : ''
@@ -318,7 +323,7 @@ export function readConfig(scope: Construct): Config {
   };
   const optional = (name: keyof typeof PATTERNS): string | undefined =>
     context(name) ? text(context(name), name, PATTERNS[name]) : undefined;
-  const existing = readExisting(scope, CIDRS);
+${healthCommandsOf(plan).some(({ proposal }) => proposal === null) ? REQUIRE_COMMANDS : ''}  const existing = readExisting(scope, CIDRS);
   const cidrs = all('cidrs', CIDRS);
   for (const name of CIDRS) cidrs[name] = existing[name].vpc?.cidr ?? cidrs[name];
   const days = Number(context('logRetentionDays') ?? 365);

@@ -127,7 +127,7 @@ function verdictText(verdict: ExpectationResult, as: string): string {
   return `is not known as ${as}${as !== 'designed' && verdict.reason !== null ? `: ${verdict.reason.replace(/\.$/, '')}` : ''}`;
 }
 
-const AFTER_FAULTS: ReadonlySet<string> = new Set(['health_check', 'drain', 'failover', 'promote']);
+const AFTER_FAULTS: ReadonlySet<string> = new Set(['health_check', 'drain', 'failover', 'promote', 'rollout']);
 
 /** The changes nearest to a subject: its own, those of the targets of faults, or those along its flows. */
 function causeText({ design, deployed }: Pair, subject: string, scenario: Scenario | null): string {

@@ -10,7 +10,8 @@ const DURATIONS = new Set(['interval', 'timeout', 'detect', 'promote']);
 
 /** The deployed values of each component: `` `pooler: off` and no `iops` ``. */
 export function changeTexts(design: Architecture, changes: readonly DeployedChange[]): [component: string, values: string][] {
-  const textOf = ({ component, property, value }: DeployedChange): string => {
+  const textOf = ({ component, property, value, text }: DeployedChange): string => {
+    if (text !== undefined) return text;
     const type = declarationOf(design, component)?.properties.find(({ name }) => name === property)?.type ?? 'duration';
     const dimension = DIMENSIONS.find((each) => type.startsWith(each)) ?? 'number';
     return value === undefined ? `no \`${property}\`` : `\`${property}: ${literal(value, dimension)}\``;

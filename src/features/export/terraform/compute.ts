@@ -5,7 +5,7 @@ import { connectedAt, withConnected } from '../../../catalogue/aws-resources/con
 import { kebab } from '../../../catalogue/aws-resources/names.js';
 import type { Origin, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
-import { needsHealthCommand } from '../security-group-members.js';
+import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf } from '../../../catalogue/aws-resources/task-lifecycle.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { grantsOf, secretsOf } from './links.js';
 import { forwarderOf } from './edge.js';
@@ -20,12 +20,15 @@ import { printMachines } from './machines.js';
 import { printScaling } from './scaling.js';
 import { groupIds, keyArn } from './security.js';
 import type { Scope } from './scope.js';
-import { tasks } from './small.js';
+import { sized, tasks } from './small.js';
 import { printCluster, serviceName } from './cluster.js';
 import { ownNetwork, shared } from './existing.js';
 import { leaseGrants } from './leases.js';
 
 const FILE = 'compute.tf';
+
+/** The default timeout of the provider for a service. A slow deployment adds its own time. */
+const WAIT_MINUTES = 20;
 
 export function printCompute(scope: Scope, region: RegionPlan): void {
   if (region.services.length === 0) return;
@@ -169,6 +172,7 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
   const variables = containerVariables(scope, region, service);
   const sidecars = printSidecars(scope, region, service);
   const mounts = mountsOf(region, service);
+  const { health } = lifecycleOf(region, service);
   const container = object([
     ['name', kebab(key)],
     ['image', imageOf(service)],
@@ -176,7 +180,7 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
     ['essential', true],
     ['readonlyRootFilesystem', true],
     ['stopTimeout', service.stopTimeout],
-    ...(needsHealthCommand(region, service) ? [['healthCheck', healthCheck(key)] as const] : []),
+    ...(health ? [['healthCheck', healthCheck(key, health)] as const] : []),
     [
       'portMappings',
       list([
@@ -266,6 +270,8 @@ function printRunning(scope: Scope, region: RegionPlan, service: ServicePlan): v
     ...fronts.filter(({ balancer }) => isBuilt(balancer)).map(({ balancer, target }) => forwarderOf(balancer, target)),
     ...service.after.map((first) => ref(`aws_ecs_service.${first}`)),
   ];
+  const { grace, maximumPercent, deployment } = lifecycleOf(region, service);
+  const minutes = Math.ceil((deployment ?? 0) / 60);
   const body: Body = [
     ['name', serviceName(scope, region, key)],
     ['cluster', shared(scope, region, 'cluster_arn')],
@@ -274,7 +280,8 @@ function printRunning(scope: Scope, region: RegionPlan, service: ServicePlan): v
     ['launch_type', service.machine ? undefined : 'FARGATE'],
     ['enable_execute_command', false],
     ['availability_zone_rebalancing', service.zones.length > 1 && !service.machine ? 'ENABLED' : 'DISABLED'],
-    ['health_check_grace_period_seconds', fronts.length > 0 ? (service.grace ?? undefined) : undefined],
+    ['health_check_grace_period_seconds', grace ?? undefined],
+    ['deployment_maximum_percent', maximumPercent === null ? undefined : sized(DEFAULT_MAXIMUM_PERCENT, maximumPercent)],
     ['propagate_tags', 'SERVICE'],
     ['enable_ecs_managed_tags', true],
     comment('The apply fails when the new tasks do not become healthy.'),
@@ -310,6 +317,11 @@ function printRunning(scope: Scope, region: RegionPlan, service: ServicePlan): v
       ]),
     ),
     ...connect(scope, region, service),
+    minutes > 0 &&
+      nested('timeouts', [
+        ['create', `${WAIT_MINUTES + minutes}m`],
+        ['update', `${WAIT_MINUTES + minutes}m`],
+      ]),
     ['depends_on', list(dependencies, true)],
     ...(service.scaling ? [nested('lifecycle', [['ignore_changes', list([ref('desired_count')])]])] : []),
   ];

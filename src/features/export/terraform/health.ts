@@ -1,4 +1,4 @@
-import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
+import type { TaskHealth } from '../../../catalogue/aws-resources/task-lifecycle.js';
 import { binary, choice, list, object, ref, type Expression } from './hcl.js';
 
 /** The name of the variable for the health check command of a service. */
@@ -7,9 +7,8 @@ export function healthVariable(key: string): string {
 }
 
 /** The health check of a container, by a command in its image. An empty command disables it. */
-export function healthCheck(key: string): Expression {
+export function healthCheck(key: string, { interval, timeout, retries, startPeriod }: TaskHealth): Expression {
   const command = ref(`var.${healthVariable(key)}`);
-  const { interval, timeout, retries, startPeriod } = BASELINE.taskHealth;
   const check = object([
     ['command', list(['CMD-SHELL', command])],
     ['interval', interval],

@@ -2,7 +2,8 @@ import { ENVIRONMENT_LENGTH, kebab } from '../../../catalogue/aws-resources/name
 import { connectionInputs } from './connections.js';
 import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { homeOf, type Plan } from '../../../catalogue/aws-resources/plan.js';
-import { needsHealthCommand, originsOf } from '../security-group-members.js';
+import { healthCommandsOf } from '../health-commands.js';
+import { originsOf } from '../security-group-members.js';
 import { isReserved } from '../reserved-domains.js';
 import {
   binary,
@@ -258,15 +259,13 @@ function inputsOf(scope: Scope): Input[] {
     }
   }
   inputs.push(...externalInputs(plan), ...telemetryInputs(plan), ...connectionInputs(plan));
-  for (const region of plan.regions) {
-    for (const { origin } of region.services.filter((service) => needsHealthCommand(region, service))) {
-      inputs.push({
-        name: healthVariable(origin.key),
-        description: `Health check command in the image of ${origin.component}, which no load balancer checks. It must fail when the task is unhealthy. An empty command disables the check.`,
-        type: 'string',
-        example: BASELINE.taskHealth.command,
-      });
-    }
+  for (const { origin, proposal } of healthCommandsOf(plan)) {
+    inputs.push({
+      name: healthVariable(origin.key),
+      description: `Health check command in the image of ${origin.component}, ${proposal === null ? 'for its liveness probe' : 'which no load balancer checks'}. It must fail when the task is unhealthy. An empty command disables the check.`,
+      type: 'string',
+      example: proposal ?? '',
+    });
   }
   if (
     plan.regions.some(({ services, managed }) => services.some(({ machine }) => !machine) || managed.some(({ is }) => is === 'function'))

@@ -23,6 +23,9 @@ export const SERVER_PROPERTIES = {
     'port',
     'env',
     'secrets',
+    'startup',
+    'liveness',
+    'rollout',
   ],
   external: {
     authentication: 'is up to the application in the container',
@@ -34,16 +37,11 @@ export const SERVER_PROPERTIES = {
     queue_timeout: 'is a setting of the application in the container',
     drop_cancelled: 'is up to the application in the container',
     socket_limit: 'is a setting of the application in the container',
+    startup_calls: 'is up to the application in the container',
     threads: 'is a setting of the application in the container',
     timeout: 'is a setting of the application in the container',
   },
-  unsupported: {
-    startup: 'is not exported: give the health checks a grace period of that length',
-    startup_calls: 'is not exported: only the calls of flows get addresses and permissions',
-    liveness: 'is not exported: add the probe to the container',
-    restart_backoff: 'is up to the platform that runs the containers',
-    rollout: 'is not exported: set the batches and the rollback in your deployment pipeline',
-  },
+  unsupported: { restart_backoff: 'is up to the platform that runs the containers' },
 } as const;
 
 export const appServerOnAws = cloudKind<'app_server'>({

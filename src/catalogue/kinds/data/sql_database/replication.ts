@@ -19,6 +19,8 @@ export const sqlReplication: Replication<'sql_database'> = {
     // The members are the three zones of the volume. A primary that reaches only one of them cannot commit.
     if (leader.sharesVolume && leader.followers > 0)
       return { ...leaderProtocol(leader), members: 3, acknowledgements: 1, election: 'majority', stepsDown: leader.failover.detect };
+    // The standby is one more member.
+    if (view.component.hasLaggingReaders) return leaderProtocol({ ...leader, followers: leader.followers + 1 });
     return hasPeers(view) ? peers(leader) : leaderProtocol(leader);
   },
   leader: sqlLeader,

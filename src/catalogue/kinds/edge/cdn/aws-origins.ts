@@ -7,6 +7,7 @@ import { brokenFor, routed, type Destination, type Note } from '../../../aws-res
 import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { isFetch } from './behaviour.js';
+import { keyHeadersOf, loginsAt, privateFlowsOf } from './aws-cache-key.js';
 
 type Cdn = View<'cdn'>;
 
@@ -19,7 +20,7 @@ interface Source extends Destination {
 const TIMEOUT = { usual: 30, most: 120 };
 
 /** The origins of a distribution. Null without any. */
-export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home' | 'origins'> | null {
+export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home' | 'origins' | 'keyHeaders'> | null {
   const note: Note = (message, warning) => {
     context.note(view.component, message, warning);
   };
@@ -32,11 +33,12 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
   for (const { id, calls } of remote)
     note(`\`${id}\` is not an origin of CloudFront, because the export needs a gateway in the region of \`${home.id}\`.`, brokenFor(calls));
   const sources = all.filter((each) => !remote.includes(each));
+  const logins = sources.flatMap(({ id, calls }) => loginsAt(id, calls, view.id, context));
   const origins = routed(sources, 'wildcards', note).map((source): CdnOriginPlan => {
     const { id, component, on, matches, calls } = source;
     const { key } = context.originOf(component);
     const [domain] = context.domainsOf(id);
-    noteRequests(source, incoming(view, context), note);
+    const cached = cachedRequests(source, incoming(view, context), note);
     return {
       key: context.newKey(`${context.originOf(view.component).key}_${key}`),
       to: key,
@@ -46,10 +48,11 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       matches,
       timeout: on === 'bucket' ? null : readTimeout(source, note),
       grpc: on === 'balancer' && calls.some(({ protocol }) => protocol === 'grpc'),
+      privateFlows: privateFlowsOf(id, cached, logins, note),
       spare: null,
     };
   });
-  return { home: context.originOf(home.component).key, origins };
+  return { home: context.originOf(home.component).key, origins, keyHeaders: keyHeadersOf(logins, note) };
 }
 
 function incoming({ id }: Cdn, context: PlanContext): EdgeCall[] {
@@ -97,8 +100,8 @@ function readTimeout(source: Source, note: Note): number {
   return seconds;
 }
 
-/** Adds notes on the requests that CloudFront rejects, or caches less than the design does. */
-function noteRequests({ id, on, calls }: Source, all: readonly EdgeCall[], note: Note): void {
+/** The requests of a service that CloudFront caches, with notes on those that it rejects or always forwards. */
+function cachedRequests({ id, on, calls }: Source, all: readonly EdgeCall[], note: Note): EdgeCall[] {
   const requests = all.filter(({ flow }) => calls.some((each) => each.flow === flow));
   const isUncached = ({ route, protocol }: EdgeCall): boolean =>
     !['GET', 'HEAD'].includes(route?.method ?? 'GET') || protocol === 'grpc' || protocol === 'websocket';
@@ -108,7 +111,7 @@ function noteRequests({ id, on, calls }: Source, all: readonly EdgeCall[], note:
       (call) => isUncached(call) || (!isFetch(call) && call.operation !== 'publish' && call.operation !== 'purge'),
     );
     if (writes.length > 0) note(`The calls of ${flowsOf(writes)} fail, because the distribution only reads \`${id}\`.`, 'broken');
-    return;
+    return [];
   }
   note(`\`${id}\` is public, so clients can bypass CloudFront.`);
   const fetched = requests.filter(isFetch);
@@ -118,6 +121,5 @@ function noteRequests({ id, on, calls }: Source, all: readonly EdgeCall[], note:
       `CloudFront caches only GET and HEAD, so all requests of ${flowsOf(uncached)} reach \`${id}\`. The metrics assume hits unless the call of the CDN is a \`write\`.`,
       'broken',
     );
-  if (uncached.length < fetched.length)
-    note(`The cache key for \`${id}\` has the query, the cookies and \`Authorization\`, so clients with a session share no responses.`);
+  return fetched.filter((call) => !isUncached(call));
 }

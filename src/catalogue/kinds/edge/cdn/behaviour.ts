@@ -3,7 +3,7 @@ import type { Estimate, Popularity, Step, Store } from '../../../../queueing/net
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
 import { withinGrace } from '../../../contracts/primitives/cache-staleness.js';
 import { byLocation } from '../../../contracts/primitives/by-location.js';
-import { ownCall } from '../../../contracts/call-graph.js';
+import { callsByCallee, ownCall } from '../../../contracts/call-graph.js';
 import { datasetSize } from '../../../contracts/metrics/storage-use.js';
 import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
 import { popularityOf } from '../../../contracts/metrics/records.js';
@@ -34,7 +34,7 @@ export const cdn: Behaviour<'cdn'> = {
   build: (view, net) => {
     addStation(view, net);
     if (view.mode === 'push') return;
-    net.register(view.id, 'store', net.store(storeOf(view, net)));
+    for (const { role, store } of cachesOf(view, net)) net.register(view.id, role, net.store(store));
   },
 
   visit: (view, visit, net) => {
@@ -44,10 +44,10 @@ export const cdn: Behaviour<'cdn'> = {
   },
 
   fault: (view, event, net) => {
-    const store = net.lookup(view.id, 'store');
     if (event.fault !== 'flush') return stationFault(view.id, event, net);
-    if (store === null || event.target.part !== null) return null;
-    return [{ at: event.at, duration: null, effects: [{ effect: 'flush', store, share: event.amount ?? 1 }] }];
+    const stores = cachesOf(view, net).flatMap(({ role }) => net.lookup(view.id, role) ?? []);
+    if (stores.length === 0 || event.target.part !== null) return null;
+    return [{ at: event.at, duration: null, effects: stores.map((store) => ({ effect: 'flush', store, share: event.amount ?? 1 })) }];
   },
 
   measure: (view, measured) => {
@@ -70,16 +70,36 @@ function handle(view: Cdn, visit: Visit, net: NetworkBuilder, near: Step, locati
   };
   if (!isFetch(visit.call))
     return visit.answered(measuredAs(net.owner(view.id, 'write'), sequence(served, visit.then(onward(view, visit), location))));
-  const store = net.lookup(view.id, 'store');
-  if (store === null) return visit.answered(served);
-  return visit.answered(sequence(served, { do: 'lookup', store, hit: NOTHING, miss: refresh(view, store, origin(), net) }));
+  const caches = cachesOf(view, net);
+  const cache = caches.find(({ users }) => users === visit.call.cachedFor?.users) ?? caches[0];
+  const store = cache ? net.lookup(view.id, cache.role) : null;
+  if (!cache || store === null) return visit.answered(served);
+  return visit.answered(sequence(served, { do: 'lookup', store, hit: NOTHING, miss: refresh(view, cache.store, store, origin(), net) }));
 }
 
-/** The store that represents all points of presence. */
-function storeOf(view: Cdn, net: Pick<NetworkBuilder, 'architecture'>): Store {
+interface Cache {
+  readonly role: string;
+  /** The users whose clients have entries of their own. Undefined for shared entries. */
+  readonly users: string | undefined;
+  readonly store: Store;
+}
+
+/** A client with a cache key of its own fills its entries alone, as a point of presence does. */
+function cachesOf(view: Cdn, net: Pick<NetworkBuilder, 'architecture'>): Cache[] {
+  const fetches = (callsByCallee(net.architecture).get(view.id) ?? []).filter(({ call }) => isFetch(call));
+  const groups = new Map(fetches.map(({ call: { cachedFor } }) => [cachedFor?.users, cachedFor?.clients ?? 1]));
+  if (groups.size === 0) groups.set(undefined, 1);
+  return [...groups].map(([users, clients], index) => ({
+    role: index === 0 ? 'store' : `store ${index}`,
+    users,
+    store: storeOf(view, Math.max(clients, Math.round(view.points_of_presence)), net),
+  }));
+}
+
+/** The store that represents a number of equal caches. */
+function storeOf(view: Cdn, points: number, net: Pick<NetworkBuilder, 'architecture'>): Store {
   const { objects, size, popularity } = contentOf(view, net);
   const entries = Math.max(1, Math.floor(view.capacity / size));
-  const points = pointsOf(view);
   return {
     owner: view.id,
     eviction: 'lru',
@@ -92,22 +112,18 @@ function storeOf(view: Cdn, net: Pick<NetworkBuilder, 'architecture'>): Store {
   };
 }
 
-function pointsOf(view: Cdn): number {
-  return Math.max(1, Math.round(view.points_of_presence));
-}
-
 /** The time for which the store may return an expired object, in seconds. Like the TTL, it is divided by the number of points. */
-function usableTime(view: Cdn): number {
-  return Math.max(0, view.stale_while_revalidate ?? 0) / pointsOf(view);
+function usableTime(view: Cdn, { represents = 1 }: Store): number {
+  return Math.max(0, view.stale_while_revalidate ?? 0) / represents;
 }
 
 /** Fetches from the origin: in the background while an expired object may be used, and otherwise while the user waits. */
-function refresh(view: Cdn, store: number, origin: Step, net: NetworkBuilder): Step {
-  const time = usableTime(view);
-  const rate = time > 0 ? net.lookups(store) : null;
+function refresh(view: Cdn, store: Store, index: number, origin: Step, net: NetworkBuilder): Step {
+  const time = usableTime(view, store);
+  const rate = time > 0 ? net.lookups(index) : null;
   if (rate === null) return origin;
   net.note(`${view.id}: the share of stale responses is calculated for a constant load, also while a scenario changes the load`);
-  const usable = withinGrace(storeOf(view, net), rate, time);
+  const usable = withinGrace(store, rate, time);
   return choose([
     { weight: usable, step: spawn(origin) },
     { weight: 1 - usable, step: origin },
@@ -137,18 +153,13 @@ function hits(view: Cdn, measured: Measured): Readonly<Record<string, Estimate>>
       miss_penalty: none,
     };
   }
-  const index = measured.index('store');
-  const store = index === null ? undefined : measured.measurements.stores[index];
-  if (!store) return {};
+  const [first, ...others] = cachesOf(view, measured).flatMap((cache) => lookupsOf(view, cache, measured) ?? []);
+  if (!first) return {};
+  const { stale, ...store } = others.reduce(together, first);
   const penalty = measured.calls('origin')?.latency.mean ?? unknown('it has no origin');
-  const time = usableTime(view);
-  const stale =
-    time === 0
-      ? known(0, 'it never returns expired objects')
-      : derive('requests within `stale_while_revalidate`', [store.hitRatio, store.lookups], (found, rate) => {
-          return (1 - found) * withinGrace(storeOf(view, measured), rate, time);
-        });
-  const ratio = time === 0 ? store.hitRatio : derive('hits + stale responses', [store.hitRatio, stale], (fresh, old) => fresh + old);
+  const ratio = view.stale_while_revalidate
+    ? derive('hits + stale responses', [store.hitRatio, stale], (fresh, old) => fresh + old)
+    : store.hitRatio;
   return {
     hit_ratio: ratio,
     byte_hit_ratio: derive('hit ratio, because all objects have the same size', [ratio], (share) => share),
@@ -158,6 +169,32 @@ function hits(view: Cdn, measured: Measured): Readonly<Record<string, Estimate>>
     publish_delay: known(0, 'it does not publish objects in advance'),
     miss_penalty: penalty,
   };
+}
+
+type Lookups = Readonly<Record<'lookups' | 'hitRatio' | 'stale', Estimate>>;
+
+function lookupsOf(view: Cdn, { role, store }: Cache, measured: Measured): Lookups | null {
+  const { hitRatio, lookups } = measured.measurements.stores[measured.index(role) ?? -1] ?? {};
+  if (!hitRatio || !lookups) return null;
+  const time = usableTime(view, store);
+  const stale =
+    time === 0
+      ? known(0, 'it never returns expired objects')
+      : derive(
+          'requests within `stale_while_revalidate`',
+          [hitRatio, lookups],
+          (found, rate) => (1 - found) * withinGrace(store, rate, time),
+        );
+  return { lookups, hitRatio, stale };
+}
+
+function together(one: Lookups, other: Lookups): Lookups {
+  if (one.lookups.value === 0) return other;
+  if (other.lookups.value === 0) return one;
+  const mean = (share: 'hitRatio' | 'stale'): Estimate =>
+    derive('mean of all cache keys', [one[share], one.lookups, other[share], other.lookups], (a, m, b, n) => (a * m + b * n) / (m + n));
+  const lookups = derive('sum of all cache keys', [one.lookups, other.lookups], (m, n) => m + n);
+  return { lookups, hitRatio: mean('hitRatio'), stale: mean('stale') };
 }
 
 function publishTime(view: Cdn, measured: Measured): number {

@@ -6,6 +6,8 @@ import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '..
 import type { Continent, DomainPlan, RecordHealth, RecordPlan } from '../../../aws-resources/plan.js';
 import { entries } from '../../../contracts/view.js';
 import { engineOfComponent } from '../../engine-registry.js';
+import { flowsOf } from '../../../aws-resources/proxy-calls.js';
+import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
 
 type Dns = View<'dns'>;
 type Routing = RecordPlan['routing'];
@@ -51,6 +53,7 @@ function planDomain(view: Dns, context: PlanContext): PlannedResource {
   if (view.routing === 'geolocation' && !answers.some(({ routing }) => routing.policy === 'geolocation' && routing.continent === null)) {
     context.note(component, 'It has no default location, so clients at locations without a target get no answer.');
   }
+  noteUnreached(view, answers, context);
   const records = answers.map(({ target, routing }, index): RecordPlan => {
     const { key } = context.originOf(target);
     return {
@@ -65,6 +68,24 @@ function planDomain(view: Dns, context: PlanContext): PlannedResource {
   if (!view.health_check && records.some(({ identifier }) => identifier !== null))
     context.note(component, 'Route 53 leaves out targets without healthy hosts, also without `health_check`. The simulation does not.');
   return { as: 'domain', plan: { origin, name, records } };
+}
+
+/** A name has the same answers for all flows, so a flow is broken when its target has no record. */
+function noteUnreached({ id, component, routing }: Dns, answers: readonly Answer[], context: PlanContext): void {
+  const isWaf = (each: string): boolean => context.targetsOfWaf(each).length > 0;
+  const callsTo = (to: string): EdgeCall[] =>
+    context.callsTo(to).flatMap(({ calls }) => calls.filter(({ way }) => way.findLast((each) => !isWaf(each)) === id));
+  const answered = new Set(answers.flatMap(({ target }) => callsTo(target.id)).map(({ flow }) => flow));
+  for (const to of context.targetsOfDomain(id)) {
+    const target = context.find(to);
+    const calls = callsTo(to);
+    if (!target || !canBeTarget(target, context) || calls.length === 0 || answers.some((each) => each.target === target)) continue;
+    const isAlternative = routing === 'simple' && calls.every(({ flow }) => answered.has(flow));
+    const repair = isAlternative
+      ? 'Use `routing: weighted` for several targets.'
+      : `Give \`${to}\` a \`dns\` of its own, with another name.`;
+    context.note(component, `No record points to \`${to}\`, so the requests of ${flowsOf(calls)} do not reach it. ${repair}`, 'broken');
+  }
 }
 
 function identify(routing: Routing, key: string, index: number): string {
@@ -180,12 +201,15 @@ function oneGatewayPerRegion(answers: readonly Answer[], component: Component, c
   });
 }
 
+function canBeTarget(target: Component, context: PlanContext): boolean {
+  return context.isBuilt(target, 'balancer') || isGateway(target, context) || context.managed(target)?.is === 'cdn';
+}
+
 /** The exported targets among the ids: load balancers, gateways and CDNs. */
 function exportedTargets(ids: readonly string[], component: Component, context: PlanContext): Component[] {
   return [...new Set(ids)].flatMap((id) => {
     const target = context.find(id);
-    if (target && (context.isBuilt(target, 'balancer') || isGateway(target, context) || context.managed(target)?.is === 'cdn'))
-      return [target];
+    if (target && canBeTarget(target, context)) return [target];
     if (id !== '')
       context.note(component, `\`${id}\` has no DNS record, because it is not an exported load balancer, \`api_gateway\` or \`cdn\`.`);
     return [];

@@ -79,6 +79,7 @@ export const messageQueueOnAws = cloudKind<'message_queue'>({
         : `\`dead_letter\` is up to the consumers, because ${name} has no dead-letter queues.`;
     },
   },
+  facts: ['max_receives', 'dead_letter'],
   forEngine: ({ component }) => (isInMemory(component) ? onElastiCache : null),
   plan: planQueue,
   describe: describeQueue,

@@ -4,6 +4,7 @@
  */
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
+import { TASK_HEALTH } from '../../../../catalogue/aws-resources/task-lifecycle.js';
 
 export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
 export { LOGIN_VARIABLES } from '../../application/contract.js';
@@ -20,10 +21,10 @@ export const SPARK_IDLE_MINUTES = BASELINE.idleMinutes;
 /** The CDK takes user ids as text. */
 export const FILE_OWNER = String(BASELINE.fileOwner);
 
-export const HEALTH_INTERVAL_SECONDS = BASELINE.taskHealth.interval;
-export const HEALTH_TIMEOUT_SECONDS = BASELINE.taskHealth.timeout;
-export const HEALTH_RETRIES = BASELINE.taskHealth.retries;
-export const HEALTH_START_SECONDS = BASELINE.taskHealth.startPeriod;
+export const HEALTH_INTERVAL_SECONDS = TASK_HEALTH.interval;
+export const HEALTH_TIMEOUT_SECONDS = TASK_HEALTH.timeout;
+export const HEALTH_RETRIES = TASK_HEALTH.retries;
+export const HEALTH_START_SECONDS = TASK_HEALTH.startPeriod;
 export const WRITABLE_PATH = BASELINE.writablePath;
 
 export const ACCESS_LOG_FORMAT = BASELINE.requestLog;

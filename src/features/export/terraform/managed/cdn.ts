@@ -125,7 +125,7 @@ function edgeKey(scope: Scope, region: RegionPlan, { origin }: CdnPlan, regionAr
 }
 
 /**
- * The cache key. Files have their path alone. Responses of services also have the query, the cookies and the `Authorization` header, so that no
+ * The cache key. Files have their path alone. Responses of services also have the query, the cookies and the headers with credentials, so that no
  * caller gets the response of another.
  */
 function printCachePolicy(scope: Scope, region: RegionPlan, plan: CdnPlan, on: CdnOriginPlan['on']): void {
@@ -146,7 +146,7 @@ function printCachePolicy(scope: Scope, region: RegionPlan, plan: CdnPlan, on: C
         nested('cookies_config', [['cookie_behavior', isDynamic ? 'all' : 'none']]),
         nested('headers_config', [
           ['header_behavior', isDynamic ? 'whitelist' : 'none'],
-          isDynamic && nested('headers', [['items', list(['Authorization'])]]),
+          isDynamic && nested('headers', [['items', list(plan.keyHeaders)]]),
         ]),
         nested('query_strings_config', [['query_string_behavior', isDynamic ? 'all' : 'none']]),
       ]),

@@ -26,6 +26,8 @@ export interface CdnProps {
   readonly origins: readonly [CdnOrigin, ...CdnOrigin[]];
   /** The index of the origin for each path pattern. The first match counts. */
   readonly paths?: Record<string, number>;
+  /** Headers with credentials, for the cache key of services. Default: `Authorization`. */
+  readonly keyHeaders?: string[];
   /** Default TTL in seconds, for responses without cache headers. */
   readonly ttl: number;
   readonly compress: boolean;
@@ -127,7 +129,8 @@ export class Cdn extends Managed {
   }
 
   /** Forwards requests to a service. The cache key includes credentials, so no caller receives the response of another. */
-  private service({ domainName = '', timeout, grpc }: CdnOrigin, { ttl, compress }: CdnProps): cloudfront.BehaviorOptions {
+  private service({ domainName = '', timeout, grpc }: CdnOrigin, props: CdnProps): cloudfront.BehaviorOptions {
+    const { ttl, compress, keyHeaders = ['Authorization'] } = props;
     return {
       origin: new origins.HttpOrigin(domainName, {
         protocolPolicy: cloudfront.OriginProtocolPolicy.HTTPS_ONLY,
@@ -138,7 +141,7 @@ export class Cdn extends Managed {
       cachePolicy: this.getOrCreate('ServicesPolicy', (name) =>
         this.policy(name, ttl, compress, {
           cookieBehavior: cloudfront.CacheCookieBehavior.all(),
-          headerBehavior: cloudfront.CacheHeaderBehavior.allowList('Authorization'),
+          headerBehavior: cloudfront.CacheHeaderBehavior.allowList(...keyHeaders),
           queryStringBehavior: cloudfront.CacheQueryStringBehavior.all(),
         }),
       ),

@@ -30,6 +30,8 @@ export interface ServiceProps {
   readonly port: number;
   /** Health check command. It must fail when the task is unhealthy. Without it, ECS checks nothing. */
   readonly healthCommand?: string;
+  /** Settings of that check. Times are in seconds. */
+  readonly health?: Record<'interval' | 'timeout' | 'retries' | 'startPeriod', number>;
   readonly cpu: number;
   readonly memory: number;
   /** Capacity provider of its EC2 instances. Without it, the service runs on Fargate. */
@@ -50,6 +52,8 @@ export interface ServiceProps {
   readonly stopTimeout: Duration;
   /** Health check grace period after the start of a task. */
   readonly grace?: Duration;
+  /** Limit of old and new tasks during a deployment. It sets the size of a batch. */
+  readonly maxHealthyPercent?: number;
   /** True if other services call it by its name. */
   readonly discoverable: boolean;
   /** Its Service Connect proxy. Without a protocol, it forwards TCP. A timeout of 0 sets no limit. */
@@ -149,10 +153,10 @@ export class Service extends Construct {
       healthCheck: props.healthCommand
         ? {
             command: ['CMD-SHELL', props.healthCommand],
-            interval: Duration.seconds(HEALTH_INTERVAL_SECONDS),
-            timeout: Duration.seconds(HEALTH_TIMEOUT_SECONDS),
-            retries: HEALTH_RETRIES,
-            startPeriod: Duration.seconds(HEALTH_START_SECONDS),
+            interval: Duration.seconds(props.health?.interval ?? HEALTH_INTERVAL_SECONDS),
+            timeout: Duration.seconds(props.health?.timeout ?? HEALTH_TIMEOUT_SECONDS),
+            retries: props.health?.retries ?? HEALTH_RETRIES,
+            startPeriod: Duration.seconds(props.health?.startPeriod ?? HEALTH_START_SECONDS),
           }
         : undefined,
       portMappings: [{ name: 'http', containerPort: props.port, appProtocol: props.connect.protocol }],
@@ -175,7 +179,7 @@ export class Service extends Construct {
       taskDefinition: task,
       desiredCount: props.desiredCount,
       minHealthyPercent: 100,
-      maxHealthyPercent: 200,
+      maxHealthyPercent: props.maxHealthyPercent ?? 200,
       circuitBreaker: { enable: true, rollback: true },
       availabilityZoneRebalancing:
         props.availabilityZones.length > 1 && !props.capacityProvider
