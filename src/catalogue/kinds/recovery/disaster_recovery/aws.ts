@@ -7,6 +7,7 @@ export const disasterRecoveryOnAws = cloudKind<'disaster_recovery'>({
   kind: 'disaster_recovery',
   phase: 'recovery',
   exported: ['strategy', 'primary', 'secondary', 'scale', 'promise', 'owner', 'tags'],
+  facts: ['drill'],
   unsupported: {
     drill: 'is not exported: people carry out a drill',
   },
