@@ -18,7 +18,6 @@ import { alarmsOf } from './alarms.js';
 import { awsPart } from './aws-part.js';
 import { budgetOf } from './budget.js';
 import { connected, crossRegionCalls, peeringsOf, type CrossRegionCall } from './cross-region-calls.js';
-import { deployedProcess } from './deployed/process.js';
 import { withExternalCalls } from './external-calls.js';
 import { withPlacedFirewalls } from './firewall-places.js';
 import { fanOutPlacements, withFanOut } from './fan-out.js';
@@ -44,7 +43,7 @@ import { sitesOf, type Sites } from '../aws-resources/regions.js';
 import { trafficOf, type Traffic } from './traffic.js';
 import { addEventSources, deadLetterAfter } from './event-sources.js';
 import { accessOf, mergePermissions, permissionsFor } from '../aws-resources/permissions.js';
-import { missingSignals } from '../aws-resources/scaling-policies.js';
+import { noteService } from './service-notes.js';
 import { withSharedGroups } from './shared-groups.js';
 import { isSameStore } from '../aws-resources/exported-stores.js';
 import { KeptSizes } from './kept-sizes.js';
@@ -143,11 +142,8 @@ class Planner {
       originOf: (component) => this.origins.get(component.id) ?? this.makeOrigin(component),
     });
     for (const region of regions)
-      for (const service of region.services.filter(({ origin }) => this.byId.has(origin.component))) {
-        const note = this.noteAbout.bind(this, service.origin.component);
-        for (const message of missingSignals(region, service)) note(message);
-        deployedProcess(region, service, note);
-      }
+      for (const service of region.services.filter(({ origin }) => this.byId.has(origin.component)))
+        noteService(region, service, this.noteAbout);
     const domains = withoutUnusedHealthChecks(allDomains, this.noteAbout);
     const peerings = peeringsOf([...calls, ...forwarded]);
     const home = this.home(regions);
