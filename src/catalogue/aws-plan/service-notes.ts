@@ -1,0 +1,14 @@
+import type { PlanNote, RegionPlan, ServicePlan } from '../aws-resources/plan.js';
+import { missingSignals } from '../aws-resources/scaling-policies.js';
+import { deployedProcess } from './deployed/process.js';
+
+/** Adds the notes on a service that depend on the other resources of its region. */
+export function noteService(
+  region: RegionPlan,
+  service: ServicePlan,
+  noteAbout: (component: string, message: string, warning?: PlanNote['warning']) => void,
+): void {
+  const note = noteAbout.bind(null, service.origin.component);
+  for (const message of missingSignals(region, service)) note(message);
+  deployedProcess(region, service, note);
+}
