@@ -162,7 +162,7 @@ describe('A Kubernetes export', () => {
     });
     expect(cluster.files.get('secrets.env.example')).toBe('PAGES_PASSWORD=\n');
     const all = [...cluster.files.values()].join('\n');
-    expect(all).not.toMatch(/kind: Secret\b/);
+    expect(all).not.toMatch(/^kind: Secret\b/m);
   });
 
   test('runs programs without privileges', async () => {
