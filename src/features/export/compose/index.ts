@@ -8,15 +8,16 @@ import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
-import { markdownSentence, table } from '../markdown.js';
+import { table } from '../markdown.js';
 import { programEnvironment } from './program.js';
-import { REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme.js';
 import { isVolume, partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
 import { externalSettings } from './external-services.js';
 import { LISTEN } from './haproxy.js';
-import { proxyOf } from './proxy.js';
+import { protectsInCompose } from './protections.js';
+import { proxyOf, type Proxy } from './proxy.js';
 import { containerOf, type ComponentContainer, type ComposeService } from './services.js';
 import { keptOnVolumes } from './earlier-folder.js';
 import { withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
@@ -94,6 +95,7 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
   const portOffset = PORTS_PER_ENVIRONMENT * (position + 1);
   let nextPort = FIRST_PORT + portOffset;
   const rows: string[][] = [];
+  const proxies = new Map<string, Proxy>();
   const warnings: PlanNote[] = [];
   const { edges } = trafficOf(architecture);
   const note: Project['note'] = (id, message, warning) => {
@@ -114,6 +116,7 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
         if (warning) warnings.push({ component: id, message, warning });
       });
       if (!proxy) continue;
+      proxies.set(id, proxy);
       files.push({ path: `haproxy/${host}.cfg`, text: proxy.text });
       service = {
         image: 'haproxy:3.0-alpine',
@@ -206,6 +209,7 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
       ...files,
       { path: 'README.md', text: readme(architecture, rows, secrets, notes) },
     ],
+    protects: protectsInCompose(proxies),
     notes,
     warnings,
     kept: { ...NO_PREVIOUS_EXPORT, extras: [...onVolumes.values()] },
@@ -246,8 +250,7 @@ function readme(architecture: Architecture, rows: readonly string[][], secrets: 
       '- Data is in named volumes. It survives `docker compose down`, but not `down --volumes`.',
       '- Ports are published on localhost only.',
     ].join('\n'),
-    '## Differences from the design',
-    notes.length === 0 ? 'None.' : notes.map((note) => `- ${markdownSentence(note)}`).join('\n'),
+    ...knownDifferences(notes),
   ]
     .join('\n\n')
     .concat('\n');

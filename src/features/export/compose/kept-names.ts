@@ -6,6 +6,7 @@ import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-
 import { deploymentName } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { hostNames, type ExportedPart } from '../host-names.js';
+import type { Protects } from '../protections/stated.js';
 import { keptIn, textsIn } from '../manifest.js';
 
 const PROJECT_FILE = 'docker-compose.yml';
@@ -21,6 +22,7 @@ export interface ComposeExport {
   readonly notes: string[];
   readonly warnings?: PlanNote[];
   readonly kept?: PreviousExport;
+  readonly protects?: Protects;
 }
 
 /** Builds a project with the names of the last export, and warns of the volumes that it no longer mounts. */

@@ -8,6 +8,7 @@ import type { DataLoss } from '../edits/losses.js';
 import { deploymentName } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { hostNames } from '../host-names.js';
+import type { Protects } from '../protections/stated.js';
 import { EarlierFolder } from './earlier-folder.js';
 import { inventoryOf, partsOf, type AppliedText } from './inventory.js';
 import { leftoversOf } from './leftovers.js';
@@ -21,6 +22,7 @@ export interface KubernetesExport {
   readonly warnings?: PlanNote[];
   readonly losses?: DataLoss[];
   readonly kept?: PreviousExport;
+  readonly protects?: Protects;
 }
 
 /** `names` has the name of each component by its ID. */
