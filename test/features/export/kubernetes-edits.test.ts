@@ -178,6 +178,14 @@ describe('A second export to Kubernetes', () => {
     }
   });
 
+  test('names the new keys of secrets.env', async () => {
+    const into = folder();
+    await into(DAY2);
+    expect((await into(`${DAY2} cache pages`)).notes).toContain(
+      'day2: Set these new keys in `secrets.env` before you apply: PAGES_PASSWORD.',
+    );
+  });
+
   test('prints the deletion of a removed autoscaler and a removed worker', async () => {
     const into = folder();
     await into(`${SCALED} worker old`);

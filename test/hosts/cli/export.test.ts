@@ -56,6 +56,13 @@ describe('export', () => {
     expect(readFileSync(file, 'utf8')).not.toContain('# mine');
   });
 
+  test('writes no manifests that lose a store, until the loss is accepted', async () => {
+    const { spandrel } = workspace({ 'a.arch': 'app_server api  sql_database d' });
+    await spandrel('export kubernetes a.arch -o k');
+    expect((await spandrel('export kubernetes - -o k --keep-data', 'app_server api')).exit).toBe(3);
+    expect((await spandrel('export kubernetes - -o k --keep-data --accept-loss d', 'app_server api')).exit).toBe(0);
+  });
+
   test('announces a loss of data, and writes nothing with --keep-data', async () => {
     const { spandrel, cwd } = workspace({ 'a.arch': 'message_queue q { engine: sqs }' });
     await spandrel('export terraform a.arch -o tf');

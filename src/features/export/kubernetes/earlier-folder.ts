@@ -74,6 +74,15 @@ export class EarlierFolder {
     return true;
   }
 
+  /** A note for each `secrets.env` that needs more keys than in the last export. */
+  newSecrets(sites: readonly Site[]): string[] {
+    return sites.flatMap((site) => {
+      const lines = this.texts.get(`${site.folder}secrets.env.example`)?.split('\n') ?? [];
+      const added = this.objects.length === 0 ? [] : secretsOf(site).filter((key) => !lines.includes(`${key}=`));
+      return added.length > 0 ? `Set these new keys in \`${site.folder}secrets.env\` before you apply: ${added.join(', ')}.` : [];
+    });
+  }
+
   /** A Deployment that gets an autoscaler keeps `replicas`, because Kubernetes sets a removed field to 1. */
   withHeldReplicas(workload: Workload, { note }: Context): Workload {
     const { name, scaling } = workload;

@@ -81,6 +81,7 @@ function manifestsOf(architecture: Architecture, earlier: EarlierFolder, names: 
       { path: 'README.md', text: readme(architecture, sites, notes, namespace) },
     ],
     notes: [
+      ...earlier.newSecrets(sites).map((note) => `${architecture.name}: ${note}`),
       ...sites.flatMap((site) => migrationNotes(site, previous)),
       ...warnings.map(({ component, message }) => `${component}: ${message}`),
       ...notes,

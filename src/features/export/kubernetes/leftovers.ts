@@ -71,7 +71,7 @@ export function leftoversOf(earlier: EarlierFolder, current: Current, { acceptLo
   const losses = new Map<Group, DataLoss>();
   for (const group of groups.filter((each) => !forgotten.has(each))) {
     const component = idOf(group.owner);
-    const place = hasRegions && group.cluster !== '' ? `the cluster of ${group.cluster}` : 'the cluster';
+    const place = hasRegions && group.cluster !== '' ? ` in ${group.cluster}` : '';
     const store = group.objects.find(hasData);
     const unused = group.objects.filter((each) => !successorOf(each));
     if (store && !accepted.has(group)) losses.set(group, lossOf(component, store, place, current));
@@ -107,7 +107,7 @@ function lossOf(component: string, { type, name, owner }: Applied, place: string
   const isRemoved = !components.some(({ key }) => kebab(key) === owner);
   return {
     component,
-    message: `Its ${STORES.get(type) ?? ''} \`${name}\` in ${place} would ${effect}.`,
+    message: `Its ${STORES.get(type) ?? ''} \`${name}\`${place} would ${effect}.`,
     protection: '`kubectl apply` deletes no volume, but the application no longer reaches the data.',
     migration: `To keep the data, undo the edit. Then add a second component, copy the data, and remove the first.${isRemoved ? ' To rename it, export it with its old name, and then change only that name.' : ''}`,
   };
@@ -124,7 +124,7 @@ function deletionOf(component: string, objects: readonly Applied[], place: strin
   const isStore = objects.some(hasData);
   return {
     component,
-    message: `${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export stay in ${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
+    message: `${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export remain${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
     warning: 'action',
     ...(isStore && { harm: 'data' }),
   };

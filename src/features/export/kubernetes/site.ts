@@ -90,7 +90,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
   const secrets = secretsOf(site);
   const { generators, replacements } = sharesSecret
     ? { generators: [SHARED_SECRET], replacements: [] }
-    : separateSecrets(podSecretsOf(site));
+    : separateSecrets(podSecretsOf(site).sort());
   const print = (object: KubernetesObject): string => yaml(replacements.length > 0 ? withSeparateSecrets(object) : object);
   const gatewayClass = { target: { kind: 'Gateway' }, patch: `- { op: replace, path: /spec/gatewayClassName, value: ${GATEWAY_CLASS} }` };
   const providers = entries.flatMap(providerPatches);
