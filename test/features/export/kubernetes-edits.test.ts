@@ -215,6 +215,7 @@ describe.each(['0.1-e3e60a75', '0.2'])('A folder of version %s', (version) => {
     const into = folder('compose', read('compose/.spandrel.json'));
     for (const text of [renamed, renamed.replaceAll('new_', 'third_')])
       expect((await into(text)).text('docker-compose.yml')).toContain('- store:/var');
+    expect((await into('sql_database third_store { engine: mysql }')).warned).toContain('`store` has the files of other software');
     expect((await into('app_server api')).warned).toContain('third_store: No service mounts its volume `store`');
   });
 });
@@ -233,4 +234,6 @@ test('A folder of version 0.1 keeps the single pod of a store, until its entry i
     expect(next.text('api.yaml')).toMatch(/ORDERS_ADDRESS: orders:5432.*name: passwords\s+key: ORDERS_PASSWORD/s);
   }
   expect((await withoutExtras(second)(text)).lost).toEqual(['sales']);
+  texts.set('orders.yaml', read('orders.yaml').replace(/image: .*/, 'image: minio/minio:latest'));
+  expect((await folder('kubernetes', withTexts(manifest, texts))('object_storage orders')).lost).toEqual([]);
 });

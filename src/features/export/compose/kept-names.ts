@@ -25,7 +25,7 @@ export interface ComposeExport {
   readonly protects?: Protects;
 }
 
-/** Builds a project with the names of the last export, and warns of the volumes that it no longer mounts. */
+/** Builds a project with the names of the last export, and warns of the volumes that it no longer reads. */
 export function withKeptNames(
   architecture: Architecture,
   manifest: string | null,
@@ -41,12 +41,14 @@ export function withKeptNames(
     after: (hosts) => volumesOf(build({ projectName, hosts })),
   });
   const built = build({ projectName, hosts: names });
-  const mounted = new Set(volumesOf(built).map(({ name }) => name));
+  const mounted = new Map(volumesOf(built).map(({ name, type }) => [name, type]));
   const left = before
-    .filter(({ name }) => !mounted.has(name))
+    .filter(({ name, type }) => mounted.get(name) !== type)
     .map(({ name }): PlanNote => ({
       component: previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name),
-      message: `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
+      message: mounted.has(name)
+        ? `Its volume \`${name}\` has the files of other software. Dump its data before you start the new service.`
+        : `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
       warning: 'action',
       harm: 'data',
     }));
