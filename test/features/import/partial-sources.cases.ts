@@ -18,9 +18,14 @@ describe('sources that show a part of production', () => {
   test('a key that Kustomize copies between Secrets has its value', async () => {
     const { text } = await imported({
       '.env': 'STOCK_URL=http://stock',
-      'all.yaml': workload('shop', 'envFrom: [{ secretRef: { name: one } }]') + workload('stock') + object('Service', 'stock', '{}'),
-      'kustomization.yaml': 'resources: [all.yaml]\nsecretGenerator: [{ name: keys, envs: [.env] }, { name: one, literals: [STOCK_URL=] }]\nreplacements: [{ path: keys.yml }]',
-      'keys.yml': '- source: { name: keys, fieldPath: data.STOCK_URL }\n  targets: [{ select: { kind: Secret, name: one }, fieldPaths: [data.STOCK_URL] }]',
+      'all.yaml':
+        workload('shop', 'envFrom: [{ secretRef: { name: one } }]') +
+        workload('stock').replace('template: {', 'template: { metadata: { labels: { app: stock } },') +
+        object('Service', 'stock', '{ selector: { app: stock } }'),
+      'kustomization.yaml':
+        'resources: [all.yaml]\nsecretGenerator: [{ name: keys, envs: [.env] }, { name: one, literals: [STOCK_URL=] }]\nreplacements: [{ path: keys.yml }]',
+      'keys.yml':
+        '- source: { name: keys, fieldPath: data.STOCK_URL }\n  targets: [{ select: { kind: Secret, name: one }, fieldPaths: [data.STOCK_URL] }]',
     });
     expect(text).toMatch(/(?<!assumed )shop -> stock/);
     expect(text).not.toContain('`replacements`');

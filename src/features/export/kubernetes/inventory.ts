@@ -59,7 +59,7 @@ function objectIn(text: string, file: string): Omit<AppliedText, 'cluster' | 'na
     type: group === '' ? kind : `${kind}.${group}`,
     name,
     owner: SHARED_FILES.has(file) || kind === 'kafkatopic' ? name.replace(/(?:--|\.).*/, '') : file,
-    claim: first(kind === 'kafkatopic' ? /strimzi\.io\/cluster: "?([a-z0-9-]+)/ : /^ {2}volumeClaimTemplates:$.*?name: (\w+)/ms, text),
+    claim: first(kind === 'kafkatopic' ? /strimzi\.io\/cluster: "?([a-z0-9-]+)/ : /^ {2}volumeClaimTemplates:.+?name: (\w+)/ms, text),
     text,
   };
 }
