@@ -98,7 +98,9 @@ export function draftOf(
   const paths = files.map(({ path }) => path);
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
-  const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : filesFor(other, target, previous, decisions));
+  // The kept names have a hash of all properties.
+  const outputOf = (other: Architecture): string =>
+    JSON.stringify(planOf ? planOf(other) : { ...filesFor(other, target, previous, decisions), kept: null });
   return { target, protects, exported: { ...variantOf(architecture), files, notes, warnings, losses, kept }, plan, outputOf };
 }
 
