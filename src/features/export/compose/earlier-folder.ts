@@ -1,6 +1,8 @@
 import { isKind } from '../../../model/index.js';
+import { componentsOf } from '../../../catalogue/contracts/view.js';
 import { slug } from '../../../catalogue/aws-resources/names.js';
-import { keptIn, pathsIn } from '../manifest.js';
+import { keptIn, pathsIn, textsIn } from '../manifest.js';
+import { PROJECT_FILE, volumesIn } from './kept-names.js';
 import type { Project } from './project.js';
 
 /**
@@ -14,7 +16,7 @@ export function keptOnVolumes({ architecture, hostOf, note }: Project, manifest:
   for (const component of architecture.components) {
     if (!['loki', 'jaeger', 'prometheus'].some((kind) => isKind(component, kind))) continue;
     const { id, properties } = component;
-    if (isEarlier) note(id, 'It deletes data that is older than its `retention`, which earlier exports did not set.', 'action');
+    if (isEarlier) note(id, 'It deletes data that is older than its `retention`, which earlier exports did not set.', 'action', 'data');
     const entry = `${slug(hostOf(id))}=volume`;
     if (properties.store === undefined || !(isEarlier || extras?.includes(entry))) continue;
     kept.set(id, entry);
@@ -25,4 +27,18 @@ export function keptOnVolumes({ architecture, hostOf, note }: Project, manifest:
     );
   }
   return kept;
+}
+
+/** Version 0.1 ran object storage with MinIO, whose files no other software reads. */
+export function keepMinio({ architecture, services, hostOf, note }: Project, manifest: string | null): void {
+  const earlier = volumesIn(textsIn(manifest).get(PROJECT_FILE) ?? '');
+  for (const { id } of componentsOf(architecture, 'object_storage')) {
+    const host = hostOf(id);
+    const service = services[host];
+    if (!service || !earlier.some(({ name, type }) => name === host && type === 'minio/minio')) continue;
+    const { ROOT_ACCESS_KEY: user = '', ROOT_SECRET_KEY: password = '' } = service.environment ?? {};
+    const environment = { MINIO_ROOT_USER: user, MINIO_ROOT_PASSWORD: password };
+    services[host] = { ...service, image: 'minio/minio:latest', command: ['server', '/data'], environment };
+    note(id, 'It stays MinIO, which has the data of earlier exports. A new folder gets the Versity S3 Gateway.');
+  }
 }

@@ -19,7 +19,7 @@ import { LISTEN } from './haproxy.js';
 import { protectsInCompose } from './protections.js';
 import { proxyOf, type Proxy } from './proxy.js';
 import { containerOf, type ComponentContainer, type ComposeService } from './services.js';
-import { keptOnVolumes } from './earlier-folder.js';
+import { keepMinio, keptOnVolumes } from './earlier-folder.js';
 import { withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
 import type { Project } from './project.js';
 import { addSpark } from './spark.js';
@@ -98,10 +98,10 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
   const proxies = new Map<string, Proxy>();
   const warnings: PlanNote[] = [];
   const { edges } = trafficOf(architecture);
-  const note: Project['note'] = (id, message, warning) => {
+  const note: Project['note'] = (id, message, warning, harm) => {
     if (notes.includes(`${id}: ${message}`)) return;
     notes.push(`${id}: ${message}`);
-    if (warning) warnings.push({ component: id, message, warning });
+    if (warning) warnings.push({ component: id, message, warning, ...(harm && { harm }) });
   };
 
   for (const component of architecture.components) {
@@ -188,6 +188,7 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
   }
   const project: Project = { architecture, containers, services, volumes, hostOf: (id) => hosts.get(id) ?? '', note };
   addStorage(project, addSpark(project, queuesOf));
+  keepMinio(project, previous);
   const onVolumes = keptOnVolumes(project, previous);
   if (architecture.components.some(toolOf)) {
     for (const [id, { exporter }] of containers)

@@ -9,7 +9,7 @@ import { hostNames, type ExportedPart } from '../host-names.js';
 import type { Protects } from '../protections/stated.js';
 import { keptIn, textsIn } from '../manifest.js';
 
-const PROJECT_FILE = 'docker-compose.yml';
+export const PROJECT_FILE = 'docker-compose.yml';
 
 export interface ComposeNames {
   readonly projectName: string;
@@ -62,7 +62,7 @@ export function withKeptNames(
 }
 
 /** The volumes of components in an exported project, each with the service of its name. File and block storage have none. */
-function volumesIn(project: string): ExportedPart[] {
+export function volumesIn(project: string): ExportedPart[] {
   const [services = '', volumes = ''] = project.split(/^volumes:$/m);
   return [...volumes.matchAll(/^ {2}"?([a-z][a-z0-9]*(?:-[a-z0-9]+)*)"?:/gm)].map(([, name = '']) => {
     const text = new RegExp(`^ {2}"?${name}"?:\\n(?: {4}.*\\n)*`, 'm').exec(services)?.[0] ?? '';

@@ -11,7 +11,7 @@ export interface Project {
   readonly services: Record<string, ComposeService>;
   readonly volumes: Record<string, null>;
   readonly hostOf: (id: string) => string;
-  readonly note: (id: string, message: string, warning?: PlanNote['warning']) => void;
+  readonly note: (id: string, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
 }
 
 /** Adds settings to a service. Its own variables take precedence. */
