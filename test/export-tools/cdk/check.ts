@@ -1,6 +1,6 @@
 /** Checks exported projects with the tools of the CDK: types, synthesis with the rules of CloudFormation, and cdk-nag. */
 import { spawn } from 'node:child_process';
-import { exampleVpcs } from '../../../src/features/export/cdk/system.js';
+import { exampleVpc, exampleVpcs } from '../../../src/features/export/cdk/system.js';
 import { connectionsContext } from '../../../src/features/export/cdk/connections.js';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -11,6 +11,7 @@ import type { ExportFile } from '../../../src/features/export/files.js';
 import { externalContext } from '../../../src/features/export/cdk/external-services.js';
 import { programContext } from '../../../src/features/export/cdk/program.js';
 import { domainsOf } from '../../../src/features/export/cdk/project.js';
+import { camel } from '../../../src/features/export/cdk/scope.js';
 import { kebab } from '../../../src/catalogue/aws-resources/names.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { ALERT_EMAIL } from '../terraform/check.js';
@@ -24,10 +25,14 @@ const workshop = path.join(oracle, 'node_modules/.cache/projects');
 export interface Project {
   readonly folder: string;
   readonly context: Record<string, unknown>;
+  /** The folder of its templates. Default: `cdk.out`. */
+  readonly out?: string;
+  /** The file to run. Default: `bin/app.ts`. */
+  readonly entry?: string;
 }
 
 export interface Synthesis {
-  /** The error of the synthesis; null without one. */
+  /** The error that the synthesis throws or prints; null without one. */
   readonly error: string | null;
   /** Findings and warnings, as the user sees them. */
   readonly said: string;
@@ -49,7 +54,6 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
   const fill = (group: string, value: (name: string) => string): void => {
     context[group] = Object.fromEntries(Object.entries(context[group]!).map(([key, given]) => [key, given === '' ? value(key) : given]));
   };
-  const camel = (key: string): string => key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
   const services = plan.regions.flatMap(({ code, services: all, managed }) =>
     [...all, ...managed].map(({ origin }) => ({ code, key: origin.key })),
   );
@@ -76,6 +80,30 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
       tags: { Team: 'platform' },
     },
   };
+}
+
+/** The project with all inputs of an existing account. */
+export function inAccount(project: Project, plan: Plan): Project {
+  const account = '123456789012';
+  const existing = plan.regions.map((region) => {
+    const key = (end: string): string => `arn:aws:kms:${region.code}:${account}:key/00000000-0000-0000-0000-00000000000${end}`;
+    return [camel(region.key), { vpc: exampleVpc(region), clusterName: 'shared', keyArn: key('1'), logsKeyArn: key('2') }] as const;
+  });
+  const context = {
+    ...project.context,
+    account,
+    assumeRoleArn: `arn:aws:iam::${account}:role/deploy`,
+    permissionsBoundary: `arn:aws:iam::${account}:policy/boundary`,
+    namePrefix: 'acme-pay',
+    existing: Object.fromEntries(existing),
+    hostedZones: Object.fromEntries(plan.domains.map(({ origin }) => [camel(origin.key), 'Z0123456789ABCDEFGHIJ'])),
+  };
+  return { ...project, context, out: 'account.out' };
+}
+
+/** The tests of a project, in place of its app. Their first failure is the error of the synthesis. */
+export function ownTests({ folder }: Project): Project {
+  return { folder, context: {}, out: 'test.out', entry: 'test/stacks.test.ts' };
 }
 
 /** Checks the types of several projects at once, because reading the types of the CDK takes most of the time. */
@@ -137,10 +165,10 @@ function startSynthesiser(): Synthesiser {
 export async function synthesise(projects: readonly Project[]): Promise<Synthesis[]> {
   synthesiser ??= startSynthesiser();
   const text = await synthesiser.ask(JSON.stringify(projects));
-  return (JSON.parse(text) as { folder: string; error: string | null; said: string }[]).map(({ folder, error, said }) => ({
+  return (JSON.parse(text) as { outdir: string; error: string | null; said: string }[]).map(({ outdir, error, said }) => ({
     error,
     said: said.replace(/^A copy of this report can be found in: .*$/gm, '').trim(),
-    templates: error === null ? templatesIn(path.join(folder, 'cdk.out')) : [],
+    templates: error === null ? templatesIn(outdir) : [],
   }));
 }
 

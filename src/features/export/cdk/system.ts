@@ -22,11 +22,13 @@ function vpcsOf(plan: Plan): (RegionPlan & { readonly name: string })[] {
 
 /** The context `existing` with example IDs, for tests. Null if the stacks can create their VPCs. */
 export function exampleVpcs(plan: Plan): { existing: object } | null {
-  const entries = vpcsOf(plan).map((region) => {
-    const subnets = usedLayers(region).map((layer) => [`${layer}SubnetIds`, exampleSubnets(region, layer)] as const);
-    return [camel(region.key), { vpc: { id: EXAMPLE_VPC, cidr: region.network.cidr, ...Object.fromEntries(subnets) } }] as const;
-  });
+  const entries = vpcsOf(plan).map((region) => [camel(region.key), { vpc: exampleVpc(region) }] as const);
   return entries.length > 0 ? { existing: Object.fromEntries(entries) } : null;
+}
+
+export function exampleVpc(region: RegionPlan): object {
+  const subnets = usedLayers(region).map((layer) => [`${layer}SubnetIds`, exampleSubnets(region, layer)] as const);
+  return { id: EXAMPLE_VPC, cidr: region.network.cidr, ...Object.fromEntries(subnets) };
 }
 
 /** The construct, and an app that deploys it alone. */

@@ -43,21 +43,32 @@ export function testFile(plan: Plan): ExportFile {
   return {
     path: 'test/stacks.test.ts',
     text: `import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { App, Stack } from 'aws-cdk-lib';
+import { App, Stack, Validations } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
+import { AwsSolutionsChecks } from 'cdk-nag';
 import { readConfig } from '../lib/config';
 import { addStacks } from '../lib/stacks';
 
+const settings = JSON.parse(readFileSync(join(__dirname, '../cdk.json'), 'utf8')) as { context: object };
+/** The settings that come from cdk.json. The others have example values. */
+const OWN = /^(@aws-cdk.*|account|assumeRoleArn|permissionsBoundary|namePrefix)$/;
+
 const context = {
-  environment: 'test',
+  ...Object.fromEntries(Object.entries(settings.context).filter(([name]) => OWN.test(name))),
   '@aws-cdk/aws-s3:serverAccessLogsUseBucketPolicy': true,
+  '@aws-cdk/core:validateAgainstDefaultRules': true,
+  environment: 'test',
 ${lists}${inputs.join('')}${secrets ? `  programs: ${JSON.stringify(secrets.programs)},\n` : ''}};
 
 type Properties = Record<string, unknown>;
 
 const app = new App({ context });
 addStacks(app, readConfig(app))${plan.system === undefined ? '' : '.connect()'};
+// An error of cdk-nag or of the CDK's validation stops the synthesis, and so fails the tests.
+Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 const templates = app.node.children.filter(Stack.isStack).map((stack) => Template.fromStack(stack));
 
 /** Properties of all resources of a type, in all stacks. */

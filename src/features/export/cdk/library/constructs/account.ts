@@ -1,4 +1,4 @@
-import { Aspects, CfnResource, DefaultStackSynthesizer, type StackProps } from 'aws-cdk-lib';
+import { Aspects, CfnResource, DefaultStackSynthesizer, Stack, type StackProps, Token } from 'aws-cdk-lib';
 import type { Construct, IConstruct } from 'constructs';
 
 export interface Account {
@@ -19,6 +19,12 @@ export function targetOf({ account, assumeRoleArn }: Account): (region: string) 
     env: { account: account ?? assumeRoleArn?.split(':')[4], region },
     ...(assumeRoleArn && { synthesizer: new DefaultStackSynthesizer({ deployRoleArn: assumeRoleArn }) }),
   });
+}
+
+/** The account of a construct, as cdk-nag prints it in the ARN of a finding. */
+export function accountInFindings(scope: Construct): string {
+  const { account } = Stack.of(scope);
+  return Token.isUnresolved(account) ? '<AWS::AccountId>' : account;
 }
 
 /** Sets the permissions boundary of every role in a scope. */

@@ -8,6 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import type { Construct } from 'constructs';
 import { ACCESS_LOG_FORMAT } from '../constants';
+import { accountInFindings } from './account';
 import { Managed } from './managed';
 
 /** A target with its routes. */
@@ -158,7 +159,7 @@ export class Gateway extends Managed {
   protected override attach(role: iam.Role, statement: iam.PolicyStatement): void {
     if (!this.callers) {
       const stack = Stack.of(this);
-      const arn = 'arn:aws:execute-api:' + stack.region + ':<AWS::AccountId>:<' + stack.getLogicalId(this.api) + '>/*';
+      const arn = 'arn:aws:execute-api:' + stack.region + ':' + accountInFindings(this) + ':<' + stack.getLogicalId(this.api) + '>/*';
       this.callers = new iam.Policy(this, 'Callers', { statements: [statement] });
       Validations.of(this.callers).acknowledge({
         id: 'AwsSolutions-IAM5[Resource::' + arn + ']',

@@ -4,6 +4,7 @@ import type * as kms from 'aws-cdk-lib/aws-kms';
 import type { RetentionDays } from 'aws-cdk-lib/aws-logs';
 import * as neptune from 'aws-cdk-lib/aws-neptune';
 import type { Construct } from 'constructs';
+import { accountInFindings } from './account';
 import { DatabaseLogs } from './database-logs';
 import { Managed } from './managed';
 
@@ -100,6 +101,6 @@ export class Graph extends Managed {
     const resource = this.exported('Resource', cluster.attrClusterResourceId);
     const start = 'arn:aws:neptune-db:' + region + ':';
     this.arns.push(start + account + ':' + resource.token + '/*');
-    this.wildcards[start + '<AWS::AccountId>:' + resource.name + '/*'] = 'Permissions of Neptune apply to a whole cluster.';
+    this.wildcards[start + accountInFindings(this) + ':' + resource.name + '/*'] = 'Permissions of Neptune apply to a whole cluster.';
   }
 }

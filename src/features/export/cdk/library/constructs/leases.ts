@@ -1,5 +1,6 @@
-import { Stack, Token, Validations } from 'aws-cdk-lib';
+import { Stack, Validations } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
+import { accountInFindings } from './account';
 
 const ACTIONS = ['CreateTable', 'DeleteItem', 'DescribeTable', 'GetItem', 'PutItem', 'Query', 'Scan', 'UpdateItem', 'UpdateTable'];
 const TABLES = ['', '/index/*', '-CoordinatorState', '-WorkerMetricStats'];
@@ -10,7 +11,7 @@ export function allowLeases(role: iam.Role, props: { readonly application: strin
   const allow = (service: string, actions: string[], paths: string[]): void => {
     const arns = (owner: string): string[] => paths.map((path) => ['arn:aws', service, region, owner, path].join(':'));
     role.addToPolicy(new iam.PolicyStatement({ actions: actions.map((action) => service + ':' + action), resources: arns(account) }));
-    for (const arn of arns(Token.isUnresolved(account) ? '<AWS::AccountId>' : account).filter((each) => each.endsWith('*'))) {
+    for (const arn of arns(accountInFindings(role)).filter((each) => each.endsWith('*'))) {
       Validations.of(role).acknowledge({
         id: 'AwsSolutions-IAM5[Resource::' + arn + ']',
         reason: 'The library creates its index and its consumer when it starts.',

@@ -3,6 +3,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import type * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
+import { accountInFindings } from './account';
 
 /** Actions that a caller may perform on a resource. */
 export interface Grant {
@@ -124,6 +125,6 @@ export abstract class Managed extends Construct {
   protected grantNamed(service: string, path: string, reason: string): void {
     const { region, account } = Stack.of(this);
     this.arns.push('arn:aws:' + service + ':' + region + ':' + account + ':' + path);
-    this.wildcards['arn:aws:' + service + ':' + region + ':<AWS::AccountId>:' + path] = reason;
+    this.wildcards['arn:aws:' + service + ':' + region + ':' + accountInFindings(this) + ':' + path] = reason;
   }
 }
