@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test, type RunnerTask as Task } from 'vitest';
-import { checkTypes, synthesise, writeProject, type Synthesis } from './cdk/check.js';
+import { checkTypes, inAccount, synthesise, writeProject, type Synthesis } from './cdk/check.js';
 import { cloudFormationFacts } from './cdk/facts.js';
 import { designs, type Design } from './designs.js';
 import type { Facts } from './facts.js';
@@ -22,6 +22,8 @@ interface Proof {
   /** The result of Terraform; null without Terraform. An error is stored, so that the other designs are still checked. */
   readonly terraform: TerraformResult | Error | null;
   readonly cdk: Synthesis;
+  /** The synthesis with all inputs of an account. */
+  readonly account: Synthesis;
 }
 
 /** Texts with special characters of HCL. */
@@ -65,12 +67,19 @@ beforeAll(async ({}, suite) => {
   // One core runs Terraform, the other the CDK and then the remaining designs of Terraform.
   const checkCdk = async (): Promise<Synthesis[]> => {
     types = await checkTypes(projects);
-    const found = await synthesise(projects);
+    const found = await synthesise([...projects, ...projects.map((project, index) => inAccount(project, all[index]!.plan))]);
     await checkAll();
     return found;
   };
   const [syntheses] = await Promise.all([checkCdk(), checkAll()]);
-  all.forEach((design, index) => proofs.set(design.name, { design, terraform: checked.get(design) ?? null, cdk: syntheses[index]! }));
+  all.forEach((design, index) =>
+    proofs.set(design.name, {
+      design,
+      terraform: checked.get(design) ?? null,
+      cdk: syntheses[index]!,
+      account: syntheses[all.length + index]!,
+    }),
+  );
 });
 
 const proof = (name: string): Proof => proofs.get(name)!;
@@ -94,6 +103,10 @@ describe.each(NAMES)('%s', (name) => {
   test('CDK: is synthesised without findings of CloudFormation and cdk-nag', () => {
     expect(proof(name).cdk.said).toBe('');
     expect(proof(name).cdk.error).toBeNull();
+  });
+
+  test('CDK: is synthesised without findings with all inputs of an account', () => {
+    expect(proof(name).account).toMatchObject({ said: '', error: null });
   });
 
   test('CDK: has a reason for each accepted finding of cdk-nag', () => {

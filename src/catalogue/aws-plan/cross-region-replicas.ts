@@ -1,3 +1,4 @@
+import type { RegionalTypes } from './regional-types.js';
 import { standbyReplicas } from '../kinds/recovery/standby.js';
 import { isCluster, type FunctionPlan, type KafkaPlan, type ManagedPlan, type UsePlan } from '../aws-resources/managed-services.js';
 import { MANAGED_FACTS } from '../aws-resources/managed-facts.js';
@@ -30,6 +31,7 @@ interface ReplicationRequest {
   /** Databases that are written to, if both regions serve traffic. */
   readonly forwarded: ReadonlySet<string>;
   readonly keys: Keys;
+  readonly types: RegionalTypes;
 }
 
 /** True if a standby region has a counterpart of a service. Other services are restored from backups, or are missing. */
@@ -70,7 +72,7 @@ function brokersIn(zones: readonly string[], plan: KafkaPlan): KafkaPlan {
  * Replicates the components of a region in another one: services at the given share, data stores at full size. Stores replicate their original where
  * AWS supports it. Keys are new, but environment variables and access rules stay the same.
  */
-export function replicasIn({ from, to, called, share, forwarded, keys }: ReplicationRequest): RegionReplicas {
+export function replicasIn({ from, to, called, share, forwarded, keys, types }: ReplicationRequest): RegionReplicas {
   const origins = new Map<string, Origin>();
   const add = ({ origin }: { readonly origin: Origin }): void => {
     const component = `${origin.component}@${called}`;
@@ -200,9 +202,9 @@ export function replicasIn({ from, to, called, share, forwarded, keys }: Replica
   return {
     services: from.services.map(service),
     balancers: from.balancers.map(balancer),
-    caches: from.caches.map((plan) => ({ ...plan, origin: originOf(plan) })),
-    databases: databases.map(databaseReplica),
-    managed: managed.map(store),
+    caches: from.caches.map((plan) => types.cache({ ...plan, origin: originOf(plan) }, to.code)),
+    databases: databases.map((plan) => types.database(databaseReplica(plan), to.code)),
+    managed: managed.map((plan) => types.managed(store(plan), to.code)),
     alarms: from.alarms.flatMap(alarm),
     access: from.access.flatMap(rule),
   };

@@ -92,10 +92,12 @@ function cacheOf({ origin: { component }, engine, nodeType, shards, replicas }: 
   return [{ component, what: `${nodes} × ${nodeType}`, quantity: month(nodes), sku: `elasticache.${engine}.${nodeType}` }, ...token];
 }
 
-function databaseOf({ origin: { component }, engine, instanceClass, shards, replicas, multiAz, storage }: DatabasePlan): FixedItem[] {
+function databaseOf(database: DatabasePlan): FixedItem[] {
+  const { shards, replicas, multiAz, storage } = database;
+  const { component } = database.origin;
   const instances = shards.length * ((multiAz ? 2 : 1) + replicas);
   return [
-    ...itemsOf(component, databaseInstances({ engine, instanceClass, multiAz, replicas }, shards.length)),
+    ...itemsOf(component, databaseInstances(database, shards.length)),
     ...(storage === 0 ? [] : [{ component, what: 'storage', quantity: instances * storage, sku: 'rds.storage' }]),
     { component, what: 'secrets', quantity: shards.length, sku: 'secret' },
   ];
@@ -141,7 +143,7 @@ function managedOf(plan: ManagedPlan): FixedItem[] {
     case 'search':
       return [
         machines(plan.nodes, plan.instance, `opensearch.${plan.instance}`),
-        { component, ...searchMasters(plan.masters) },
+        { component, ...searchMasters(plan.masters, plan.masterType) },
         { component, what: 'node storage', quantity: plan.nodes * plan.storage, sku: 'opensearch.storage' },
       ];
     case 'cdn':

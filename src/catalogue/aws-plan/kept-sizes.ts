@@ -1,6 +1,15 @@
 import type { EarlierSize, PreviousExport } from '../aws-resources/previous-export.js';
 
-const NAMES: Readonly<Record<EarlierSize, string>> = { size: 'machine size', readers: 'number of read replicas' };
+const NAMES: Readonly<Record<EarlierSize, string>> = {
+  size: 'machine size',
+  readers: 'number of read replicas',
+  type: 'machine type',
+  version: 'version',
+};
+
+export function isEarlierSize(name: string): name is EarlierSize {
+  return Object.hasOwn(NAMES, name);
+}
 
 /** The sizes of an export of an earlier version that differ from the deployment. They may be deployed, so they stay. */
 export class KeptSizes {
@@ -10,12 +19,14 @@ export class KeptSizes {
     private readonly previous: PreviousExport['sizes'],
     private readonly wasExported: (key: string) => boolean,
     private readonly note: (component: string, message: string) => void,
+    private readonly hadTableOfTypes = true,
   ) {}
 
   /** True if the component with a key keeps a size. It then gets a note, and an entry in the next manifest. */
   keeps(component: string, key: string, size: EarlierSize): boolean {
     const entry = `${key}=${size}`;
-    if (!(this.previous?.includes(entry) ?? this.wasExported(key))) return false;
+    const listed = size === 'type' && !this.hadTableOfTypes ? undefined : this.previous;
+    if (!(listed?.includes(entry) ?? this.wasExported(key))) return false;
     this.kept.add(entry);
     this.note(
       component,

@@ -46,7 +46,8 @@ import { accessOf, mergePermissions, permissionsFor } from '../aws-resources/per
 import { missingSignals } from '../aws-resources/scaling-policies.js';
 import { withSharedGroups } from './shared-groups.js';
 import { isSameStore } from '../aws-resources/exported-stores.js';
-import { KeptSizes } from './kept-sizes.js';
+import { RegionalTypes } from './regional-types.js';
+import { isEarlierSize, KeptSizes } from './kept-sizes.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { isSet } from '../contracts/stated.js';
 
@@ -81,6 +82,7 @@ class Planner {
   private readonly matched: MatchedComponents;
   private readonly extras: KeptExtras;
   private readonly sizes: KeptSizes;
+  private readonly types: RegionalTypes;
   private readonly border: Border;
 
   private readonly architecture: Architecture;
@@ -100,7 +102,8 @@ class Planner {
       );
     this.matched = matchPreviousExport(architecture, kept, this.keys);
     this.extras = new KeptExtras(kept, this.noteAbout);
-    this.sizes = new KeptSizes(kept.sizes, (key) => kept.components.some((each) => each.key === key), this.noteAbout);
+    this.sizes = new KeptSizes(kept.sizes, (key) => kept.components.some((each) => each.key === key), this.noteAbout, 'types' in kept);
+    this.types = new RegionalTypes(architecture, kept, this.noteAbout);
     this.byId = new Map(architecture.components.map((component) => [component.id, component]));
     this.traffic = withPlacedFirewalls(traffic, this.byId, this.note);
     for (const { component, message } of this.traffic.impossible) this.note(component, message);
@@ -177,6 +180,7 @@ class Planner {
         ...names,
         ...(environment !== null && { environment }),
         networks: networks.entries(),
+        types: this.types.entries(),
         extras: this.extras.entries(),
         sizes: this.sizes.entries(),
       },
@@ -252,7 +256,7 @@ class Planner {
   private withStandbyRegions(
     planned: Pick<Plan, 'regions' | 'domains'>,
   ): Pick<Plan, 'regions' | 'domains'> & { replicas: Placement[]; calls: readonly CrossRegionCall[] } {
-    const recovery = addStandbyRegions(this.architecture, planned, this.traffic.edges, this.keys, this.noteAbout);
+    const recovery = addStandbyRegions(this.architecture, planned, this.traffic.edges, this.keys, this.types, this.noteAbout);
     const replicas = recovery.replicas.map(({ of, origin, built }): Placement => {
       const component = this.byId.get(of);
       return { origin, built: (component && cloudKindOf(component)?.describe(built)) ?? null };
@@ -267,7 +271,8 @@ class Planner {
       if (!parts) this.note(component, `The kind \`${component.kind}\` has no counterpart on AWS, so it is not exported.`);
       return;
     }
-    this.built.set(component.id, kind.plan(viewOf(component), this.border.contextFor(component, this.context)));
+    const built = kind.plan(viewOf(component), this.border.contextFor(component, this.context));
+    this.built.set(component.id, this.types.resource(built, this.sites.of(component).code));
     if (this.built.get(component.id) && operationOf(component).replacesService)
       this.note(
         component,
@@ -447,9 +452,7 @@ class Planner {
       },
       keeps: (component, extra) => {
         const { key } = originOf(component);
-        return extra === 'size' || extra === 'readers'
-          ? this.sizes.keeps(component.id, key, extra)
-          : this.extras.keeps(component.id, key, extra);
+        return isEarlierSize(extra) ? this.sizes.keeps(component.id, key, extra) : this.extras.keeps(component.id, key, extra);
       },
       find: (id) => (id === undefined ? null : (this.byId.get(id) ?? null)),
       callsTo: (id) => edges.filter((edge) => edge.to === id),

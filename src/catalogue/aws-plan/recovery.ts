@@ -1,3 +1,4 @@
+import type { RegionalTypes } from './regional-types.js';
 import type { Architecture } from '../../model/index.js';
 import { isCluster, type ManagedPlan } from '../aws-resources/managed-services.js';
 import type { DatabasePlan, DomainPlan, Origin, RecordPlan, RegionPlan } from '../aws-resources/plan.js';
@@ -31,6 +32,7 @@ export function addStandbyRegions(
   planned: RecoveryInput,
   edges: readonly Edge[],
   keys: Keys,
+  types: RegionalTypes,
   note: (component: string, message: string) => void,
 ): RecoveryResult {
   const plans = viewsOf(architecture, 'disaster_recovery');
@@ -43,7 +45,7 @@ export function addStandbyRegions(
         note(plan.id, obstacle);
         return all;
       }
-      const result = addStandbyRegion(plan, all, written, keys, (message) => {
+      const result = addStandbyRegion(plan, all, written, keys, types, (message) => {
         note(plan.id, message);
       });
       if (result.replicas.length > 0 && !isReplicated(plan, architecture))
@@ -91,6 +93,7 @@ function addStandbyRegion(
   { regions, domains }: RecoveryInput,
   written: ReadonlySet<string>,
   keys: Keys,
+  types: RegionalTypes,
   note: (message: string) => void,
 ): RecoveryResult {
   const { from, to } = regionsOf(plan, regions);
@@ -98,7 +101,7 @@ function addStandbyRegion(
   const called = plan.secondary ?? to.key;
   const share = plannedShare(plan, plan.strategy);
   const isActive = plan.strategy === 'active_active';
-  const added = replicasIn({ from, to, called, share, forwarded: isActive ? written : new Set(), keys });
+  const added = replicasIn({ from, to, called, share, forwarded: isActive ? written : new Set(), keys, types });
   noteUnreplicated(from, to.code, note);
   if (isActive) noteRemoteWrites(from, to.code, written, note);
   const calls = forwardedCalls(from, to, added);

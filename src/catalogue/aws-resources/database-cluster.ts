@@ -4,19 +4,8 @@ import type { DatabasePlan } from './plan.js';
 import { isWritten, type PlanContext } from './cloud-kind.js';
 import { exportedType } from './exported-type.js';
 
-/**
- * The instance classes of each service (docs.aws.amazon.com/documentdb/latest/developerguide/db-instance-classes.html,
- * docs.aws.amazon.com/neptune/latest/userguide/instance-types.html).
- */
-const CLASSES = {
-  DocumentDB: /^(?:t3\.medium|t4g\.medium|(?:r5|r6g|r8g)\.(?:large|(?:[248]|12|16|24)?xlarge)|r6gd\.(?:[248]|12|16)?xlarge)$/,
-  Neptune:
-    /^(?:t3\.medium|t4g\.medium|(?:r5|r5d|r6g|r6gd|r6i|r7g|r7i|r8g|x2g)\.(?:large|(?:[248]|12|16|24)?xlarge)|x2iedn\.(?:[248]|16|24|32)?xlarge)$/,
-} as const;
-
-export function classOf(view: { readonly component: Component }, service: keyof typeof CLASSES, context: PlanContext): string {
-  const has = (type: string): boolean => CLASSES[service].test(type);
-  return exportedType(view.component, { what: `an instance class of ${service}`, has, engine: service.toLowerCase() }, context);
+export function classOf(view: { readonly component: Component }, service: 'DocumentDB' | 'Neptune', context: PlanContext): string {
+  return exportedType(view.component, { what: `an instance class of ${service}`, service, engine: service.toLowerCase() }, context);
 }
 
 /** Maximum number of instances in DocumentDB and Neptune: a primary and 15 replicas (docs.aws.amazon.com/documentdb, docs.aws.amazon.com/neptune). */

@@ -1,7 +1,7 @@
 import type { View } from '../contracts/behaviour.js';
 import { noteZone, type PlanContext, type PlannedResource } from './cloud-kind.js';
 import { exportedType } from './exported-type.js';
-import { hasDataTiering, isCacheNode } from '../providers/aws/instance-classes.js';
+import { hasDataTiering } from '../providers/aws/instance-classes.js';
 import { noteKept } from './kept-settings.js';
 import type { CachePlan } from './plan.js';
 import { memoryLimitOf } from '../contracts/deployment/in-memory.js';
@@ -11,10 +11,14 @@ type Cache = Pick<View<'cache'>, 'component' | 'capacity' | 'shards' | 'replicas
 
 /** The node type of ElastiCache: the one in `instance`, or the smallest that holds a shard. */
 export function nodeTypeOf(view: Cache, shards: number, allowsTiering: boolean, context: PlanContext): string {
-  const has = (type: string): boolean => isCacheNode(type) && (allowsTiering || !hasDataTiering(type));
+  const allows = (type: string): boolean => allowsTiering || !hasDataTiering(type);
   // A deployed cache can keep another number of shards than the design has.
   const sharded = { ...view.component, properties: { ...view.component.properties, shards } };
-  return exportedType(sharded, { what: 'a node type of ElastiCache', has, earlierMemory: view.capacity / shards }, context);
+  return exportedType(
+    sharded,
+    { what: 'a node type of ElastiCache', service: 'ElastiCache', allows, earlierMemory: view.capacity / shards },
+    context,
+  );
 }
 
 /** Retention of the snapshots of a cache with persistence, in days. */

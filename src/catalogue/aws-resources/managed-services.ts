@@ -225,6 +225,7 @@ export interface SearchPlan extends Managed {
   readonly nodes: number;
   /** Dedicated master nodes; 0 for none. */
   readonly masters: number;
+  readonly masterType: string;
   readonly storage: number;
   readonly zones: readonly string[];
 }

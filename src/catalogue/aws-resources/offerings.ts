@@ -28,6 +28,12 @@ export function zoneNames(region: string): readonly string[] {
   return Array.from(ZONE_LETTERS.get(region) ?? 'abc').map((letter) => `${region}${letter}`);
 }
 
+/** The machine types of a small environment. */
+export const SMALL_TYPES = { database: 'db.t4g.medium', cache: 'cache.t4g.small' } as const;
+
+/** The default type of the dedicated master nodes of OpenSearch. */
+export const SEARCH_MASTER = 'm7g.large.search';
+
 /** True if MSK has a broker type such as `m7g.large` (docs.aws.amazon.com/msk/latest/developerguide/broker-instance-types.html). */
 export function isBrokerType(type: string): boolean {
   return /^(?:t3\.small|m5\.(?:large|(?:[248]|12|16|24)?xlarge)|m7g\.(?:large|(?:[248]|12|16)?xlarge))$/.test(type);

@@ -377,6 +377,8 @@ export interface CachePlan {
   /** Parameter group family. */
   readonly family: string;
   readonly nodeType: string;
+  /** The type for a small environment that its region offers. */
+  readonly smallType?: string | undefined;
   readonly port: number;
   /** Shards of a replication group; nodes of a Memcached cluster. */
   readonly shards: number;
@@ -399,6 +401,8 @@ export interface DatabasePlan {
   readonly family: string;
   /** `db.m7g.large` */
   readonly instanceClass: string;
+  /** The type for a small environment that its region offers. */
+  readonly smallType?: string | undefined;
   readonly port: number;
   readonly username: string;
   /** The initial database; null for engines without one (SQL Server). */

@@ -35,6 +35,8 @@ export interface PreviousExport {
   readonly networks?: readonly string[];
   /** The earlier and current places of the callers of Terraform modules, as `service:KEY=api,module.api`. A folder without the list stays flat. */
   readonly modules?: readonly string[];
+  /** The types in place of default machine types, as `KEY@REGION:SERVICE:DEFAULT=TYPE`. Releases without a table of types did not list them. */
+  readonly types?: readonly string[];
   /** The extras that the folder keeps, as `KEY=EXTRA`. Version 0.1 built all of them, and did not list them. */
   readonly extras?: readonly string[];
   /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
@@ -44,8 +46,8 @@ export interface PreviousExport {
 /** A resource with a price that version 0.1 exported without a need of the design. */
 export type Extra = 'firewall' | 'masters' | 'nat' | 'threat_protection';
 
-/** A machine size, or a number of read replicas, that versions up to 0.2 chose apart from the metrics. */
-export type EarlierSize = 'size' | 'readers';
+/** A machine size, or a number of read replicas, that versions up to 0.2 chose apart from the metrics. `type` and `version` are written values that a release misjudged. */
+export type EarlierSize = 'size' | 'readers' | 'type' | 'version';
 
 /** The stores of a key before an export changed them. */
 export interface EarlierState {
@@ -121,6 +123,7 @@ export function readPreviousExport(value: unknown): PreviousExport {
     providers: textsOf(value, 'providers', /^[a-z]\w*@[\w-]+$/),
     ...(Array.isArray(networks) && { networks: textsOf(value, 'networks', /^\w+=\w+$/) }),
     ...(Array.isArray(modules) && { modules: textsOf(value, 'modules', /^\w+:\w+(?:[=,](?:module\.)?[a-z]\w*)+$/) }),
+    ...('types' in Object(value) && { types: textsOf(value, 'types', /^\w+@[\w.:-]+=[a-z\d.]{1,40}$/) }),
     ...(Array.isArray(sizes) && { sizes: textsOf(value, 'sizes', /^\w+=\w+$/) }),
     ...(Array.isArray(extras) && { extras: textsOf(value, 'extras', /^\w+=\w+$/) }),
   };

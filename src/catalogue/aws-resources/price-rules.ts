@@ -1,3 +1,6 @@
+import { extendedSupportOf } from '../providers/aws/engine-versions.js';
+import { coresOfInstance } from '../providers/aws/instance-types.js';
+import { SEARCH_MASTER } from './offerings.js';
 import type { VolumePlan } from './managed-services.js';
 import type { DatabasePlan } from './plan.js';
 import { HOURS_PER_MONTH } from './prices.js';
@@ -38,11 +41,20 @@ export function volumeTiers({ what, sku, quantity }: FixedItem): Tier[] {
   }));
 }
 
+type Instances = Pick<DatabasePlan, 'engine' | 'version' | 'instanceClass' | 'multiAz' | 'replicas'>;
+
+/** RDS charges Extended Support for each vCPU, also of standbys (Amazon RDS User Guide, "Amazon RDS Extended Support charges"). */
+function extendedSupport(database: Instances, shards: number): FixedItem[] {
+  const support = extendedSupportOf(database);
+  if (!support) return [];
+  const cores = shards * ((database.multiAz ? 2 : 1) + database.replicas) * (coresOfInstance(database.instanceClass) ?? 0);
+  const sku = support.isThirdYear ? 'rds.extended-support.year3' : 'rds.extended-support';
+  return [{ what: `Extended Support after ${support.after}, for \`version\``, sku, quantity: cores * HOURS_PER_MONTH }];
+}
+
 /** The instances of an RDS database. A standby doubles the price, except in SQL Server Enterprise, which has a lower price for the pair. */
-export function databaseInstances(
-  { engine, instanceClass, multiAz, replicas }: Pick<DatabasePlan, 'engine' | 'instanceClass' | 'multiAz' | 'replicas'>,
-  shards: number,
-): FixedItem[] {
+export function databaseInstances(database: Instances, shards: number): FixedItem[] {
+  const { engine, instanceClass, multiAz, replicas } = database;
   const product = engine === 'sqlserver-se' ? 'sqlserver' : engine;
   const name = `${product} ${instanceClass}`;
   const instances = (what: string, count: number, sku = `rds.${product}.${instanceClass}`): FixedItem => ({
@@ -53,7 +65,12 @@ export function databaseInstances(
   const readers = instances(`${name} read replicas, for \`replicas\``, replicas);
   if (engine === 'sqlserver-ee' && multiAz)
     return [instances(`${name} with a standby, for \`replicas\``, 1, `rds.${product}.multi-az.${instanceClass}`), readers];
-  return [instances(name, 1), instances(`${name} standby, for \`replicas\``, multiAz ? 1 : 0), readers];
+  return [
+    instances(name, 1),
+    instances(`${name} standby, for \`replicas\``, multiAz ? 1 : 0),
+    readers,
+    ...extendedSupport(database, shards),
+  ];
 }
 
 /** The price of the storage of each EBS volume type. */
@@ -89,8 +106,8 @@ export function provisionedConcurrency(instances: number, gigabytes: number): Fi
   };
 }
 
-export function searchMasters(count: number): FixedItem {
-  return { what: 'dedicated master nodes, m7g.large.search', sku: 'opensearch.m7g.large.search', quantity: count * HOURS_PER_MONTH };
+export function searchMasters(count: number, type = SEARCH_MASTER): FixedItem {
+  return { what: `dedicated master nodes, ${type}`, sku: `opensearch.${type}`, quantity: count * HOURS_PER_MONTH };
 }
 
 /** The shards of a Kinesis stream, which cost more with a retention of more than a day. */

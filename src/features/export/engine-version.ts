@@ -1,9 +1,39 @@
-import type { DatabasePlan } from '../../catalogue/aws-resources/plan.js';
+import type { DatabasePlan, Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
+import { extendedSupportOf, fullVersion, versionListing, versionsOf } from '../../catalogue/providers/aws/engine-versions.js';
+import { THE_TABLE } from '../../catalogue/providers/aws/instance-classes.js';
+import { versionLine } from '../../catalogue/providers/aws/offer-format.js';
+import type { Tool } from './edits/stores.js';
 
-/** The major version of a database, which stays when RDS upgrades the minor version: `17` of PostgreSQL, `8.4` of MySQL, `16.00` of SQL Server. */
-export function versionLine({ engine, version }: DatabasePlan): string {
-  return version
-    .split('.')
-    .slice(0, engine.includes('postgres') ? 1 : 2)
-    .join('.');
+export { versionLine };
+
+/** The version that a tool asks RDS for. The major version is best, because RDS withdraws minor ones. The CDK accepts it only for some engines. */
+export function requestedVersion(database: DatabasePlan, tool: Tool): string {
+  return tool === 'terraform' || database.engine === 'postgres' ? versionLine(database) : database.version;
+}
+
+/** Warns of versions that RDS cannot create, that are not known, or that cost extra. */
+export function versionWarnings({ regions }: Plan, tool: Tool): PlanNote[] {
+  const primaries = regions.flatMap(({ databases }) => databases.filter(({ follows }) => !follows));
+  return primaries.flatMap((database) => warningOf(database, requestedVersion(database, tool)) ?? []);
+}
+
+function warningOf(database: DatabasePlan, version: string): PlanNote | null {
+  const { engine } = database;
+  const { component } = database.origin;
+  const line = versionLine(database);
+  switch (versionListing({ engine, version })) {
+    case 'unknown':
+      return { component, message: `Version ${version} of ${engine} is not known: it is not in ${THE_TABLE}.`, warning: 'action' };
+    case 'absent': {
+      const lines = new Set(versionsOf(engine).map((each) => versionLine({ engine, version: each })));
+      const others = fullVersion({ engine, version: line }) ?? [...lines].join(', ');
+      return { component, message: `RDS cannot create version ${version} of ${engine}: ${THE_TABLE} has ${others}.`, warning: 'broken' };
+    }
+    case 'listed': {
+      const support = extendedSupportOf(database);
+      if (!support) return null;
+      const message = `Standard support of ${engine} ${line} ended on ${support.after}. RDS charges Extended Support for each vCPU.`;
+      return { component, message, warning: 'action', harm: 'cost' };
+    }
+  }
 }

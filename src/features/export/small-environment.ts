@@ -1,4 +1,4 @@
-import { classMemory } from '../../catalogue/aws-resources/offerings.js';
+import { classMemory, SMALL_TYPES } from '../../catalogue/aws-resources/offerings.js';
 import type { AlarmPlan, CachePlan, DatabasePlan, Plan, RegionPlan } from '../../catalogue/aws-resources/plan.js';
 
 /** True if a small environment would differ from the design: fewer tasks, standbys or replicas, or smaller instances. */
@@ -38,13 +38,13 @@ export function taskCount<Code>(build: ExpressionBuilder<Code>, takesOver: Code,
 const BURSTABLE = /^(?:db|cache)\.t\d/;
 
 /** The instance class of a relational database in a small environment. The editions of SQL Server with an included license have no class as small. */
-export function smallClass({ engine, instanceClass }: Pick<DatabasePlan, 'engine' | 'instanceClass'>): string {
-  return BURSTABLE.test(instanceClass) || engine.startsWith('sqlserver') ? instanceClass : 'db.t4g.medium';
+export function smallClass({ engine, instanceClass, smallType = SMALL_TYPES.database }: DatabasePlan): string {
+  return BURSTABLE.test(instanceClass) || engine.startsWith('sqlserver') ? instanceClass : smallType;
 }
 
 /** The node type of a cache in a small environment. */
-export function smallNode({ nodeType }: Pick<CachePlan, 'nodeType'>): string {
-  return BURSTABLE.test(nodeType) ? nodeType : 'cache.t4g.small';
+export function smallNode({ nodeType, smallType = SMALL_TYPES.cache }: CachePlan): string {
+  return BURSTABLE.test(nodeType) ? nodeType : smallType;
 }
 
 /** The threshold of an alarm in a small environment. The alarm on free memory depends on the memory of the instance. */

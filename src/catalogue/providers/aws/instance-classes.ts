@@ -1,28 +1,62 @@
-/**
- * The instance classes that RDS and ElastiCache offer, after the lists that cfn-lint 1.47 derives from the price list of AWS. The patterns also accept
- * later generations of the same families.
- */
-const LARGE = '(?:large|(?:[248]|10|12|16|24|32|48)?xlarge)';
+// The machine types of managed services, by region and by version. Types have their names in EC2, such as `m7g.large`.
+import { sizesOfFamily } from './instance-sizes.js';
+import { versionLine, type EngineVersion, type OfferTable } from './offer-format.js';
+import table from './offer-table.json' with { type: 'json' };
 
-const OPEN_SOURCE = new RegExp(
-  `^(?:t\\dg?\\.(?:micro|small|medium|large|2?xlarge)|(?:[mr]\\d(?:[abd]|gd?|id?n?)?|x\\d[a-z]*)\\.${LARGE})$`,
-);
-const SQL_SERVER = new RegExp(`^(?:t3\\.2?xlarge|z1d\\.(?:large|(?:[236]|12)?xlarge)|[mrx]\\d(?!g)[a-z]*\\.${LARGE})$`);
-/** After the price list of June 2025. Only Aurora PostgreSQL has classes with local disks. */
-const AURORA = new RegExp(`^(?:t(?:3|4g)\\.(?:medium|large)|(?:r5|r[6-9][gi]|x2g)\\.${LARGE})$`);
-const AURORA_WITH_DISKS = /^r[6-9][gi]d\.\d*xlarge$/;
-const CACHE = new RegExp(`^(?:t\\dg?\\.(?:micro|small|medium)|(?:[mr]\\dg?|c\\dgn)\\.${LARGE}|r6gd\\.(?:[248]|12|16)?xlarge)$`);
+/** `.config/scripts/prices/update-offers.ts` writes it. */
+export const OFFER_TABLE: OfferTable = table;
 
-/** True if RDS has a class such as `m7g.large` for an engine. SQL Server has no Graviton classes, and its Enterprise Edition starts at `xlarge`. */
-export function isDatabaseClass(name: string, engine: string): boolean {
-  if (engine.startsWith('aurora')) return AURORA.test(name) || (engine === 'aurora-postgresql' && AURORA_WITH_DISKS.test(name));
-  if (!engine.startsWith('sqlserver')) return OPEN_SOURCE.test(name);
-  return SQL_SERVER.test(name) && !(engine === 'sqlserver-ee' && name.endsWith('.large'));
+/** The table in a sentence. */
+export const THE_TABLE = `the offer of AWS on ${table.date}`;
+
+/** The answer of the table. It is `unknown` for what can be newer than the table. */
+export type Listing = 'listed' | 'absent' | 'unknown';
+
+const TYPE = /^(([a-z]+)\d+[a-z]*)\.(micro|small|medium|large|\d{0,2}xlarge)$/;
+
+/** The regions in which a service has a type, as bits. */
+function maskOf(service: string, type: string): number {
+  const [, family = '', , size = ''] = TYPE.exec(type) ?? [];
+  for (const group of OFFER_TABLE.types[service]?.[family]?.split(' ') ?? []) {
+    const [sizes = '', mask = ''] = group.split('=');
+    if (sizes.split(',').includes(size.replace('xlarge', 'x'))) return Number.parseInt(mask, 36);
+  }
+  return 0;
 }
 
-/** True if ElastiCache has a node type such as `r7g.large`. */
-export function isCacheNode(name: string): boolean {
-  return CACHE.test(name);
+/** True if a service has a type in some region, or can have it by now: it is of a new family, in a series of the service. */
+export function isServiceType(service: string, type: string): boolean {
+  // The table has these for the oldest versions of Aurora.
+  if (service.startsWith('aurora') && /^(?:r[34]|t2)\.|\.small$/.test(type)) return false;
+  if (maskOf(service, type) > 0) return true;
+  const [, family = '', series, size = ''] = TYPE.exec(type) ?? [];
+  if (series === undefined || sizesOfFamily(family) || (series !== 't' && !size.endsWith('large'))) return false;
+  const generationOf = (name: string): number => Number.parseInt(name.slice(series.length), 10);
+  const families = Object.keys(OFFER_TABLE.types[service] ?? {});
+  const generations = families.filter((each) => each.replace(/\d.*/, '') === series).map(generationOf);
+  const isGraviton = (name: string): boolean => /\dg/.test(name);
+  return generations.length > 0 && generationOf(family) >= Math.max(...generations) && (!isGraviton(family) || families.some(isGraviton));
+}
+
+export function isListedIn(region: string, service: string, type: string): boolean {
+  const index = table.regions.split(' ').indexOf(region);
+  return index >= 0 && Math.floor(maskOf(service, type) / 2 ** index) % 2 === 1;
+}
+
+/** Whether a major version runs on a class. A family that no version has is `unknown`: it is withdrawn or new. */
+export function classListing(database: EngineVersion, type: string): Listing {
+  const lines = OFFER_TABLE.engines[database.engine] ?? {};
+  const has = (line: (typeof lines)[string]): boolean => line?.families.split(' ').includes(type.replace(/\..*/, '')) === true;
+  const own = lines[versionLine(database)];
+  if (has(own)) return 'listed';
+  return own?.families && Object.values(lines).some(has) ? 'absent' : 'unknown';
+}
+
+/** The types with the vCPUs and the memory of a type, in the order of preference. Those with a known price come first. */
+export function equalTypes(type: string): string[] {
+  const [, , series, size = ''] = TYPE.exec(type) ?? [];
+  const generations = series === 't' ? ['4g', '3'] : ['7g', '6g', '6i', '5', '7i', '8g'];
+  return series === undefined ? [] : generations.map((generation) => `${series}${generation}.${size}`);
 }
 
 /** True if a node type moves rarely used values to an SSD. Such nodes need data tiering, which is fixed when the cache is created. */

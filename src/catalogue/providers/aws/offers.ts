@@ -2,7 +2,7 @@ import type { Machine, Offer } from '../tables.js';
 import { cacheNodeMemory } from './cache-nodes.js';
 import { sizesOfFamily } from './instance-sizes.js';
 import { plainType, awsMachine } from './instance-types.js';
-import { isDatabaseClass } from './instance-classes.js';
+import { isServiceType } from './instance-classes.js';
 
 type Sizes = Offer['sizes'];
 
@@ -31,7 +31,7 @@ const CACHE = [sized('m7g.large'), ...MEMORY].map((size) => ({ ...size, memory: 
 const ELASTICACHE: Offer = { ...offer('ElastiCache', CACHE, 'cache.'), usableMemory: cacheNodeMemory };
 
 function aurora(engine: string): Offer {
-  return { ...offer('RDS', MEMORY, 'db.'), lacks: (type) => !isDatabaseClass(plainType(type), engine) };
+  return { ...offer('RDS', MEMORY, 'db.'), lacks: (type) => !isServiceType(engine, plainType(type)) };
 }
 
 /** By kind, or by kind and engine. Software that is missing here runs in containers, unless the design names a machine type. */

@@ -2,7 +2,7 @@ import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import type { CachePlan, DatabasePlan, Followed, Origin, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import type { ManagedPlan } from '../../../catalogue/aws-resources/managed-services.js';
-import { versionLine } from '../engine-version.js';
+import { requestedVersion, versionLine } from '../engine-version.js';
 import type { ExportFile } from '../files.js';
 import { smallClass, smallNode } from '../small-environment.js';
 import { assign, call, comment, constant, GAP, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
@@ -270,8 +270,7 @@ function databaseBasics(isolated: Code): Statement[] {
 
 function engineCode(database: DatabasePlan): Code {
   const line = versionLine(database);
-  // CloudFormation accepts a major version only for PostgreSQL. RDS withdraws full versions over time, and then new stacks fail.
-  const version = database.engine === 'postgres' ? line : database.version;
+  const version = requestedVersion(database, 'cdk');
   const engines = isAurora(database) ? 'DatabaseClusterEngine' : 'DatabaseInstanceEngine';
   const of = (engine: string, versions: string): Code =>
     call(`rds.${engines}.${engine}`, inline([['version', call(`rds.${versions}.of`, version, line)]]));

@@ -1,3 +1,4 @@
+import { SEARCH_MASTER } from '../../../catalogue/aws-resources/offerings.js';
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import { deadLetterTopics } from '../../../catalogue/aws-resources/dead-letter-topic.js';
 import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/aws-resources/names.js';
@@ -325,6 +326,7 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         ['instanceType', store.instance],
         ['nodes', store.nodes],
         ['masters', store.masters],
+        ['masterType', store.masterType === SEARCH_MASTER ? undefined : store.masterType],
         ['storage', store.storage],
         VPC,
         ['availabilityZones', store.zones],

@@ -4,6 +4,7 @@ import type { ExportedStore } from '../../../catalogue/aws-resources/exported-st
 import type { Plan, PlanNote } from '../../../catalogue/aws-resources/plan.js';
 import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
 import { plan } from '../../../catalogue/aws-plan/plan.js';
+import { versionWarnings } from '../engine-version.js';
 import { ExportRefused } from '../export-lock.js';
 import { fixedSettings } from './fixed-settings.js';
 import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
@@ -80,6 +81,7 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
     plan: current.plan,
     earlier,
     notes: [
+      ...versionWarnings(current.plan, tool),
       ...manualSteps(earlier.stores ?? [], after),
       ...notes,
       ...releasedSettings(current.plan, earlier),

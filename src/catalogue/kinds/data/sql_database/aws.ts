@@ -12,7 +12,7 @@ import { canHaveRegionalReplica, isAurora } from '../../../aws-resources/databas
 import { isKind } from '../../../../model/index.js';
 import type { DatabasePlan, Parameter } from '../../../aws-resources/plan.js';
 import { viewOf } from '../../../contracts/view.js';
-import { isDatabaseClass } from '../../../providers/aws/instance-classes.js';
+import { fullVersion, isWithinVersion, versionsOf } from '../../../providers/aws/engine-versions.js';
 import { editionOf, grownStorage, layoutOf, sortedAsTextOf, wasPrimary, withoutDowngrade, previousOf } from './aws-edits.js';
 import { noteKept } from '../../../aws-resources/kept-settings.js';
 import type { RdsEngine } from './engine.js';
@@ -118,8 +118,7 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
       `It has ${instances} instances. The quota of an account is ${INSTANCE_QUOTA} per region, unless AWS raises it.`,
     );
   const version = versionOf(view, facts, engine, context);
-  const has = (type: string): boolean => isDatabaseClass(type, engine);
-  const instanceClass = exportedType(component, { what: 'an instance class of RDS for this engine', has }, context);
+  const instanceClass = exportedType(component, { what: 'an instance class of RDS for this engine', service: engine }, context);
   const first = firstOfChain(view, context);
   if (source && view.replicas > 0)
     context.note(component, 'Its `replicas` are one standby in another zone. A database that follows another one has no read replicas.');
@@ -248,10 +247,20 @@ function noteFixedSettings(view: Database, context: PlanContext): void {
 function versionOf(view: Database, facts: RdsEngine, engine: string, context: PlanContext): Pick<DatabasePlan, 'version' | 'family'> {
   const written = view.version ?? facts.version;
   const form = facts.versionForm ?? /^\d{1,2}(?:\.\d{1,5}){0,3}(?:\.v\d)?$/;
-  const usable = form.test(written) && written.split('.').length >= facts.versionParts.least;
-  if (!usable) context.note(view.component, `Its \`version\` is not a version of RDS, so ${facts.version} is used.`);
-  const version = withoutDowngrade(view, usable ? written : facts.version, context);
+  const isListed = versionsOf(engine).includes(written);
+  // Version 0.1 built the default in place of a version such as `5.7.44-rds.20260624`, and listed no stores.
+  const keepsDefault = (): boolean => previousOf(view, context).version === undefined && context.keeps(view.component, 'version');
+  const usable = (form.test(written) && written.split('.').length >= facts.versionParts.least) || (isListed && !keepsDefault());
+  if (!usable && !isListed) context.note(view.component, `Its \`version\` is not a version of RDS, so ${facts.version} is used.`, 'broken');
+  const wanted = withoutDowngrade(view, usable ? written : facts.version, context);
+  const version = facts.acceptsMajorVersion ? wanted : completed(view, engine, wanted, context);
   return { version, family: facts.family(version.split('.'), engine) };
+}
+
+/** The full version for one such as `8.0`: that of the last export, or else the newest. */
+function completed(view: Database, engine: string, version: string, context: PlanContext): string {
+  const { version: previous = version } = previousOf(view, context);
+  return previous !== version && isWithinVersion(previous, version) ? previous : (fullVersion({ engine, version }) ?? version);
 }
 
 /**

@@ -12,7 +12,13 @@ export function sqlBill(view: View<'sql_database'>, usage: Usage): Bill {
   const facts = engineOf(view).aws;
   const { machine, roles, shards } = deploymentOf(usage.architecture, view.component);
   const engine = roles.followers > 0 ? (facts.enterprise ?? facts.engine) : facts.engine;
-  const instances = { engine, instanceClass: machine.type ?? '', multiAz: roles.standbys > 0, replicas: roles.followers };
+  const instances = {
+    engine,
+    version: view.version ?? facts.version,
+    instanceClass: machine.type ?? '',
+    multiAz: roles.standbys > 0,
+    replicas: roles.followers,
+  };
   const bill = new BillBuilder(usage).fixed(databaseInstances(instances, shards), true);
   if (!engineOf(view).sharedStorage) return bill.storage('storage', 'rds.storage', disksOf(usage)).bill();
   const used = usage.metrics('storage_used');

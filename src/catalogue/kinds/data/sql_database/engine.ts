@@ -49,6 +49,8 @@ export interface RdsEngine extends EngineOnAws {
   readonly version: string;
   /** The form of a version that has more than numbers. */
   readonly versionForm?: RegExp;
+  /** True when the validation of the CDK accepts a major version alone. */
+  readonly acceptsMajorVersion: boolean;
   /** The parts of a version: the least number that RDS accepts, and the number that counts for a downgrade. */
   readonly versionParts: { readonly least: number; readonly compared: number };
   /** The parameter group family of a version. */

@@ -4,6 +4,9 @@ import type { SearchPlan } from '../../../aws-resources/managed-services.js';
 import { engineOf } from './engines/index.js';
 import { mastersCause, dedicatedMasters } from '../../../contracts/deployment/roles.js';
 import { exportedType } from '../../../aws-resources/exported-type.js';
+import { SEARCH_MASTER } from '../../../aws-resources/offerings.js';
+import { plainType } from '../../../providers/aws/instance-types.js';
+import { hasSearchVolume, searchLimits } from '../../../providers/aws/search-nodes.js';
 
 export const searchEngineOnAws = cloudKind<'search_engine'>({
   kind: 'search_engine',
@@ -49,9 +52,6 @@ export const searchEngineOnAws = cloudKind<'search_engine'>({
 });
 
 const GIB = 2 ** 30;
-/** Sizes of gp3 volumes on the smallest of these nodes, in GiB. */
-const STORAGE = { least: 10, most: 1536 };
-const MAX_NODES = 80;
 
 function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedResource {
   const { component } = view;
@@ -63,23 +63,22 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
   context.note(component, 'Callers need a role in OpenSearch in addition to their IAM permissions. Map their IAM roles there.');
   if (isWritten(component, 'replicas'))
     context.note(component, '`replicas` is set by the application when it creates an index. The number of nodes is `nodes`.');
+  const instance = instanceOf(view, context);
+  const limits = searchLimits(plainType(instance));
   const place = context.placeOf(component);
   // Up to three zones, with the same number of nodes in each.
   const zones = place.zones.slice(0, view.nodes >= 3 ? 3 : view.nodes >= 2 ? 2 : 1);
   const wanted = Math.max(1, Math.round(view.nodes));
-  const nodes = Math.min(MAX_NODES, Math.ceil(wanted / zones.length) * zones.length);
+  const nodes = Math.min(limits.nodes, Math.ceil(wanted / zones.length) * zones.length);
   if (nodes !== wanted)
     context.note(
       component,
-      `OpenSearch has the same number of nodes in each zone, and at most ${MAX_NODES}: ${nodes} instead of ${wanted}.`,
+      `OpenSearch has the same number of nodes in each zone, and at most ${limits.nodes}: ${nodes} instead of ${wanted}.`,
     );
   const size = Math.ceil(view.storage / GIB);
-  const storage = Math.min(STORAGE.most, Math.max(STORAGE.least, size));
+  const storage = Math.min(limits.most, Math.max(limits.least, size));
   if (storage !== size)
-    context.note(
-      component,
-      `OpenSearch supports ${STORAGE.least} to ${STORAGE.most} GiB per node here: ${storage} instead of ${size} GiB.`,
-    );
+    context.note(component, `OpenSearch supports ${limits.least} to ${limits.most} GiB per node here: ${storage} instead of ${size} GiB.`);
   const cause = mastersCause(view);
   const dedicated = dedicatedMasters(nodes, view);
   const masters = dedicated > 0 && (cause !== null || context.keeps(component, 'masters')) ? dedicated : 0;
@@ -93,9 +92,10 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
     origin: context.originOf(component),
     port: 443,
     version: 'OpenSearch_2.19',
-    instance: instanceOf(view, context),
+    instance,
     nodes,
     masters,
+    masterType: SEARCH_MASTER,
     storage,
     zones,
   };
@@ -103,6 +103,14 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
 }
 
 function instanceOf({ component, heap }: View<'search_engine'>, context: PlanContext): string {
-  const has = (type: string): boolean => /^[cmr]\d[a-z]{0,2}\.(?:large|\d{0,2}xlarge)$/.test(type);
-  return exportedType(component, { what: 'a node type of OpenSearch', has, earlierMemory: Math.min(64 * GIB, 2 * heap) }, context);
+  return exportedType(
+    component,
+    {
+      what: 'a node type of OpenSearch with gp3 volumes',
+      service: 'OpenSearch',
+      allows: hasSearchVolume,
+      earlierMemory: Math.min(64 * GIB, 2 * heap),
+    },
+    context,
+  );
 }

@@ -58,7 +58,7 @@ export function printSearch(scope: Scope, region: RegionPlan, plan: SearchPlan):
     ['instance_type', plan.instance],
     ['instance_count', plan.nodes],
     ['dedicated_master_enabled', plan.masters > 0],
-    ['dedicated_master_type', plan.masters > 0 ? 'm7g.large.search' : undefined],
+    ['dedicated_master_type', plan.masters > 0 ? plan.masterType : undefined],
     ['dedicated_master_count', plan.masters > 0 ? plan.masters : undefined],
     ['zone_awareness_enabled', plan.zones.length > 1],
     plan.zones.length > 1 && nested('zone_awareness_config', [['availability_zone_count', plan.zones.length]]),

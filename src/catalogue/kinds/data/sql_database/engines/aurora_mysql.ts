@@ -17,6 +17,7 @@ export const auroraMysql: SqlEngine = {
     version: '8.0.mysql_aurora.3.10.3',
     versionForm: /^\d\.\d(?:\.mysql_aurora(?:\.\d{1,2}){3})?$/,
     versionParts: { least: 2, compared: 6 },
+    acceptsMajorVersion: true,
     family: (version) => `aurora-mysql${version.slice(0, 2).join('.')}`,
     withoutInsights: /^db\.t3\./,
   },

@@ -16,6 +16,7 @@ export const auroraPostgres: SqlEngine = {
     engine: 'aurora-postgresql',
     version: '17.7',
     versionParts: { least: 1, compared: 2 },
+    acceptsMajorVersion: false,
     family: ([major = '']) => `aurora-postgresql${major}`,
     logs: ['postgresql'],
   },

@@ -41,6 +41,7 @@ export const mysql: SqlEngine = {
     port: 3306,
     version: '8.4.7',
     versionParts: { least: 2, compared: 4 },
+    acceptsMajorVersion: false,
     family: (version) => `mysql${version.slice(0, 2).join('.')}`,
     logs: ['error', 'slowquery'],
     withoutInsights: /^db\.t\d[a-z]?\.(?:micro|small)$/,

@@ -49,6 +49,7 @@ export const postgres: SqlEngine = {
     version: '17.7',
     // Only the major version is exported.
     versionParts: { least: 1, compared: 1 },
+    acceptsMajorVersion: true,
     family: ([major = '']) => `postgres${major}`,
     logs: ['postgresql', 'upgrade'],
     maxStorage: 65_536,

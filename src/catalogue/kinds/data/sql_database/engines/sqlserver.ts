@@ -29,6 +29,7 @@ export const sqlserver: SqlEngine = {
     port: 1433,
     version: '16.00.4236.2.v1',
     versionParts: { least: 1, compared: 4 },
+    acceptsMajorVersion: false,
     family: ([major = ''], edition) => `${edition}-${major}.0`,
     logs: ['error', 'agent'],
     // It does not run on Graviton.

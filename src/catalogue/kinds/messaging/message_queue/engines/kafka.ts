@@ -150,7 +150,7 @@ function planCluster(view: Queue, context: PlanContext, topics: readonly Queue[]
     port: 9098,
     version: KAFKA,
     brokers: neverLess(brokers, previous.brokers, 'brokers', component, context),
-    instance: exportedType(component, { what: 'an instance class of MSK', has: isBrokerType }, context),
+    instance: exportedType(component, { what: 'an instance class of MSK', allows: isBrokerType }, context),
     storage: neverLess(storage, previous.storage, 'GiB per broker', component, context),
     zones,
     settings: [

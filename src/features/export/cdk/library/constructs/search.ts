@@ -14,6 +14,7 @@ export interface SearchProps {
   readonly instanceType: string;
   readonly nodes: number;
   readonly masters: number;
+  readonly masterType?: string;
   /** Storage of each node, in GiB. */
   readonly storage: number;
   readonly vpc: ec2.IVpc;
@@ -51,7 +52,7 @@ export class Search extends Managed {
         instanceType: props.instanceType,
         instanceCount: props.nodes,
         dedicatedMasterEnabled: props.masters > 0,
-        ...(props.masters > 0 && { dedicatedMasterType: 'm7g.large.search', dedicatedMasterCount: props.masters }),
+        ...(props.masters > 0 && { dedicatedMasterType: props.masterType ?? 'm7g.large.search', dedicatedMasterCount: props.masters }),
         zoneAwarenessEnabled: zones > 1,
         ...(zones > 1 && { zoneAwarenessConfig: { availabilityZoneCount: zones } }),
       },
