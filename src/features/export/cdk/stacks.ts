@@ -90,7 +90,7 @@ export function stacksFile(scope: Scope): ExportFile {
     plan.regions.some((region) => followerOf(scope, region) !== null) ||
     (plan.regions.length > 1 && plan.domains.length > 0) ||
     (edge && plan.regions.some(({ code }) => code !== EDGE_REGION));
-  const imports = ["import { limitRoles, targetOf } from './constructs/account';"];
+  const imports = ["import { fillEmptyStacks, limitRoles, targetOf } from './constructs/account';"];
   const lines: string[] = [];
   const isSystem = plan.system !== undefined;
   /** The stacks `app` of a system, which are added when it is connected. */
@@ -222,6 +222,7 @@ export function addStacks(scope: Construct, config: Config)${isSystem ? '' : ': 
   const prefix = config.namePrefix + '-' + config.environment;
   const target = targetOf(config);
   limitRoles(scope, config);
+  fillEmptyStacks(scope);
 ${body.join('\n')}
 }
 `,

@@ -1,4 +1,4 @@
-import { Aspects, CfnResource, DefaultStackSynthesizer, Stack, type StackProps, Token } from 'aws-cdk-lib';
+import { Aspects, CfnResource, CfnWaitConditionHandle, DefaultStackSynthesizer, Stack, type StackProps, Token } from 'aws-cdk-lib';
 import type { Construct, IConstruct } from 'constructs';
 
 export interface Account {
@@ -41,6 +41,17 @@ export function limitRoles(scope: Construct, { permissionsBoundary }: Account): 
     validate: () => {
       scope.node.findAll().forEach(visit);
       return [];
+    },
+  });
+}
+
+/** CloudFormation rejects a stack without resources. One whose resources all exist already gets a placeholder. */
+export function fillEmptyStacks(scope: Construct): void {
+  Aspects.of(scope).add({
+    visit: (node) => {
+      if (Stack.isStack(node) && !node.node.findAll().some((each) => CfnResource.isCfnResource(each))) {
+        new CfnWaitConditionHandle(node, 'Placeholder');
+      }
     },
   });
 }

@@ -1,4 +1,4 @@
-import { CfnOutput, CfnWaitConditionHandle, Duration, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnOutput, Duration, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
@@ -63,8 +63,6 @@ export class Network extends Construct {
     const { vpc, keyArn, logsKeyArn = keyArn } = props.existing ?? {};
     this.dataKey = keyArn ? importKey(this, 'DataKey', keyArn) : new kms.Key(this, 'DataKey', keyProps('Data at rest'));
     this.logsKey = logsKeyArn ? importKey(this, 'LogsKey', logsKeyArn) : new LogsKey(this, 'LogsKey');
-    // CloudFormation rejects a stack without resources.
-    if (keyArn && !vpc && !props.cidr) new CfnWaitConditionHandle(this, 'Placeholder');
     this.designZones = props.availabilityZones;
     const zones = props.existing?.zones ?? this.designZones;
     if (vpc) this.place = importVpc(this, vpc, this.designZones, props.isPublic ?? false);
