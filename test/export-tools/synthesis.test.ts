@@ -2,27 +2,27 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { plan } from '../../src/catalogue/aws-plan/plan.js';
-import { exportArchitecture } from '../../src/features/export/index.js';
+import { draftOf } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { inAccount, ownTests, synthesise, writeProject } from './cdk/check.js';
 import { toProve } from './proven.js';
 
-async function exported(text: string) {
-  const architecture = await design(text);
-  return { files: exportArchitecture(architecture, 'cdk').files, plan: plan(architecture) };
+async function exported(text: string, system?: string) {
+  const draft = draftOf(await design(text), 'cdk', null, {}, system);
+  return { files: draft.exported.files, plan: draft.plan! };
 }
 
 const folder = path.join(import.meta.dirname, 'cdk/designs');
 const designs = new Map<string, Awaited<ReturnType<typeof exported>>>();
 for (const file of readdirSync(folder)) designs.set(path.parse(file).name, await exported(readFileSync(path.join(folder, file), 'utf8')));
+designs.set('risk', await exported(readFileSync(path.join(folder, 'lending.arch'), 'utf8'), 'risk'));
 const names = toProve('synthesis', new Map([...designs].map(([name, { files }]) => [name, files])), []);
 
 for (const name of names)
   test(`${name} is synthesised with all inputs of an account, and passes its own tests without them`, async () => {
-    const { files, plan: planned } = designs.get(name)!;
-    const project = writeProject(name, files, planned);
-    for (const { error, said } of await synthesise([inAccount(project, planned), ownTests(project)]))
+    const { files, plan } = designs.get(name)!;
+    const project = writeProject(name, files, plan);
+    for (const { error, said } of await synthesise([inAccount(project, plan), ownTests(project)]))
       expect({ error, said }).toEqual({ error: null, said: '' });
   });
 
@@ -30,9 +30,9 @@ test.each([
   ['E9006', "'8.4.7'", "'8.4'"],
   ['AwsSolutions-RDS11', 'AwsSolutions-RDS11', 'AwsSolutions-RDS14'],
 ])('the error %s fails the own tests of a project', async (code, right, wrong) => {
-  const { files, plan: planned } = await exported('sql_database db { engine: mysql }');
+  const { files, plan } = await exported('sql_database db { engine: mysql }');
   const damaged = files.map((file) => ({ ...file, text: file.text.replace(right, wrong) }));
-  const [result] = await synthesise([ownTests(writeProject(code, damaged, planned))]);
+  const [result] = await synthesise([ownTests(writeProject(code, damaged, plan))]);
   // An error that is only printed starts with its severity.
   expect(result!.error).toMatch(/^Validation/);
   expect(`${result!.error} ${result!.said}`).toContain(code);

@@ -21,6 +21,8 @@ function synthesise({ folder, context, out = 'cdk.out', entry = 'bin/app.ts' }) 
     error = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   } finally {
     process.stderr.write = write;
+    // Each app waits for the end of the process, and so would stay in memory.
+    process.removeAllListeners('beforeExit');
     // A later project in the same folder is another one.
     for (const file of Object.keys(require.cache)) if (file.startsWith(folder + path.sep)) delete require.cache[file];
   }
