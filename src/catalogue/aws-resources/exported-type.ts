@@ -41,7 +41,7 @@ export function exportedType(component: Component, types: ServiceTypes, context:
   return chosen;
 }
 
-/** Whether the export accepts a written type, and whether earlier releases did. */
+/** The acceptance of a written type by this export, and by earlier releases. */
 function standingOf(type: string | null, { service, allows }: ServiceTypes): Readonly<Record<'isType' | 'wasType', boolean>> {
   if (type === null || allows?.(type) === false) return { isType: false, wasType: false };
   if (service === undefined) return { isType: true, wasType: true };

@@ -43,7 +43,7 @@ export function isListedIn(region: string, service: string, type: string): boole
   return index >= 0 && Math.floor(maskOf(service, type) / 2 ** index) % 2 === 1;
 }
 
-/** Whether a major version runs on a class. A family that no version has is `unknown`: it is withdrawn or new. */
+/** The listing of a class for a major version. A family that no version has is `unknown`: it is withdrawn or new. */
 export function classListing(database: EngineVersion, type: string): Listing {
   const lines = OFFER_TABLE.engines[database.engine] ?? {};
   const has = (line: (typeof lines)[string]): boolean => line?.families.split(' ').includes(type.replace(/\..*/, '')) === true;
