@@ -18,7 +18,7 @@ test('a design that deploys as it is has only the fixed cost of its network', as
   const { consequences, files } = await exported(`${SERVICE}  flow f { u -> lb -> api }  expect p99(f) < 1s  expect cost() < $2k/mo`);
   // Three NAT gateways with an address at $0.05 an hour, and two keys.
   expect(consequences).toEqual([
-    { about: 'cost', isBlocking: false, message: expect.stringMatching(/adds \$11[12]\/mo for NAT gateways and keys/) },
+    { about: 'cost', harm: 'cost', isBlocking: false, message: expect.stringMatching(/adds \$11[12]\/mo for NAT gateways and keys/) },
   ]);
   expect(files.find(({ path }) => path === 'README.md')?.text).toMatch(
     /^# .*\n\nGenerated .*\n\n## As deployed\n\n.*\n- As deployed, 2 expectations hold\./,
@@ -41,7 +41,7 @@ test('a scenario has the failover of RDS', async () => {
   const text = `${SERVICE}  sql_database db { in: r  replicas: 1  failover: { detect: 5s, promote: 5s } }  flow f { u -> lb -> api -> db: write }
     scenario lost { duration: 90s  at 5s: fail db.primary  expect failover_time(db) <= 20s }`;
   expect(await said(text, 'verdict')).toEqual([
-    '`failover_time(db) <= 20s` in `lost` holds as designed (10s), and fails as deployed (1m). On AWS, `db` has `failover: { detect: 5s, promote: 55s }`.',
+    '`failover_time(db) <= 20s` in `lost` holds as designed (10s), and fails as deployed (1m). On AWS, `db` has `replication: sync` and `failover: { detect: 5s, promote: 55s }`.',
   ]);
 });
 
