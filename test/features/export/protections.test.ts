@@ -91,6 +91,12 @@ test('the README names an expectation that fails as designed too', async () => {
   expect(file('README.md')).toContain('`mean(f) < 1us` fails as designed, and fails as deployed');
 });
 
+test('a budget that already fails allows no added cost', async () => {
+  const { consequences, notes } = await exported('load_balancer b  flow f { u -> b -> app }  expect cost() < $1/mo');
+  expect(consequences).toMatchObject([{ about: 'cost', isBlocking: true }]);
+  expect(notes.join()).toContain('`cost() < $1/mo` fails as designed');
+});
+
 test.each(['kubernetes', 'compose'] as const)('%s says that it is not judged', async (target) => {
   const { file, consequences } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1s', target);
   expect(consequences).toMatchObject([{ about: 'unknown', isBlocking: true }]);

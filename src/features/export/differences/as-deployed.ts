@@ -193,14 +193,14 @@ function addedCost({ design, plan, before, after, added, lacksPrice }: Pair, ver
   const dearer = design.components.flatMap(({ id }) => (known(after, id) - known(before, id) >= 1 ? `\`${id}\`` : []));
   const [was, is] = [known(before), known(after) + added.usd];
   if (is <= was) return [];
-  const isOpen = is - was > Math.max(SMALL.usd, SMALL.share * was) && !verdicts.some(isTotalCost);
+  const isOpen = is - was > Math.max(SMALL.usd, SMALL.share * was) && !verdicts.some((each) => isTotalCost(each) && each.passed === true);
   const bound = after.whole.cost?.value === null || lacksPrice !== null ? 'at least ' : '';
   const message = `The export adds ${dollars(is - was)} for ${listed([...added.items, ...(dearer.length > 0 ? [`other resources of ${shortList(dearer)}`] : [])])}. The bill${plan.system === undefined ? '' : ' of the whole design'} is ${bound}${dollars(is)} instead of ${dollars(was)}${lacksPrice === null ? '' : `; ${lacksPrice}`}.`;
   return [
     {
       about: 'cost',
       harm: 'cost',
-      message: isOpen ? `${message} An expectation on \`cost()\` can allow this.` : message,
+      message: isOpen && !verdicts.some(isTotalCost) ? `${message} An expectation on \`cost()\` can allow this.` : message,
       isBlocking: isOpen,
     },
   ];

@@ -48,7 +48,9 @@ export function withDifferences(design: Architecture, { target, exported, plan, 
     files: exported.files.map((file) => (file.path === 'README.md' ? { ...file, text: completed(file.text) } : file)),
     notes: [
       ...exported.notes,
-      ...[...uncheckedNotes(protections), ...unusedNotes(values), ...remarks].map((note) => `${design.name}: ${note}`),
+      ...[...(judged?.failedBefore ?? []), ...uncheckedNotes(protections), ...unusedNotes(values), ...remarks].map(
+        (note) => `${design.name}: ${note}`,
+      ),
     ],
     warnings: byHarm(exported.warnings),
     consequences,
