@@ -24,11 +24,11 @@ import { fanOutPlacements, withFanOut } from './fan-out.js';
 import { unlessScheduled } from '../aws-resources/scheduled-task.js';
 import { FunctionOrder } from './function-order.js';
 import { withoutUnusedHealthChecks } from '../aws-resources/health-path.js';
-import { cloudKindOf } from '../kinds/registry.js';
+import { cloudKindOf, phaseOf } from '../kinds/registry.js';
 import { withEntries } from './gateway-entries.js';
 import { KeptExtras } from './kept-extras.js';
 import { NetworkNeeds, inGivenNetwork } from './network-needs.js';
-import { PHASES, type PlannedResource, type PlanContext } from '../aws-resources/cloud-kind.js';
+import type { PlannedResource, PlanContext } from '../aws-resources/cloud-kind.js';
 import { firstIdOf, namesToKeep, zonesToKeep, matchPreviousExport, type MatchedComponents } from './stable-names.js';
 import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../aws-resources/previous-export.js';
 import { withTelemetry } from './telemetry.js';
@@ -61,11 +61,6 @@ export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVI
 }
 
 type Plans = { [B in NonNullable<PlannedResource> as B['as']]: B['plan'] };
-
-/** The phase of the plan in which a component is planned. */
-function phaseOf(component: Component): number {
-  return PHASES.indexOf(cloudKindOf(component)?.phase ?? 'resources');
-}
 
 class Planner {
   private readonly keys = new Keys();

@@ -1,7 +1,7 @@
 import type { Bill } from '../contracts/bill.js';
 import { EXISTING } from '../contracts/existing.js';
 import type { Usage } from '../aws-resources/bill-builder.js';
-import type { CloudKind } from '../aws-resources/cloud-kind.js';
+import { PHASES, type CloudKind } from '../aws-resources/cloud-kind.js';
 import type { Architecture, Component } from '../../model/index.js';
 import type { Behaviour } from '../contracts/behaviour.js';
 import { OWN_PROGRAM, type SoftwareOf } from '../contracts/container.js';
@@ -96,4 +96,9 @@ export function noContainerReason(component: Component): string | null {
 /** True when a property has no effect on metrics on purpose. */
 export function isDescriptive({ lineage }: Lineage, property: string): boolean {
   return lineage.some((kind) => BY_NAME.get(kind)?.descriptive.includes(property));
+}
+
+/** The phase of the plan in which a component is planned. */
+export function phaseOf(component: Component): number {
+  return PHASES.indexOf(cloudKindOf(component)?.phase ?? 'resources');
 }
