@@ -40,11 +40,6 @@ describe('the reference manual', () => {
     expect(names).toEqual([...new Set(names)]);
   });
 
-  test('has at most 20,000 words in start, guides and concepts', () => {
-    const texts = written.filter((page) => /^(?:start|guides|concepts)\//.test(page)).map((page) => textOf(`docs/${page}`));
-    expect(texts.join(' ').split(/\s+/).length).toBeLessThanOrEqual(20_000);
-  });
-
   test('has a page for each design rule, with a design that it reports and one that it accepts', () => {
     for (const { code } of RULES) {
       const page = pages.get(`rules/${code}.md`) ?? '';

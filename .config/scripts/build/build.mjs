@@ -9,18 +9,6 @@ import { writeNotices } from './notices.mjs';
 import { checkNode, ensureGenerated, filesBelow, fingerprint } from '../fresh.mjs';
 import { main, root, say, seconds, Stop } from '../say.mjs';
 
-/** The field `coverage` of an engine's record, as the formatter writes it: on one line, or up to its closing bracket. */
-const COVERAGE = /^ {2}coverage: (?:.*,|[\s\S]*?\n {2}[\])}]+,)\r?\n/gm;
-/** Removes the texts of the manual from the records of engines. */
-const withoutCoverage = {
-  name: 'without-coverage',
-  setup: (build) => {
-    build.onLoad({ filter: /[\\/]kinds[\\/].*[\\/]engines[\\/][\w-]+\.ts$/ }, ({ path: file }) => ({
-      contents: fs.readFileSync(file, 'utf8').replace(COVERAGE, ''),
-      loader: 'ts',
-    }));
-  },
-};
 const common = {
   bundle: true,
   minify: true,
@@ -29,7 +17,6 @@ const common = {
   metafile: true,
   absWorkingDir: root,
   loader: { '.svg': 'text' },
-  plugins: [withoutCoverage],
 };
 const node = { ...common, platform: 'node', target: 'node20' };
 // Modules locate other files of dist/ through import.meta.url, which CommonJS does not have.
@@ -93,7 +80,7 @@ const usedModulesOnly = {
     });
   },
 };
-export const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife', plugins: [withoutCoverage, usedModulesOnly] };
+export const browser = { ...common, platform: 'browser', target: 'es2022', format: 'iife', plugins: [usedModulesOnly] };
 
 const library = { ...browser, format: 'esm', splitting: true, outExtension: { '.js': '.mjs' } };
 
@@ -200,7 +187,7 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
     chunkNames: 'modules/[name]-[hash]',
     // The PNG rasteriser is a platform-specific binary, loaded only when it is needed.
     external: ['@resvg/resvg-js', 'vscode'],
-    plugins: [withoutCoverage, lazyBuiltins, protocolNames, browserEntries],
+    plugins: [lazyBuiltins, protocolNames, browserEntries],
     write: false,
   });
   const errors = nodeImports(parts.metafile, Object.values(BROWSER_PROGRAMS));

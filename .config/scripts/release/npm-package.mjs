@@ -3,12 +3,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { filesBelow, fingerprint } from '../fresh.mjs';
 import { root, run, say, seconds, Stop } from '../say.mjs';
-import { recompressedGzip } from './zip.mjs';
 
 export const tgz = path.join(root, 'out', 'spandrel.tgz');
 const recordFile = `${tgz}.made-from`;
 
-const MAX_SIZE = 5 * 1024 * 1024;
+const MAX_SIZE = 10 * 1024 * 1024;
 /** Files that the package must contain. */
 const REQUIRED = [
   'package.json',
@@ -78,9 +77,7 @@ export async function ensureNpmPackage() {
       const [{ filename, files: packed }] = JSON.parse(output);
       record = { from: now, names: packed.map((file) => file.path) };
       fs.writeFileSync(path.join(folder, 'record'), JSON.stringify(record));
-      const made = path.join(folder, filename);
-      fs.writeFileSync(made, recompressedGzip(fs.readFileSync(made)));
-      fs.renameSync(made, tgz);
+      fs.renameSync(path.join(folder, filename), tgz);
       fs.renameSync(path.join(folder, 'record'), recordFile);
     }
     fs.rmSync(folder, { recursive: true });

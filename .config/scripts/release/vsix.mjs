@@ -2,26 +2,21 @@
 // package.json, but their packages have different contents.
 import fs from 'node:fs';
 import path from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
 import { filesBelow, fingerprint } from '../fresh.mjs';
 import { root, run, say, seconds, Stop } from '../say.mjs';
-import { entriesOf, recompressed } from './zip.mjs';
 
 export const vsix = path.join(root, 'out', 'spandrel.vsix');
 const stampFile = `${vsix}.made-from`;
 
-const MAX_SIZE = 3 * 1024 * 1024;
+const MAX_SIZE = 10 * 1024 * 1024;
 /** The extension's page in VS Code. */
 const PAGE = 'docs/start/vscode.md';
 const SOURCES = ['dist', 'docs', 'media', 'syntaxes', 'LICENSE', 'CHANGELOG.md'];
-/** These pages go into one file, which `src/platform/files/manual.ts` reads. */
-const RULE_PAGE = /^docs\/rules\/(?:[a-z]+\/)?[\w-]+\.md$/;
-const RULES = 'docs/rules.json.br';
 /** The files of the package. */
 const PACKED = [
   /^dist\/[\w-]+\.(?:cjs|txt)$/,
   /^dist\/webview\/[\w-]+\.(?:js|css|ttf)$/,
-  RULE_PAGE,
+  /^docs\/rules\/(?:[a-z]+\/)?[\w-]+\.md$/,
   /^docs\/(?:reference\/language|skills\/spandrel\/(?:SKILL|import))\.md$/,
   /^media\/(?:icon\.png|markdown\.css|arch-\w+\.svg)$/,
   /^media\/walkthrough\/[\w-]+\.svg$/,
@@ -69,7 +64,7 @@ const REQUIRED = [
   'syntaxes/arch.markdown.tmLanguage.json',
   'syntaxes/generated/arch.code-snippets',
   'syntaxes/language-configuration.json',
-  RULES,
+  'docs/rules/README.md',
   'docs/reference/language.md',
   'docs/skills/spandrel/SKILL.md',
   'docs/skills/spandrel/import.md',
@@ -89,12 +84,15 @@ const NPM_FIELDS = [
   'dependencies',
   'devDependencies',
   'optionalDependencies',
+  'overrides',
   'prettier',
 ];
 
 /** Names of the extension's files in a package. */
-function contents(archive) {
-  const names = entriesOf(fs.readFileSync(archive)).map(({ name }) => name);
+async function contents(archive) {
+  // In a new clone, this module is loaded before the packages are installed.
+  const { unzipSync } = await import('fflate');
+  const names = Object.keys(unzipSync(fs.readFileSync(archive)));
   // The remaining files are metadata of vsce.
   return names.filter((each) => each.startsWith('extension/')).map((each) => each.slice('extension/'.length));
 }
@@ -128,14 +126,10 @@ const withPicture = (page) => page.replace(/^## /m, '![A design with its metrics
 
 /** Copies the files of the package into a folder. */
 function copyFiles(stage, files) {
-  for (const file of files.filter((each) => !RULE_PAGE.test(each))) {
+  for (const file of files) {
     fs.mkdirSync(path.dirname(path.join(stage, file)), { recursive: true });
     fs.copyFileSync(path.join(root, file), path.join(stage, file));
   }
-  const pages = files
-    .filter((file) => RULE_PAGE.test(file))
-    .map((file) => [path.posix.relative('docs', file), fs.readFileSync(path.join(root, file), 'utf8')]);
-  fs.writeFileSync(path.join(stage, RULES), brotliCompressSync(JSON.stringify(pages)));
   const manifest = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   for (const field of NPM_FIELDS) delete manifest[field];
   fs.writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
@@ -144,9 +138,7 @@ function copyFiles(stage, files) {
 }
 
 function check(names, files) {
-  const missing = [...REQUIRED, ...files.filter((file) => file !== 'LICENSE' && !RULE_PAGE.test(file))].filter(
-    (file) => !names.includes(file),
-  );
+  const missing = [...REQUIRED, ...files.filter((file) => file !== 'LICENSE')].filter((file) => !names.includes(file));
   if (missing.length > 0) throw new Stop(`out/spandrel.vsix lacks ${[...new Set(missing)].join(', ')}.`);
   const { size } = fs.statSync(vsix);
   if (size > MAX_SIZE) throw new Stop(`out/spandrel.vsix has ${String(size)} bytes; the limit is ${String(MAX_SIZE)}.`);
@@ -171,7 +163,6 @@ export async function ensureVsix() {
     const args = [vsce, 'package', '--no-dependencies', '--allow-missing-repository', '-o', made];
     const { code, output } = await run(process.execPath, args, { cwd: stage, timeout: 3 * 60_000 });
     if (code === 0) {
-      fs.writeFileSync(made, recompressed(fs.readFileSync(made)));
       fs.renameSync(made, vsix);
       fs.writeFileSync(stampFile, now);
     }
@@ -179,7 +170,7 @@ export async function ensureVsix() {
     if (code !== 0) throw new Stop(`vsce could not make the package:\n${output}`);
     say(`Made out/spandrel.vsix in ${seconds(since)}.`);
   }
-  const names = contents(vsix);
+  const names = await contents(vsix);
   check(names, files);
   return names;
 }

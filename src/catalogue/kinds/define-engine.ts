@@ -26,7 +26,7 @@ export interface EngineFacts {
   readonly sharedStorage?: SharedStorage;
   readonly limits?: EngineLimits;
   readonly aws: EngineOnAws;
-  /** The section of the engine in the manual. The build removes this field, so no code in `src/` may read it. */
+  /** The section of the engine in the manual. */
   readonly coverage: Coverage;
 }
 

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
@@ -9,7 +10,6 @@ import { serverThreads } from './threads.js';
 import { startServer } from './server.js';
 import { nodeThread } from '../../platform/workers/node-thread.js';
 import { threadCount } from '../../platform/workers/thread-count.js';
-import { manualPage } from '../../platform/files/manual.js';
 
 // The language server as a process: the client chooses the channel (`--stdio`, `--node-ipc`, `--socket`, `--pipe`).
 const own = fileURLToPath(import.meta.url);
@@ -17,7 +17,7 @@ const own = fileURLToPath(import.meta.url);
 const beside = (name: string): string => path.join(path.dirname(own), `${name}${path.extname(own)}`);
 // The package has the manual beside the folder of the bundles.
 const rulePage = (code: string): Promise<string | null> =>
-  manualPage(new URL('../docs/', import.meta.url), `rules/${code}.md`).catch(() => null);
+  readFile(new URL(`../docs/rules/${code}.md`, import.meta.url), 'utf8').catch(() => null);
 
 // V8 collects garbage when the heap has grown by half, in all threads. By default it can grow to four times the size of its live objects. Beside an editor,
 // memory matters more than a few milliseconds.

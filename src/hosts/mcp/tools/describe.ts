@@ -1,4 +1,4 @@
-import { manualPage } from '../../../platform/files/manual.js';
+import { readFile } from 'node:fs/promises';
 import { standardCatalogue } from '../../../../language/index.js';
 import { open } from '../../../api/open.js';
 import { RULES } from '../../../features/checks/index.js';
@@ -22,7 +22,7 @@ let catalogue: Promise<Catalogue> | null = null;
 /** The tool `describe`, and the resources. */
 export async function describe({ topic }: Input<'describe'>, manual: URL): Promise<Output<'describe'>> {
   const page = PAGES.get(topic);
-  if (page !== undefined) return { markdown: withoutHeader(await manualPage(manual, page)) };
+  if (page !== undefined) return { markdown: withoutHeader(await readFile(new URL(page, manual), 'utf8')) };
   if (topic === 'rules') return { markdown: RULES.map(({ code, severity, title }) => `- \`${code}\` (${severity}): ${title}`).join('\n') };
   const { kinds } = await (catalogue ??= standardCatalogue(LIBRARY));
   if (topic === 'kinds') return { markdown: kinds.map(({ name, doc }) => `- \`${name}\`: ${firstSentence(doc)}`).join('\n') };

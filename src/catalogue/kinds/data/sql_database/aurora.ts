@@ -13,7 +13,6 @@ export function auroraGuide(title: string, page: string): Source {
   };
 }
 
-/** A function, so that the build drops its texts together with the field `coverage`. */
 export const auroraCoverage = (): Pick<Coverage, 'modelled' | 'notModelled'> => ({
   modelled: [
     [
