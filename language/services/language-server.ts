@@ -1,8 +1,15 @@
 import { DocumentState } from 'langium';
 import { createRequestHandler, DefaultLanguageServer, WorkspaceState, type LangiumSharedServices } from 'langium/lsp';
-import type { Connection, InitializeParams, InitializeResult, LinkedEditingRangeParams, SelectionRangeParams } from 'vscode-languageserver';
+import type {
+  ClientCapabilities,
+  Connection,
+  InitializeParams,
+  InitializeResult,
+  LinkedEditingRangeParams,
+  SelectionRangeParams,
+} from 'vscode-languageserver';
 import type { ArchLanguageServices } from './all-services.js';
-import { ACTION_KINDS } from './code-actions.js';
+import { actionCapabilities, useClientFormats } from './client-formats.js';
 import { ArchCompletion } from './completion/completion.js';
 import { linkedEditingRanges } from './linked-editing.js';
 import { selectionRanges } from './selection-ranges.js';
@@ -17,7 +24,7 @@ export class ArchLanguageServer extends DefaultLanguageServer {
       capabilities: {
         ...result.capabilities,
         ...(completionProvider && { completionProvider: { ...completionProvider, resolveProvider: true } }),
-        codeActionProvider: { codeActionKinds: [...ACTION_KINDS] },
+        ...actionCapabilities(params.capabilities),
         selectionRangeProvider: true,
         linkedEditingRangeProvider: true,
       },
@@ -25,9 +32,14 @@ export class ArchLanguageServer extends DefaultLanguageServer {
   }
 }
 
-/** Adds requests of the protocol that Langium does not support. */
+/** Adds requests of the protocol that Langium does not support, and the formats that the client declares. */
 export function addRequests(connection: Connection, services: ArchLanguageServices): void {
   const shared: LangiumSharedServices = services.shared;
+  let client: ClientCapabilities = {};
+  shared.lsp.LanguageServer.onInitialize(({ capabilities }) => {
+    client = capabilities;
+  });
+  useClientFormats(connection, () => client);
   connection.onCompletionResolve((item) => {
     const provider = services.lsp.CompletionProvider;
     return provider instanceof ArchCompletion ? provider.resolve(item) : item;

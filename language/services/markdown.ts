@@ -40,3 +40,28 @@ export function commandLink(label: string, command: string, argument: object): s
   const query = encodeURIComponent(JSON.stringify([argument]).replaceAll('%', '\\u0025'));
   return `[${label}](command:${command}?${query.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }
+
+const MARKUP = new RegExp(
+  [
+    '^(?<fence>`{3,})\\w*\\n(?<lines>[^]*?)\\n\\k<fence>$',
+    '(?<!`)(?<ticks>`+)(?!`)(?<span>.*?[^`\\n])\\k<ticks>(?!`)',
+    '\\\\(?<escaped>[!-/:-@[-`{-~])',
+    '&(?<entity>amp|lt|gt|nbsp);',
+    '\\[(?<label>[^[\\]\\n]*)\\]\\((?<address>[^()\\s]+)\\)',
+    '(?<![\\w*])(?<mark>\\*\\*?|_)(?<stressed>[^\\s*_][^*\\n]{0,500}?)(?<!\\s)\\k<mark>(?!\\w)',
+    // The line below the head of a table.
+    '^\\| ?:?-[-:| ]*\\n',
+  ].join('|'),
+  'gm',
+);
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', nbsp: ' ' };
+
+/** The Markdown of this server as plain text. Code stays as it is, and a link keeps its web address. */
+export function plainText(markdown: string): string {
+  return markdown.replace(MARKUP, (...match: unknown[]) => {
+    const { lines, span, escaped, entity = '', label, address = '', stressed } = match.at(-1) as Partial<Record<string, string>>;
+    if (label !== undefined) return plainText(label) + (address.startsWith('http') ? ` (${address})` : '');
+    if (stressed !== undefined) return plainText(stressed);
+    return lines ?? span?.trim() ?? escaped ?? ENTITIES[entity] ?? '';
+  });
+}

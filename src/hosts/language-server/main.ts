@@ -8,6 +8,7 @@ import { nodeHistory } from './review/node-history.js';
 import { clientFiles, clientSource, localOrClientFiles, type FileSource } from './files/client-files.js';
 import { serverThreads } from './threads.js';
 import { startServer } from './server.js';
+import { untilShutdown } from './shutdown.js';
 import { nodeThread } from '../../platform/workers/node-thread.js';
 import { threadCount } from '../../platform/workers/thread-count.js';
 
@@ -28,7 +29,7 @@ process.on('unhandledRejection', (error) => {
   process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
 });
 
-const connection = createConnection(ProposedFeatures.all);
+const connection = untilShutdown((options) => createConnection(ProposedFeatures.all, options));
 const source: FileSource = clientSource(connection, () => server.client());
 const server = startServer(connection, {
   files: (folders) => localOrClientFiles(nodeFiles(folders), clientFiles(source, folders)),

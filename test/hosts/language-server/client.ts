@@ -9,6 +9,7 @@ import {
 } from 'vscode-languageserver/node';
 import { LATE_OPTIMISATION } from '../../../.config/scripts/test/test-workers.js';
 import * as protocol from '../../../src/protocol/designs.js';
+import { RICH_FORMATS } from './formats.js';
 
 /** An editor that is connected to a server process by standard streams. Its background simulation is off, unless `simulation` says otherwise. */
 export async function connect(server: string, folder: string | null = null, uses: object = {}, simulation: object = { background: false }) {
@@ -72,7 +73,7 @@ export async function connect(server: string, folder: string | null = null, uses
     workspaceFolders: folder === null ? null : [{ uri: folder, name: 'design' }],
     capabilities: {
       workspace: { configuration: true },
-      textDocument: { completion: { completionItem: { snippetSupport: true } }, publishDiagnostics: { dataSupport: true } },
+      textDocument: { ...RICH_FORMATS, publishDiagnostics: { dataSupport: true } },
     },
     ...uses,
   });

@@ -9,6 +9,7 @@ import {
   type ConfigurationParams,
   type Diagnostic,
   type Hover,
+  type InitializeResult,
   type InlayHint,
   type PublishDiagnosticsParams,
 } from 'vscode-languageserver/node';
@@ -32,6 +33,8 @@ import type { Thread } from '../../../src/platform/workers/thread.js';
 import { WorkerPool, type Reply } from '../../../src/platform/workers/worker-pool.js';
 import { runExport, type ExportJob } from '../../../src/hosts/language-server/simulation/export-job.js';
 import type { ExportResult } from '../../../src/protocol/designs.js';
+import { untilShutdown } from '../../../src/hosts/language-server/shutdown.js';
+import { RICH_FORMATS } from './formats.js';
 
 const SIZE = { limit: 1, idle: 1 };
 
@@ -138,7 +141,8 @@ export async function serverInProcess(initialize: object) {
   };
 
   const [up, down] = [new PassThrough(), new PassThrough()];
-  startServer(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), {
+  const served = untilShutdown((options) => createConnection(new StreamMessageReader(up), new StreamMessageWriter(down), options));
+  startServer(served, {
     files: nodeFiles,
     analysisCache: (log) => createAnalysisCache(noThread, log),
     confirmations: () => new WorkerPool(backgroundThread, SIZE),
@@ -168,7 +172,13 @@ export async function serverInProcess(initialize: object) {
     items.map(({ section }) => (section === 'arch.simulation' ? simulation : null)),
   );
   connection.listen();
-  await connection.sendRequest('initialize', { processId: null, rootUri: null, capabilities: {}, ...initialize });
+  const capabilities = { textDocument: RICH_FORMATS, ...(initialize as { capabilities?: object }).capabilities };
+  const offered = await connection.sendRequest<InitializeResult>('initialize', {
+    processId: null,
+    rootUri: null,
+    ...initialize,
+    capabilities,
+  });
   await connection.sendNotification('initialized', {});
 
   const objectives = (uri: string): Promise<ObjectivesResult> => connection.sendRequest(OBJECTIVES, { uri });
@@ -180,6 +190,7 @@ export async function serverInProcess(initialize: object) {
   const open = new Set<string>();
   return {
     connection,
+    offered: offered.capabilities,
     jobs,
     searches,
     threads,

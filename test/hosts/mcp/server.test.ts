@@ -380,6 +380,26 @@ test('an unknown version in a later request and invalid JSON get errors, and the
   expect(await ask('tools/list', '2026-07-28')).toHaveProperty('result.tools');
 });
 
+test.each([
+  ['2025-06-18', -32002],
+  ['2026-07-28', -32602],
+])('a missing resource has the error code of version %s', async (protocolVersion, code) => {
+  const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, stdio: ['pipe', 'pipe', 'ignore'] });
+  onTestFinished(() => void server.kill());
+  const answers = createInterface({ input: server.stdout })[Symbol.asyncIterator]();
+  const isModern = REQUEST_VERSIONS.includes(protocolVersion);
+  const _meta = { 'io.modelcontextprotocol/protocolVersion': protocolVersion, 'io.modelcontextprotocol/clientCapabilities': {} };
+  let id = 0;
+  const ask = async (method: string, params: object): Promise<unknown> => {
+    server.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id: ++id, method, params: { ...params, ...(isModern && { _meta }) } })}\n`);
+    return JSON.parse((await answers.next()).value);
+  };
+  if (!isModern) await ask('initialize', { protocolVersion, capabilities: {}, clientInfo: { name: 'test', version: '1' } });
+  for (const uri of ['spandrel://absent', 'spandrel://kinds/absent'])
+    expect(await ask('resources/read', { uri })).toMatchObject({ error: { code, data: { uri } } });
+  expect(await ask('tools/call', { name: 'absent' })).toMatchObject({ error: { code: -32602 } });
+});
+
 test('the server ends with its input, also during a simulation', async () => {
   const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, stdio: ['pipe', 'pipe', 'inherit'] });
   onTestFinished(() => void server.kill());

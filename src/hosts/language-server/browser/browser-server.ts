@@ -3,9 +3,12 @@ import { threadsWithin } from '../../../platform/workers/thread-budget.js';
 import { webLimits, webThread } from '../../../platform/workers/web-thread.js';
 import { clientFiles, clientSource, type FileSource } from '../files/client-files.js';
 import { startServer } from '../server.js';
+import { untilShutdown } from '../shutdown.js';
 import { serverThreads } from '../threads.js';
 
-const connection = createConnection(ProposedFeatures.all, new BrowserMessageReader(globalThis), new BrowserMessageWriter(globalThis));
+const connection = untilShutdown((options) =>
+  createConnection(ProposedFeatures.all, new BrowserMessageReader(globalThis), new BrowserMessageWriter(globalThis), options),
+);
 const source: FileSource = clientSource(connection, () => server.client());
 const server = startServer(connection, {
   files: (folders) => clientFiles(source, folders),

@@ -1,6 +1,6 @@
 import type { CompletionSource } from '@codemirror/autocomplete';
 import { LSPClient, LSPPlugin, serverCompletionSource } from '@codemirror/lsp-client';
-import type { CompletionItem, CompletionList, Hover, LocationLink } from 'vscode-languageserver';
+import type { CompletionItem, CompletionList, Hover } from 'vscode-languageserver';
 import { MAX_HOVER } from '../limits.js';
 import { safeCopy } from './safe-html.js';
 
@@ -28,8 +28,6 @@ export class ArchClient extends LSPClient {
         if (item.insertText !== undefined) item.insertText = withoutChoices(item.insertText);
       }
     }
-    if (method === 'textDocument/definition')
-      return (result as LocationLink[] | null)?.map((link) => ({ uri: link.targetUri, range: link.targetSelectionRange })) as Result;
     const hover = method === 'textDocument/hover' ? (result as Hover | null)?.contents : undefined;
     if (typeof hover === 'object' && 'value' in hover && hover.value.length > MAX_HOVER)
       hover.value = `${hover.value.slice(0, MAX_HOVER)}…`;

@@ -65,7 +65,14 @@ export class Editors {
       workspace: (client) => new DesignWorkspace(client, (uri) => this.#display(uri)),
       sanitizeHTML: safeHtml,
       notificationHandlers: { 'textDocument/publishDiagnostics': (_, params: PublishDiagnosticsParams) => this.#publish(params) },
-      extensions: [{ clientCapabilities: { workspace: { inlayHint: { refreshSupport: true } } } }],
+      extensions: [
+        {
+          clientCapabilities: {
+            workspace: { inlayHint: { refreshSupport: true } },
+            textDocument: { codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ['quickfix'] } } } },
+          },
+        },
+      ],
     });
     const [main, ...others] = design.files;
     this.shown = signal(this.#open(main));
