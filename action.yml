@@ -79,7 +79,7 @@ runs:
         }
         own=$(repository "$GITHUB_ACTION_PATH")
         if [[ $GITHUB_EVENT_NAME =~ ^(pull_request_target|workflow_run|issue_comment)$ && $own/ == "$workspace"/* && $own == "$(repository "$FOLDER")" ]]; then
-          echo "::error::On $GITHUB_EVENT_NAME, the action must not come from the checkout that it reviews. Use OWNER/spandrel@REF."
+          echo "::error::On $GITHUB_EVENT_NAME, the action must not come from the checkout that it reviews. Use <owner>/spandrel@<commit>."
           exit 64
         fi
 
@@ -106,7 +106,7 @@ runs:
       id: restore
       if: steps.program.outputs.cached == 'true'
       continue-on-error: true
-      uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.program.outputs.folder }}
         key: ${{ steps.program.outputs.key }}
@@ -129,7 +129,7 @@ runs:
     - name: Save the build
       if: steps.program.outputs.cached == 'true' && steps.restore.outputs.cache-hit != 'true'
       continue-on-error: true
-      uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.program.outputs.folder }}
         key: ${{ steps.program.outputs.key }}

@@ -5,10 +5,10 @@ import path from 'node:path';
 
 const isWindows = process.platform === 'win32';
 
-/** The script behind `npm.cmd` or `npx.cmd`: of the npm that started this process, or of the one beside Node. */
-function npmScript(name) {
+/** The script behind `npm.cmd`: of the npm that started this process, or of the one beside Node. */
+function npmScript() {
   const folders = [path.dirname(process.env.npm_execpath ?? ''), path.join(path.dirname(process.execPath), 'node_modules/npm/bin')];
-  return folders.map((folder) => path.join(folder, `${name}-cli.js`)).find((file) => fs.existsSync(file));
+  return folders.map((folder) => path.join(folder, 'npm-cli.js')).find((file) => fs.existsSync(file));
 }
 
 /** The batch file that Windows runs for a command; undefined for a real program. */
@@ -26,7 +26,7 @@ function batchFile(command) {
  */
 export function invocation(command, args, options = {}) {
   if (!isWindows) return [command, args, options];
-  const script = ['npm', 'npx'].includes(command) && npmScript(command);
+  const script = command === 'npm' && npmScript();
   if (script) return [process.execPath, [script, ...args], options];
   const batch = batchFile(command);
   return batch ? [[batch, ...args].map((word) => `"${word}"`).join(' '), [], { ...options, shell: true }] : [command, args, options];

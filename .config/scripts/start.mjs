@@ -101,7 +101,7 @@ await main(async () => {
   fs.cpSync(path.join(root, 'examples'), examples, { recursive: true, force: false });
   await show('check');
   await show('solve');
-  say('\nMore metrics and the itemised bill: npx spandrel solve examples/shop.arch --details');
+  say('\nMore metrics and the itemised bill: node dist/cli.js solve examples/shop.arch --details');
   say(`\nYour copy of the examples is in ${examples}. Edits stay; a deleted file is copied again.`);
   if (process.argv.includes('--desktop')) return openDesktop();
   await ensureHost();

@@ -27,14 +27,14 @@ jobs:
     steps:
       - run: git config --global core.autocrlf true
         if: runner.os == 'Windows'
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           path: my projects/spandrel
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
-      - uses: hashicorp/setup-terraform@v3
+      - uses: hashicorp/setup-terraform@v4
         if: runner.os != 'Windows'
         with:
           terraform_version: '~1.11'

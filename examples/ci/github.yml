@@ -19,9 +19,9 @@ jobs:
   review:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      # OWNER/spandrel is the repository with the source of Spandrel.
-      - uses: OWNER/spandrel@main
+      - uses: actions/checkout@v7
+      # Enter the repository with the source of Spandrel, and the full hash of a release.
+      - uses: <owner>/spandrel@<commit>
         with:
           fail-on: breaking,cost=10%
           cache: true

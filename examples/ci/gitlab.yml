@@ -35,6 +35,8 @@ design-review:
           git cat-file blob "$base:$package" > "$folder/spandrel.tgz" || { echo "Merge $package into the target branch first."; exit 64; }
           package="$folder/spandrel.tgz"
           ;;
+        # npm would look for any other value in its registry or on GitHub.
+        *) echo "SPANDREL_PACKAGE must be the address or the path of spandrel.tgz."; exit 64 ;;
       esac
       (cd "$folder" && npm install --global --prefix "$folder" --ignore-scripts --no-audit --no-fund "$package") || exit 64
       export PATH="$folder/bin:$PATH"

@@ -1,4 +1,4 @@
-# A long simulation as a matrix of GitHub Actions. Copy it to .github/workflows/ of a project that has spandrel among its packages.
+# A long simulation as a matrix of GitHub Actions. Copy it to .github/workflows/ of a project that has spandrel.tgz among its packages.
 name: Simulate
 on: [pull_request]
 permissions:
@@ -12,16 +12,16 @@ jobs:
       matrix:
         shard: [1, 2, 3]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22 }
       - run: npm ci
       - name: Simulate
-        run: npx --no spandrel simulate shop.arch --all --replications 12 --duration 2m --shard "$SHARD/$SHARDS" -o "part-$SHARD.json"
+        run: node_modules/.bin/spandrel simulate shop.arch --all --replications 12 --duration 2m --shard "$SHARD/$SHARDS" -o "part-$SHARD.json"
         env:
           SHARD: ${{ matrix.shard }}
           SHARDS: ${{ strategy.job-total }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.shard }}
           path: part-${{ matrix.shard }}.json
@@ -32,12 +32,12 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 22 }
       - run: npm ci
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { pattern: part-*, merge-multiple: true }
       # The exit code is 2 when an expectation fails or is not known.
       - name: Merge
-        run: npx --no spandrel merge part-*.json --strict
+        run: node_modules/.bin/spandrel merge part-*.json --strict

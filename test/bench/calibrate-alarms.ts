@@ -1,6 +1,6 @@
 // Prints the verdicts of `calibrate --check` for random healthy systems, and for those with an incident.
 //
-//   npx tsx test/bench/calibrate-alarms.ts [FIRST-SEED] [RUNS]
+//   npx --no-install tsx test/bench/calibrate-alarms.ts [FIRST-SEED] [RUNS]
 import { read } from '../features/calibrate/read/support.js';
 import { INCIDENTS, recording } from '../features/calibrate/recordings.js';
 import { calibrated } from '../features/calibrate/support.js';

@@ -1,5 +1,5 @@
 // Runs services of the Compose export without Docker: their commands and files, with local paths and ports on loopback.
-// Usage: npx tsx test/bench/compose-programs.ts [COLLECTOR]. COLLECTOR is a clone of open-telemetry/opentelemetry-collector, for its schemas.
+// Usage: npx --no-install tsx test/bench/compose-programs.ts [COLLECTOR]. COLLECTOR is a clone of open-telemetry/opentelemetry-collector, for its schemas.
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';

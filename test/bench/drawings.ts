@@ -1,6 +1,6 @@
 // Compares the layout with the engine's own layout of nested graphs, on generated systems: crossings (pairs of crossing edges), area, edge
 // length and time.
-//   npx tsx test/bench/drawings.ts [--graphs 200] [--least 4] [--most 20]
+//   npx --no-install tsx test/bench/drawings.ts [--graphs 200] [--least 4] [--most 20]
 import { parseArgs } from 'node:util';
 import { elkInProcess } from '../../src/features/diagram/layout/elk-in-process.js';
 import { layout, type DiagramGraph, type Route } from '../../src/features/diagram/index.js';

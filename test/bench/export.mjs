@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Measures planning and writing of all exports, for the shop and for a generated estate.
-//   npx tsx test/bench/export.mjs [--size 500] [--runs 5] [--limits]
+//   npx --no-install tsx test/bench/export.mjs [--size 500] [--runs 5] [--limits]
 // `--limits` fails when the shop takes more than one second or the estate more than five.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

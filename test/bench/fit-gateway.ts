@@ -1,5 +1,5 @@
 // Fits a design to two rows of each series of the WSO2 gateway benchmark, and compares its predictions with the other rows.
-//   npx tsx test/bench/fit-gateway.ts FILE [SERIES…]
+//   npx --no-install tsx test/bench/fit-gateway.ts FILE [SERIES…]
 // FILE has the columns below, from performance/benchmarks/summary.csv of wso2/product-microgateway. A series is named like `jwt/1024`.
 import { readFileSync } from 'node:fs';
 import { fit, predict, type Case, type FitAssignment, type Prediction } from '../../src/features/calibrate/fit/index.js';

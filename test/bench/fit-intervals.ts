@@ -1,5 +1,5 @@
 // Fits designs to data that the simulator wrote, and counts the runs in which all true values lie within the stated intervals.
-//   npx tsx test/bench/fit-intervals.ts [FIRST_SEED]
+//   npx --no-install tsx test/bench/fit-intervals.ts [FIRST_SEED]
 import { STUDIES, trial } from '../features/calibrate/fit/simulated.js';
 import { args, sized } from './size.mjs';
 

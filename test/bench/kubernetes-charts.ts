@@ -1,5 +1,5 @@
 // Checks Kubernetes exports with the charts and the definitions of their makers.
-//   npx tsx test/bench/kubernetes-charts.ts FOLDER
+//   npx --no-install tsx test/bench/kubernetes-charts.ts FOLDER
 // FOLDER/charts has each chart in the version of the export, as `helm pull --untar` writes it. FOLDER/crds has the
 // CustomResourceDefinitions, in any YAML files. `helm` must be on the path. No cluster is contacted.
 import { spawnSync } from 'node:child_process';

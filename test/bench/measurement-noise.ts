@@ -1,6 +1,6 @@
 // Prints how often the intervals of measured values contain the true values of an M/M/1 queue.
 //
-//   npx tsx test/bench/measurement-noise.ts
+//   npx --no-install tsx test/bench/measurement-noise.ts
 import { Timeline } from '../../src/features/calibrate/read/periods/timeline.js';
 import { randomOf, START } from '../features/calibrate/read/support.js';
 import { sized } from './size.mjs';

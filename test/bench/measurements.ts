@@ -1,6 +1,6 @@
 // Reads generated logs of 1 GB, and prints the processor time and the peak memory of each.
 //
-//   npx tsx test/bench/measurements.ts [NAME…]
+//   npx --no-install tsx test/bench/measurements.ts [NAME…]
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Processor time of the search for the cheapest design, without the simulations: `npx tsx test/bench/optimize.ts [FILE…]`.
+// Processor time of the search for the cheapest design, without the simulations: `npx --no-install tsx test/bench/optimize.ts [FILE…]`.
 import { readFileSync } from 'node:fs';
 import { solveArchitecture } from '../../src/analysis/solve.js';
 import { cheapestDesign, spaceOf } from '../../src/features/optimize/search/cheapest.js';

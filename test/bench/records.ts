@@ -1,4 +1,4 @@
-// Compares the processor time of simulations with and without their records: npx tsx test/bench/records.ts [DESIGN…]
+// Compares the processor time of simulations with and without their records: npx --no-install tsx test/bench/records.ts [DESIGN…]
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createArchServices, loadArchitecture } from '../../language/index.js';

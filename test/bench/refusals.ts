@@ -1,5 +1,5 @@
 // Lists every refusal of a folder of designs with the word that it names. A reader judges whether the word is right.
-//   npx tsx test/bench/refusals.ts [FOLDER]
+//   npx --no-install tsx test/bench/refusals.ts [FOLDER]
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { refusalsOf, type Refusal } from '../language/guesses/refusals.js';

@@ -1,5 +1,5 @@
 // Starts the telemetry programs with the exported configurations, and sends a log line and a span through them.
-//   npx tsx test/bench/telemetry-programs.ts FOLDER [PATTERN]
+//   npx --no-install tsx test/bench/telemetry-programs.ts FOLDER [PATTERN]
 // FOLDER/bin has helm, moto_server and the keys of PROGRAMS; `loki-3.3.2` goes before `loki`. FOLDER/charts is as for kubernetes-charts.ts.
 // FOLDER/grafana is `jsonschema` of Grafana's Foundation SDK. PATTERN selects checks by name. All runs in a namespace with only loopback.
 import assert from 'node:assert/strict';

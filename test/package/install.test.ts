@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
 import { ensureNpmPackage, tgz } from '../../.config/scripts/release/package.mjs';
+import { packForRegistry } from '../../.config/scripts/release/npm-package.mjs';
 import { invocation } from '../../.config/scripts/processes.mjs';
 
 // Installs the package in an empty project outside the checkout and uses it there. `npm run verify:git-install` does the same with a git URL.
@@ -37,7 +38,7 @@ function run(command: string, args: readonly string[], minutes = 5): Ended {
   return { code: status, stdout, stderr };
 }
 
-/** The command as npm has linked it. One start through npx is enough: it takes a second of its own. */
+/** The command as npm has linked it. */
 const spandrel = (...args: readonly string[]): Ended => run(path.join(project, 'node_modules', '.bin', 'spandrel'), args);
 
 const json = ({ stdout }: Ended): unknown => JSON.parse(stdout);
@@ -65,8 +66,8 @@ describe('the installed package', { timeout: 5 * MINUTE }, () => {
     expect(packages).toEqual(['@resvg', 'spandrel']);
   });
 
-  test('checks a design through npx', () => {
-    const { code, stdout } = run('npx', ['--no-install', 'spandrel', 'check', 'first.arch']);
+  test('checks a design', () => {
+    const { code, stdout } = spandrel('check', 'first.arch');
     expect(code).toBe(0);
     expect(stdout).toContain('first.arch:4:14  warning  db has no backup');
     const [, shown] = /^\$ spandrel check first\.arch\n([\s\S]*?)```$/m.exec(readFileSync(path.join(ROOT, 'README.md'), 'utf8')) ?? [];
@@ -151,6 +152,18 @@ describe.skipIf(FROM_GIT)('the npm package', () => {
       expect(links.filter((link) => !files.includes(link))).toEqual([]);
     },
   );
+
+  test('has another name for the registry, with the same command and library', { timeout: 5 * MINUTE }, async () => {
+    const renamed = await packForRegistry('@example/renamed', project);
+    const prefix = path.join(project, 'other');
+    expect(run('npm', ['install', '--prefix', prefix, '--offline', '--omit=optional', '--no-audit', renamed])).toMatchObject({ code: 0 });
+    expect(run(path.join(prefix, 'node_modules/.bin/spandrel'), ['check', 'first.arch'])).toMatchObject({ code: 0 });
+    writeFileSync(path.join(prefix, 'use.mjs'), "import { solve } from '@example/renamed';");
+    expect(run(process.execPath, ['other/use.mjs'])).toMatchObject({ code: 0 });
+    const manifest = (folder: string): unknown => JSON.parse(readFileSync(path.join(project, folder, 'package.json'), 'utf8'));
+    expect(manifest('other/node_modules/@example/renamed')).not.toHaveProperty('private');
+    expect(manifest('node_modules/spandrel')).toHaveProperty('private', true);
+  });
 
   test('holds neither sources nor tests', () => {
     expect(files.filter((file) => /^(?:src|test|language|\.config)\/|\.tsx?$/.test(file))).toEqual([]);

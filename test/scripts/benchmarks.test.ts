@@ -45,7 +45,8 @@ describe('at its smallest size', () => {
   test.each(commands)('%s runs', async (command) => {
     const [file = '', ...args] = command.split(' ');
     // The first lines of a script tell whether it needs tsx.
-    const needsTsx = file.endsWith('.ts') || readFileSync(path.join(FOLDER, file), 'utf8').includes(`npx tsx test/bench/${file}`);
+    const needsTsx =
+      file.endsWith('.ts') || readFileSync(path.join(FOLDER, file), 'utf8').includes(`npx --no-install tsx test/bench/${file}`);
     const node = [...(needsTsx ? ['--import', 'tsx'] : []), path.join(FOLDER, file), ...args, '--smallest'];
     const { code, output } = await run(process.execPath, node, { timeout: 300_000 });
     expect(code, output).toBe(0);

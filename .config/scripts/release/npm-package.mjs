@@ -87,3 +87,20 @@ export async function ensureNpmPackage() {
   check(record.names);
   return record.names;
 }
+
+/** Packs the files of out/spandrel.tgz under another name, in a form that npm publishes. Returns the path of the new package. */
+export async function packForRegistry(name, destination = path.dirname(tgz)) {
+  const names = await ensureNpmPackage();
+  const stage = fs.mkdtempSync(path.join(destination, 'registry-'));
+  try {
+    for (const file of names) fs.cpSync(path.join(root, file), path.join(stage, file));
+    const manifest = { ...JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')), name };
+    for (const field of ['private', 'config', 'scripts', 'devDependencies', 'overrides']) delete manifest[field];
+    fs.writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+    const { code, output } = await run('npm', ['pack', stage, '--json', '--loglevel=error', `--pack-destination=${destination}`]);
+    if (code !== 0) throw new Stop(`npm could not make the package ${name}:\n${output}`);
+    return path.join(destination, JSON.parse(output)[0].filename);
+  } finally {
+    fs.rmSync(stage, { recursive: true });
+  }
+}

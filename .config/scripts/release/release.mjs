@@ -1,9 +1,12 @@
 #!/usr/bin/env node
-// `npm run release`: makes both packages and verifies everything that a release needs, short of an account. It publishes nothing.
+// `npm run release`: makes and verifies the packages, checks the publisher's right to the name on npm, and prints the commands that publish.
 //   --quick   leaves out the installation from git, which takes minutes
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkNode, ensureBuilt, ensurePackages } from '../fresh.mjs';
+import { chosenLogos } from '../generate/logos.mjs';
+import { packForRegistry } from './npm-package.mjs';
+import { checkPublisher } from './publisher.mjs';
 import { ensureNpmPackage, ensureVsix, tgz, vsix } from './package.mjs';
 import { main, root, run, say, step, Stop } from '../say.mjs';
 
@@ -17,10 +20,10 @@ function changesOf(version) {
 }
 
 /** Problems that prevent a release of this checkout. */
-async function problems({ version, private: isPrivate }) {
+async function problems({ version, repository }) {
   const found = [];
   if (!/^\d+\.\d+\.\d+$/.test(version)) found.push(`package.json has the version ${version}; VS Code takes three numbers alone.`);
-  if (isPrivate) found.push('package.json has `private: true`, so npm refuses to publish it.');
+  if (!repository) found.push('package.json has no `repository`. Add the public one: the Marketplace loads the picture from there.');
   const lock = JSON.parse(read('package-lock.json')).version;
   if (lock !== version) found.push(`package-lock.json has the version ${lock}, and package.json ${version}. Run \`npm install\`.`);
   if (changesOf(version) === '') found.push(`CHANGELOG.md has no entry for ${version}.`);
@@ -36,19 +39,24 @@ await main(async () => {
   const manifest = JSON.parse(read('package.json'));
   const found = await problems(manifest);
   if (found.length > 0) throw new Stop(found.join('\n'));
+  const name = manifest.config?.publishedName;
+  const user = await checkPublisher(name, manifest.version);
   await ensurePackages();
   await ensureBuilt();
   const extension = await ensureVsix();
   const command = await ensureNpmPackage();
-  await step('Asking npm whether it would publish the package (npm publish --dry-run)', 'npm', ['publish', '--dry-run', tgz]);
-  const test = ['vitest', 'run', '-c', '.config/vitest.config.ts', 'test/package'];
-  await step('Installing the npm package in an empty folder and using it', 'npx', test);
+  const published = `./out/${path.basename(await packForRegistry(name))}`;
+  await step('Asking npm whether it would publish the package (npm publish --dry-run)', 'npm', ['publish', '--dry-run', published]);
+  await step('Installing the npm package in an empty folder and using it', 'npm', ['run', 'unit', '--', 'test/package']);
   if (!process.argv.includes('--quick')) await step('The same from git (npm run verify:git-install)', 'npm', ['run', 'verify:git-install']);
 
   say(`\nSpandrel ${manifest.version} is ready:`);
   say(`  out/spandrel.vsix  ${String(extension.length)} files, ${size(vsix)}`);
   say(`  out/spandrel.tgz   ${String(command.length)} files, ${size(tgz)}`);
-  say('\nWith an account on each side, publish them:');
-  say('  npx vsce publish --packagePath out/spandrel.vsix');
-  say('  npm publish ./out/spandrel.tgz');
+  const logos = chosenLogos().filter(({ licence }) => licence === null);
+  if (logos.length > 0) say(`\n${String(logos.length)} logos have no stated licence. See "Logos" in docs/internals/releasing.md.`);
+  say(`\nPublish as ${manifest.publisher} on the Marketplace, and as ${user} on npm:`);
+  say('  npx --no-install vsce publish --packagePath out/spandrel.vsix');
+  say(`  npm publish --access public ${published}`);
+  say(`  git tag v${manifest.version}`);
 });

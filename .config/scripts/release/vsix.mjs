@@ -76,6 +76,7 @@ const REQUIRED = [
 /** Fields of package.json that only npm uses. */
 const NPM_FIELDS = [
   'private',
+  'config',
   'bin',
   'exports',
   'files',
@@ -158,7 +159,7 @@ export async function ensureVsix() {
     const stage = path.join(folder, 'extension');
     const made = path.join(folder, 'made.vsix');
     copyFiles(stage, files);
-    // The package has no public repository, and all dependencies are bundled.
+    // Only a release needs a repository. All dependencies are bundled.
     const vsce = path.join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
     const args = [vsce, 'package', '--no-dependencies', '--allow-missing-repository', '-o', made];
     const { code, output } = await run(process.execPath, args, { cwd: stage, timeout: 3 * 60_000 });

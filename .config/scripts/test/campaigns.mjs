@@ -16,6 +16,6 @@ await ensureBrowser();
 await ensureGenerated();
 await ensureBuilt();
 
-const passed = [passes('npx', 'vitest', 'run', '-c', '.config/vitest.config.ts', '--testTimeout=0', ...paths)];
+const passed = [passes('npm', 'run', 'unit', '--', '--testTimeout=0', ...paths)];
 if (paths.length === 0) passed.push(passes('npm', 'run', 'proof'));
 process.exitCode = passed.includes(false) ? 1 : 0;

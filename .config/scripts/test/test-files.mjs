@@ -60,6 +60,7 @@ export const SLOW = [
   'test/hosts/cli/outage.test.ts',
   'test/hosts/language-server/architecture-delta.test.ts',
   'test/language/parser/malformed-input.test.ts',
+  'test/package/publisher.test.ts',
   'test/queueing/solver/fingerprint-cache.test.ts',
   'test/queueing/solver/storms.test.ts',
   'test/scripts/benchmarks.test.ts',

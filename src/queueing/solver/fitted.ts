@@ -1,4 +1,4 @@
-// Written by `npx tsx test/bench/fit/fit.ts`. Do not edit.
+// Written by `npx --no-install tsx test/bench/fit/fit.ts`. Do not edit.
 
 /** Every coefficient of the solver that comes from simulations. All stations had 1 to 16 servers in a queue, at utilisations of 0.3 to 0.9. */
 export const FITTED = {

@@ -55,7 +55,7 @@ describe.each(['random', 'examples', 'tasks'] as const)('Stored simulations: %s'
     }
   });
 
-  test('belong to the texts of today (if not: `npx tsx test/accuracy/engines/stored/renew.ts`)', () => {
+  test('belong to the texts of today (if not: `npx --no-install tsx test/accuracy/engines/stored/renew.ts`)', () => {
     expect([...stored.values()].map(({ id, hash }) => `${id} ${hash}`)).toEqual(
       [...SETS[set]].map(([id, text]) => `${id} ${hashOf(text)}`),
     );

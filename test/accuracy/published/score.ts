@@ -1,4 +1,4 @@
-// Prints the published points beside the values of Spandrel: npx tsx test/accuracy/published/score.ts
+// Prints the published points beside the values of Spandrel: npx --no-install tsx test/accuracy/published/score.ts
 import { designOf, POINTS } from './points.js';
 import { reportOf, scoreOf } from './scoring.js';
 

@@ -1,5 +1,5 @@
 // Fits the coefficients of the solver to seeded simulations of single stations, and writes src/queueing/solver/fitted.ts.
-//   npx tsx test/bench/fit/fit.ts
+//   npx --no-install tsx test/bench/fit/fit.ts
 // With `--smallest` it only prints the file.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -141,7 +141,7 @@ const literal = (values: object = {}): string =>
   `{ ${Object.entries(values)
     .map(([name, value]) => `${name}: ${String(value)}`)
     .join(', ')} }`;
-const text = `// Written by \`npx tsx test/bench/fit/fit.ts\`. Do not edit.
+const text = `// Written by \`npx --no-install tsx test/bench/fit/fit.ts\`. Do not edit.
 
 /** Every coefficient of the solver that comes from simulations. All stations had ${range(SERVERS)} servers in a queue, at utilisations of ${range(UTILISATIONS)}. */
 export const FITTED = {

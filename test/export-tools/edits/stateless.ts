@@ -1,4 +1,4 @@
-// `npx tsx test/export-tools/edits/stateless.ts PROVIDER SCHEMAS [ROUND…]`: lists the resources without data that edits replace, as `npm run record:edits` does for
+// `npx --no-install tsx test/export-tools/edits/stateless.ts PROVIDER SCHEMAS [ROUND…]`: lists the resources without data that edits replace, as `npm run record:edits` does for
 // stores. It fails for a replacement that can stop a deployment, unless the export warns of it.
 import assert from 'node:assert/strict';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';

@@ -1,4 +1,4 @@
-// `npx tsx test/export-tools/edits/validate.ts PROVIDER [DESIGN…]`: plans the designs of these tests with the real AWS provider. Unlike the schema, it
+// `npx --no-install tsx test/export-tools/edits/validate.ts PROVIDER [DESIGN…]`: plans the designs of these tests with the real AWS provider. Unlike the schema, it
 // checks ranges, patterns and combinations of arguments.
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design } from '../../features/export/design.js';

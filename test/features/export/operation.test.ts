@@ -87,7 +87,7 @@ test('A reserved domain must be replaced by the user, and its hosted zone is cre
   expect(reserved('terraform/terraform.tfvars.example')).toContain('names_domain = "shop.example"');
   expect(JSON.parse(reserved('cdk/cdk.json'))).toMatchObject({ context: { domains: { names: '' } } });
   expect(reserved('terraform/README.md')).toContain('`terraform apply -target=aws_route53_zone.names`');
-  expect(reserved('cdk/README.md')).toContain("`npx cdk deploy '*-names'`");
+  expect(reserved('cdk/README.md')).toContain("`npx --no-install cdk deploy '*-names'`");
   const real = await exported(`${SHOP} dns names "shop.dev" { targets: [entry] } ${CALLS}`);
   expect(variable(real('terraform/variables.tf'))).toMatch(/default += "shop\.dev"/);
   expect(JSON.parse(real('cdk/cdk.json'))).toMatchObject({ context: { domains: { names: 'shop.dev' } } });

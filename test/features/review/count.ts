@@ -1,5 +1,5 @@
 // Prints the first three lines of the comment on each change in the given files, and the number of right comments:
-// npx tsx test/features/review/count.ts test/features/review/changes/*.json
+// npx --no-install tsx test/features/review/count.ts test/features/review/changes/*.json
 import { judge, readChanges } from './changes.js';
 
 const totals: string[] = [];

@@ -202,6 +202,7 @@ describe('the GitLab template', () => {
     const own = { SPANDREL_PACKAGE: `${cwd}/./spandrel.tgz`, SPANDREL_FILES: 'infra', SPANDREL_FAIL_ON: 'worse' };
     expect((await runJob({ cwd, env: { ...env, ...own } })).log).toBe('target ci --fail-on worse -- infra\n');
     expect(await runJob({ cwd, env: { ...env, SPANDREL_PACKAGE: 'new.tgz' } })).toMatchObject({ exit: 64 });
+    expect((await runJob({ cwd, env: { ...env, SPANDREL_PACKAGE: 'spandrel' } })).log).toContain('must be the address or the path');
     expect((await runJob({ cwd, env: {} })).log).toContain('CI_MERGE_REQUEST_DIFF_BASE_SHA');
   });
 });

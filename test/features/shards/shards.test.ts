@@ -31,8 +31,7 @@ expect p99(browse) < 200ms
 `;
 
 const FILES = {
-  'bin/spandrel': `#!/bin/sh\nexec "${process.execPath}" "${CLI}" "$@"\n`,
-  'bin/npx': '#!/bin/sh\nshift\nexec "$@"\n',
+  'node_modules/.bin/spandrel': `#!/bin/sh\nexec "${process.execPath}" "${CLI}" "$@"\n`,
   // Kills its process when the first thread has finished a simulation, which is in the middle of the work.
   'kill.cjs':
     "process.on('worker', (worker) => worker.on('message', (reply) => 'result' in reply && process.kill(process.pid, 'SIGKILL')));",
@@ -45,9 +44,13 @@ const example = (name: string): string => readFileSync(path.join(ROOT, 'examples
 function machine(files: Readonly<Record<string, string>>) {
   needs(POSIX);
   const { cwd } = workspace({ ...FILES, ...files });
-  for (const name of ['spandrel', 'npx']) chmodSync(path.join(cwd, 'bin', name), 0o755);
+  chmodSync(path.join(cwd, 'node_modules/.bin/spandrel'), 0o755);
   const sh = (script: string, env: Readonly<Record<string, string>> = {}) => {
-    const options = { cwd, encoding: 'utf8', env: { ...process.env, PATH: `${cwd}/bin:${process.env.PATH ?? ''}`, ...env } } as const;
+    const options = {
+      cwd,
+      encoding: 'utf8',
+      env: { ...process.env, PATH: `${cwd}/node_modules/.bin:${process.env.PATH ?? ''}`, ...env },
+    } as const;
     const { status, signal, stdout, stderr } = spawnSync('sh', ['-c', script], options);
     return { exit: signal ?? status, out: stdout, err: stderr };
   };

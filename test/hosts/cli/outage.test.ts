@@ -66,7 +66,7 @@ test('the failure of a zone in shop.arch is visible in the timeline, ends, and a
 
 test('the README shows the real output of its command', () => {
   const readme = readFileSync(path.join(ROOT, 'README.md'), 'utf8');
-  const [, args = '', shown = ''] = /^\$ npx spandrel (simulate .*)\n {2}…\n([^`]*)```/m.exec(readme) ?? [];
+  const [, args = '', shown = ''] = /^\$ node dist\/cli\.js (simulate .*)\n {2}…\n([^`]*)```/m.exec(readme) ?? [];
   const { stdout } = spawnSync(process.execPath, [CLI, ...args.split(' ')], { cwd: ROOT, encoding: 'utf8', timeout: 600_000 });
   expect(shown.trimEnd().split('\n').length).toBeGreaterThan(3);
   expect(stdout).toContain(shown);

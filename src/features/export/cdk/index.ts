@@ -128,9 +128,9 @@ const DEPLOY = `## Deployment
 
 \`\`\`sh
 npm install
-npx cdk bootstrap            # once per account and region
-npx cdk diff --all
-npx cdk deploy --all
+npx --no-install cdk bootstrap            # once per account and region
+npx --no-install cdk diff --all
+npx --no-install cdk deploy --all
 \`\`\`
 
 - Set the \`images\` in \`cdk.json\`, and the empty values of \`domains\` and \`certificates\`.
@@ -138,16 +138,17 @@ npx cdk deploy --all
 - Commit the \`package-lock.json\` that \`npm install\` writes.
 - Commit \`.spandrel.json\`. With it, the next export keeps names and settings that AWS cannot change, and reports edits that lose data.
 - CloudFormation cannot delete a resource that another stack uses. To remove components or replicas, deploy the last stacks first:
-  1. \`npx cdk deploy --exclusively '*-app'\`
-  2. \`npx cdk deploy --exclusively '*-data*'\`
-  3. \`npx cdk deploy --all\`
+  1. \`npx --no-install cdk deploy --exclusively '*-app'\`
+  2. \`npx --no-install cdk deploy --exclusively '*-data*'\`
+  3. \`npx --no-install cdk deploy --all\`
 - For a new domain, create the hosted zone first, because certificates need it:
-  1. \`npx cdk deploy '*-names'\`
+  1. \`npx --no-install cdk deploy '*-names'\`
   2. Enter the name servers from the outputs at the registrar.
   3. Deploy the rest when the domain resolves.
 - For a domain with a hosted zone in Route 53, set its ID in \`hostedZones\`. A second zone of the same name would not be used.`;
 
-const FOR_TESTS = '- For a small test environment: `npx cdk deploy --all -c environment=test -c small=true -c deletionProtection=false`.';
+const FOR_TESTS =
+  '- For a small test environment: `npx --no-install cdk deploy --all -c environment=test -c small=true -c deletionProtection=false`.';
 
 const DIVIDED =
   '- The design is above the CloudFormation limits for one stack. Networks and data are divided into numbered stacks. Components of the application have nested stacks, which `cdk diff` and `cdk deploy` include. Keep `.spandrel.json` with the project: it assigns components to stacks, so that the next export moves none.';
@@ -157,7 +158,7 @@ const CHECKS = `## Verification
 \`\`\`sh
 npm run build     # types
 npm test          # templates against the design
-npx cdk synth     # rules of CloudFormation and cdk-nag (AwsSolutions)
+npx --no-install cdk synth     # rules of CloudFormation and cdk-nag (AwsSolutions)
 \`\`\`
 
 The code acknowledges the remaining findings of cdk-nag, each with a reason. The tests of Spandrel run these commands on its examples, and compare the result with the Terraform export. They

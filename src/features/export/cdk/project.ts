@@ -141,7 +141,7 @@ export function contextFile(plan: Plan): ExportFile {
   return {
     path: 'cdk.json',
     text: json({
-      app: 'npx tsx bin/app.ts',
+      app: 'npx --no-install tsx bin/app.ts',
       watch: { include: ['**'], exclude: ['README.md', 'cdk*.json', 'tsconfig.json', 'package*.json', 'node_modules', 'test'] },
       context: {
         environment: plan.environment,

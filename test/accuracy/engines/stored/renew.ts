@@ -1,5 +1,5 @@
 // Simulates the designs whose text has changed, and stores their values. After a change to the simulator or to a kind, pass `--all`.
-//   npx tsx test/accuracy/engines/stored/renew.ts [--all]
+//   npx --no-install tsx test/accuracy/engines/stored/renew.ts [--all]
 import { writeFileSync } from 'node:fs';
 import { createArchServices } from '../../../../language/index.js';
 import { LIBRARY } from '../../../../src/catalogue/contracts/generated/library.js';
