@@ -43,16 +43,16 @@ export function commandLink(label: string, command: string, argument: object): s
 
 const MARKUP = new RegExp(
   [
-    '^(?<fence>`{3,})\\w*\\n(?<lines>[^]*?)\\n\\k<fence>$',
+    '^(?<fence>`{3,})\\w*\\n(?<lines>[\\s\\S]*?)\\n\\k<fence>$',
     '(?<!`)(?<ticks>`+)(?!`)(?<span>.*?[^`\\n])\\k<ticks>(?!`)',
-    '\\\\(?<escaped>[!-/:-@[-`{-~])',
+    '\\\\(?<escaped>[^\\s\\p{L}\\p{N}])',
     '&(?<entity>amp|lt|gt|nbsp);',
     '\\[(?<label>[^[\\]\\n]*)\\]\\((?<address>[^()\\s]+)\\)',
     '(?<![\\w*])(?<mark>\\*\\*?|_)(?<stressed>[^\\s*_][^*\\n]{0,500}?)(?<!\\s)\\k<mark>(?!\\w)',
     // The line below the head of a table.
     '^\\| ?:?-[-:| ]*\\n',
   ].join('|'),
-  'gm',
+  'gmu',
 );
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', nbsp: ' ' };
 

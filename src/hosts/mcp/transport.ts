@@ -9,7 +9,7 @@ import { StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 
 /** A transport with the error codes of the client's protocol version. The SDK uses those of 2026-07-28 for all versions. */
 export class VersionedTransport extends StdioServerTransport {
-  /** Whether the version is before 2026-07-28, where a missing resource has a code of its own. */
+  /** True for a version before 2026-07-28, where a missing resource has a code of its own. */
   isLegacy = false;
 
   override send(message: JSONRPCMessage): Promise<void> {
