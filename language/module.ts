@@ -18,6 +18,7 @@ import { ArchLexer, LexerMessages } from './parser/lexer.js';
 import { ParserMessages } from './parser/messages.js';
 import { createArchParser } from './parser/parser.js';
 import { ArchTokenBuilder } from './parser/tokens.js';
+import { ArchValueConverter } from './parser/value-converter.js';
 import { ArchDescriptions } from './references/descriptions.js';
 import { Kinds } from './references/kinds.js';
 import { ArchLinker } from './references/linker.js';
@@ -105,6 +106,7 @@ export function archModule(context: LanguageContext): Module<ArchServices, Parti
     },
     parser: {
       TokenBuilder: () => new ArchTokenBuilder(),
+      ValueConverter: () => new ArchValueConverter(),
       Lexer: (services) => new ArchLexer(services),
       LangiumParser: (services) => createArchParser(services),
       LexerErrorMessageProvider: () => new LexerMessages(),

@@ -8,6 +8,7 @@ import type { ConstantValues } from '../types/evaluation-context.js';
 import type { Types } from '../types/types.js';
 import { checkBodies, checkNameConflicts, checkKinds } from '../validation/declarations.js';
 import { checkEnvironments } from '../validation/environments.js';
+import { checkEscapes } from '../validation/escapes.js';
 import { checkImports } from '../validation/imports.js';
 import { findingsOfCompleteStatements } from '../validation/complete-statements.js';
 import { checkNames } from '../validation/names.js';
@@ -176,6 +177,8 @@ export class Architectures {
       catalogues,
     );
     if (hasSyntaxErrors) report.addAll(findingsOfCompleteStatements(otherFindings.findings, broken, documents));
+    // A path with backslashes has an error with a better fix.
+    if (!report.hasErrors) for (const each of documents) checkEscapes(each, report);
     // A statement with an error may be the one that uses a constant.
     if (!report.hasErrors) checkUnusedConstants(document, documents, report);
     if (!report.hasErrors) return { result: applySuppressions(report.findings, architecture), validPart: null, hasSyntaxErrors, constants };

@@ -1,6 +1,6 @@
 import type { LangiumParser } from 'langium';
 import { nearest } from '../../src/base/index.js';
-import type { Variant } from '../../src/model/index.js';
+import { quoteText, type Variant } from '../../src/model/index.js';
 import { isConstant, type Constant, type Document, type Value } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { didYouMean, oneOf } from '../types/describe.js';
@@ -40,7 +40,7 @@ export class SetConstants {
 
   /** A shell removes quotation marks, so a text needs none. */
   private parse(constant: Constant, text: string): Value | undefined {
-    const written = constant.value?.$type === 'Text' && !text.startsWith('"') ? JSON.stringify(text) : text;
+    const written = constant.value?.$type === 'Text' && !text.startsWith('"') ? quoteText(text) : text;
     const { value: root, lexerErrors, parserErrors } = this.parser().parse<Document>(`let value = ${written}`);
     const [statement, other] = root.elements;
     if (lexerErrors.length + parserErrors.length + root.imports.length > 0 || other || !isConstant(statement)) return undefined;

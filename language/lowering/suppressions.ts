@@ -1,9 +1,8 @@
+import { TEXTS_AND_COMMENTS } from '../parser/comments.js';
 import type { Architecture, Finding, Span, Suppression } from '../../src/model/index.js';
 import type { Report } from '../validation/report.js';
 import type { ArchDocument } from '../workspace/imports.js';
 
-/** Texts and block comments come first, because `//` inside them starts no comment. */
-const TOKENS = /"(?:\\.|[^"\\\n\r])*"?|\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n\r]*/g;
 const WORD = 'arch-ignore';
 
 /**
@@ -43,7 +42,7 @@ export function suppressionsOf(document: ArchDocument, report: Report): Suppress
   if (!text.includes(WORD)) return [];
   const file = document.uri.toString();
   const found: Suppression[] = [];
-  for (const token of text.matchAll(TOKENS)) {
+  for (const token of text.matchAll(TEXTS_AND_COMMENTS)) {
     const suppression = token[0].startsWith('//') ? parseSuppression(token[0]) : null;
     if (!suppression) continue;
     const start = document.textDocument.positionAt(token.index);

@@ -49,3 +49,6 @@ export class Comments {
     return this.hidden.slice(start, this.next);
   }
 }
+
+/** Matches both, because a text can contain `//`, and a comment a quotation mark. */
+export const TEXTS_AND_COMMENTS = /"(?:\\.|[^"\\\n\r])*"?|\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n\r]*/g;

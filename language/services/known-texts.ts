@@ -1,7 +1,7 @@
 // Completion and hover for texts that the host knows, such as the names of regions and machine types.
 import { CstUtils, type CstNode, type LangiumDocument } from 'langium';
 import { CompletionItemKind, type Hover } from 'vscode-languageserver';
-import type { Component } from '../../src/model/index.js';
+import { unquoteText, type Component } from '../../src/model/index.js';
 import { isComponent, isProperty, isText } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
 import type { ArchLanguageServices } from './all-services.js';
@@ -48,8 +48,7 @@ export function textHover(root: CstNode, offset: number, document: LangiumDocume
   const component = isComponent(statement) ? componentNamed(statement.name ?? '', document, services) : null;
   const name = property?.declaration?.$refText ?? null;
   // The shown design can be that of an earlier text.
-  const isCurrent =
-    name === null ? JSON.stringify(component?.title) === leaf.text : JSON.stringify(component?.properties[name]) === leaf.text;
+  const isCurrent = (name === null ? component?.title : component?.properties[name]) === unquoteText(leaf.text);
   const value = component && isCurrent ? services.arch.context.insight?.describeText?.(component, name) : null;
   return typeof value === 'string' ? { contents: { kind: 'markdown', value }, range: leaf.range } : undefined;
 }

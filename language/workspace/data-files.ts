@@ -77,7 +77,11 @@ export class DataFiles {
     const document = AstUtils.getDocument(node);
     const uri = resolveRelative(document, path);
     if (!uri)
-      return { code: 'file-path', message: `\`${path}\` is not a relative path such as \`./times.csv\`; separate directories with \`/\`` };
+      return {
+        code: 'file-path',
+        message: `\`${path}\` is not a relative path such as \`./times.csv\`; separate directories with \`/\``,
+        ...backslashAdvice(node.$cstNode?.text),
+      };
     const use = uri.toString() + written.slice(path.length);
     this.dimensions.set(use, (this.dimensions.get(use) ?? new Set<Dimension>()).add(dimension));
     const text = this.texts.get(uri.toString());
@@ -110,7 +114,11 @@ export class DataFiles {
     const [document, path] = [AstUtils.getDocument(node), node.text ?? ''];
     const file = resolveRelative(document, path)?.toString();
     if (file === undefined)
-      return { code: 'file-path', message: `\`${path}\` is not a relative path such as \`./shop.svg\`; separate directories with \`/\`` };
+      return {
+        code: 'file-path',
+        message: `\`${path}\` is not a relative path such as \`./shop.svg\`; separate directories with \`/\``,
+        ...backslashAdvice(node.$cstNode?.text),
+      };
     if (!IMAGE_FILE.test(path)) return { code: 'file-path', message: `\`${path}\` is not the name of a PNG, JPEG, GIF or SVG file` };
     const text = this.texts.get(file);
     if (text === undefined)

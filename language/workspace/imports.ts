@@ -16,7 +16,7 @@ export function resolveRelative(document: LangiumDocument, path: string): URI | 
   return UriUtils.resolvePath(UriUtils.dirname(document.uri), path);
 }
 
-/** The advice for a path that was not found and has backslashes. They are escapes, so only the quoted source shows them. */
+/** The advice for a path that was not found and has backslashes. Some are escapes, so only the quoted source shows all. */
 export function backslashAdvice(quoted = ''): { readonly message: string; readonly suggestion: string } | null {
   const written = quoted.replace(/^"|"$/g, '');
   // No relative path follows from one with a drive.

@@ -1,3 +1,4 @@
+import { unquoteText } from '../model/index.js';
 import { oneLine } from '../base/index.js';
 import { commandWords, importSystem, NothingFound, summaryOf, type Imported, type ImportOptions } from '../features/import/index.js';
 import { hasMarks } from '../features/import/design/assumptions.js';
@@ -147,7 +148,8 @@ function titleOf([first = [], ...others]: readonly (readonly string[])[]): strin
 }
 
 function recordedTitle(record: ImportRecord): string | undefined {
-  return /^architecture \w+ "(.*)"$/m.exec(record.design)?.[1]?.replace(/\\(.)/g, '$1');
+  const quoted = /^architecture \w+ (".*")$/m.exec(record.design)?.[1];
+  return quoted && unquoteText(quoted);
 }
 
 const PROBLEMS: Readonly<Record<LostSource['content'], string>> = {

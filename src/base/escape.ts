@@ -31,8 +31,3 @@ export function escapeXmlLine(text: string): string {
 export function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
-
-/** Escapes text for a string in double quotes. */
-export function escapeQuotes(text: string): string {
-  return text.replace(/[\\"]/g, '\\$&');
-}

@@ -1,7 +1,7 @@
 import { CstUtils, GrammarUtils, URI, AstUtils, type LangiumDocument, type LangiumDocuments } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import { escapeQuotes } from '../../../src/base/index.js';
 import {
+  quoteText,
   declarationAt,
   declaredId,
   isBefore,
@@ -178,7 +178,7 @@ function setTitle(part: Part, title: string, documents: LangiumDocuments): Works
   if (!document || !statement) return null;
   const old = GrammarUtils.findNodeForProperty(statement.$cstNode, 'title');
   const words = title.replace(/\s+/g, ' ').trim();
-  const text = words === '' ? '' : ` "${escapeQuotes(words)}"`;
+  const text = words === '' ? '' : ` ${quoteText(words)}`;
   const name = document.textDocument.offsetAt(part.nameSource.end);
   const range = { start: part.nameSource.end, end: document.textDocument.positionAt(old ? old.end : name) };
   return editOf(part.nameSource.file, { range, newText: text });

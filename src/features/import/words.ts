@@ -1,4 +1,5 @@
-import { escapeQuotes, oneLine } from '../../base/index.js';
+import { quoteText } from '../../model/index.js';
+import { oneLine } from '../../base/index.js';
 import { withoutSecrets } from './secrets/index.js';
 
 /** A name in lower case with underscores. */
@@ -15,7 +16,7 @@ export function snakeCase(name: string): string {
 }
 
 export function quoted(written: string): string {
-  return `"${escapeQuotes(oneLine(withoutSecrets(written)).slice(0, 80))}"`;
+  return quoteText(oneLine(withoutSecrets(written)).slice(0, 80));
 }
 
 /** A number with three significant digits and no exponent. */

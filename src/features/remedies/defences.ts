@@ -4,7 +4,7 @@ import { saturationOf, servableRate } from '../../catalogue/contracts/metrics/re
 import { callGraph, callsIn, callsOf } from '../../catalogue/contracts/call-graph.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { componentAt, viewAt, viewsOf } from '../../catalogue/contracts/view.js';
-import { property, quantityLiteral, type CallStep } from '../../model/index.js';
+import { quoteText, property, quantityLiteral, type CallStep } from '../../model/index.js';
 import type { Option } from '../suggest/lever.js';
 import { pathOf } from '../weaknesses/exposure.js';
 import { freeBytesOf } from '../weaknesses/full-disk.js';
@@ -220,7 +220,7 @@ function alertsOn(flows: readonly string[], { results, architecture }: Design): 
     .filter((id) => results.components[id]?.metrics.lag);
   const notify = viewsOf(architecture, 'alert').find((each) => each.notify !== undefined)?.notify;
   const window = quantityLiteral(Math.max(60, 4 * (viewsOf(architecture, 'prometheus')[0]?.scrape_interval ?? 0)), 'duration');
-  const receiver = notify === undefined ? '' : `  notify: ${JSON.stringify(notify)}`;
+  const receiver = notify === undefined ? '' : `  notify: ${quoteText(notify)}`;
   const stalled = flows.map((flow) => [
     flow,
     `throughput(${flow}) < ${quantityLiteral((results.flows[flow]?.throughput?.value ?? 0) / 10, 'rate', 1)}`,

@@ -1,5 +1,5 @@
-import { escapeQuotes, listed } from '../../base/index.js';
-import { declarationAt, isKind, type Architecture, type Expectation } from '../../model/index.js';
+import { listed } from '../../base/index.js';
+import { quoteText, declarationAt, isKind, type Architecture, type Expectation } from '../../model/index.js';
 import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { FAULT_DURATION, faultStatement, type WhatIf, type WhatIfFault } from './values.js';
@@ -40,7 +40,7 @@ export function scenarioOf(
   const name = unusedName(faults[0] ? faultName(faults[0]) : `load_${String(load).replace('.', '_')}x`, architecture);
   return {
     name,
-    text: `scenario ${name} "${escapeQuotes(title)}" {\n${body.map((line) => `  ${line}\n`).join('')}}`,
+    text: `scenario ${name} ${quoteText(title)} {\n${body.map((line) => `  ${line}\n`).join('')}}`,
     expectations: repeated.map(({ index }) => index),
   };
 }

@@ -86,6 +86,8 @@ describe('the TextMate grammar', () => {
     ['a component needs no body', 'sql_database db', 'db', 'variable.other.component'],
     ['a title is a string', 'users u "Shoppers \\" x" {', 'Shoppers', 'string.quoted.double'],
     ['an escape stands out', 'users u "a\\"b"', '\\"', 'constant.character.escape'],
+    ['a backslash that stays is text', 'users u "^\\d+"', '^\\d+', 'string.quoted.double'],
+    ['a doubled backslash escapes no quotation mark', 'users u "a\\\\" { rate: 5/s }', 'rate', 'variable.other.property'],
     ['a property is its name before the colon', '  ttl: 30m', 'ttl', 'variable.other.property'],
     ['a quantity is a number', '  ttl: 30m', '30', 'constant.numeric'],
     ['a unit stands out from its number', '  ttl: 30m', 'm', 'keyword.other.unit'],
