@@ -85,17 +85,21 @@ export interface StoreLine {
   readonly lostWrites: MetricValue | null;
 }
 
-/** A store in a network partition, under the load of the design. A value is null when it is possible, and no run has counted it. */
+export type PartitionCount = 'staleReads' | 'diverged' | 'lostWrites' | 'staleWithout';
+
+/** A store in a network partition, under the load of the design. */
 export interface PartitionOutcome extends Omit<PartitionClass, 'allows'> {
   /** The simulated partition, in the syntax of the language. */
   readonly fault?: string;
   /** Share of the reads of that run. */
-  readonly staleReads: number | null;
+  readonly staleReads: number;
   /** Writes that the separated side acknowledged, while the other one took writes too. */
-  readonly diverged: number | null;
-  readonly lostWrites: number | null;
+  readonly diverged: number;
+  readonly lostWrites: number;
   /** Share of stale reads without a partition. */
-  readonly staleWithout: number | null;
+  readonly staleWithout: number;
+  /** The fields whose effect is possible, and that no run has counted. Their 0 is only a lower bound. */
+  readonly uncounted: readonly PartitionCount[];
 }
 
 /** A problem to solve first. */

@@ -157,8 +157,8 @@ function rate(
     })
     .sort((a, b) => b.value - a.value);
   // The store behind a cache still has its writes.
-  const losing = partitions.find(({ component, lostWrites }) =>
-    lostWrites === null ? !viewAt(architecture, component, 'cache') : lostWrites > 0,
+  const losing = partitions.find(({ component, lostWrites, uncounted }) =>
+    uncounted.includes('lostWrites') ? !viewAt(architecture, component, 'cache') : lostWrites > 0,
   );
   if (losing && (stale?.value ?? 0) < NOTABLY_STALE)
     return verdictOf('warning', 'a partition loses writes', `A network partition makes \`${losing.component}\` lose acknowledged writes.`);

@@ -9,7 +9,7 @@ import { changesOf } from '../../catalogue/contracts/data-calls.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture } from '../../model/index.js';
-import type { PartitionOutcome } from './card.js';
+import type { PartitionCount, PartitionOutcome } from './card.js';
 import type { Run } from './runs.js';
 
 /** Seconds that a partition lasts after the store has reacted, and that the run goes on after it. */
@@ -39,14 +39,21 @@ export function partitionOutcomes(architecture: Architecture, healthy: Results, 
     const isWritten = changesOf(own.component, architecture).length > 0;
     const lost = valueOf(run, 'lost_writes') ?? (allows.lostWrites && isWritten ? null : 0);
     const staleWithout = valueOf(healthy, 'stale_reads');
-    return {
-      ...own,
-      pacelc: staleWithout ? (own.cap === 'CP' ? 'PC/EL' : 'PA/EL') : own.pacelc,
+    const counts: Record<PartitionCount, number | null> = {
       // A run with clients on one side can lack an effect that the protocol allows.
       staleReads: countOf(valueOf(run, 'stale_reads'), allows.staleReads),
       diverged: allows.diverged && isWritten ? countOf(lost, true) : 0,
       lostWrites: countOf(lost, allows.lostWrites && isWritten),
       staleWithout,
+    };
+    return {
+      ...own,
+      pacelc: staleWithout ? (own.cap === 'CP' ? 'PC/EL' : 'PA/EL') : own.pacelc,
+      staleReads: counts.staleReads ?? 0,
+      diverged: counts.diverged ?? 0,
+      lostWrites: counts.lostWrites ?? 0,
+      staleWithout: counts.staleWithout ?? 0,
+      uncounted: (Object.keys(counts) as PartitionCount[]).filter((field) => counts[field] === null),
       ...(run?.faults[0] && { fault: `${run.faults[0].text} for ${run.faults[0].duration}s` }),
     };
   });

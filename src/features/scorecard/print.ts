@@ -248,13 +248,13 @@ function partitions({ partitions: all }: Scorecard, name: Name): Section {
     title: 'Stores in a network partition',
     head: ['', 'Kind', 'CAP', 'PACELC', 'Stale reads', 'Lost writes', 'In a partition it'],
     align: ['left', 'left', 'left', 'left', 'right', 'right', 'left'],
-    rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, text, fault }) => [
+    rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, uncounted, text, fault }) => [
       name(component),
       kind,
       cap,
       pacelc,
-      staleReads === null ? 'possible' : metricText(staleReads, 'ratio'),
-      lostWrites === null ? 'possible' : metricText(lostWrites, '1'),
+      uncounted.includes('staleReads') ? 'possible' : metricText(staleReads, 'ratio'),
+      uncounted.includes('lostWrites') ? 'possible' : metricText(lostWrites, '1'),
       fault === undefined ? text : `${text}. Counted with: ${fault}`,
     ]),
   };

@@ -16,12 +16,14 @@ test.each([5, 80])('a partition loses the writes of the design until the failove
 });
 
 test('a store without writes keeps its class, and loses nothing', async () => {
-  expect((await cardOf(5, `${DATABASE} flow f { u -> api -> x: read }`)).partitions).toMatchObject([{ cap: 'AP', lostWrites: 0 }]);
+  expect((await cardOf(5, `${DATABASE} flow f { u -> api -> x: read }`)).partitions).toMatchObject([
+    { cap: 'AP', lostWrites: 0, uncounted: expect.not.arrayContaining(['lostWrites']) },
+  ]);
 });
 
-test('a loss that no run counts is not 0', async () => {
+test('a loss that no run counts is marked as uncounted', async () => {
   const card = await cardOf(5, 'message_queue x { replication: 3  acks: 1 }  flow f { u -> api -> x: publish }');
-  expect(card.partitions).toMatchObject([{ lostWrites: null }]);
+  expect(card.partitions).toMatchObject([{ lostWrites: 0, uncounted: expect.arrayContaining(['lostWrites']) }]);
   expect(scorecardText(card, String)).toMatch(/x +message_queue +AP .* possible/);
 });
 
