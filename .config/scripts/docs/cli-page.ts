@@ -47,7 +47,7 @@ first 1,000 / n fixes. The other prices are not known (\`null\`).
 **Environments.** The base design and all environments are checked. [Findings](environments.md#findings) that the base design lacks name their environments.
 
 **Baselines.** \`--baseline known.json --update-baseline\` stores the current findings. Later runs with \`--baseline known.json\` print, count and fail for new findings only. A finding is identified
-by its file, rule and component, so it can move in the file and its message can change. Findings that are gone are listed until the baseline is updated. Errors in the text are never part of a baseline.
+by its file, rule and component, so it can move in the file and its message can change. Findings that are gone are listed until the baseline is updated. Errors in the text are never part of a baseline. [Rules that are newer than the baseline](compatibility.md#new-rules-and-baselines) fail nothing.
 
 **CI.** \`--format github\` prints workflow commands, which GitHub Actions shows beside the changed lines. \`--format sarif\` prints SARIF 2.1.0 for code scanning. It contains the rules with their reasons
 and sources, related locations, fixes as replacements, \`arch-ignore\` as suppressions in the source and, with a baseline, whether a finding is new or unchanged. \`--format json\` is stable: fields are
@@ -101,7 +101,7 @@ The title says when the design could not be solved (exit code 64), or when a sim
 [The scorecard](../concepts/scorecard.md) describes the aspects, their verdicts and the marks of faults. [Weaknesses](weaknesses.md) describes the search and its JSON.
 
 **JSON.** \`lines\` has the aspects in the order of that page. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
-first. A load limit that is a lower bound has \`atLeast\` and no value. \`expectations\` has the verdicts of \`solve\`, \`firstSteps\` the things to do first, and each fault its \`scenario\` as text. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`.
+first. A load limit that is a lower bound has \`atLeast\` and no value. \`expectations\` has the verdicts of \`solve\`, \`firstSteps\` the things to do first, and each fault its \`scenario\` as text. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`. In \`partitions\`, \`uncounted\` names the fields that no run has counted: their 0 is only a lower bound.
 
 \`\`\`
 spandrel report --format html shop.arch > shop.html

@@ -110,12 +110,18 @@ function objective(each: ObjectiveChange): Ranked[] {
   }
 }
 
-function finding({ code: rule, severity, message, component, suppressed }: FindingChange, direction: Direction): Ranked[] {
+/** The text of the consequence of an added finding. */
+export function addedFindingText({ code: rule, message, suppressed }: FindingChange): string {
+  return `${message} (${code(rule)}${suppressed === null ? '' : ', suppressed'})`;
+}
+
+function finding(change: FindingChange, direction: Direction): Ranked[] {
+  const { code: rule, severity, component, suppressed } = change;
   if (severity === 'hint' || (direction === 'better' && severity === 'info')) return [];
   const rank = severity === 'info' ? 'remark' : suppressed === null ? severity : 'warning';
-  const text = direction === 'better' ? `${code(rule)} is resolved${component === null ? '' : ` for ${code(component)}`}` : message;
-  const note = direction === 'better' ? '' : ` (${code(rule)}${suppressed === null ? '' : ', suppressed'})`;
-  return [ranked(rank, 'finding', direction, [component], text + note)];
+  const text =
+    direction === 'better' ? `${code(rule)} is resolved${component === null ? '' : ` for ${code(component)}`}` : addedFindingText(change);
+  return [ranked(rank, 'finding', direction, [component], text)];
 }
 
 function scenarios({ edits }: Comparison): Ranked[] {

@@ -5,7 +5,7 @@ export type { Comparison } from './comparison.js';
 export { designOf, type Design } from './design.js';
 export { UNREADABLE } from './gaps.js';
 export { commentPicture, pictureOf } from './picture.js';
-export { readPolicy, violations, type Condition } from './policy.js';
+export { readPolicy, violations, withoutFindings, type Condition } from './policy.js';
 export { reviewsHtml } from './print/html.js';
 export { reviewsJson } from './print/json.js';
 export { reviewsMarkdown } from './print/markdown.js';

@@ -1,5 +1,6 @@
 import { parseQuantity } from '../../model/index.js';
-import type { Comparison, Consequence, Topic } from './comparison.js';
+import type { Comparison, Consequence, FindingChange, Topic } from './comparison.js';
+import { addedFindingText } from './consequences.js';
 import { costRatio } from './cost.js';
 import { ALL_TOPICS, BREAKING_TOPICS, hides } from './gaps.js';
 import type { Review } from './review.js';
@@ -60,6 +61,24 @@ function costLimit(text: string): Condition['isMet'] | undefined {
   if ('error' in limit || limit.value < 0) return undefined;
   if (limit.dimension === 'percent') return ({ cost }) => (costRatio(cost) ?? 0) > limit.value + 1e-9;
   return ['number', 'money', 'price'].includes(limit.dimension) ? ({ cost }) => cost.after - cost.before > limit.value + 1e-6 : undefined;
+}
+
+/** A review without the added findings that must meet no condition. `isExempt` gets the severity that a finding has without assumptions. */
+export function withoutFindings(review: Review, isExempt: (finding: Pick<FindingChange, 'code' | 'severity'>) => boolean): Review {
+  const { comparison, gaps } = review;
+  if (!comparison) return review;
+  const { findings, consequences } = comparison;
+  const exempt = findings.added.filter(({ code, severity, assumed }) => isExempt({ code, severity: assumed ?? severity }));
+  const texts = new Set(exempt.map(addedFindingText));
+  return {
+    ...review,
+    gaps: gaps.filter(({ cause, reason }) => cause !== 'assumed' || !exempt.some(({ message }) => message === reason)),
+    comparison: {
+      ...comparison,
+      findings: { ...findings, added: findings.added.filter((each) => !exempt.includes(each)) },
+      consequences: consequences.filter(({ text }) => !texts.has(text)),
+    },
+  };
 }
 
 /** The conditions that at least one of the reviews meets or has not judged. */

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { isFailedExpectation } from '../../features/checks/index.js';
 import { readTextFile } from '../../platform/files/read.js';
 import { newerFormat, withoutNumbers } from '../../model/index.js';
+import { CURRENT_RULES, inferRules, type KnownRules } from './baseline-rules.js';
 import { CommandError, type Host } from './host.js';
 import { jsonText, type ReportedFinding } from './output/json.js';
 import { save } from './save.js';
@@ -13,6 +14,8 @@ import { save } from './save.js';
  */
 export interface Baseline {
   readonly entries: readonly Entry[];
+  /** The rules of the version that wrote it. */
+  readonly rules: KnownRules;
 }
 
 interface Entry {
@@ -28,7 +31,7 @@ interface Entry {
   readonly environment?: string;
 }
 
-/** The version of the format. Version 0.1.0 reads the same files: it ignores components and compares messages. */
+/** The version of the format. Version 0.1.0 reads the same files: it ignores components and rules, and compares messages. */
 const VERSION = 1;
 
 const Shape = v.object({
@@ -43,6 +46,7 @@ const Shape = v.object({
       environment: v.exactOptional(v.string()),
     }),
   ),
+  rules: v.optional(v.array(v.string())),
 });
 
 /** New findings, findings in the baseline, and entries of the baseline without a finding. */
@@ -69,11 +73,12 @@ export async function readBaseline(file: string, label: string): Promise<Baselin
   if (newer !== null) throw new CommandError(newer);
   const read = v.safeParse(Shape, value);
   if (!read.success) throw new CommandError(`${label} is not a baseline: ${v.getDotPath(read.issues[0]) ?? 'it'} is not what it should be`);
-  return { entries: read.output.findings };
+  const { findings: entries, rules } = read.output;
+  return { entries, rules: rules ? { known: rules, doubtful: [] } : inferRules(entries) };
 }
 
-export async function writeBaseline(file: string, { entries }: Baseline, host: Host): Promise<void> {
-  await save(file, jsonText({ version: VERSION, findings: entries }), host);
+export async function writeBaseline(file: string, { entries, rules }: Baseline, host: Host): Promise<void> {
+  await save(file, jsonText({ version: VERSION, findings: entries, rules: rules.known }), host);
 }
 
 /**
@@ -94,7 +99,7 @@ export function baselineOf(findings: readonly ReportedFinding[], file: string, c
       add({ ...entryOf(finding, file, cwd), environment });
   }
   const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
-  return { entries: sorted.map(([, entry]) => entry) };
+  return { entries: sorted.map(([, entry]) => entry), rules: { known: CURRENT_RULES, doubtful: [] } };
 }
 
 /** Compares the findings of each environment with the entries that apply to it. `only` is the environment when no other was checked. */

@@ -134,6 +134,7 @@ describe('check --baseline', () => {
     expect([written.exit, written.out]).toEqual([0, '']);
     expect(JSON.parse(read(cwd, 'old/known.json'))).toEqual({
       version: 1,
+      rules: expect.arrayContaining(['cache/no-ttl', 'load/overload']) as string[],
       findings: [
         {
           file: 'main.arch',

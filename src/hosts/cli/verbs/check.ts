@@ -6,7 +6,7 @@ import type { AppliedFix } from '../../../api/fix/index.js';
 import type { ReportedRegression } from '../../../api/fix/regressions.js';
 import { withPrice } from '../../../features/edits/price.js';
 import { plural, printFindings } from '../output/findings.js';
-import { github } from '../output/github.js';
+import { github, githubWarning } from '../output/github.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { findingsJson, type ReportedFinding } from '../output/json.js';
 import { loadFindings, type Findings } from '../load-findings.js';
@@ -56,7 +56,8 @@ export async function check(
   if (unreadable.length === files.length) return reportUnreadable(unreadable, terminal);
   const unsuppressed = all.filter(({ suppressionReason }) => suppressionReason === null);
   const compared = await compare(unsuppressed, options, host, terminal);
-  const findings = compared?.added ?? unsuppressed;
+  const asCounted = (finding: ReportedFinding): ReportedFinding => (compared?.ofNewRules.has(finding) ? asNote(finding) : finding);
+  const findings = compared?.added.map(asCounted) ?? unsuppressed;
   // Hints are for editors and other tools.
   const shown = findings.filter(({ severity }) => severity !== 'hint');
   const errors = count(findings, 'error');
@@ -76,7 +77,7 @@ export async function check(
     const state = (finding: ReportedFinding): SarifFinding['state'] =>
       !compared ? undefined : compared.known.includes(finding) ? 'unchanged' : 'new';
     const renamed = await fromRepositoryRoot(all, host);
-    const reported = all.map((finding) => ({ finding: renamed(finding), state: state(finding) }));
+    const reported = all.map((finding) => ({ finding: renamed(asCounted(finding)), state: state(finding) }));
     terminal.raw(sarif(reported, { rules: RULES, version, manual: host.manual }, variant));
   } else {
     printFindings(shown, terminal);
@@ -164,13 +165,26 @@ async function fix(files: readonly string[], options: CheckOptions, host: Host, 
   return done;
 }
 
+interface BaselineResult extends Compared {
+  /** The added errors and warnings whose rules are newer than the baseline. */
+  readonly ofNewRules: ReadonlySet<ReportedFinding>;
+}
+
+function asNote(finding: ReportedFinding): ReportedFinding {
+  return { ...finding, severity: 'info', message: `${finding.message} (${finding.severity} of a rule that the baseline lacks)` };
+}
+
+function codesOf(findings: ReadonlySet<ReportedFinding>): string[] {
+  return [...new Set([...findings].map(({ code }) => code))].sort();
+}
+
 /** Compares findings with the baseline. Null without a baseline. Errors in the text are always new, because a baseline accepts only design findings. */
 async function compare(
   findings: readonly ReportedFinding[],
   options: CheckOptions,
   host: Host,
   terminal: Terminal,
-): Promise<Compared | null> {
+): Promise<BaselineResult | null> {
   const { baseline: label, updateBaseline = false } = options;
   if (label === undefined) {
     if (updateBaseline) throw new CommandError('--update-baseline needs the file: --baseline FILE');
@@ -184,7 +198,7 @@ async function compare(
   if (updateBaseline) {
     await writeBaseline(label, baselineOf(acceptable, file, host.cwd), host);
     terminal.note(`${label}: ${plural(acceptable.length, 'finding')} written`);
-    return { added: errors, known: acceptable, resolved: [] };
+    return { added: errors, known: acceptable, resolved: [], ofNewRules: new Set() };
   }
   const baseline = await readBaseline(file, label);
   if (!baseline) throw new CommandError(`${label} does not exist; --update-baseline writes it`);
@@ -192,12 +206,22 @@ async function compare(
   if (compared.known.length > 0) terminal.note(`${plural(compared.known.length, 'finding')} known from ${label}`);
   for (const entry of compared.resolved) terminal.note(`gone: ${entry.file}: ${withVariant(entry.message, entry)}  ${entry.code}`);
   if (compared.resolved.length > 0) terminal.note(`--update-baseline removes these entries from ${label}`);
-  return { ...compared, added: [...errors, ...compared.added] };
+  const { isOfNewRule, newRulesText } = await import('../baseline-rules.js');
+  const ofNewRules = new Set(
+    compared.added.filter((each) => ['error', 'warning'].includes(each.severity) && isOfNewRule(each, baseline.rules)),
+  );
+  if (ofNewRules.size > 0) {
+    // A gate that is off is named also with `--quiet`.
+    const text = newRulesText(codesOf(ofNewRules), baseline.rules, label);
+    if (options.format === 'github') terminal.line(githubWarning(text));
+    else terminal.error(text);
+  }
+  return { ...compared, ofNewRules, added: [...errors, ...compared.added] };
 }
 
 /** The fields of the JSON output beside the findings. */
 function otherFields(
-  compared: Compared | null,
+  compared: BaselineResult | null,
   fixes: readonly Fixed[],
   unknown: Findings['unknown'],
   { fix, fixAll }: CheckOptions,
@@ -218,7 +242,7 @@ function otherFields(
       regressions: fixes.flatMap(({ regressions }) => regressions),
     }),
     ...(notFixed.length > 0 && { notFixed }),
-    ...(compared && { baseline: { known: compared.known.length, gone: compared.resolved } }),
+    ...(compared && { baseline: { known: compared.known.length, gone: compared.resolved, newRules: codesOf(compared.ofNewRules) } }),
   };
 }
 

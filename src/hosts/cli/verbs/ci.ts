@@ -1,9 +1,13 @@
 import { appendFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { Reviewed } from '../../../api/compare/index.js';
 import { errorText } from '../../../platform/files/error-text.js';
 import { GitError } from '../../../platform/files/git.js';
 import { Revision } from '../../../platform/files/revision.js';
 import { formatQuantity } from '../../../model/index.js';
-import { reviewText, worstFirst } from '../../../features/review/index.js';
+import { reviewText, withoutFindings, worstFirst } from '../../../features/review/index.js';
+import { readBaseline } from '../baseline.js';
+import { isOfNewRule } from '../baseline-rules.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { githubWarning } from '../output/github.js';
 import type { Terminal } from '../output/terminal.js';
@@ -48,9 +52,16 @@ export async function ci(given: readonly string[], options: CiOptions, host: Hos
   if (changes.length === 0) terminal.note('No design differs from the base');
   const comment = commentOf(all);
   await addSummary(comment, host, terminal);
-  const exit = exitOf(all, policy, terminal);
+  const exit = exitOf(await withoutNewRules(all, baseline, host), policy, terminal);
   if (options.comment && change?.thread) await publish(change.thread, { name: options.name, text: comment }, host, terminal);
   return checked === EXIT.fine ? exit : checked;
+}
+
+/** The reviews as `--fail-on` judges them. */
+async function withoutNewRules(all: readonly Reviewed[], label: string | undefined, { cwd }: Host): Promise<readonly Reviewed[]> {
+  const baseline = label === undefined ? null : await readBaseline(path.resolve(cwd, label), label);
+  if (!baseline) return all;
+  return all.map((each) => ({ ...each, review: withoutFindings(each.review, (finding) => isOfNewRule(finding, baseline.rules)) }));
 }
 
 /** The designs that differ from the base. Null without a base. */
