@@ -6,7 +6,7 @@ import { readRunFile } from '../../src/features/report/index.js';
 import { workspace } from '../hosts/cli/run.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { RELEASES, type Surface } from './releases.js';
-import { exitCodesOf, EXPORT_TARGETS, fieldsOf, optionsOf, OUTPUTS } from './surface.mjs';
+import { exitCodesOf, EXPORT_TARGETS, optionsOf } from './surface.mjs';
 
 describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => {
   const { cwd, spandrel } = workspace();
@@ -71,22 +71,6 @@ describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => 
     test.each(Object.entries(surface.exitCodes ?? {}))('%s has its exit codes', async (verb, codes) => {
       expect(exitCodesOf((await spandrel(`${verb} --help`)).out)).toEqual(expect.arrayContaining(codes));
     });
-
-    test.each(Object.entries(surface.fields))(
-      'the JSON of %s has its fields',
-      async (name, fields) => {
-        const today = fieldsOf(await json(OUTPUTS[name] ?? []));
-        const missing = Object.keys(fields).filter((field) => !(field in today));
-        expect(missing).toEqual([]);
-        for (const [field, types] of Object.entries(fields)) {
-          const before = types.split('|');
-          const other = (today[field] ?? '').split('|').filter((type) => type !== 'null' && !before.includes(type));
-          // A field that was always null may have a value now.
-          if (types !== 'null') expect(other, field).toEqual([]);
-        }
-      },
-      120_000,
-    );
   });
 
   test('rule codes are still there', async () => {

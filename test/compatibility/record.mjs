@@ -150,3 +150,4 @@ const surface = {
 };
 fs.writeFileSync(path.join(folder, 'surface.json'), `${JSON.stringify(surface, null, 1)}\n`);
 fs.rmSync(cwd, { recursive: true });
+execFileSync(process.execPath, [path.join(here, 'record-results.mjs'), checkout, path.basename(folder)], { stdio: 'inherit' });

@@ -59,8 +59,9 @@ describe.each(WITH_RECORDS)('Files of $release', ({ recorded }) => {
     });
 
     test('are not mixed with others', async () => {
+      const { spandrel: version } = readPart('sweep-1.json', read('sweep-1.json'), digest) as Part;
       const { exit, err } = await spandrel(`merge sweep-1.json ${older('sweep-2.json')}`);
-      expect([exit, err]).toEqual([64, expect.stringContaining('one was written by Spandrel 0.0.1, the other by 0.1.0')]);
+      expect([exit, err]).toEqual([64, expect.stringContaining(`one was written by Spandrel 0.0.1, the other by ${version}`)]);
     });
 
     test('are refused when they measured another network', async () => {

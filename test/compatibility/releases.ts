@@ -16,6 +16,20 @@ export interface Surface {
   readonly action?: Record<string, string | null>;
 }
 
+/** What a release gave for its stored designs. */
+export interface RecordedResults {
+  /** The exit code and the verdicts of each command. */
+  readonly results: Record<string, Record<string, string>>;
+  /** The baseline of each design, by its file name. */
+  readonly baselines: Record<string, { findings: { code: string; message: string }[] }>;
+  /** The JSON types of `solve`, over all designs. */
+  readonly solvedFields: Record<string, string>;
+}
+
+export function recordedResults(release: string): RecordedResults {
+  return JSON.parse(readFileSync(path.join(import.meta.dirname, release, 'results.json'), 'utf8')) as RecordedResults;
+}
+
 /** One folder for each release, written by `record.mjs` with the program of that release. */
 export const RELEASES = readdirSync(import.meta.dirname)
   .filter((name) => /^\d+\.\d+/.test(name))

@@ -23,3 +23,4 @@ export function exitCodesOf(help: string): number[];
 export function mcpSurface(program: readonly string[], cwd: string): Promise<McpSurface>;
 export function librarySurface(library: unknown): Promise<Record<string, Record<string, string>>>;
 export function actionInputs(action: unknown): Record<string, string | null>;
+export function resultOf(outcome: { readonly exit: number; readonly json: unknown }): Record<string, string>;

@@ -88,6 +88,24 @@ export function fieldsOf(value) {
   return Object.fromEntries([...fields].sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, types]) => [path, [...types].sort().join('|')]));
 }
 
+/** The exit code of a command, and the verdicts in its JSON by scenario and expectation. Those of one expectation are joined in their order. */
+export function resultOf({ exit, json }) {
+  const result = { 'exit code': String(exit) };
+  const visit = (value, outer) => {
+    if (typeof value !== 'object' || value === null) return;
+    const scenario = typeof value.scenario === 'string' ? value.scenario : outer;
+    for (const { text, passed } of Array.isArray(value.expectations) ? value.expectations : []) {
+      if (passed === undefined) continue;
+      const name = scenario === undefined ? text : `${text} in ${scenario}`;
+      const verdict = { true: 'holds', false: 'fails', null: 'not known' }[passed];
+      result[name] = name in result ? `${result[name]}, ${verdict}` : verdict;
+    }
+    for (const member of Object.values(value)) visit(member, scenario);
+  };
+  visit(json);
+  return result;
+}
+
 /** The fields of a JSON Schema by their paths, each with its types, its allowed values, its range, and whether it is required. */
 function schemaFields(schema, path = '', required = true) {
   const forms = formsOf(schema);

@@ -38,6 +38,7 @@ export const SLOW = [
   'test/catalogue/kinds/ignored-values.test.ts',
   'test/catalogue/kinds/rising-load.test.ts',
   'test/catalogue/kinds/size-effects.test.ts',
+  'test/compatibility/results.test.ts',
   'test/features/checks/linear.test.ts',
   'test/features/checks/repairs.test.ts',
   'test/features/diagram/layout/generated.test.ts',

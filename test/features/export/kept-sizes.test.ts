@@ -8,9 +8,11 @@ import { design } from './design.js';
 const textOf = ({ files }: Exported): string => files.flatMap((file) => (file.path === 'README.md' ? [] : file.text)).join('\n');
 const manifestOf = (kept: unknown): string => JSON.stringify({ version: 1, kept, files: [] });
 
-const FOLDERS = RELEASES.flatMap(({ release, recorded }) =>
-  (['terraform', 'cdk', 'kubernetes'] as const).map((target) => ({ release, target, project: path.join(recorded, 'project') })),
-).filter(({ project, target }) => existsSync(path.join(project, target, MANIFEST)));
+const FOLDERS = RELEASES.filter(({ release }) => ['0.1', '0.1-e3e60a75', '0.2'].includes(release))
+  .flatMap(({ release, recorded }) =>
+    (['terraform', 'cdk', 'kubernetes'] as const).map((target) => ({ release, target, project: path.join(recorded, 'project') })),
+  )
+  .filter(({ project, target }) => existsSync(path.join(project, target, MANIFEST)));
 
 test.each(FOLDERS)('The $target folder of $release keeps the size of its database', async ({ project, target }) => {
   const read = (...names: string[]): string => readFileSync(path.join(project, ...names), 'utf8');

@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { CURRENT_RULES, inferRules } from '../../src/hosts/cli/baseline-rules.js';
+import { repository } from '../features/review/repository.js';
+import { workspace } from '../hosts/cli/run.js';
+import { recordedResults, RELEASES } from './releases.js';
+
+const GATE = 'check main.arch --baseline known.json --max-warnings 0';
+const SOUND = 'users u { rate: 5/s }\napp_server a { time: 10ms  replicas: 2 }\nu -> a\n';
+const OVERLOADED = SOUND.replace('5/s', '500/s');
+
+const without = (...codes: string[]) =>
+  JSON.stringify({ version: 1, findings: [], rules: CURRENT_RULES.filter((each) => !codes.includes(each)) });
+const unlisted = (...findings: object[]) => JSON.stringify({ version: 1, findings });
+const designOf = (name: string) => readFileSync(new URL(`0.2/designs/${name}.arch`, import.meta.url), 'utf8');
+
+describe('a baseline without a list of rules', () => {
+  test.each([
+    ['busy_api', 'reliability/no-reserve'],
+    ['messaging', 'reliability/no-reserve'],
+    ['search', 'data/dual-write'],
+  ])('passes %s of 0.2, and shows %s with the step that adopts it', async (name, code) => {
+    const baseline = JSON.stringify(recordedResults('0.2').baselines[`${name}.known.json`]).replaceAll(`${name}.arch`, 'main.arch');
+    const { spandrel } = workspace({ 'main.arch': designOf(name), 'known.json': baseline });
+    const { exit, out, err } = await spandrel(`${GATE} --quiet`);
+    expect([exit, out]).toEqual([0, expect.stringContaining(code)]);
+    expect(err).toMatch(new RegExp(`0.2.0 are assumed.*${code}.*--update-baseline`));
+    await spandrel(`${GATE} --update-baseline`);
+    expect(await spandrel(`${GATE} --quiet`)).toMatchObject({ exit: 0, out: '', err: '' });
+  });
+
+  test.each([
+    ['0.1', '0.1'],
+    ['0.1-e3e60a75', '0.2'],
+    ['0.2', '0.2'],
+    ['0.2-2922a3a5', '0.2-2922a3a5'],
+  ])('of all designs of %s has the rules of %s', (writer, taken) => {
+    const { known } = inferRules(Object.values(recordedResults(writer).baselines).flatMap(({ findings }) => findings));
+    expect(known.filter((code) => code.includes('/')).sort()).toEqual(RELEASES.find(({ release }) => release === taken)?.surface.rules);
+  });
+
+  test('counts the rules of 0.2 when it is empty', async () => {
+    const { spandrel } = workspace({ 'main.arch': `${SOUND}expect utilisation(a) < 1%`, 'known.json': unlisted() });
+    expect(await spandrel(GATE)).toMatchObject({ exit: 1, out: expect.stringMatching(/warning.*expectation\/fails/) });
+  });
+
+  test.each([
+    ['an entry of such a rule', { 'known.json': unlisted({ file: 'b.arch', code: 'load/batch', component: 'b', message: '', count: 1 }) }],
+    ['an error', { 'known.json': unlisted(), '.archrc.json': '{ "checks": { "severity": { "reliability/no-reserve": "error" } } }' }],
+  ])('counts a rule of 2922a3a5 with %s', async (_, files) => {
+    const { exit, json } = await workspace({ 'main.arch': SOUND.replace('5/s', '120/s'), ...files }).spandrel(`${GATE} --format json`);
+    expect([exit, json]).toMatchObject([1, { findings: [{ code: 'reliability/no-reserve' }], baseline: { newRules: [] } }]);
+  });
+});
+
+describe('a rule that a baseline does not list', () => {
+  test.each([
+    ['json', /"severity": "info".*"newRules": \[\s*"load\/overload"/s],
+    ['github', /^::warning title=Spandrel::.*--update-baseline`\n::notice title=load\/overload/],
+    ['sarif', /"ruleId": "load\/overload",[^}]*"level": "note"/],
+  ])('is a note in the format %s', async (format, output) => {
+    const { spandrel } = workspace({ 'main.arch': OVERLOADED, 'known.json': without('load/overload') });
+    expect(await spandrel(`${GATE} --format ${format}`)).toMatchObject({ exit: 0, out: expect.stringMatching(output) });
+  });
+
+  test('can be a warning of the language', async () => {
+    const exitWith = async (baseline: string) =>
+      (await workspace({ 'main.arch': `architecture x "C:\\temp"\n${SOUND}`, 'known.json': baseline }).spandrel(GATE)).exit;
+    expect([await exitWith(unlisted()), await exitWith(without())]).toEqual([0, 1]);
+  });
+
+  test('rejects no change in `ci`', async () => {
+    const { spandrel, write } = repository({ 'main.arch': SOUND, 'old.json': without('load/overload'), 'new.json': without() });
+    write('main.arch', OVERLOADED);
+    const ci = (baseline: string) => spandrel(`ci --base HEAD --no-simulate --fail-on breaking,warning --baseline ${baseline}`);
+    expect(await ci('old.json')).toMatchObject({ exit: 0, out: expect.stringContaining('load/overload') });
+    expect(await ci('new.json')).toMatchObject({ exit: 1, err: expect.stringContaining('rejected by --fail-on breaking,warning') });
+  });
+});

@@ -1,0 +1,72 @@
+/** Results that differ from those of a release, for the same files. */
+interface ChangedResult {
+  /** Why today's result is the right one. `CHANGELOG.md` has these words. */
+  readonly reason: string;
+  /** What a user does about it. The same line of `CHANGELOG.md` has these words. */
+  readonly step: string;
+  /** The lines that `results.test.ts` prints: `releases | command | subject | recorded -> today`. */
+  readonly differences: readonly string[];
+}
+
+export const CHANGED_RESULTS: readonly ChangedResult[] = [
+  {
+    reason: 'Jobs and dumps load their stores, and machines limit their speed',
+    step: 'When a `makespan` fails, write the real `instance` or add `nodes`',
+    differences: [
+      '0.1 0.1-e3e60a75 0.2 | solve analytics.arch | exit code | 0 -> 2',
+      '0.1 0.1-e3e60a75 0.2 | solve analytics.arch | makespan(visits) < 15m | holds -> fails',
+      '0.1-e3e60a75 0.2 | check analytics.arch --baseline analytics.known.json --max-warnings 0 | exit code | 0 -> 1',
+    ],
+  },
+  {
+    reason: 'Simulated alerts have the five-minute `window` of their exported rules',
+    step: 'When a `detection_time` fails, write a shorter `window`',
+    differences: [
+      '0.1 0.1-e3e60a75 0.2 | solve observability.arch | exit code | 0 -> 2',
+      '0.1 0.1-e3e60a75 0.2 | solve observability.arch | detection_time(buying_fails) <= 90s | holds -> fails',
+      '0.1-e3e60a75 0.2 | check observability.arch --baseline observability.known.json --max-warnings 0 | exit code | 0 -> 1',
+    ],
+  },
+  {
+    reason: 'A run that ends before its fault passes no expectation',
+    step: 'Raise `--duration`, or leave it out',
+    differences: [
+      '0.1 0.1-e3e60a75 0.2 | simulate recovery.arch --all --replications 1 --duration 5s | availability(book) > 70% in virginia_lost | holds -> not known',
+    ],
+  },
+  {
+    reason: '`failover_time` and `takeover_time` have no value when no replica takes over, nor has `lag_slope` without consumers',
+    step: 'Test `value` for null in scripts, as for every metric',
+    differences: [
+      '0.1 0.1-e3e60a75 0.2 | simulate recovery.arch --all --replications 1 --duration 5s | runs[].components.*.metrics.failover_time.value | number -> null|number',
+      '0.1 0.1-e3e60a75 0.2 | simulate recovery.arch --all --replications 1 --duration 5s | runs[].components.*.metrics.takeover_time.value | number -> null|number',
+      '0.1 0.1-e3e60a75 0.2 | solve | [].components.*.metrics.lag_slope.value | number -> null|number',
+    ],
+  },
+  {
+    reason: 'A fault of the scorecard leaves the latency of a flow without answers not known',
+    step: 'In scripts, take only `holds: true` as passed',
+    differences: ['0.1 0.1-e3e60a75 0.2 | report first.arch | faults[].objectives[].holds | boolean -> boolean|null'],
+  },
+  {
+    reason: 'A standby database without `follows` is restored from a backup, which raises `rto` and `rpo`',
+    step: 'Write `follows` on a standby that replicates, or raise the limits',
+    differences: [
+      '0.1 | solve recovery.arch | exit code | 0 -> 2',
+      '0.1 | solve recovery.arch | rto(plan) < 15m | holds -> fails',
+      '0.1 | solve recovery.arch | rpo(plan) < 1m | holds -> fails',
+      '0.1 | solve web_application.arch | exit code | 0 -> 2',
+      '0.1 | solve web_application.arch | rto(plan) < 15m | holds -> fails',
+      '0.1 | simulate recovery.arch --all --replications 1 --duration 5s | exit code | 0 -> 2',
+      '0.1 | simulate recovery.arch --all --replications 1 --duration 5s | rto(plan) < 15m | holds -> fails',
+      '0.1 | simulate recovery.arch --all --replications 1 --duration 5s | rpo(plan) < 1m | holds -> fails',
+      '0.1 | simulate recovery.arch --all --replications 1 --duration 5s | rto(plan) < 15m in virginia_lost | not known -> fails',
+      '0.1 | simulate recovery.arch --all --replications 1 --duration 5s | rpo(plan) < 1m in virginia_lost | not known -> fails',
+    ],
+  },
+  {
+    reason: 'Servers get one vCPU for each request in service, so bills and exported tasks grow',
+    step: 'Set another size with `cpu_share`, or raise the limit of `cost()`',
+    differences: ['0.1 | solve shop.arch | exit code | 0 -> 2', '0.1 | solve shop.arch | cost() < $32k/mo | holds -> fails'],
+  },
+];

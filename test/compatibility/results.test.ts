@@ -1,0 +1,125 @@
+// Today's exit codes, verdicts and JSON types for the files of each release, against those that the release gave.
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { groupBy } from '../../src/base/index.js';
+import { withoutThreads } from '../features/optimize/threads.js';
+import { workspace, type Outcome } from '../hosts/cli/run.js';
+import { CHANGED_RESULTS } from './changed-results.js';
+import { recordedResults, RELEASES } from './releases.js';
+import { fieldsOf, OUTPUTS, resultOf } from './surface.mjs';
+
+/** These verbs read only the files in their arguments and their imports, so releases with equal designs share one run. */
+const SHARED = /^(?:solve|simulate|report|diff|optimize|sweep|explain) /;
+
+/** The value of a metric, and a verdict. In every release they are null when they are not known, so a new null is a changed result. */
+const NULLABLE = /(?:(?:(?:metrics|flows\.\*|locations\.\*\.\*|whole)\.\w+|expectations\[\])\.value|\.(?:passed|holds))$/;
+
+const differences: string[] = [];
+const brokenFields: string[] = [];
+const outcomes = new Map<string, Outcome>();
+
+async function run(command: string, { cwd, spandrel }: ReturnType<typeof workspace>): Promise<Outcome> {
+  const designs = SHARED.test(command) ? (command.match(/\S+\.arch/g) ?? []) : [];
+  const text = designs.map((name) => readFileSync(path.join(cwd, name), 'utf8').replace(/^ *\/\/(?! arch-).*\n/gm, '')).join();
+  const key = command + (text === '' || /^import /m.test(text) ? cwd : text);
+  const outcome = outcomes.get(key) ?? (await withoutThreads(() => spandrel(`${command} --format json`)));
+  if (outcome.exit > 2) throw new Error(`spandrel ${command} exits with ${outcome.exit}: ${outcome.err}`);
+  outcomes.set(key, outcome);
+  return outcome;
+}
+
+/** A field that was always null may have a value now. */
+function compareFields(start: string, recorded: Record<string, string>, today: Record<string, string>): void {
+  for (const [field, before] of Object.entries(recorded)) {
+    const now = today[field] ?? 'absent';
+    const added = now.split('|').filter((type) => !before.includes(type));
+    if (added.length === 0 || (before === 'null' && field in today)) continue;
+    const isResult = NULLABLE.test(field) && added.join() === 'null';
+    (isResult ? differences : brokenFields).push(`${start} | ${field} | ${before} -> ${now}`);
+  }
+}
+
+beforeAll(async () => {
+  for (const { release, recorded, surface } of RELEASES) {
+    const { results, baselines, solvedFields } = recordedResults(release);
+    const folder = workspace(Object.fromEntries(Object.entries(baselines).map(([name, baseline]) => [name, JSON.stringify(baseline)])));
+    for (const part of ['project', 'designs']) cpSync(path.join(recorded, part), folder.cwd, { recursive: true });
+    const solved: unknown[] = [];
+    for (const [command, before] of Object.entries(results)) {
+      const { exit, json } = await run(command, folder);
+      const today = resultOf({ exit, json });
+      for (const [subject, was] of Object.entries(before))
+        if (today[subject] !== was) differences.push(`${release} | ${command} | ${subject} | ${was} -> ${today[subject] ?? 'absent'}`);
+      const [, fields] = Object.entries(surface.fields).find(([name]) => OUTPUTS[name]?.join(' ') === command) ?? [];
+      if (fields) compareFields(`${release} | ${command}`, fields, fieldsOf(json));
+      else if (command.startsWith('solve ')) solved.push(json);
+    }
+    // Many of these fields come only with a certain result, so only the metrics must still be there.
+    const today = fieldsOf(solved);
+    const promised = Object.entries(solvedFields).filter(([field]) => field in today || /\.metrics\.\w+$/.test(field));
+    compareFields(`${release} | solve`, Object.fromEntries(promised), today);
+  }
+}, 900_000);
+
+function split(line: string): { releases: string[]; change: string } {
+  const at = line.indexOf(' | ');
+  return { releases: line.slice(0, at).split(' '), change: line.slice(at) };
+}
+
+/** Lines as `changed-results.ts` has them: one for all releases with the same change. */
+function asSource(lines: readonly string[]): string {
+  return [...groupBy(lines.map(split), ({ change }) => change)]
+    .map(([change, all]) => `      '${all.flatMap(({ releases }) => releases).join(' ')}${change}',`)
+    .join('\n');
+}
+
+const explained = CHANGED_RESULTS.flatMap((entry) => entry.differences.map(split)).flatMap(({ releases, change }) =>
+  releases.map((release) => release + change),
+);
+
+test('JSON fields keep their types, and none becomes null', () => {
+  if (brokenFields.length > 0) expect.fail(`Restore these types, and put new facts into new fields:\n${asSource(brokenFields)}`);
+});
+
+test('each changed exit code and verdict has a reason and an upgrade step', () => {
+  const open = differences.filter((line) => !explained.includes(line));
+  if (open.length > 0)
+    expect.fail(`Results of released designs have changed. If that is intended, add for each cause:
+1. To CHANGELOG.md, under "## Unreleased", "### Upgrade notes":
+- REASON. STEP.
+2. To test/compatibility/changed-results.ts, with the same words:
+  {
+    reason: 'REASON',
+    step: 'STEP',
+    differences: [
+${asSource(open)}
+    ],
+  },`);
+});
+
+test('each listed difference exists', () => {
+  const stale = explained.filter((line) => !differences.includes(line));
+  if (stale.length > 0) expect.fail(`Remove these differences from test/compatibility/changed-results.ts:\n${asSource(stale)}`);
+});
+
+test.each(CHANGED_RESULTS)('the changelog has the upgrade note: $reason', ({ reason, step, differences: lines }) => {
+  const sections = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8').split(/^## /m);
+  // `0.2-2922a3a5` has the heading with its commit, or else that of its version.
+  const sectionOf = (release: string): number => {
+    const [version, commit] = release.split('-');
+    const own = sections.findIndex((each) => each.startsWith(`Commit ${commit}`));
+    return own < 0 ? sections.findIndex((each) => each.startsWith(`${version}.0`)) : own;
+  };
+  const later = sections.slice(0, Math.min(...lines.flatMap((line) => split(line).releases.map(sectionOf))));
+  const notes = later.flatMap(
+    (each) =>
+      each
+        .split(/^### /m)
+        .find((part) => part.startsWith('Upgrade notes'))
+        ?.split('\n') ?? [],
+  );
+  expect([reason.length, step.length, lines.length]).not.toContain(0);
+  if (!notes.some((note) => note.includes(reason) && note.includes(step)))
+    expect.fail(`Add this line to CHANGELOG.md, under "## Unreleased", "### Upgrade notes":\n- ${reason}. ${step}.`);
+});
