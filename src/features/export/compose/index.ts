@@ -1,25 +1,26 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { trafficOf } from '../../../catalogue/aws-plan/traffic.js';
 import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { Keys, kebab } from '../../../catalogue/aws-resources/names.js';
-import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
 import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
-import { deploymentName, readmeTitle } from '../environment.js';
+import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
-import { markdownSentence, table } from '../markdown.js';
+import { table } from '../markdown.js';
 import { programEnvironment } from './program.js';
-import { REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme.js';
 import { isVolume, partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
 import { externalSettings } from './external-services.js';
 import { LISTEN } from './haproxy.js';
-import { proxyOf } from './proxy.js';
+import { protectsInCompose } from './protections.js';
+import { proxyOf, type Proxy } from './proxy.js';
 import { containerOf, type ComponentContainer, type ComposeService } from './services.js';
 import { keptOnVolumes } from './earlier-folder.js';
+import { withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
 import type { Project } from './project.js';
 import { addSpark } from './spark.js';
 import { addStorage } from './storage.js';
@@ -35,15 +36,14 @@ const PORTS_PER_ENVIRONMENT = 100;
 const NOT_RUNNING = ['place', 'source', 'fact'];
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
-export function composeFiles(
-  architecture: Architecture,
-  previous: string | null,
-): { files: ExportFile[]; notes: string[]; warnings?: PlanNote[]; kept?: PreviousExport } {
-  const keys = new Keys();
+export function composeFiles(architecture: Architecture, previous: string | null): ComposeExport {
+  return withKeptNames(architecture, previous, (names) => projectFiles(architecture, previous, names));
+}
+
+function projectFiles(architecture: Architecture, previous: string | null, { projectName, hosts }: ComposeNames): ComposeExport {
   const graph = callGraph(architecture);
   const notes: string[] = [];
   const byId = new Map(architecture.components.map((component) => [component.id, component]));
-  const hosts = new Map(architecture.components.map(({ id }) => [id, kebab(keys.take(id))]));
   const containers = new Map<string, ComponentContainer>();
   const find = (id: string): Component | null => byId.get(id) ?? null;
   for (const component of architecture.components) {
@@ -95,6 +95,7 @@ export function composeFiles(
   const portOffset = PORTS_PER_ENVIRONMENT * (position + 1);
   let nextPort = FIRST_PORT + portOffset;
   const rows: string[][] = [];
+  const proxies = new Map<string, Proxy>();
   const warnings: PlanNote[] = [];
   const { edges } = trafficOf(architecture);
   const note: Project['note'] = (id, message, warning) => {
@@ -115,6 +116,7 @@ export function composeFiles(
         if (warning) warnings.push({ component: id, message, warning });
       });
       if (!proxy) continue;
+      proxies.set(id, proxy);
       files.push({ path: `haproxy/${host}.cfg`, text: proxy.text });
       service = {
         image: 'haproxy:3.0-alpine',
@@ -198,7 +200,7 @@ export function composeFiles(
         path: 'docker-compose.yml',
         text: yaml({
           // Without a name, Compose names containers and volumes after the folder.
-          ...(architecture.environment !== undefined && { name: deploymentName(architecture) }),
+          ...(architecture.environment !== undefined && { name: projectName }),
           services,
           ...(Object.keys(volumes).length > 0 ? { volumes } : {}),
         }),
@@ -207,6 +209,7 @@ export function composeFiles(
       ...files,
       { path: 'README.md', text: readme(architecture, rows, secrets, notes) },
     ],
+    protects: protectsInCompose(proxies),
     notes,
     warnings,
     kept: { ...NO_PREVIOUS_EXPORT, extras: [...onVolumes.values()] },
@@ -247,8 +250,7 @@ function readme(architecture: Architecture, rows: readonly string[][], secrets: 
       '- Data is in named volumes. It survives `docker compose down`, but not `down --volumes`.',
       '- Ports are published on localhost only.',
     ].join('\n'),
-    '## Differences from the design',
-    notes.length === 0 ? 'None.' : notes.map((note) => `- ${markdownSentence(note)}`).join('\n'),
+    ...knownDifferences(notes),
   ]
     .join('\n\n')
     .concat('\n');
