@@ -43,7 +43,7 @@ import { sitesOf, type Sites } from '../aws-resources/regions.js';
 import { trafficOf, type Traffic } from './traffic.js';
 import { addEventSources, deadLetterAfter } from './event-sources.js';
 import { accessOf, mergePermissions, permissionsFor } from '../aws-resources/permissions.js';
-import { missingSignals } from '../aws-resources/scaling-policies.js';
+import { noteService } from './service-notes.js';
 import { withSharedGroups } from './shared-groups.js';
 import { isSameStore } from '../aws-resources/exported-stores.js';
 import { KeptSizes } from './kept-sizes.js';
@@ -143,7 +143,7 @@ class Planner {
     });
     for (const region of regions)
       for (const service of region.services.filter(({ origin }) => this.byId.has(origin.component)))
-        for (const message of missingSignals(region, service)) this.noteAbout(service.origin.component, message);
+        noteService(region, service, this.noteAbout);
     const domains = withoutUnusedHealthChecks(allDomains, this.noteAbout);
     const peerings = peeringsOf([...calls, ...forwarded]);
     const home = this.home(regions);
