@@ -9,7 +9,7 @@ import { hostNames, type ExportedPart } from '../host-names.js';
 import type { Protects } from '../protections/stated.js';
 import { keptIn, textsIn } from '../manifest.js';
 
-const PROJECT_FILE = 'docker-compose.yml';
+export const PROJECT_FILE = 'docker-compose.yml';
 
 export interface ComposeNames {
   readonly projectName: string;
@@ -25,7 +25,7 @@ export interface ComposeExport {
   readonly protects?: Protects;
 }
 
-/** Builds a project with the names of the last export, and warns of the volumes that it no longer mounts. */
+/** Builds a project with the names of the last export, and warns of the volumes that it no longer reads. */
 export function withKeptNames(
   architecture: Architecture,
   manifest: string | null,
@@ -41,12 +41,14 @@ export function withKeptNames(
     after: (hosts) => volumesOf(build({ projectName, hosts })),
   });
   const built = build({ projectName, hosts: names });
-  const mounted = new Set(volumesOf(built).map(({ name }) => name));
+  const mounted = new Map(volumesOf(built).map(({ name, type }) => [name, type]));
   const left = before
-    .filter(({ name }) => !mounted.has(name))
+    .filter(({ name, type }) => mounted.get(name) !== type)
     .map(({ name }): PlanNote => ({
       component: previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name),
-      message: `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
+      message: mounted.has(name)
+        ? `Its volume \`${name}\` has the files of other software. Dump its data before you start the new service.`
+        : `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
       warning: 'action',
       harm: 'data',
     }));
@@ -60,7 +62,7 @@ export function withKeptNames(
 }
 
 /** The volumes of components in an exported project, each with the service of its name. File and block storage have none. */
-function volumesIn(project: string): ExportedPart[] {
+export function volumesIn(project: string): ExportedPart[] {
   const [services = '', volumes = ''] = project.split(/^volumes:$/m);
   return [...volumes.matchAll(/^ {2}"?([a-z][a-z0-9]*(?:-[a-z0-9]+)*)"?:/gm)].map(([, name = '']) => {
     const text = new RegExp(`^ {2}"?${name}"?:\\n(?: {4}.*\\n)*`, 'm').exec(services)?.[0] ?? '';
