@@ -35,6 +35,8 @@ for (const design of files.filter((file) => /^(\w+)(?:\/\1)?\.arch$/.test(file))
   record(`check ${design} --baseline ${baseline} --max-warnings 0`);
   solved.push(record(`solve ${design}`));
 }
+// The project has another `first.arch` than the examples.
+fs.cpSync(path.join(folder, 'project'), cwd, { recursive: true });
 const surface = JSON.parse(fs.readFileSync(path.join(folder, 'surface.json'), 'utf8'));
 for (const output of Object.keys(surface.fields)) record(OUTPUTS[output].join(' '));
 

@@ -45,13 +45,16 @@ beforeAll(async () => {
     const { results, baselines, solvedFields } = recordedResults(release);
     const folder = workspace(Object.fromEntries(Object.entries(baselines).map(([name, baseline]) => [name, JSON.stringify(baseline)])));
     for (const part of ['project', 'designs']) cpSync(path.join(recorded, part), folder.cwd, { recursive: true });
+    // The project has another `first.arch` than the examples.
+    const project = workspace();
+    for (const part of ['designs', 'project']) cpSync(path.join(recorded, part), project.cwd, { recursive: true });
     const solved: unknown[] = [];
     for (const [command, before] of Object.entries(results)) {
-      const { exit, json } = await run(command, folder);
+      const [, fields] = Object.entries(surface.fields).find(([name]) => OUTPUTS[name]?.join(' ') === command) ?? [];
+      const { exit, json } = await run(command, fields ? project : folder);
       const today = resultOf({ exit, json });
       for (const [subject, was] of Object.entries(before))
         if (today[subject] !== was) differences.push(`${release} | ${command} | ${subject} | ${was} -> ${today[subject] ?? 'absent'}`);
-      const [, fields] = Object.entries(surface.fields).find(([name]) => OUTPUTS[name]?.join(' ') === command) ?? [];
       if (fields) compareFields(`${release} | ${command}`, fields, fieldsOf(json));
       else if (command.startsWith('solve ')) solved.push(json);
     }
