@@ -1,4 +1,6 @@
 import type { Architecture, CallMode, CallOptions, CallStep, Flow, FlowStep, Span } from '../../model/index.js';
+import { retriesOf } from '../../catalogue/contracts/async-invocation.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { canonical, type Names } from './canonical.js';
 
 /** A call of a flow without its position in the order of the steps. */
@@ -28,8 +30,8 @@ interface Position {
   readonly transaction?: string;
 }
 
-/** The calls of a flow with translated names. Equal calls are merged into one that is made several times. */
-export function flatCalls({ steps }: Pick<Flow, 'steps'>, names: Names): FlatCall[] {
+/** The calls of a flow with translated names. Equal calls are merged into one that is made several times. With `design`, calls have their default retries. */
+export function flatCalls({ steps }: Pick<Flow, 'steps'>, names: Names, design?: Architecture): FlatCall[] {
   const calls = new Map<string, FlatCall>();
   const start: Position = { times: 1, when: null, isParallel: false };
   // A long chain is nested as deep as it is long, so the walk has its own stack.
@@ -42,7 +44,7 @@ export function flatCalls({ steps }: Pick<Flow, 'steps'>, names: Names): FlatCal
     const [step, position] = next;
     switch (step.step) {
       case 'call': {
-        const call = flatCall(step, position, names);
+        const call = flatCall(design ? withRetries(step, design) : step, position, names);
         const key = callText({ ...call, times: 1 });
         const equal = calls.get(key);
         calls.set(key, equal ? { ...equal, times: equal.times + call.times } : call);
@@ -66,6 +68,11 @@ export function flatCalls({ steps }: Pick<Flow, 'steps'>, names: Names): FlatCal
     }
   }
   return [...calls.values()];
+}
+
+function withRetries(call: CallStep, design: Architecture): CallStep {
+  const callee = componentAt(design, call.to);
+  return callee ? { ...call, options: { ...call.options, retries: retriesOf(call, componentAt(design, call.from), callee) } } : call;
 }
 
 function flatCall(

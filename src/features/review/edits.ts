@@ -132,7 +132,7 @@ function callEdits({ before, after, matching, label }: Sides): Edit[] {
   const { names } = matching;
   const all = [
     ...aligned(before.flows, after.flows, ({ name }) => name, matching.flows).flatMap(({ old, current, part }) =>
-      callEditsIn([part.name], old ? flatCalls(old, names) : [], current ? flatCalls(current, SAME_NAMES) : [], label),
+      callEditsIn([part.name], old ? flatCalls(old, names, before) : [], current ? flatCalls(current, SAME_NAMES, after) : [], label),
     ),
     ...callEditsIn([], plainConnections(before, names), plainConnections(after, SAME_NAMES), label),
   ];

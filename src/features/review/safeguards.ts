@@ -66,7 +66,7 @@ const REDUNDANCY = [
   safeguard('', 'health_check.interval health_check.failures', low, 'sends requests to a failed target for longer'),
   safeguard('', 'failover failover.detect failover.promote takeover election_timeout', low, 'is unavailable for longer after a failure'),
   safeguard('message_queue', 'session_timeout', low, 'notices a failed consumer later'),
-  safeguard('message_queue', 'visibility_timeout', high(30), 'delivers a slow message again sooner'),
+  safeguard('message_queue', 'visibility_timeout', high(), 'delivers a slow message again sooner'),
   safeguard('message_queue', 'max_poll_interval', high(300), 'delivers a slow batch again sooner'),
   safeguard('message_queue', 'consumer_timeout', high(1800), 'closes the channel of a slow consumer sooner'),
   safeguard('sql_database', 'promote', order('manual', 'automatic'), 'takes over only when a person promotes it'),

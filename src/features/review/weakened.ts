@@ -1,6 +1,7 @@
-import { isKind, parseQuantity, type Component, type Expectation, type Value } from '../../model/index.js';
+import { isKind, parseQuantity, type Architecture, type Component, type Expectation, type Value } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
-import { componentAt } from '../../catalogue/contracts/view.js';
+import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
+import { visibilityOf } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
 import { boundOf, isRecord, SAME_NAMES } from './canonical.js';
 import type { Edit } from './comparison.js';
 import type { Sides } from './edits.js';
@@ -23,9 +24,17 @@ export function weakenedBy(edit: Edit, sides: Sides): string[] {
   const [old, current] = [componentAt(sides.before, oldId), componentAt(sides.after, edit.name)];
   if (!old || !current) return [];
   const edited = new Set(edit.properties.map((each) => each.name.split('.')[0]));
-  const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && isWeaker(each, old, current)).map(({ effect }) => effect);
+  const [was, is] = [withVisibility(old, sides.before), withVisibility(current, sides.after)];
+  const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && isWeaker(each, was, is)).map(({ effect }) => effect);
   if (edited.has('when') && isKind(current, 'alert') && firesLater(old, current, sides)) effects.push('fires only in a worse outage');
   return [...new Set(effects)].map((effect) => `${name} ${effect}`);
+}
+
+/** The default `visibility_timeout` of a queue depends on its consumers. */
+function withVisibility(component: Component, design: Architecture): Component {
+  if (!isKind(component, 'message_queue')) return component;
+  const seconds = visibilityOf(viewOf<'message_queue'>(component), design);
+  return { ...component, properties: { ...component.properties, visibility_timeout: seconds } };
 }
 
 function isWeaker({ kinds, path: [name = '', field], strength }: Safeguard, before: Component, after: Component): boolean {

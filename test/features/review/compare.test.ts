@@ -36,6 +36,15 @@ describe('defences', () => {
     expect(texts(await compare(plain, guarded)).join()).not.toContain(effect);
   });
 
+  it.each([
+    ['engine: sqs', 'engine: sqs  visibility_timeout: 90s', 'again sooner'],
+    ['~> mail', '~> mail { retries: 0 }', 'fails at the first error'],
+  ])('are weakened below the defaults of AWS: %s, %s', async (find, replace, effect) => {
+    const text = `users u { rate: 1/s }  app_server api  message_queue jobs { engine: sqs }  function job { timeout: 60s }  function mail
+      flow f { u -> api ~> mail\n api -> jobs: publish\n jobs ~> job }`;
+    expect(texts(await change(find, replace, text)).join()).toContain(effect);
+  });
+
   it('include the priority of a flow', async () => {
     const { edits } = await change('flow buy {', 'flow buy { priority: low');
     expect(edits).toMatchObject([{ properties: [{ name: 'priority', before: 'normal', after: 'low' }] }]);

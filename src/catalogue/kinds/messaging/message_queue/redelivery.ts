@@ -65,10 +65,15 @@ function ackTimeoutOf(view: Queue, consumer: Component, architecture: Architectu
   if (!ackTimeout) return null;
   const written = view[ackTimeout.property];
   if (ackTimeout.seconds === undefined) return written ?? null;
-  if (ackTimeout.property === 'visibility_timeout') return written ?? safeVisibility(calleesOf(view, architecture));
+  if (ackTimeout.property === 'visibility_timeout') return visibilityOf(view, architecture);
   if (!isKind(consumer, 'function')) return written ?? ackTimeout.seconds;
   // Lambda polls partitions itself, and rejects a queue whose timeout is shorter than that of the function.
   return hasCompetingConsumers ? (written ?? Math.max(ackTimeout.seconds, viewOf<'function'>(consumer).timeout)) : null;
+}
+
+/** The visibility timeout of SQS, in seconds. */
+export function visibilityOf(view: Queue, architecture: Architecture): number {
+  return view.visibility_timeout ?? safeVisibility(calleesOf(view, architecture));
 }
 
 function calleesOf({ id }: Queue, architecture: Architecture): Component[] {
