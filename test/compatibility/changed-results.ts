@@ -10,6 +10,11 @@ interface ChangedResult {
 
 export const CHANGED_RESULTS: readonly ChangedResult[] = [
   {
+    reason: 'A smaller store can become the bottleneck of `report`, and `growth` is null for one without replicas',
+    step: 'Write the real `instance` of the store, and test `growth` for null in scripts',
+    differences: ['0.1 0.1-e3e60a75 0.2 | report first.arch | growth | object -> null'],
+  },
+  {
     reason: 'Jobs and dumps load their stores, and machines limit their speed',
     step: 'When a `makespan` fails, write the real `instance` or add `nodes`',
     differences: [

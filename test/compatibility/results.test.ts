@@ -12,8 +12,8 @@ import { fieldsOf, OUTPUTS, resultOf } from './surface.mjs';
 /** These verbs read only the files in their arguments and their imports, so releases with equal designs share one run. */
 const SHARED = /^(?:solve|simulate|report|diff|optimize|sweep|explain) /;
 
-/** The value of a metric, and a verdict. In every release they are null when they are not known, so a new null is a changed result. */
-const NULLABLE = /(?:(?:(?:metrics|flows\.\*|locations\.\*\.\*|whole)\.\w+|expectations\[\])\.value|\.(?:passed|holds))$/;
+/** The value of a metric, a verdict, and the table `growth`. They can be null in every release, so a new null is a changed result. */
+const NULLABLE = /(?:(?:(?:metrics|flows\.\*|locations\.\*\.\*|whole)\.\w+|expectations\[\])\.value|\.(?:passed|holds)|^growth)$/;
 
 const differences: string[] = [];
 const brokenFields: string[] = [];
@@ -32,6 +32,8 @@ async function run(command: string, { cwd, spandrel }: ReturnType<typeof workspa
 /** A field that was always null may have a value now. */
 function compareFields(start: string, recorded: Record<string, string>, today: Record<string, string>): void {
   for (const [field, before] of Object.entries(recorded)) {
+    // A table that became null is one difference.
+    if (!(field in today) && today[field.split('.')[0]!] === 'null') continue;
     const now = today[field] ?? 'absent';
     const added = now.split('|').filter((type) => !before.includes(type));
     if (added.length === 0 || (before === 'null' && field in today)) continue;
@@ -58,6 +60,10 @@ beforeAll(async () => {
       if (fields) compareFields(`${release} | ${command}`, fields, fieldsOf(json));
       else if (command.startsWith('solve ')) solved.push(json);
     }
+    // The bottleneck of the example has replicas, so its report has the table that the project's lacks.
+    const growth = Object.entries(surface.fields['report'] ?? {}).filter(([field]) => field.startsWith('growth'));
+    const { json: report } = await run('report first.arch --no-search', folder);
+    compareFields(`${release} | report of the example`, Object.fromEntries(growth), fieldsOf(report));
     // Many of these fields come only with a certain result, so only the metrics must still be there.
     const today = fieldsOf(solved);
     const promised = Object.entries(solvedFields).filter(([field]) => field in today || /\.metrics\.\w+$/.test(field));
