@@ -3,12 +3,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { filesBelow, fingerprint } from '../fresh.mjs';
 import { root, run, say, seconds, Stop } from '../say.mjs';
-import { recompressedGzip } from './zip.mjs';
 
 export const tgz = path.join(root, 'out', 'spandrel.tgz');
 const recordFile = `${tgz}.made-from`;
 
-const MAX_SIZE = 5 * 1024 * 1024;
+const MAX_SIZE = 10 * 1024 * 1024;
 /** Files that the package must contain. */
 const REQUIRED = [
   'package.json',
@@ -78,9 +77,7 @@ export async function ensureNpmPackage() {
       const [{ filename, files: packed }] = JSON.parse(output);
       record = { from: now, names: packed.map((file) => file.path) };
       fs.writeFileSync(path.join(folder, 'record'), JSON.stringify(record));
-      const made = path.join(folder, filename);
-      fs.writeFileSync(made, recompressedGzip(fs.readFileSync(made)));
-      fs.renameSync(made, tgz);
+      fs.renameSync(path.join(folder, filename), tgz);
       fs.renameSync(path.join(folder, 'record'), recordFile);
     }
     fs.rmSync(folder, { recursive: true });
@@ -89,4 +86,21 @@ export async function ensureNpmPackage() {
   }
   check(record.names);
   return record.names;
+}
+
+/** Packs the files of out/spandrel.tgz under another name, in a form that npm publishes. Returns the path of the new package. */
+export async function packForRegistry(name, destination = path.dirname(tgz)) {
+  const names = await ensureNpmPackage();
+  const stage = fs.mkdtempSync(path.join(destination, 'registry-'));
+  try {
+    for (const file of names) fs.cpSync(path.join(root, file), path.join(stage, file));
+    const manifest = { ...JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')), name };
+    for (const field of ['private', 'config', 'scripts', 'devDependencies', 'overrides']) delete manifest[field];
+    fs.writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+    const { code, output } = await run('npm', ['pack', stage, '--json', '--loglevel=error', `--pack-destination=${destination}`]);
+    if (code !== 0) throw new Stop(`npm could not make the package ${name}:\n${output}`);
+    return path.join(destination, JSON.parse(output)[0].filename);
+  } finally {
+    fs.rmSync(stage, { recursive: true });
+  }
 }

@@ -24,11 +24,11 @@ import { fanOutPlacements, withFanOut } from './fan-out.js';
 import { unlessScheduled } from '../aws-resources/scheduled-task.js';
 import { FunctionOrder } from './function-order.js';
 import { withoutUnusedHealthChecks } from '../aws-resources/health-path.js';
-import { cloudKindOf } from '../kinds/registry.js';
+import { cloudKindOf, phaseOf } from '../kinds/registry.js';
 import { withEntries } from './gateway-entries.js';
 import { KeptExtras } from './kept-extras.js';
 import { NetworkNeeds, inGivenNetwork } from './network-needs.js';
-import { PHASES, type PlannedResource, type PlanContext } from '../aws-resources/cloud-kind.js';
+import type { PlannedResource, PlanContext } from '../aws-resources/cloud-kind.js';
 import { firstIdOf, namesToKeep, zonesToKeep, matchPreviousExport, type MatchedComponents } from './stable-names.js';
 import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../aws-resources/previous-export.js';
 import { withTelemetry } from './telemetry.js';
@@ -50,6 +50,7 @@ import { RegionalTypes } from './regional-types.js';
 import { isEarlierSize, KeptSizes } from './kept-sizes.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { isSet } from '../contracts/stated.js';
+import { KeptBehaviour } from '../aws-resources/kept-behaviour.js';
 
 /**
  * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
@@ -60,11 +61,6 @@ export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVI
 }
 
 type Plans = { [B in NonNullable<PlannedResource> as B['as']]: B['plan'] };
-
-/** The phase of the plan in which a component is planned. */
-function phaseOf(component: Component): number {
-  return PHASES.indexOf(cloudKindOf(component)?.phase ?? 'resources');
-}
 
 class Planner {
   private readonly keys = new Keys();
@@ -183,6 +179,7 @@ class Planner {
         types: this.types.entries(),
         extras: this.extras.entries(),
         sizes: this.sizes.entries(),
+        behaviour: this.context.behaviour.entries(),
       },
       name: architecture.name,
       title: withVariant(architecture.title, architecture),
@@ -300,10 +297,9 @@ class Planner {
       const component = this.byId.get(id);
       return component && this.built.get(id) && this.sites.of(component).key === site.key ? (this.origins.get(id)?.key ?? null) : null;
     });
-    const origin = site.component ? (this.origins.get(site.component.id) ?? null) : null;
     return {
       key: site.key,
-      origin,
+      origin: site.component ? (this.origins.get(site.component.id) ?? null) : null,
       code: site.code,
       functionQuota: site.component ? viewOf<'region'>(site.component).concurrent_executions : FUNCTION_QUOTA,
       network: site.network,
@@ -444,6 +440,8 @@ class Planner {
         const spread = typeof zones === 'number' ? usedZones.slice(0, Math.max(1, zones)) : usedZones;
         return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
       },
+      behaviour: new KeptBehaviour(this.kept.behaviour ?? [], (component) => originOf(component).key, this.note),
+      design: this.design,
       newKey: (name) => this.keys.take(name),
       note: this.note,
       previous: (component, type) => {

@@ -41,6 +41,12 @@ export interface PreviousExport {
   readonly extras?: readonly string[];
   /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
   readonly sizes?: readonly string[];
+  /** The unwritten behaviour that the folder keeps, as `KEY.SETTING=VALUE`. For a folder without the list, it is read from the exported texts. */
+  readonly behaviour?: readonly string[];
+  /** The version of Spandrel, and a hash of the values that the design writes. They tell an upgrade from an edit. */
+  readonly written?: string;
+  /** The settings that changed without an edit of the design, as `COMPONENT: SENTENCE`. They stay until the user deletes them. */
+  readonly changes?: readonly string[];
   /** The Kubernetes namespace. It stays the same when the architecture is renamed. */
   readonly namespace?: string;
   /** The regions with a Kubernetes cluster. */
@@ -113,7 +119,7 @@ export function readPreviousExport(value: unknown): PreviousExport {
     .map(readRevision)
     .filter((revision) => revision.length > 0);
   const { home, project, system, unbuilt, environment, extras, sizes, networks, modules } = Object(value) as Record<string, unknown>;
-  const { namespace, clusters, lost } = Object(value) as Record<string, unknown>;
+  const { namespace, clusters, lost, behaviour, written } = Object(value) as Record<string, unknown>;
   return {
     project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
     ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),
@@ -135,6 +141,9 @@ export function readPreviousExport(value: unknown): PreviousExport {
     ...(Array.isArray(modules) && { modules: textsOf(value, 'modules', /^\w+:\w+(?:[=,](?:module\.)?[a-z]\w*)+$/) }),
     ...('types' in Object(value) && { types: textsOf(value, 'types', /^\w+@[\w.:-]+=[a-z\d.]{1,40}$/) }),
     ...(Array.isArray(sizes) && { sizes: textsOf(value, 'sizes', /^\w+=\w+$/) }),
+    ...(Array.isArray(behaviour) && { behaviour: textsOf(value, 'behaviour', /^\w+\.\w+=[\w.,-]+$/) }),
+    ...(typeof written === 'string' && { written }),
+    ...(entriesOf(value, 'changes').length > 0 && { changes: textsOf(value, 'changes', /^\P{Cc}+$/u) }),
     ...(Array.isArray(extras) && { extras: textsOf(value, 'extras', /^\w+=\w+$/) }),
   };
 }

@@ -129,11 +129,11 @@ export function textsIn(manifest: string | null): Map<string, string> {
   return new Map([...filesIn(parsed(manifest))].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
 }
 
-/** Version 0.1 stored neither texts nor names for Compose and Kubernetes. This adds the texts of the folder, which can have edits of a user. */
+/** Version 0.1 stored only digests. This adds the texts of the folder, which can have edits of a user. */
 export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
   const value = parsed(manifest);
   const entries = [...filesIn(value)];
-  if (keptOf(value) !== null || entries.every(([, { text }]) => text !== null)) return manifest;
+  if (entries.every(([, { text }]) => text !== null)) return manifest;
   const files = entries.map(([path, { sha256: hash, text }]) => ({
     path,
     sha256: hash,
@@ -153,6 +153,11 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
   const [before, after] = [filesIn(value), filesIn(next)];
   const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
   return isComplete ? manifestText({ ...sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after }) : manifest;
+}
+
+/** The files of the last complete export. */
+export function writtenFilesIn(manifest: string | null): ReadonlyMap<string, WrittenFile> {
+  return filesIn(parsed(manifest));
 }
 
 function keptOf(value: unknown): PreviousExport | null {
