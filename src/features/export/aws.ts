@@ -25,8 +25,7 @@ import { zoneNotes } from './account-zones.js';
 import { lastExportIn, withChanges } from './edits/upgrade.js';
 
 export interface AwsExport {
-  /** Absent without files. */
-  readonly plan?: Plan;
+  readonly plan: Plan;
   /** The `printedPart` of the plan of another design for the same folder. */
   readonly planOf?: (other: Architecture) => object;
   readonly files: readonly ExportFile[];
@@ -56,7 +55,13 @@ export function awsExport(
     const reason = resources.unbuilt ? 'is left to build' : 'has a counterpart';
     const note = { component: resources.name, message: `No component ${reason} on AWS, so nothing is exported.` };
     // The files of the last export stay in the folder, so its names stay too.
-    return { files: [], ...notesOf([...resources.notes, note]), losses: [], kept: earlier.project === null ? null : earlier };
+    return {
+      plan: resources,
+      files: [],
+      ...notesOf([...resources.notes, note]),
+      losses: [],
+      kept: earlier.project === null ? null : earlier,
+    };
   }
   const division = tool === 'cdk' ? divide(resources, earlier) : null;
   const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources), ...vpcLinkNotes(resources)] : [];

@@ -59,7 +59,9 @@ test.each(SUBJECTS)('%s { %s }', async (kind, variant, lines) => {
         if (coverage === 'program') return isProgram || property === 'client_side_encryption';
         if (coverage === 'operator')
           return target === 'monitoring' || (text === '' && !['load_balancer', 'api_gateway', 'waf'].includes(kind));
-        return refusalsOf(found).some(({ message, isBlocking }) => isBlocking && message.startsWith(`\`x\`: \`${property}`));
+        return refusalsOf(found).some(
+          ({ message, isBlocking }) => isBlocking && message.startsWith('`x`: ') && message.includes(`\`${property}`),
+        );
       };
       if (!isRight()) wrong.push(`${line} in ${target}: ${JSON.stringify(found[0]?.coverage)}`);
     }

@@ -41,6 +41,8 @@ test.each([
   ['load_balancer x { rate_limit: 5/min per client }  flow f { u -> x -> app }', '10 requests in 60 s'],
   ['waf x { rate_limit: 9/s }  load_balancer b { rate_limit: 90/s }  flow f { u -> x -> b -> app }', '5400 requests in 60 s'],
   ['waf x  load_balancer b { layer: l4 }  flow f { u -> x -> b -> app }', 'cannot check the requests of `b`'],
+  ['waf x  cdn c  load_balancer b  flow f { u -> x -> c -> b -> app }', 'the origin `b` is public'],
+  ['waf x { existing: on }  load_balancer b  flow f { u -> x -> b -> app }', 'Attach its web ACL'],
   ['waf x  api_gateway g  function fn  flow f { u -> x -> g -> fn }', 'cannot check the requests of `g`'],
   ['waf x { public: off }  load_balancer b { public: on }  flow f { u -> x -> b -> app }', 'the public `b`'],
   ['api_gateway x { public: off  authentication: oidc }  flow f { u -> x -> app }', 'only one authorizer'],
@@ -55,12 +57,34 @@ test.each([
 });
 
 test.each([
-  'waf x { rate_limit: 9/s per client }  cdn c  load_balancer b  flow f { u -> x -> c -> b -> app }',
+  'waf x { rate_limit: 9/s per client }  cdn c  waf w  load_balancer b { rate_limit: 90/s }  flow f { u -> x -> c -> w -> b -> app }',
   'waf x { rate_limit: 9/s per client }  api_gateway g  flow f { u -> x -> g -> app }',
   'load_balancer b { tls: reencrypt }  app_server x { encryption: both }  flow f { u -> b -> x }',
   'kind small extends function { concurrency_limit: 3 }  small x  app -> x',
 ])('AWS has %s', async (text) => {
   expect((await exported(text)).refusals).toEqual([]);
+});
+
+test.each([
+  ['waf x  system s { api_gateway g  function fn }  u -> x -> g -> fn', 1],
+  ['waf x  system s { load_balancer b  app_server app }  u -> x -> b -> app', 0],
+  ['sql_database db  system s { backup x { of: [db]  immutable: on } }', 1],
+  ['sql_database db  backup x { of: [db]  immutable: on }  system s { function fn }', 0],
+])('one system of %s lacks %i', async (text, count) => {
+  const { consequences } = exportDesign(
+    { architecture: await design(`users u  ${text}`) },
+    { target: 'terraform', previous: null, system: 's' },
+  );
+  expect(consequences!.filter(({ about }) => about === 'protection')).toHaveLength(count);
+});
+
+test('the copies of an immutable backup are locked', async () => {
+  const text =
+    'region a "eu-west-1" { sql_database db }  region b "us-east-1"  backup x { of: [db]  keep: 35d  copy_to: b  immutable: on }';
+  expect((await exported(text)).files.map((each) => each.text).join()).toMatch(
+    /aws_backup_vault\.x_copies\.name\s+min_retention_days = 35/,
+  );
+  expect((await exported(text, 'cdk')).file('lib/stacks.ts')).toContain('lockDays: [35]');
 });
 
 test('protections of programs and of existing components are named', async () => {

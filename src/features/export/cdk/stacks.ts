@@ -179,10 +179,13 @@ export function stacksFile(scope: Scope): ExportFile {
   if (copies.size > 0) imports.push("import { CopiesStack } from './copies-stack';");
   for (const [code, keys] of copies) {
     const vaults = keys.map((key) => copiesName(key, 'config'));
+    const backups = plan.regions.flatMap(({ managed }) => managed.filter((each) => each.is === 'backup'));
+    const lockDays = keys.map((key) => backups.find(({ origin, lock }) => origin.key === key && lock)?.keepDays ?? 0);
     lines.push(
       `  new CopiesStack(scope, prefix + '-copies-${code}', {`,
       `    ...target(${quote(code)}),`,
       `    vaults: ${printCode({ is: 'array', items: vaults }, 2, '    vaults: '.length, 1)},`,
+      ...(lockDays.some((days) => days > 0) ? [`    lockDays: [${lockDays.join(', ')}],`] : []),
       '    terminationProtection: config.deletionProtection,',
       '  });',
     );

@@ -13,10 +13,10 @@ import { unusedValues, type UnusedValues } from './unused-values.js';
 
 /** Adds the consequences of an export and the values that it does not use, also to its README. It can simulate for some seconds. */
 export function withDifferences(design: Architecture, { target, exported, plan, protects, outputOf }: Draft): Exported {
-  if (exported.files.length === 0) return exported;
+  const protections = protects ? protectionsOf(design, protects) : [];
+  if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
   const judged = plan && asDeployed(design, plan);
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
-  const protections = protects ? protectionsOf(design, protects) : [];
   const consequences = byHarm([
     ...refusalsOf(protections),
     ...broken.map(({ component, message, harm = 'outage' }): Consequence => ({

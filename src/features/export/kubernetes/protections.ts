@@ -24,7 +24,11 @@ export function protectsInClusters(design: Architecture, sites: readonly Site[])
     const isBypassed = (isProxy(component) && !isKind(component, 'cdn')) || isKind(component, 'backup');
     if (!isBypassed && !running.some(({ id }) => id === component.id)) return 'operator';
     if (name === 'private' || name === 'ingestion_limit') return 'export';
-    if (isBypassed) return refused(protection, 'the cluster has no object for the component');
+    if (isBypassed)
+      return refused(
+        protection,
+        `the cluster has no object for the component${isProxy(component) ? '. Requests reach its targets without a check' : ''}`,
+      );
     if (name === 'at_rest') return atRest(protection, component, sites);
     if (name !== 'in_transit') return refused(protection, 'its objects in Kubernetes have no such setting');
     const runner = engineOfComponent(component)?.kubernetes;
@@ -55,7 +59,10 @@ function inEntry(protection: Protection, { layer, authentication, isBypassed }: 
     return isEncryption && tls === 'passthrough' ? 'export' : refused(protection, 'a LoadBalancer Service only forwards connections');
   if (name === 'authentication' && authentication !== null)
     return isBypassed
-      ? { refusal: '`authentication` applies only to users: its callers in the cluster use the Services behind it.' }
+      ? {
+          refusal:
+            '`authentication` can be bypassed. The programs and entry points that call it reach the Services behind it without a check, also with requests from the internet.',
+        }
       : 'export';
   if (name === 'tls' && tls !== 'terminate') return refused(protection, 'its Gateway ends TLS, and forwards plain text');
   return isEncryption ? 'export' : refused(protection, 'it depends on the implementation of the Gateway. Add a policy of yours');

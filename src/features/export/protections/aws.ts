@@ -3,11 +3,12 @@ import { runsElsewhere } from '../../../catalogue/aws-plan/aws-part.js';
 import { resourcesIn, type Resource } from '../../../catalogue/aws-plan/deployed/resources.js';
 import { withPlacedFirewalls } from '../../../catalogue/aws-plan/firewall-places.js';
 import { withEntries } from '../../../catalogue/aws-plan/gateway-entries.js';
-import { trafficOf } from '../../../catalogue/aws-plan/traffic.js';
+import { trafficOf, type Traffic } from '../../../catalogue/aws-plan/traffic.js';
 import type { GatewayPlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { BalancerPlan, FirewallPlan, Plan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
-import { isKind, type Architecture } from '../../../model/index.js';
+import { isKind, systemsOf, type Architecture } from '../../../model/index.js';
 import { isProxy, refused, type Coverage, type Protection, type Protects } from './stated.js';
 
 /** True for a built protection. With false, a note of the plan has the reason. */
@@ -17,13 +18,16 @@ export function protectsOnAws(design: Architecture, plan: Plan): Protects {
   const unbuilt = new Set(plan.unbuilt?.map(({ component }) => component));
   const find = (protection: Protection): Finding => {
     const { component, name } = protection;
-    if (unbuilt.has(component.id) || runsElsewhere(component)) return 'operator';
+    if (runsElsewhere(component)) return 'operator';
     if (isKind(component, 'waf')) return inFirewall(protection, design, plan);
+    if (unbuilt.has(component.id)) return 'operator';
     const resource = resourcesIn(plan).get(component.id);
     if (resource) return inResource(protection, resource, plan);
     if (isKind(component, 'otel_collector') || isKind(component, 'log_shipper'))
       return name === 'private' || refused(protection, 'it runs as a sidecar, and sends to the address that you give it');
-    if (!isProxy(component) && !isKind(component, 'backup')) return 'operator';
+    // Each system builds its own part of a shared backup.
+    const isShared = plan.system !== undefined && systemsOf(design, component.id).length === 0;
+    if (isShared || (!isProxy(component) && !isKind(component, 'backup'))) return 'operator';
     return name === 'private' || refused(protection, 'the export leaves the component out');
   };
   return (protection) => {
@@ -72,6 +76,7 @@ function inGateway(protection: Protection, { authorization, routes, throttle }: 
   if (name === 'private') return authorization?.by === 'iam';
   if (name === 'authentication') return authorization !== null && authorization.by !== 'iam';
   if (name === 'authorization' && authorization?.by === 'function') return 'program';
+  if (name === 'authorization' && authorization?.by === 'iam') return refused(protection, 'its routes use IAM, which has no scopes');
   if (name === 'authorization')
     return (
       (authorization?.by === 'tokens' && authorization.needsScope === true) ||
@@ -97,7 +102,7 @@ function inService(protection: Protection, { origin, machine, discoverable }: Se
     : 'program';
 }
 
-/** A WAF is a part of each component behind it. */
+/** A WAF is a part of each component behind it, in whichever system that is. */
 function inFirewall(protection: Protection, design: Architecture, plan: Plan): Finding {
   const { name, component } = protection;
   const { architecture, traffic } = withEntries(design, trafficOf(design));
@@ -113,6 +118,9 @@ function inFirewall(protection: Protection, design: Architecture, plan: Plan): F
         (target?.is === 'balancer' ? hasTls(target) : target?.is === 'cdn' || target?.is === 'gateway') ||
         refused(protection, `\`${id}\` gets plain text`)
       );
+    if (isExisting(design, component)) return refused(protection, `it exists already. Attach its web ACL to \`${id}\` yourself`);
+    const bypass = target?.is === 'cdn' && name !== 'at_rest' && bypassOf(protection, id, traffic, plan);
+    if (bypass) return bypass;
     const firewall = target && 'firewall' in target ? target.firewall : null;
     if (!firewall?.managedRules)
       return refused(protection, `AWS WAF cannot check the requests of \`${id}\`. It needs a public \`cdn\` or a load balancer on layer 7`);
@@ -123,6 +131,22 @@ function inFirewall(protection: Protection, design: Architecture, plan: Plan): F
     return inRateRule(protection, firewall) || refused(protection, `\`${id}\` cannot tell clients apart`);
   };
   return targets.length > 0 || name === 'private' ? worstOf(targets.map(inTarget)) : refused(protection, 'no component is behind it');
+}
+
+/** The origins of CloudFront are public, also those that the design reaches only through the CDN. */
+function bypassOf({ name, text }: Protection, cdn: string, { fetches, edges }: Traffic, plan: Plan): Coverage | null {
+  const isOpen = (id: string): boolean => {
+    const origin = resourcesIn(plan).get(id);
+    const firewall = origin?.is === 'balancer' ? origin.firewall : null;
+    const isDirect = edges.some(({ from, to, calls }) => from === null && to === id && calls.some(({ way }) => !way.includes(cdn)));
+    return isPublic(origin) && !isDirect && !(name === 'firewall' ? firewall?.managedRules : firewall?.rate);
+  };
+  const open = fetches.get(cdn)?.find(isOpen);
+  const own = name === 'firewall' ? 'a `waf`' : 'a total `rate_limit`';
+  if (open === undefined) return null;
+  return {
+    refusal: `${text} can be bypassed, because the origin \`${open}\` is public. Restrict it to CloudFront, or give a load balancer ${own} of its own.`,
+  };
 }
 
 function worstOf(findings: readonly Finding[]): Finding {

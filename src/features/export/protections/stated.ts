@@ -91,6 +91,7 @@ function stated(component: Component, name: ProtectionName, { property = name, v
 
 function textOf(name: ProtectionName, property: string, value: Value): string {
   if (property === 'encryption') return `\`encryption\` ${name.replace('_', ' ')}`;
+  if (name === 'firewall') return 'The filter (`mode: block`)';
   if (value === false) return `\`${property}: off\``;
   return typeof value === 'string' ? `\`${property}: ${value}\`` : `\`${property}\``;
 }

@@ -1,4 +1,4 @@
-import { RemovalPolicy, Stack, type StackProps } from 'aws-cdk-lib';
+import { Duration, RemovalPolicy, Stack, type StackProps } from 'aws-cdk-lib';
 import * as backup from 'aws-cdk-lib/aws-backup';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import type { Construct } from 'constructs';
@@ -6,6 +6,8 @@ import type { Construct } from 'constructs';
 export interface CopiesStackProps extends StackProps {
   /** Names of the backup vaults. */
   readonly vaults: string[];
+  /** For each vault, the days in which no copy can be deleted; 0 for no lock. */
+  readonly lockDays?: number[];
 }
 
 /** Backup vaults in another region, for copies of backups. */
@@ -17,10 +19,12 @@ export class CopiesStack extends Stack {
       enableKeyRotation: true,
       removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
     });
-    for (const backupVaultName of props.vaults) {
+    for (const [index, backupVaultName] of props.vaults.entries()) {
+      const days = props.lockDays?.[index] ?? 0;
       new backup.BackupVault(this, backupVaultName, {
         backupVaultName,
         encryptionKey,
+        ...(days > 0 && { lockConfiguration: { minRetention: Duration.days(days) } }),
         removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
       });
     }

@@ -92,7 +92,7 @@ function retention({ keepDays }: BackupPlan): Body {
 }
 
 /** A vault in another region, with its own KMS key. The argument `region` makes a second provider unnecessary. */
-function printCopies(scope: Scope, { origin }: BackupPlan, code: string): void {
+function printCopies(scope: Scope, { origin, lock, keepDays }: BackupPlan, code: string): void {
   const label = scope.partLabel(origin.key, 'copies');
   scope.resource(FILE, 'aws_kms_key', label, [
     ['region', code],
@@ -113,6 +113,12 @@ function printCopies(scope: Scope, { origin }: BackupPlan, code: string): void {
     null,
     ['tags', scope.tags(origin)],
   ]);
+  if (lock)
+    scope.resource(FILE, 'aws_backup_vault_lock_configuration', label, [
+      ['region', code],
+      ['backup_vault_name', ref(`aws_backup_vault.${label}.name`)],
+      ['min_retention_days', keepDays],
+    ]);
 }
 
 function printRole(scope: Scope, region: RegionPlan, { origin, of }: BackupPlan): void {
