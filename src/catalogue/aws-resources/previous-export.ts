@@ -51,7 +51,7 @@ export interface PreviousExport {
   readonly namespace?: string;
   /** The regions with a Kubernetes cluster. */
   readonly clusters?: readonly string[];
-  /** The Kubernetes objects of each loss that the user has not accepted. The oldest is first. */
+  /** The Kubernetes objects, or the Compose volume, of each loss that the user has not accepted. The oldest is first. */
   readonly lost?: readonly string[];
 }
 

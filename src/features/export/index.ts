@@ -1,7 +1,7 @@
 /** Exports of a design to other tools: files made from the AWS plan, or from the design itself. */
 import { variantOf, type Architecture, type Variant } from '../../model/index.js';
 import { ExportRefused } from './export-lock.js';
-import { otherSystem } from './manifest.js';
+import { keptIn, otherSystem } from './manifest.js';
 import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
 import { composeFiles } from './compose/index.js';
 import type { ExportFile } from './files.js';
@@ -12,6 +12,7 @@ import { collisions, isSafePath } from './paths.js';
 import { awsExport, type AwsExport } from './aws.js';
 import type { Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
 import type { Decisions } from './edits/assessment.js';
+import { withChanges } from './edits/upgrade.js';
 import type { DataLoss } from './edits/losses.js';
 import { protectsTools } from './monitoring/protections.js';
 import { protectsOnAws } from './protections/aws.js';
@@ -101,7 +102,21 @@ export function draftOf(
   // The kept names have a hash of all properties.
   const outputOf = (other: Architecture): string =>
     JSON.stringify(planOf ? planOf(other) : { ...filesFor(other, target, previous, decisions), kept: null });
-  return { target, protects, exported: { ...variantOf(architecture), files, notes, warnings, losses, kept }, plan, outputOf };
+  const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept };
+  const hasContainers = target === 'kubernetes' || target === 'compose';
+  return { target, protects, exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built, plan, outputOf };
+}
+
+function withUpgrade(architecture: Architecture, built: Exported, previous: string | null, decisions: Decisions): Exported {
+  const { files, kept } = built;
+  if (kept === null) return built;
+  const { notes, ...upgraded } = withChanges(architecture, { files, kept }, previous, keptIn(previous), decisions);
+  return {
+    ...built,
+    ...upgraded,
+    notes: [...built.notes, ...notes.map(({ component, message }) => `${component}: ${message}`)],
+    warnings: [...built.warnings, ...notes.filter(({ warning }) => warning)],
+  };
 }
 
 function filesFor(
@@ -113,7 +128,7 @@ function filesFor(
 ): Pick<Exported, 'files' | 'notes'> & Partial<AwsExport> & { readonly protects?: Protects } {
   switch (target) {
     case 'compose':
-      return composeFiles(architecture, previous);
+      return composeFiles(architecture, previous, decisions);
     case 'kubernetes':
       return kubernetesFiles(architecture, previous, decisions);
     case 'monitoring':

@@ -215,8 +215,12 @@ describe.each(['0.1-e3e60a75', '0.2'])('A folder of version %s', (version) => {
     const into = folder('compose', read('compose/.spandrel.json'));
     for (const text of [renamed, renamed.replaceAll('new_', 'third_')])
       expect((await into(text)).text('docker-compose.yml')).toContain('- store:/var');
-    expect((await into('sql_database third_store { engine: mysql }')).warned).toContain('`store` has the files of other software');
-    expect((await into('app_server api')).warned).toContain('third_store: No service mounts its volume `store`');
+    expect((await into('sql_database third_store { engine: mysql }')).losses[0]?.message).toContain('has the files of other software');
+    expect((await into('app_server api')).losses).toMatchObject([
+      { component: 'third_store', message: expect.stringContaining('No service') },
+    ]);
+    expect((await into('app_server api')).lost).toEqual(['store']);
+    expect((await into('app_server api', { acceptLoss: ['store'] })).lost).toEqual([]);
   });
 });
 
@@ -236,4 +240,17 @@ test('A folder of version 0.1 keeps the single pod of a store, until its entry i
   expect((await withoutExtras(second)(text)).lost).toEqual(['sales']);
   texts.set('orders.yaml', read('orders.yaml').replace(/image: .*/, 'image: minio/minio:latest'));
   expect((await folder('kubernetes', withTexts(manifest, texts))('object_storage orders')).lost).toEqual([]);
+});
+
+test('An upgrade warns of changed settings with both values, and of an Ingress that loses its access', async () => {
+  const { files, kept } = await folder()(SLOW.replace(/liveness.*\n.*/, ''));
+  const earlier = files.map((file) => ({
+    ...file,
+    text: file.text.replace('gateway.networking.k8s.io/v1\nkind: Gateway', 'networking.k8s.io/v1\nkind: Ingress'),
+  }));
+  const into = folder('kubernetes', reconcile(earlier, null, new Map(), { kept: { ...kept!, written: '0.0.1 0' } }).manifest.text);
+  const { warned } = await into(SLOW);
+  expect(warned).toMatch(/api: `Deployment\/api` changes .*maxSurge` from `25%` to 1.*livenessProbe.periodSeconds` from 10 to 30/);
+  expect(warned).toContain('kubectl label namespace ingress-nginx spandrel/gateway=true');
+  expect((await into(SLOW.replace('30s', '20s'))).warned).toBe('');
 });

@@ -90,7 +90,7 @@ describe('export', () => {
     expect((await spandrel('export terraform a.arch -o tf')).err).toMatch(/warning: b: It keeps 1000 GiB.*\n.*--not-deployed b\n/);
     const misspelt = await spandrel('export terraform a.arch -o tf --not-deployed b,c');
     expect(misspelt).toMatchObject({ exit: 64, err: expect.stringContaining('has a component c') as string });
-    expect((await spandrel('export compose a.arch -o tf --not-deployed b')).exit).toBe(64);
+    expect((await spandrel('export k6 a.arch -o tf --not-deployed b')).exit).toBe(64);
     expect((await spandrel('export terraform a.arch -o tf --not-deployed b')).err).not.toContain('warning');
     expect(readFileSync(path.join(cwd, 'tf', 'storage.tf'), 'utf8')).toMatch(/ size += 100\n/);
   });

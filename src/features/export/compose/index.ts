@@ -6,6 +6,7 @@ import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
+import type { Decisions } from '../edits/assessment.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { table } from '../markdown.js';
@@ -36,8 +37,8 @@ const PORTS_PER_ENVIRONMENT = 100;
 const NOT_RUNNING = ['place', 'source', 'fact'];
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
-export function composeFiles(architecture: Architecture, previous: string | null): ComposeExport {
-  return withKeptNames(architecture, previous, (names) => projectFiles(architecture, previous, names));
+export function composeFiles(architecture: Architecture, previous: string | null, decisions: Decisions = {}): ComposeExport {
+  return withKeptNames(architecture, previous, decisions, (names) => projectFiles(architecture, previous, names));
 }
 
 function projectFiles(architecture: Architecture, previous: string | null, { projectName, hosts }: ComposeNames): ComposeExport {

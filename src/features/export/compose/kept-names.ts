@@ -3,6 +3,8 @@ import type { Architecture } from '../../../model/index.js';
 import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
 import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
 import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { Decisions } from '../edits/assessment.js';
+import type { DataLoss } from '../edits/losses.js';
 import { deploymentName } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { hostNames, type ExportedPart } from '../host-names.js';
@@ -21,14 +23,16 @@ export interface ComposeExport {
   readonly files: ExportFile[];
   readonly notes: string[];
   readonly warnings?: PlanNote[];
+  readonly losses?: DataLoss[];
   readonly kept?: PreviousExport;
   readonly protects?: Protects;
 }
 
-/** Builds a project with the names of the last export, and warns of the volumes that it no longer reads. */
+/** Builds a project with the names of the last export, and reports the volumes that it no longer reads. */
 export function withKeptNames(
   architecture: Architecture,
   manifest: string | null,
+  { acceptLoss = [], notDeployed = [] }: Decisions,
   build: (names: ComposeNames) => ComposeExport,
 ): ComposeExport {
   const text = textsIn(manifest).get(PROJECT_FILE) ?? '';
@@ -42,22 +46,24 @@ export function withKeptNames(
   });
   const built = build({ projectName, hosts: names });
   const mounted = new Map(volumesOf(built).map(({ name, type }) => [name, type]));
-  const left = before
-    .filter(({ name, type }) => mounted.get(name) !== type)
-    .map(({ name }): PlanNote => ({
-      component: previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name),
-      message: mounted.has(name)
-        ? `Its volume \`${name}\` has the files of other software. Dump its data before you start the new service.`
-        : `No service mounts its volume \`${name}\` any more. The data stays there until you remove the volume.`,
-      warning: 'action',
-      harm: 'data',
-    }));
-  const edits = [...left, ...renamed];
+  const idOf = (name: string): string => previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name);
+  const open = (keptIn(manifest).lost ?? []).map((entry) => entry.split(' ')).map(([name = '', type = '']) => ({ name, type }));
+  const lost = [...open, ...before].filter(
+    ({ name, type }) => mounted.get(name) !== type && ![...acceptLoss, ...notDeployed].includes(idOf(name)),
+  );
   return {
     ...built,
-    notes: [...edits.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
-    warnings: [...edits.filter(({ warning }) => warning), ...(built.warnings ?? [])],
-    kept: { ...(built.kept ?? NO_PREVIOUS_EXPORT), components },
+    notes: [...renamed.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
+    warnings: [...renamed.filter(({ warning }) => warning), ...(built.warnings ?? [])],
+    losses: [...new Set(lost.map(({ name }) => name))].map((name) => ({
+      component: idOf(name),
+      message: mounted.has(name)
+        ? `Its volume \`${name}\` has the files of other software.`
+        : `No service mounts its volume \`${name}\` any more.`,
+      protection: 'The files stay until you remove the volume.',
+      migration: 'Dump the data before you start the new services. To rename stores, change one name in each export.',
+    })),
+    kept: { ...(built.kept ?? NO_PREVIOUS_EXPORT), components, lost: lost.map(({ name, type }) => `${name} ${type}`) },
   };
 }
 

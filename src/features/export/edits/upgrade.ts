@@ -50,7 +50,8 @@ export function withChanges(
   { notDeployed = [] }: Decisions,
 ): Upgraded & { readonly notes: readonly PlanNote[] } {
   const written = stampOf(design);
-  const isExpected = last.project === null || isOnlyEdited(last.written, written) || (last.written === written && notDeployed.length > 0);
+  const isFirstOnAws = last.project === null && exported.kept.project !== null;
+  const isExpected = isFirstOnAws || isOnlyEdited(last.written, written) || (last.written === written && notDeployed.length > 0);
   const found = isExpected
     ? []
     : changeNotes(design.name, exported, manifest, last).filter(({ component }) => !notDeployed.includes(component));

@@ -8,6 +8,7 @@ import type { DataLoss } from '../edits/losses.js';
 import { ExportRefused } from '../export-lock.js';
 import type { EarlierFolder } from './earlier-folder.js';
 import { isRelease, type Applied } from './inventory.js';
+import { ACCESS } from './policies.js';
 
 /** The types with data. */
 const STORES: ReadonlyMap<string, string> = new Map([
@@ -122,9 +123,12 @@ function deletionOf(component: string, objects: readonly Applied[], place: strin
     ),
   ];
   const isStore = objects.some(hasData);
+  const cutOver = objects.some(({ type }) => type === 'ingress.networking.k8s.io')
+    ? `A Gateway with another address replaces its Ingress, which the new network policies block. Before you apply, run \`kubectl label namespace ingress-nginx ${ACCESS.gateway}=true\`. Then move your DNS records. `
+    : '';
   return {
     component,
-    message: `${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export remain${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
+    message: `${cutOver}${isStore ? 'The loss of its data is accepted. ' : ''}Objects of an earlier export remain${place}. After the apply, when nothing uses them, run ${commands.map((each) => `\`${each}\``).join(' and ')}.`,
     warning: 'action',
     ...(isStore && { harm: 'data' }),
   };

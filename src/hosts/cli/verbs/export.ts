@@ -16,8 +16,8 @@ import { blockingOf } from '../../../features/export/differences/consequence.js'
 /** `spandrel export TARGET FILE -o DIR`: writes an export to a folder. Nothing is written when one of its files is in conflict. */
 export async function exportTo(target: string, file: string, options: ExportOptions, host: Host, terminal: Terminal): Promise<number> {
   requireTarget(target);
-  if ((options.notDeployed ?? options.acceptLoss) && target !== 'terraform' && target !== 'cdk' && target !== 'kubernetes')
-    throw new CommandError('--not-deployed and --accept-loss apply only to terraform, cdk and kubernetes');
+  if ((options.notDeployed ?? options.acceptLoss) && !['terraform', 'cdk', 'kubernetes', 'compose'].includes(target))
+    throw new CommandError('--not-deployed and --accept-loss apply only to terraform, cdk, kubernetes and compose');
   if (options.strict && (isNotation(target) || target === 'k6'))
     throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);

@@ -2,9 +2,10 @@
 import type { PreviousComponent } from '../../../../catalogue/aws-resources/previous-export.js';
 import type { ExportFile } from '../../files.js';
 import { bracketsOf, textOf, unquoted, type Group, type Node } from './brackets.js';
+import { isYaml, yamlResources } from './yaml-resources.js';
 import { pascal } from '../../cdk/scope.js';
 
-/** A resource or module of Terraform, or a construct of the CDK. */
+/** A resource or module of Terraform, a construct of the CDK, an object of Kubernetes or a service of Compose. */
 export interface Resource {
   readonly file: string;
   readonly type: string;
@@ -17,10 +18,15 @@ export interface Resource {
 }
 
 export function hasResources(path: string): boolean {
-  return /\.tf$|^lib\/.*\.ts$/.test(path);
+  return /\.tf$|^lib\/.*\.ts$/.test(path) || isYaml(path);
 }
 
 export function resourcesOf({ path, text }: ExportFile, components: readonly PreviousComponent[]): Resource[] {
+  if (isYaml(path))
+    return yamlResources(path, text).map(({ address, name, settings }) => {
+      const owner = ownerOf(name.replace(/\W/g, '_'), undefined, components);
+      return { file: path, type: 'yaml', name: address, owner, settings };
+    });
   const found: Resource[] = [];
   const constants = new Map<Node | undefined, Resource>();
   let owner: PreviousComponent | undefined;
