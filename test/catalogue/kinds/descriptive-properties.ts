@@ -112,6 +112,7 @@ const WITHOUT_FINDING: Readonly<Record<string, string>> = {
   'key_value_store.dynamodb.managed': MANAGED,
   'block_storage.disk_size': 'it changes the time of a rebuild',
   'message_queue.redis.zones': 'a standby in another zone survives the failure of a zone',
+  'message_queue.sqs.dead_letter': EXPORTED,
   'message_queue.batch': 'it limits the wait of `linger`',
   'message_queue.storage': 'it limits a large backlog',
   'search_engine.documents': 'a dataset overrules it',

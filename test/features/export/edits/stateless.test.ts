@@ -30,14 +30,11 @@ describe('a route and an event source before the existing ones', async () => {
   });
 });
 
+/** With `simple` routing, the name has a record for only one of its two targets. */
+const NO_RECORD: [string, string] = ['names', 'No record points to `spare`'];
+
 test.each<[string, [component: string, text: string][]]>([
-  [
-    'edit 11',
-    [
-      ['front', 'has one target'],
-      ['front', 'replaces the load balancer'],
-    ],
-  ],
+  ['edit 11', [['front', 'has one target'], NO_RECORD, ['front', 'replaces the load balancer']]],
   [
     'edit 4',
     [
@@ -47,23 +44,10 @@ test.each<[string, [component: string, text: string][]]>([
       ['names', 'different routing policies'],
     ],
   ],
-  [
-    'edit 6',
-    [
-      ['web', 'replace the ECS service'],
-      ['api', 'replace the ECS service'],
-    ],
-  ],
-  [
-    'edit 1',
-    [
-      ['front', 'only clients in the network'],
-      ['front', 'replaces the load balancer'],
-      ['inner', 'loses a zone'],
-    ],
-  ],
-  ['region with a zone more', []],
-  ['tags', []],
+  ['edit 6', [NO_RECORD, ['web', 'replace the ECS service'], ['api', 'replace the ECS service']]],
+  ['edit 1', [['front', 'only clients in the network'], NO_RECORD, ['front', 'replaces the load balancer'], ['inner', 'loses a zone']]],
+  ['region with a zone more', [NO_RECORD]],
+  ['tags', [NO_RECORD]],
 ])('%s has a warning for each setting that one deployment cannot change', async (name, expected) => {
   const { warnings } = exportArchitecture(await design(STATELESS_EDITS.get(name)!), 'terraform', manifestOf(first.terraform));
   expect(warnings).toMatchObject(expected.map(([component, text]) => ({ component, message: expect.stringContaining(text) })));
