@@ -29,7 +29,7 @@ if (has(TERRAFORM)) {
     expect(all('aws_lambda_event_source_mapping')).toMatchObject(
       ['kafka://dead_letters', arn].map((destination) => ({
         bisect_batch_on_function_error: true,
-        maximum_retry_attempts: 9999,
+        maximum_retry_attempts: 10,
         destination_config: [{ on_failure: [{ destination_arn: destination }] }],
       })),
     );
@@ -60,7 +60,7 @@ test('the CDK authenticates each route, isolates failing records, shares the Key
   expect(all(/EventSourceMapping/)).toMatchObject(
     [{}, { Destination: 'kafka://dead_letters' }].map((OnFailure) => ({
       BisectBatchOnFunctionError: true,
-      MaximumRetryAttempts: 9999,
+      MaximumRetryAttempts: 10,
       DestinationConfig: { OnFailure },
     })),
   );
