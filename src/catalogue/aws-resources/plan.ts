@@ -78,6 +78,8 @@ export interface PlanNote {
   readonly warning?: 'kept' | 'action' | 'broken';
   /** Ranks a warning. Without it, a warning ranks as an outage. */
   readonly harm?: Harm;
+  /** Set for the settings that an upgrade changes. The README lists them. */
+  readonly isUpgrade?: true;
 }
 
 export interface Placement {

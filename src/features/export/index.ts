@@ -99,9 +99,7 @@ export function draftOf(
   const paths = files.map(({ path }) => path);
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
-  // The kept names have a hash of all properties.
-  const outputOf = (other: Architecture): string =>
-    JSON.stringify(planOf ? planOf(other) : { ...filesFor(other, target, previous, decisions), kept: null });
+  const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : filesFor(other, target, previous, decisions));
   const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept };
   const hasContainers = target === 'kubernetes' || target === 'compose';
   return { target, protects, exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built, plan, outputOf };

@@ -31,8 +31,9 @@ export function keptOnVolumes({ architecture, hostOf, note }: Project, manifest:
 
 /** Version 0.1 ran object storage with MinIO, whose files no other software reads. */
 export function keepMinio({ architecture, services, hostOf, note }: Project, manifest: string | null): void {
-  const earlier = volumesIn(textsIn(manifest).get(PROJECT_FILE) ?? '');
-  for (const { id } of componentsOf(architecture, 'object_storage')) {
+  const stores = componentsOf(architecture, 'object_storage');
+  const earlier = stores.length === 0 ? [] : volumesIn(textsIn(manifest).get(PROJECT_FILE) ?? '');
+  for (const { id } of stores) {
     const host = hostOf(id);
     const service = services[host];
     if (!service || !earlier.some(({ name, type }) => name === host && type === 'minio/minio')) continue;

@@ -38,7 +38,7 @@ const NOT_RUNNING = ['place', 'source', 'fact'];
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
 export function composeFiles(architecture: Architecture, previous: string | null, decisions: Decisions = {}): ComposeExport {
-  return withKeptNames(architecture, previous, decisions, (names) => projectFiles(architecture, previous, names));
+  return withKeptNames(architecture, previous, decisions, (design, names) => projectFiles(design, previous, names));
 }
 
 function projectFiles(architecture: Architecture, previous: string | null, { projectName, hosts }: ComposeNames): ComposeExport {

@@ -24,6 +24,8 @@ export interface ComposeExport {
   readonly notes: string[];
   readonly warnings?: PlanNote[];
   readonly losses?: DataLoss[];
+  /** The same export of another design, with these names. */
+  readonly planOf?: (other: Architecture) => object;
   readonly kept?: PreviousExport;
   readonly protects?: Protects;
 }
@@ -33,7 +35,7 @@ export function withKeptNames(
   architecture: Architecture,
   manifest: string | null,
   { acceptLoss = [], notDeployed = [] }: Decisions,
-  build: (names: ComposeNames) => ComposeExport,
+  build: (architecture: Architecture, names: ComposeNames) => ComposeExport,
 ): ComposeExport {
   const text = textsIn(manifest).get(PROJECT_FILE) ?? '';
   const previous = keptIn(manifest).components;
@@ -42,9 +44,9 @@ export function withKeptNames(
   const before = volumesIn(text);
   const { names, components, renamed } = hostNames(architecture, previous, {
     before,
-    after: (hosts) => volumesOf(build({ projectName, hosts })),
+    after: (hosts) => volumesOf(build(architecture, { projectName, hosts })),
   });
-  const built = build({ projectName, hosts: names });
+  const built = build(architecture, { projectName, hosts: names });
   const mounted = new Map(volumesOf(built).map(({ name, type }) => [name, type]));
   const idOf = (name: string): string => previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name);
   const open = (keptIn(manifest).lost ?? []).map((entry) => entry.split(' ')).map(([name = '', type = '']) => ({ name, type }));
@@ -53,6 +55,7 @@ export function withKeptNames(
   );
   return {
     ...built,
+    planOf: (other) => build(other, { projectName, hosts: names }),
     notes: [...renamed.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
     warnings: [...renamed.filter(({ warning }) => warning), ...(built.warnings ?? [])],
     losses: [...new Set(lost.map(({ name }) => name))].map((name) => ({

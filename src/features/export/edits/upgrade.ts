@@ -74,6 +74,7 @@ export function withChanges(
         component,
         message: own.map(({ message }) => message).join(' '),
         warning: 'action',
+        isUpgrade: true,
       })),
       { component: design.name, message: `README.md lists ${counted(changes.length, 'change')} from earlier exports. ${advice}` },
     ],

@@ -52,7 +52,7 @@ const NOT_RUNNING = ['place', 'source', 'fact'];
 
 /** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `manifest` is that of the last export. */
 export function kubernetesFiles(architecture: Architecture, manifest: string | null, decisions: Decisions): KubernetesExport {
-  return afterLastExport(architecture, manifest, decisions, (earlier, names) => manifestsOf(architecture, earlier, names));
+  return afterLastExport(architecture, manifest, decisions, manifestsOf);
 }
 
 function manifestsOf(architecture: Architecture, earlier: EarlierFolder, names: ReadonlyMap<string, string>): KubernetesExport {
@@ -87,7 +87,7 @@ function manifestsOf(architecture: Architecture, earlier: EarlierFolder, names: 
       ...notes,
     ],
     warnings: [...warnings, ...cluster.warnings],
-    kept: { ...NO_PREVIOUS_EXPORT, sizes: sizes.entries(), extras: earlier.extras, clusters: sites.map(({ region }) => region) },
+    kept: { ...NO_PREVIOUS_EXPORT, sizes: sizes.entries(), extras: [...earlier.extras], clusters: sites.map(({ region }) => region) },
   };
 }
 

@@ -21,12 +21,14 @@ export interface KubernetesExport {
   readonly notes: string[];
   readonly warnings?: PlanNote[];
   readonly losses?: DataLoss[];
+  /** The same export of another design, with these names. */
+  readonly planOf?: (other: Architecture) => object;
   readonly kept?: PreviousExport;
   readonly protects?: Protects;
 }
 
 /** `names` has the name of each component by its ID. */
-type Build = (earlier: EarlierFolder, names: ReadonlyMap<string, string>) => KubernetesExport;
+type Build = (architecture: Architecture, earlier: EarlierFolder, names: ReadonlyMap<string, string>) => KubernetesExport;
 
 /** Builds manifests with the names of the last export, and reports the objects and the data that they leave behind. */
 export function afterLastExport(architecture: Architecture, manifest: string | null, decisions: Decisions, build: Build): KubernetesExport {
@@ -35,10 +37,13 @@ export function afterLastExport(architecture: Architecture, manifest: string | n
   const { names, components, renamed } = hostNames(
     architecture,
     earlier.kept.components,
-    { before: partsOf(earlier.objects), after: (each) => partsOf(objectsIn(build(new EarlierFolder(manifest, namespace), each))) },
+    {
+      before: partsOf(earlier.objects),
+      after: (each) => partsOf(objectsIn(build(architecture, new EarlierFolder(manifest, namespace), each))),
+    },
     OWN_NAMES,
   );
-  const built = build(earlier, names);
+  const built = build(architecture, earlier, names);
   for (const component of architecture.components)
     if (isExisting(architecture, component)) earlier.announced.add(names.get(component.id) ?? '');
   const clusters = built.kept?.clusters ?? [];
@@ -49,6 +54,7 @@ export function afterLastExport(architecture: Architecture, manifest: string | n
     edits.push({ component: architecture.name, message: `It keeps the namespace \`${earlier.namespace}\`, which has its data.` });
   return {
     ...built,
+    planOf: (other) => ({ ...build(other, earlier, names), kept: null }),
     notes: [...edits.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
     warnings: [...(built.warnings ?? []), ...edits.filter(({ warning }) => warning)],
     losses,

@@ -36,8 +36,13 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
     (differs
       ? 'The deployed system differs from the design.'
       : `The deployment of ${componentsOf(warnings).join(', ')} needs your attention.`);
+  const upgraded = componentsOf(warnings.filter(({ isUpgrade }) => isUpgrade));
+  const shown = { ...exported, warnings: warnings.filter(({ isUpgrade }) => !isUpgrade), consequences: blocking.slice(0, SHOWN) };
   const detail = [
-    ...rankedDifferences({ ...exported, warnings, consequences: blocking.slice(0, SHOWN) }).map(dialogText),
+    ...rankedDifferences(shown).map(dialogText),
+    ...(upgraded.length > 0
+      ? [`Settings of ${upgraded.join(', ')} change. The README of the export lists the old and the new values.`]
+      : []),
     ...(blocking.length > SHOWN ? [`The README of the export has ${blocking.length - SHOWN} more.`] : []),
     ...(lost.length > 0 ? ['Each export reports a loss until you accept it.'] : []),
   ].join('\n\n');
