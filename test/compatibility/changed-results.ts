@@ -1,8 +1,8 @@
 /** Results that differ from those of a release, for the same files. */
 interface ChangedResult {
-  /** Why today's result is the right one. `CHANGELOG.md` has these words. */
+  /** The reason for today's result. `CHANGELOG.md` has these words. */
   readonly reason: string;
-  /** What a user does about it. The same line of `CHANGELOG.md` has these words. */
+  /** The upgrade step. The same line of `CHANGELOG.md` has these words. */
   readonly step: string;
   /** The lines that `results.test.ts` prints: `releases | command | subject | recorded -> today`. */
   readonly differences: readonly string[];

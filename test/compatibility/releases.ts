@@ -16,7 +16,7 @@ export interface Surface {
   readonly action?: Record<string, string | null>;
 }
 
-/** What a release gave for its stored designs. */
+/** The results of a release for its stored designs. */
 export interface RecordedResults {
   /** The exit code and the verdicts of each command. */
   readonly results: Record<string, Record<string, string>>;
