@@ -40,7 +40,12 @@ describe('etcd and Solr on Kubernetes', () => {
     const first = await exported(STORES, RELEASED);
     for (const { files, warnings } of [first, await exported(STORES, manifest(first.kept))]) {
       expect(files.get('secrets.env.example')).toMatch(/LOCKS_ADDRESS=.*TEXTS_ADDRESS=/s);
-      expect(warnings.map(({ component, warning }) => `${component} ${warning}`)).toEqual(['locks kept', 'texts kept']);
+      // The first export also says that it lacks the earlier texts.
+      expect(warnings.map(({ component, warning }) => `${component} ${warning}`)).toEqual([
+        'locks kept',
+        'texts kept',
+        ...(warnings === first.warnings ? ['design action'] : []),
+      ]);
     }
     const { files } = await exported(STORES, manifest({ ...first.kept, extras: ['texts=outside'] }));
     expect([files.has('locks.yaml'), files.has('texts.yaml')]).toEqual([true, false]);
@@ -72,7 +77,11 @@ describe('A volume', () => {
   });
 
   test('is announced in a released folder', async () => {
-    expect((await exported(disk(1), RELEASED)).warnings).toMatchObject([{ component: 'disk', warning: 'action' }]);
+    expect((await exported(disk(1), RELEASED)).warnings).toMatchObject([
+      { component: 'disk', warning: 'action' },
+      { component: 'disk', isUpgrade: true },
+      { message: expect.stringContaining('the earlier text is not known') },
+    ]);
   });
 });
 
