@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Measures response times of the language server, and compares them with LikeC4 on the same system.
-//   node test/bench/language-server.mjs [--peers] [--runs 9] [--only "one file"] [--profile FOLDER]
+//   node test/bench/language-server.mjs [--peers] [--runs 9] [--only "one file"] [--profile FOLDER] [--beside DIST]
 // `--peers` installs LikeC4 and the required Node version in the system's temporary folder. `--profile` writes CPU profiles to a folder,
 // for the developer tools of a browser. Outdated bundles are rebuilt first.
 // Columns:
@@ -19,6 +19,7 @@
 //   allCpu     the same during `scenarios`
 // The case "constants" (`--only constants`) compares the 1,000 lines with the same system written with 200 constants and five environments.
 // Both servers get their keystrokes in turn: in a title, and in a value, which is a constant in the second design.
+// `--beside` only compares keystrokes, in the same way, with the server in the `dist` folder of another build. It also types in a comment.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -37,6 +38,7 @@ const { values: options } = parseArgs({
     runs: { type: 'string', default: sized('9', '1') },
     only: { type: 'string' },
     profile: { type: 'string' },
+    beside: { type: 'string' },
   },
 });
 const runs = Number(options.runs);
@@ -52,13 +54,16 @@ const LARGE = [
 ];
 const CASES = sized(LARGE, [{ name: '50 lines, two files', groups: 4, parts: 2, most: 60 }]);
 
+const commandOf = (dist) => [process.execPath, SMALL_NURSERY, ...profiling, path.resolve(dist, 'server.cjs'), '--stdio'];
+const ownCommand = commandOf(path.join(root, 'dist'));
+
+if (options.beside !== undefined) {
+  await measureBeside(commandOf(options.beside));
+  process.exit();
+}
+
 const servers = [
-  {
-    name: 'Spandrel',
-    language: 'arch',
-    model: arch,
-    command: [process.execPath, SMALL_NURSERY, ...profiling, path.join(root, 'dist/server.cjs'), '--stdio'],
-  },
+  { name: 'Spandrel', language: 'arch', model: arch, command: ownCommand },
   { name: 'bare Langium', language: 'arch', model: arch, command: bareCommand() },
   ...(options.peers ? [{ name: 'LikeC4', language: 'likec4', model: likec4, command: likec4Command() }] : []),
 ];
@@ -83,31 +88,49 @@ if (!options.only || 'shop'.includes(options.only)) await measureBackground();
 if (!options.only || 'constants'.includes(options.only)) await measureConstants();
 
 async function measureConstants() {
-  const file = 'main.arch';
-  const groups = sized(77, 4);
+  const sideOf = (name, model, value) => {
+    const { files, typed } = model(sized(77, 4));
+    return { name, command: ownCommand, files, file: typed[0], words: { title: typed[1], value } };
+  };
+  console.log('\nconstants and environments; a keystroke may take 1.2 times as long as without them');
+  await compareKeystrokes(sideOf('without', arch, 'median: 4'), sideOf('with', archWithConstants, 'let base1 = 4'));
+}
+
+async function measureBeside(command) {
+  const shop = { 'shop.arch': fs.readFileSync(path.join(root, 'examples/shop.arch'), 'utf8') };
+  const designs = [
+    ...CASES.map(({ name, groups, parts }) => ({ name, ...arch(groups, parts) })),
+    { name: 'shop', files: shop, typed: ['shop.arch', '"Storefront'] },
+  ];
+  for (const { name, files, typed } of designs) {
+    if (options.only && !name.includes(options.only)) continue;
+    const [file, title] = typed;
+    const words = { title, value: /median: \d+/.exec(files[file])[0], comment: '// Remark' };
+    const design = { files: { ...files, [file]: `${words.comment}\n\n${files[file]}` }, file, words };
+    console.log(`\n${name}`);
+    await compareKeystrokes({ name: 'other build', command, ...design }, { name: 'this build', command: ownCommand, ...design });
+  }
+}
+
+/** Types behind each of the `words` of two sides in turn, and prints the times of the second side against those of the first. */
+async function compareKeystrokes(...pair) {
   const sides = [];
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'language-server-bench-'));
   try {
-    for (const [name, model, value] of [
-      ['without', arch, 'median: 4'],
-      ['with', archWithConstants, 'let base1 = 4'],
-    ]) {
-      const { files, typed } = model(groups);
+    for (const { name, command, files, file, words } of pair) {
       fs.mkdirSync(path.join(folder, name));
-      fs.writeFileSync(path.join(folder, name, file), files[file]);
-      const client = await start(servers[0].command, path.join(folder, name));
-      const after = (word) => files[file].indexOf(word) + word.length;
-      const places = { title: { offset: after(typed[1]), text: 'x' }, value: { offset: after(value), text: '.5' } };
-      sides.push({
-        name,
-        client,
-        places: Object.entries(places).map(([place, edit]) => ({ place, ...edit, times: [], busy: [], cpu: [] })),
+      for (const [each, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name, each), text);
+      const client = await start(command, path.join(folder, name), { 'arch.simulation': { background: false } });
+      const places = Object.entries(words).map(([place, word]) => {
+        const offset = files[file].indexOf(word) + word.length;
+        return { place, offset, text: place === 'value' ? '.5' : 'x', times: [], busy: [], cpu: [] };
       });
+      sides.push({ name, client, file, places });
       const error = (await client.open(file, 'arch')).diagnostics.find(({ severity }) => severity === 1);
-      if (error) throw new Error(`The design ${name} constants has an error: ${error.message}`);
+      if (error) throw new Error(`The design of "${name}" has an error: ${error.message}`);
     }
-    for (let run = -sized(10, 0); run < 2 * runs; run++) {
-      for (const { client, places } of sides) {
+    for (let run = -sized(runs, 0); run < 2 * runs; run++) {
+      for (const { client, file, places } of sides) {
         for (const { offset, text, times, busy, cpu } of places) {
           const before = client.cpu();
           await stroke(client, file, offset, text, run < 0 ? [] : times, run < 0 ? [] : busy);
@@ -123,12 +146,12 @@ async function measureConstants() {
       ]),
     );
     const table = Object.fromEntries(rows);
-    console.log('\nconstants and environments; a keystroke may take 1.2 times as long as without them');
     console.table(table);
-    for (const place of ['title', 'value']) {
-      const ratio = (figure) => (table[`${place}, with`][figure] / table[`${place}, without`][figure]).toFixed(2);
+    const [first, second] = pair;
+    for (const place of Object.keys(first.words)) {
+      const ratio = (figure) => (table[`${place}, ${second.name}`][figure] / table[`${place}, ${first.name}`][figure]).toFixed(2);
       console.log(
-        `  In a ${place}, with / without: keystroke ${ratio('keystroke')}, busy ${ratio('busy')}, processor time ${ratio('cpu')}`,
+        `  In a ${place}, ${second.name} / ${first.name}: keystroke ${ratio('keystroke')}, busy ${ratio('busy')}, processor time ${ratio('cpu')}`,
       );
     }
   } finally {
@@ -144,7 +167,7 @@ async function measureBackground() {
   const sides = [];
   try {
     for (const background of [false, true]) {
-      const client = await start(servers[0].command, folder, { 'arch.simulation': { background } });
+      const client = await start(ownCommand, folder, { 'arch.simulation': { background } });
       sides.push({ background, client, changes: [] });
       await client.open(file, 'arch');
       // A text with an error is not simulated, so that a server rests during the turn of the other one.
