@@ -2,8 +2,10 @@ import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 import type { SimulationJob } from './simulation-job.js';
 
-/** The services of a host for a long use case. The answer does not depend on them. */
+/** The services of a host for a long use case. Only the budget can change the answer. */
 export interface Runtime {
+  /** The events that the simulations of one request may take together. Default: that of the use case. */
+  readonly budget?: number | undefined;
   /** Runs a simulation, for example in a pool of threads. Default: in the caller's thread. */
   readonly simulate?: (job: SimulationJob, onProgress: (progress: { readonly ratio: number }) => void) => Promise<Results>;
   /** The number of simulations of a design that can run at the same time. Default: 1. */

@@ -184,6 +184,8 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
     splitting: true,
     outdir: 'dist',
     outExtension: { '.js': '.cjs' },
+    // Stored runs are valid for one build.
+    define: { SPANDREL_BUILD: JSON.stringify(inputs()) },
     chunkNames: 'modules/[name]-[hash]',
     // The PNG rasteriser is a platform-specific binary, loaded only when it is needed.
     external: ['@resvg/resvg-js', 'vscode'],

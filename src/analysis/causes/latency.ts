@@ -25,8 +25,6 @@ import { withTestedCauses } from './tested.js';
 const EVENTS = 300_000;
 /** A scenario or a load shape runs once in full, unless that takes more events than this. */
 const MOST_EVENTS = 3_000_000;
-/** Parts of the simulator's batch, between which a cancellation is noticed. */
-const SLICES = 20;
 /** Most requests beyond a percentile that stand for it, as a ratio of all. */
 const WIDEST = 0.05;
 /** Least share of a delay that is named after the largest one. */
@@ -93,7 +91,7 @@ function latencyCauses(
   );
   if (!(simulation instanceof Simulation)) return none;
   for (let isDone: boolean | null = false; !isDone;) {
-    isDone = signal?.aborted === true ? null : cancellable(signal, () => simulation.advance(Math.ceil(simulation.batch / SLICES)));
+    isDone = signal?.aborted === true ? null : cancellable(signal, () => simulation.advance(simulation.slice));
     if (isDone === null) {
       simulation.abandon();
       return none;

@@ -77,9 +77,6 @@ function isSteady({ duration }: Subject, plan: Plan): boolean {
   return duration === null && !plan.terminating;
 }
 
-/** Parts of the simulator's batch. A keystroke cancels a run, which must then free its core within a few milliseconds. */
-const SLICES = 20;
-
 /** Expected events of the smallest full run from which shortcuts come first. */
 const LARGE = 20_000_000;
 /** Lifts the limit on the size of a plan. */
@@ -187,7 +184,7 @@ function* simulated(
   const simulation = cancellable(signal, () => startSimulation(compiled.network, experiment, options));
   if (simulation === null) return { cause: 'cancelled' };
   if (!(simulation instanceof Simulation)) return { cause: 'error', results: resultsOf(compiled, simulation, { ...subject, seed }) };
-  const batch = Math.ceil(simulation.batch / SLICES);
+  const { slice } = simulation;
   const before = budget.spent;
   let isDone = false;
   for (const count of looks) {
@@ -199,7 +196,7 @@ function* simulated(
         simulation.abandon();
         return { cause: 'budget', events: budget.spent };
       }
-      const hasEnded = signal?.aborted === true ? null : cancellable(signal, () => simulation.advance(batch));
+      const hasEnded = signal?.aborted === true ? null : cancellable(signal, () => simulation.advance(slice));
       if (hasEnded === null) {
         simulation.abandon();
         return { cause: 'cancelled' };

@@ -1,4 +1,5 @@
 import { errorText } from '../../platform/files/error-text.js';
+import { openStore } from '../../platform/store/node-store.js';
 import { EXIT, type Host } from './host.js';
 import { run } from './program.js';
 import { standardStream } from './standard-stream.js';
@@ -47,6 +48,7 @@ const host: Omit<Host, 'manual' | 'columns'> = {
 
 /** Runs the command line of this process and sets its exit code. `manual` is the URL of the manual's folder. */
 export async function command(manual: string): Promise<void> {
+  openStore();
   process.on('SIGINT', () => {
     if (listeners.size === 0) process.exit(EXIT.interrupted);
     for (const listener of listeners) listener();

@@ -18,6 +18,8 @@ export interface Host {
   readonly clock?: Clock;
   /** The variant of the designs that the command reads. Absent for designs as they are written. */
   readonly variant?: Variant;
+  /** The `budget` of the verb's `Runtime`. */
+  readonly budget?: number | undefined;
   out(text: string): void;
   err(text: string): void;
   /** True after a write to standard output has failed. The host reports that itself. */

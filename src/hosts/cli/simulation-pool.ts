@@ -28,6 +28,7 @@ export function withRuntime<T>(host: Host, terminal: Terminal, work: (runtime: R
     work({
       simulate: async (job, onProgress) =>
         simulated(await pool.run(job, onProgress, signal), job.settings.scenario ?? job.architecture.name),
+      budget: host.budget,
       threadsFor: threadCount,
       onProgress: terminal.progress,
       pause,

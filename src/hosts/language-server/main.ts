@@ -9,6 +9,7 @@ import { clientFiles, clientSource, localOrClientFiles, type FileSource } from '
 import { serverThreads } from './threads.js';
 import { startServer } from './server.js';
 import { untilShutdown } from './shutdown.js';
+import { openStore } from '../../platform/store/node-store.js';
 import { nodeThread } from '../../platform/workers/node-thread.js';
 import { threadCount } from '../../platform/workers/thread-count.js';
 
@@ -29,6 +30,7 @@ process.on('unhandledRejection', (error) => {
   process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
 });
 
+openStore();
 const connection = untilShutdown((options) => createConnection(ProposedFeatures.all, options));
 const source: FileSource = clientSource(connection, () => server.client());
 const server = startServer(connection, {

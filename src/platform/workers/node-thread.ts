@@ -1,4 +1,5 @@
 import { parentPort, Worker } from 'node:worker_threads';
+import { openStore } from '../store/node-store.js';
 import { serveJobsOn, type Runner } from './jobs.js';
 import { threadCount } from './thread-count.js';
 import type { Helpers, Port, Thread } from './thread.js';
@@ -48,8 +49,9 @@ export const nodePort: Port = {
   listen: (listener) => parentPort?.on('message', listener as (message: unknown) => void),
 };
 
-/** Runs the jobs that a `WorkerPool` posts to this thread. */
+/** Runs the jobs that a `WorkerPool` posts to this thread, with the user's store of runs. */
 export function serveJobs(run: Runner): void {
+  openStore();
   serveJobsOn(nodePort, run);
 }
 

@@ -1,30 +1,31 @@
+import { Entry } from '../../base/store.js';
 import { formatQuantity } from '../../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
 import { errorMeasurements, measurementsOf } from './statistics/measure.js';
 import { withElections } from './program/elections.js';
 import { prepare, type Model } from './program/model.js';
+import { cancellable } from './cancellation.js';
 import type { EngineFactory } from './engine.js';
 import { enginesOf } from './engines.js';
 import type { SimulationOptions } from './options.js';
+import { MAX_IN_FLIGHT, Pass, type PassEnd } from './pass.js';
 import { measuredSpan } from './periods.js';
 import { initialNetwork, plan, routingCost, type Plan } from './plan.js';
 import { ShortcutRun } from './shortcuts/shortcut-run.js';
 import { Streams } from './kernel/random.js';
-import { LOOKUPS } from './kernel/store.js';
+import { PILOT_POINTS, piloted, type Piloted } from './pilot.js';
 import { prefill, type Contents } from './program/prefill.js';
 import { LARGE, largeContents } from './program/prefilled-stores.js';
 import { PILOT, Replication } from './replication.js';
 import { sampleOf, type Sample } from './statistics/sample.js';
 import { flowProgress, type FlowProgress } from './statistics/so-far.js';
-import { warmupLength } from './statistics/statistics.js';
 import { seeds } from './program/seeds.js';
 import { bytesOf, scaledStores, storeSize } from './program/store-size.js';
 
-/** Maximum number of points of a timeline, and number of values of the pilot run from which the warm-up is computed. */
+/** Maximum number of points of a timeline. */
 const MAX_POINTS = 600;
-const PILOT_POINTS = 500;
-/** Maximum number of requests, calls and branches in flight. Their records take about 100 bytes each. */
-const MAX_IN_FLIGHT = 3_000_000;
+/** Parts of a batch. A keystroke cancels a run, which must then free its core within a few milliseconds. */
+const SLICES = 20;
 
 /** Its multiples are spread evenly over the fractions, however many replications there are. */
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
@@ -50,6 +51,12 @@ export interface Part {
   readonly stoppedAt: number | null;
 }
 
+interface Sampled {
+  readonly sample: Sample;
+  /** The ratio of its time that a shortcut has skipped. */
+  readonly skipped: number;
+}
+
 /**
  * A simulation that runs in small steps, so that a worker can report progress and be stopped. A pilot run computes the warm-up, and the
  * replications follow one after the other.
@@ -60,17 +67,18 @@ export class Simulation {
   private readonly notes: string[] = [];
   private readonly step: number;
   private readonly maxEvents: number;
-  private pilot: Replication | null = null;
-  private current: Replication | null = null;
+  private pilot: Pass<Piloted> | null = null;
+  private current: Pass<Sampled> | null = null;
   /** The samples of the current replication so far: that of the whole run, then one for each period. */
   private passes: Sample[] = [];
   private warmup: number;
   private lookups: readonly number[];
   /** Index of the current or next replication. */
   private next: number;
-  /** Events of the current replication. */
+  /** Events of the passes that have ended. */
   private events = 0;
-  private allEvents = 0;
+  /** By replication: the ratio of its time that a shortcut has skipped. */
+  private readonly skipped: number[] = [];
   private stoppedAt: number | null = null;
   private lastFlows: readonly FlowProgress[] = [];
   /** Initial content of large stores. It is drawn once, because randomness makes no difference with so many entries. */
@@ -84,6 +92,8 @@ export class Simulation {
     private readonly engines: EngineFactory,
     private share: Share | null = null,
     private readonly shortcut?: ShortcutRun,
+    /** The inputs that all passes share. Null without a store. */
+    private readonly entry: Entry<never> | null = null,
   ) {
     this.model = { ...prepare(network, experiment, planned.lookups), ...(shortcut && { storeSizes: shortcut.model.storeSizes }) };
     this.notes.push(...planned.notes);
@@ -95,32 +105,45 @@ export class Simulation {
     this.next = share?.first ?? 0;
     if (planned.warmup === 'auto' && !share) {
       const length = Math.max(planned.settle * 2, planned.duration / 2);
-      this.pilot = this.replication(PILOT, 0, length, length / PILOT_POINTS);
+      this.pilot = this.pass(PILOT, [0, length], length / PILOT_POINTS, (pilot) => piloted(pilot, this.lookups));
     }
     this.notes.push(...scaledStores(network.stores, this.model.storeSizes));
   }
 
-  /** Runs for about `budget` events. Returns true when the simulation is done. */
+  /** Runs for up to `budget` events. Returns true when the simulation is done. */
   advance(budget: number): boolean {
     if (this.isDone) return true;
     if (this.pilot) {
-      if (this.run(this.pilot, budget)) this.endPilot(this.pilot);
+      const end = this.pilot.advance(budget);
+      if (end) this.endPilot(end.value);
       return false;
     }
-    const warmup = this.warmup + this.planned.stagger * ((this.next * GOLDEN_RATIO) % 1);
-    const period = this.planned.periods[this.passes.length - 1];
-    this.current ??= period
-      ? this.replication(this.next, ...measuredSpan(period), this.step)
-      : this.replication(this.next, warmup, this.planned.duration, this.step);
-    if (this.run(this.current, budget)) this.endPass(this.current);
+    const end = this.currentPass().advance(budget);
+    if (end) this.endPass(end);
     return this.isDone;
   }
 
-  private endPass(replication: Replication): void {
-    this.passes.push(sampleOf(replication.model, replication));
-    replication.kernel.release();
+  /** Takes passes from the store, up to the first one that it lacks. */
+  skipStored(): void {
+    while (!this.isDone && (this.pilot ?? this.currentPass()).isKnown) this.advance(Infinity);
+  }
+
+  private currentPass(): Pass<Sampled> {
+    if (this.current) return this.current;
+    const warmup = this.warmup + this.planned.stagger * ((this.next * GOLDEN_RATIO) % 1);
+    const period = this.planned.periods[this.passes.length - 1];
+    return (this.current = this.pass(this.next, period ? measuredSpan(period) : [warmup, this.planned.duration], this.step, (ended) => ({
+      sample: sampleOf(ended.model, ended),
+      skipped: this.shortcut?.skipped ?? 0,
+    })));
+  }
+
+  private endPass({ value, stoppedAt }: PassEnd<Sampled>): void {
+    if (this.passes.length === 0) this.skipped.push(value.skipped);
+    this.passes.push(value.sample);
+    this.stoppedAt = stoppedAt;
+    this.events = this.eventCount;
     this.current = null;
-    this.events = 0;
     const [whole, ...periods] = this.passes;
     if (!whole || (periods.length < this.planned.periods.length && this.stoppedAt === null)) return;
     this.samples.push([this.next, { ...whole, periods }]);
@@ -130,21 +153,20 @@ export class Simulation {
 
   /** Frees the kernel of a simulation that will not be continued. */
   abandon(): void {
-    (this.pilot ?? this.current)?.kernel.release();
-    this.pilot = this.current = null;
+    (this.pilot ?? this.current)?.close();
   }
 
   /** Progress from 0 to 1. */
   get ratio(): number {
     const pilot = this.planned.warmup === 'auto' ? 0.5 : 0;
-    const current = (this.passes.length + (this.current ? progress(this.current) : 0)) / (1 + this.planned.periods.length);
-    const done = this.pilot ? pilot * progress(this.pilot) : pilot + this.samples.length + current;
+    const current = (this.passes.length + (this.current?.ratio ?? 0)) / (1 + this.planned.periods.length);
+    const done = this.pilot ? pilot * this.pilot.ratio : pilot + this.samples.length + current;
     return Math.min(1, done / (pilot + this.planned.replications / (this.share?.every ?? 1)));
   }
 
   /** Results of the flows in the current replication, or in the last one when none is running. */
   get flows(): readonly FlowProgress[] {
-    const running = this.current ?? this.pilot;
+    const running = (this.current ?? this.pilot)?.running;
     if (running && running.kernel.now > running.from) this.lastFlows = flowProgress(running);
     return this.lastFlows;
   }
@@ -156,7 +178,7 @@ export class Simulation {
 
   /** Events so far, with those of the pilot run. */
   get eventCount(): number {
-    return this.allEvents;
+    return this.events + ((this.pilot ?? this.current)?.events ?? 0);
   }
 
   /** Number of replications that have ended. */
@@ -169,16 +191,23 @@ export class Simulation {
     return Math.ceil(BATCH / routingCost(this.model.network));
   }
 
+  /** Events for one call of `advance` that take a few milliseconds. */
+  get slice(): number {
+    return Math.ceil(this.batch / SLICES);
+  }
+
   /** Number of threads that have a replication to run and fit into memory. Each has its own stores and histograms. */
   get maxThreads(): number {
     const { storeSizes, thresholds } = this.model;
     const stores = storeSizes.reduce((sum, size, store) => sum + bytesOf(size, this.planned.lookups[store] ?? 0), 0);
-    return Math.max(1, Math.min(this.planned.replications, Math.floor(THREADS_MEMORY / (stores + thresholds.length * ROW_BYTES))));
+    const left = this.isDone ? 0 : this.planned.replications - this.next;
+    return Math.max(1, Math.min(left, Math.floor(THREADS_MEMORY / (stores + thresholds.length * ROW_BYTES))));
   }
 
-  /** Splits the replications into shares before the first one. This simulation keeps the first share and returns the others. */
+  /** Splits the remaining replications into shares. This simulation keeps the first share and returns the others. */
   divide(shares: number): readonly Share[] {
-    const all = Array.from({ length: shares }, (_, first) => ({ warmup: this.warmup, lookups: this.lookups, first, every: shares }));
+    const { warmup, lookups, next } = this;
+    const all = Array.from({ length: shares }, (_, index) => ({ warmup, lookups, first: next + index, every: shares }));
     this.share = all[0] ?? null;
     return all.slice(1);
   }
@@ -226,9 +255,24 @@ export class Simulation {
         ...whole.run,
         ...(atDailyPeak && { atDailyPeak }),
         ...(missesPeak && { missesPeak }),
-        ...(this.shortcut && { shortcut: this.shortcut.factsOf(whole) }),
+        ...(this.shortcut && { shortcut: this.shortcut.factsOf(whole, this.skipped) }),
       },
     };
+  }
+
+  private pass<Value>(
+    index: number,
+    span: readonly [warmup: number, duration: number],
+    step: number,
+    measure: (ended: Replication) => Value,
+  ): Pass<Value> {
+    return new Pass({
+      entry: this.entry?.with([index, span, step, this.lookups]),
+      start: () => this.replication(index, ...span, step),
+      measure,
+      slice: this.slice,
+      maxEvents: this.maxEvents,
+    });
   }
 
   private replication(index: number, warmup: number, duration: number, step: number): Replication {
@@ -246,48 +290,13 @@ export class Simulation {
     return new Replication(withElections(this.model, this.seed, index), this.seed, index, warmup, duration, step, contents, this.engines);
   }
 
-  /** Returns true when the replication has ended. */
-  private run(replication: Replication, budget: number): boolean {
-    const { kernel } = replication;
-    const before = kernel.eventCount;
-    const reached = replication.advance(budget);
-    this.events += kernel.eventCount - before;
-    this.allEvents += kernel.eventCount - before;
-    if (reached) return true;
-    if (kernel.live <= MAX_IN_FLIGHT && this.events <= this.maxEvents) return false;
-    this.stoppedAt = kernel.now;
-    return true;
-  }
-
-  private endPilot(pilot: Replication): void {
-    const cut = (warmupLength(pilot.course.inFlight) * pilot.end) / PILOT_POINTS;
+  private endPilot({ cut, lookups }: Piloted): void {
     this.warmup = Math.max(this.planned.settle, cut);
-    this.lookups = this.lookups.map((planned, store) => {
-      const rate = lookupRate(planned, pilot.kernel.store(store, LOOKUPS), pilot.kernel.now);
-      if (rate !== planned) this.largeStoreContents.delete(store);
-      return rate;
-    });
-    pilot.kernel.release();
+    for (const [store, rate] of lookups.entries()) if (rate !== this.lookups[store]) this.largeStoreContents.delete(store);
+    this.lookups = lookups;
+    this.events = this.eventCount;
     this.pilot = null;
-    this.stoppedAt = null;
-    this.events = 0;
   }
-}
-
-/** Ratio by which the lookups of a pilot run may be below the planned ones, beyond chance. */
-const LOOKUP_TOLERANCE = 0.05;
-
-/**
- * Lookups per second for the initial content of a store. The plan assumes that no request fails or waits. A store behind a rate limit or
- * behind waiting users gets fewer lookups, and would start with too many entries.
- */
-function lookupRate(planned: number, counted: number, seconds: number): number {
-  const expected = planned * seconds;
-  return counted < expected * (1 - LOOKUP_TOLERANCE) - 4 * Math.sqrt(expected) ? counted / seconds : planned;
-}
-
-function progress(replication: Replication): number {
-  return Math.min(1, replication.kernel.now / replication.end);
 }
 
 /** Seconds per point: about one second, with a limit on the number of points. */
@@ -312,7 +321,30 @@ export function startSimulation(
   const shortcut =
     options.shortcut &&
     new ShortcutRun({ network: initial, experiment, hitRatios: planned.hitRatios }, planned, options.shortcut, compiled);
-  return new Simulation(initial, experiment, seed, planned, shortcut?.engines ?? options.engines ?? enginesOf(compiled), share, shortcut);
+  const { lookups, hitRatios, eventRate } = planned;
+  // The caller of other engines waits for their effects. A period only adds a pass.
+  const entry = options.engines
+    ? null
+    : Entry.of<never>('run', () => [
+        initial,
+        { ...experiment, periods: [] },
+        seed,
+        options.shortcut,
+        compiled,
+        lookups,
+        hitRatios,
+        eventRate,
+      ]);
+  return new Simulation(
+    initial,
+    experiment,
+    seed,
+    planned,
+    shortcut?.engines ?? options.engines ?? enginesOf(compiled),
+    share,
+    shortcut,
+    entry,
+  );
 }
 
 function userLimitProblem(network: Network, experiment: Experiment): string | null {
@@ -360,6 +392,7 @@ export async function simulateShared(
   const simulation = startSimulation(network, experiment, options);
   if (!(simulation instanceof Simulation)) return simulation;
   const cancelled = errorMeasurements(network, 'The simulation was cancelled.');
+  simulation.skipStored();
   const shares = simulation.planned.events < MIN_SHARED_EVENTS ? 1 : Math.min(threads, simulation.maxThreads);
   const others = await helpers(shares - 1);
   if (!runUntil(simulation, options, () => simulation.isMeasuring)) return cancelled;
@@ -380,9 +413,13 @@ export function simulateShare(network: Network, experiment: Experiment, options:
 
 /** Runs until the simulation is done or `isDone` returns true. Returns false when it was cancelled. */
 function runUntil(simulation: Simulation, options: SimulationOptions, isDone: () => boolean): boolean {
-  const { batch } = simulation;
-  while (!isDone() && !simulation.advance(batch)) {
-    if (options.signal?.aborted === true || options.shouldStop?.() === true) return false;
+  while (!isDone()) {
+    const hasEnded = cancellable(options.signal, () => simulation.advance(simulation.batch));
+    if (hasEnded === true) break;
+    if (options.signal?.aborted === true || options.shouldStop?.() === true) {
+      simulation.abandon();
+      return false;
+    }
     options.onProgress?.(simulation.ratio, () => simulation.flows);
   }
   return true;

@@ -1,3 +1,4 @@
+import { work } from '../../base/work.js';
 import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
 import { withDowntime } from './availability/measures.js';
 import { evictUnused } from './cache/fingerprint-cache.js';
@@ -47,6 +48,7 @@ function problemOf(design: Network, experiment: Experiment): string | null {
 
 /** The solution, or the reason why there is none. */
 function solvedOf(design: Network, experiment: Experiment): Solved | string {
+  work.solves++;
   evictUnused();
   const scaled = withFullSpeed(withScaledReplicas(design, experiment), experiment);
   const limited = withTimeoutsAsLengths(withSlowdown(scaled, experiment), experiment);

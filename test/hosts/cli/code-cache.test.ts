@@ -11,7 +11,7 @@ import { needs, POSIX } from '../../support/platform.js';
 const temporary = mkdtempSync(path.join(tmpdir(), 'spandrel-code-'));
 const folder = path.join(temporary, 'cache');
 const code = new Map([['a.cjs', new Uint8Array([1, 2, 3])]]);
-const files = (): string[] => readdirSync(folder).map((name) => path.join(folder, name));
+const files = (place = folder): string[] => readdirSync(place).flatMap((name) => (name.endsWith('.code') ? path.join(place, name) : []));
 
 beforeEach(() => {
   rmSync(folder, { recursive: true, force: true });
@@ -108,8 +108,8 @@ describe('modules with cached code', () => {
   }
 
   test('run the same without a cache, with one, and with a damaged one', () => {
-    const cached = path.join(temporary, process.platform === 'darwin' ? 'Library/Caches' : '', 'spandrel');
-    const whole = (): Buffer[] => readdirSync(cached).map((name) => readFileSync(path.join(cached, name)));
+    const cached = path.join(temporary, 'spandrel');
+    const whole = (): Buffer[] => files(cached).map((file) => readFileSync(file));
     expect(run()).toBe('hello 1\n');
     const [written] = whole();
     expect(written?.length).toBeGreaterThan(100);

@@ -19,8 +19,7 @@ export class ShortcutRun {
   readonly lookups: readonly number[];
   private readonly scaled: ScaledSystem | null;
   private readonly pace: Pace;
-  /** By replication: its first pass, which covers the whole run. */
-  private readonly passes = new Map<number, SampledEngine>();
+  private last: SampledEngine | undefined;
 
   constructor(
     real: System,
@@ -44,18 +43,24 @@ export class ShortcutRun {
       { ...setup, model },
       this.pace,
     );
-    if (!this.passes.has(replication)) this.passes.set(replication, sampled);
+    this.last = sampled;
     return this.scaled ? new ScaledEngine(sampled, this.scaled) : sampled;
   };
 
-  factsOf(measurements: Measurements): ShortcutFacts {
+  /** The ratio of its time that the last engine has skipped. */
+  get skipped(): number {
+    return this.last?.skipped ? this.last.skipped / this.last.now : 0;
+  }
+
+  /** `skipped` has that ratio for each replication. */
+  factsOf(measurements: Measurements, skipped: readonly number[]): ShortcutFacts {
     const { scaled, shortcut } = this;
     const { flows = 0, faults = 0 } = scaled ? distortionOf(scaled) : {};
     const problem = scaled && scalingProblem(scaled, measurements);
     return {
       scale: shortcut.scale,
       sampleEvents: shortcut.sampleEvents,
-      simulatedTime: 1 - average([...this.passes.values()].map(({ skipped, now }) => skipped && skipped / now)),
+      simulatedTime: 1 - average(skipped),
       distortion: flows,
       faultError: faults,
       ...(problem !== null && { problem }),

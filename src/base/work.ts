@@ -1,0 +1,7 @@
+/** The work that this thread has done. Tests bound it, because a count is the same on every machine. */
+export const work = {
+  /** Solved networks. */
+  solves: 0,
+  /** Simulated events. A run from the store adds none. */
+  events: 0,
+};
