@@ -1,13 +1,12 @@
-import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
-import type { SimulationJob } from './simulation-job.js';
+import type { JobResults, SimulationJob } from './simulation-job.js';
 
 /** The services of a host for a long use case. Only the budget can change the answer. */
 export interface Runtime {
   /** The events that the simulations of one request may take together. Default: that of the use case. */
   readonly budget?: number | undefined;
   /** Runs a simulation, for example in a pool of threads. Default: in the caller's thread. */
-  readonly simulate?: (job: SimulationJob, onProgress: (progress: { readonly ratio: number }) => void) => Promise<Results>;
+  readonly simulate?: (job: SimulationJob, onProgress: (progress: { readonly ratio: number }) => void) => Promise<JobResults>;
   /** The number of simulations of a design that can run at the same time. Default: 1. */
   readonly threadsFor?: (architecture: Architecture) => number;
   /** Receives the current step, and its progress from 0 to 1. */
@@ -23,7 +22,7 @@ export async function advance({ onProgress, pause }: Runtime, step: string, rati
 }
 
 /** Runs a simulation. With `step`, it reports the progress under that name. */
-export async function runJob({ simulate, onProgress }: Runtime, job: SimulationJob, step?: string): Promise<Results> {
+export async function runJob({ simulate, onProgress }: Runtime, job: SimulationJob, step?: string): Promise<JobResults> {
   const report = (ratio: number): void => {
     if (step !== undefined) onProgress?.(step, ratio);
   };

@@ -34,6 +34,10 @@ export function recoveryStrategies(
 function simulatorOf({ seed = DEFAULT_SEED }: ScorecardOptions, runtime: Runtime, step?: string): Simulate {
   return async ({ architecture, judges, ...settings }) => {
     await runtime.pause?.();
-    return runJob(runtime, { architecture, settings: { ...settings, seed, explains: false }, threads: 1, ...(judges && { judges }) }, step);
+    return runJob(
+      runtime,
+      { architecture, settings: { ...settings, seed, explains: judges === 'design' }, threads: 1, ...(judges && { judges }) },
+      step,
+    );
   };
 }

@@ -1,4 +1,5 @@
 import type { SimulationSettings } from '../analysis/index.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 
 /** A simulation for a worker thread. */
@@ -11,6 +12,14 @@ export interface SimulationJob {
   readonly timed?: boolean;
   /** Makes a run with expectations as long as their verdicts need. Of the settings, only the scenario and the seed count then. */
   readonly untilCertain?: boolean;
-  /** Gives the verdicts of `solve`, or those of the scenario of a trial or a probe. */
+  /** Gives the verdicts of `solve` for the design or the scenario of the settings, or those of a trial or a probe. */
   readonly judges?: 'design' | 'trial' | 'probe';
+  /**
+   * The limit of the job, which then runs in one thread. A run that does not fit has the error `OVER_BUDGET`, and an open verdict has
+   * `overBudget`. The runs that find causes come on top, and so do shortcuts that decide nothing before a full run.
+   */
+  readonly events?: number;
 }
+
+/** A job with a limit reports the events that it took, those from the store included. */
+export type JobResults = Results & { readonly spent?: number };

@@ -4,4 +4,6 @@ export const work = {
   solves: 0,
   /** Simulated events. A run from the store adds none. */
   events: 0,
+  /** The events that a budget pays for: simulated or from the store. */
+  charged: 0,
 };

@@ -1,4 +1,5 @@
 // The verdicts of expectations. The solver answers where theory holds, and the simulator decides the rest.
+import { OVER_BUDGET } from '../../base/budget.js';
 import { completed } from '../../base/index.js';
 import type { Architecture, Scenario } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -18,8 +19,7 @@ import { CANCELLED, fewestEvents, VERDICT_EVENTS, type Budget, type Subject } fr
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 
-export { VERDICT_EVENTS };
-export const OVER_BUDGET = 'The run is too large for the budget of events.';
+export { OVER_BUDGET, VERDICT_EVENTS };
 
 export interface VerdictOptions {
   /** A scenario is always simulated. */

@@ -1,6 +1,7 @@
 import type { Architecture } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { simulateArchitecture, type OnProgress, type SimulationSettings } from '../simulate.js';
+import { simulateWithin } from '../within-budget.js';
 import { plannedEvents, VERDICT_EVENTS, verdictsOf } from './index.js';
 
 /**
@@ -11,17 +12,22 @@ export function simulateUntilCertain(
   architecture: Architecture,
   { scenario, seed }: Pick<SimulationSettings, 'scenario' | 'seed'>,
   onProgress?: OnProgress,
+  most = Infinity,
 ): Results {
   const { expectations } = architecture.scenarios.find(({ name }) => name === scenario) ?? architecture;
+  const onRatio = (ratio: number): void => onProgress?.(ratio, () => []);
   const fewest = plannedEvents(architecture, scenario);
-  if (expectations.length === 0 || fewest === Infinity) return simulateArchitecture(architecture, { scenario, seed }, onProgress);
-  const events = Math.max(VERDICT_EVENTS, 2 * fewest);
+  if (expectations.length === 0 || fewest === Infinity)
+    return most < Infinity
+      ? simulateWithin(architecture, { scenario, seed }, most, onRatio)
+      : simulateArchitecture(architecture, { scenario, seed }, onProgress);
+  const events = Math.min(most, Math.max(VERDICT_EVENTS, 2 * fewest));
   return verdictsOf(architecture, {
     simulate: 'all',
     scenario,
     seed,
     events,
     measured: true,
-    onProgress: (ratio) => onProgress?.(ratio, () => []),
+    onProgress: onRatio,
   });
 }

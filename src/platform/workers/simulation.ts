@@ -38,7 +38,8 @@ export function runSimulationJob(
 ): SimulationPart | Promise<Results> {
   const architecture = removePrototypes(received);
   if ('share' in job) return simulateArchitectureShare(architecture, settings, job.share);
-  if (job.untilCertain || job.judges) return Promise.resolve(simulateJob({ ...job, architecture, settings }, paced(onProgress)));
+  if (job.untilCertain || job.judges || job.events !== undefined)
+    return Promise.resolve(simulateJob({ ...job, architecture, settings }, paced(onProgress)));
   const runShare = async (share: SimulationShare): Promise<SimulationPart> => {
     const outcome = await helpers.run({ architecture: received, settings, share });
     if (outcome.type === 'done') return outcome.result;

@@ -65,7 +65,9 @@ export class Pass<Value> {
       checkpoint();
       this.simulateSlice();
     }
-    this.events = Math.min(granted, this.known.events);
+    const events = Math.min(granted, this.known.events);
+    work.charged += events - this.events;
+    this.events = events;
     return this.known.events < granted ? (this.known.end ?? null) : null;
   }
 

@@ -1,0 +1,39 @@
+// Simulations that end without a result when they pass a number of events.
+import { OVER_BUDGET } from '../base/budget.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import type { Architecture } from '../model/index.js';
+import { errorMeasurements, planOf, Simulation, startSimulation } from '../queueing/simulator/index.js';
+import { resultsOf } from './metrics/results-of.js';
+import { prepareRun, resultsOfRun, simulateArchitecture, type SimulationSettings } from './simulate.js';
+
+export type PreparedRun = NonNullable<ReturnType<typeof prepareRun>>;
+
+/** The result of `simulateArchitecture`, unless the run takes more than `events`. One that is planned to do so is not started. */
+export function simulateWithin(
+  architecture: Architecture,
+  settings: SimulationSettings,
+  events: number,
+  onProgress?: (ratio: number) => void,
+): Results {
+  const run = prepareRun(architecture, settings);
+  if (!run) return simulateArchitecture(architecture, settings);
+  const plan = planOf(run.compiled.network, run.experiment, run.options);
+  return typeof plan === 'string' || plan.events > events ? withoutResult(run) : runWithin(run, settings, events, onProgress);
+}
+
+export function runWithin(run: PreparedRun, settings: SimulationSettings, events: number, onProgress?: (ratio: number) => void): Results {
+  const simulation = startSimulation(run.compiled.network, run.experiment, run.options);
+  if (!(simulation instanceof Simulation)) return withoutResult(run, simulation.error);
+  while (!simulation.advance(simulation.batch)) {
+    onProgress?.(simulation.ratio);
+    if (simulation.eventCount <= events) continue;
+    simulation.abandon();
+    return withoutResult(run);
+  }
+  return resultsOfRun(run, simulation.measurements(0), settings);
+}
+
+/** Results in which nothing is known. */
+export function withoutResult(run: PreparedRun, reason = OVER_BUDGET): Results {
+  return resultsOf(run.compiled, errorMeasurements(run.compiled.network, reason), { ...run, seed: run.options.seed });
+}
