@@ -1,0 +1,9 @@
+/** The work that this thread has done. Tests bound it, because a count is the same on every machine. */
+export const work = {
+  /** Solved networks. */
+  solves: 0,
+  /** Simulated events. A run from the store adds none. */
+  events: 0,
+  /** The events that a budget pays for: simulated or from the store. */
+  charged: 0,
+};
