@@ -5,11 +5,38 @@ import {
   type AstNodeDescription,
   type AstNodeDescriptionProvider,
   type AstNodeLocator,
+  type DocumentSegment,
   type NameProvider,
+  type URI,
 } from 'langium';
 
 /** After a syntax error, a node can be without a position. */
-type LazyDescription = { readonly [Key in keyof AstNodeDescription]: AstNodeDescription[Key] | undefined };
+class LazyDescription {
+  readonly type: string;
+  readonly documentUri: URI;
+
+  constructor(
+    readonly node: AstNode,
+    readonly name: string,
+    private readonly locator: AstNodeLocator,
+    private readonly names: NameProvider,
+  ) {
+    this.type = node.$type;
+    this.documentUri = AstUtils.getDocument(node).uri;
+  }
+
+  get path(): string {
+    return this.locator.getAstNodePath(this.node);
+  }
+
+  get nameSegment(): DocumentSegment | undefined {
+    return CstUtils.toDocumentSegment(this.names.getNameNode(this.node) ?? this.node.$cstNode);
+  }
+
+  get selectionSegment(): DocumentSegment | undefined {
+    return CstUtils.toDocumentSegment(this.node.$cstNode);
+  }
+}
 
 /** Descriptions of nodes. Paths and positions are computed when they are read, because linking reads neither. */
 export class ArchDescriptions implements AstNodeDescriptionProvider {
@@ -21,21 +48,6 @@ export class ArchDescriptions implements AstNodeDescriptionProvider {
   createDescription(node: AstNode, name = this.names.getName(node)): AstNodeDescription {
     const { locator, names } = this;
     if (name === undefined) throw new Error(`Node at path ${locator.getAstNodePath(node)} has no name.`);
-    const description: LazyDescription = {
-      node,
-      name,
-      type: node.$type,
-      documentUri: AstUtils.getDocument(node).uri,
-      get path() {
-        return locator.getAstNodePath(node);
-      },
-      get nameSegment() {
-        return CstUtils.toDocumentSegment(names.getNameNode(node) ?? node.$cstNode);
-      },
-      get selectionSegment() {
-        return CstUtils.toDocumentSegment(node.$cstNode);
-      },
-    };
-    return description as AstNodeDescription;
+    return new LazyDescription(node, name, locator, names) as AstNodeDescription;
   }
 }

@@ -12,6 +12,7 @@ import {
   type ReferenceDescription,
   type ReferenceDescriptionProvider,
   type ScopeComputation,
+  type URI,
 } from 'langium';
 import { isEntry, isNamedType } from '../generated/ast.js';
 import type { ArchDocument } from '../workspace/imports.js';
@@ -42,6 +43,34 @@ const EMPTY_SEGMENT: DocumentSegment = {
   range: { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } },
 };
 
+/** Getters in an object literal would make each of the many descriptions a slow object with two closures. */
+class LazyDescription implements ReferenceDescription {
+  readonly targetUri: URI;
+  readonly targetPath: string;
+  readonly local: boolean;
+
+  constructor(
+    readonly sourceUri: URI,
+    private readonly reference: { readonly $refNode?: CstNode | undefined },
+    private readonly container: AstNode,
+    target: AstNodeDescription,
+    private readonly locator: AstNodeLocator,
+  ) {
+    this.targetUri = target.documentUri;
+    this.targetPath = target.path;
+    this.local = target.documentUri === sourceUri || target.documentUri.toString() === sourceUri.toString();
+  }
+
+  /** A path is expensive, because it needs all ancestors. No service of this language reads this one. */
+  get sourcePath(): string {
+    return this.locator.getAstNodePath(this.container);
+  }
+
+  get segment(): DocumentSegment {
+    return this.reference.$refNode ?? EMPTY_SEGMENT;
+  }
+}
+
 /** The references of a file, for find-references and rename. A word that refers to itself is left out. */
 export class ArchReferenceDescriptions implements ReferenceDescriptionProvider {
   constructor(private readonly locator: AstNodeLocator) {}
@@ -55,19 +84,7 @@ export class ArchReferenceDescriptions implements ReferenceDescriptionProvider {
     for (const { reference, container } of referencesOf((document as ArchDocument).parseResult.value)) {
       const target = 'ref' in reference ? reference.$nodeDescription : undefined;
       if (!target || target.node === container || !(isOfLibrary || reference.$refNode)) continue;
-      found.push({
-        sourceUri,
-        // A path is expensive, because it needs all ancestors. No service of this language reads this one.
-        get sourcePath() {
-          return locator.getAstNodePath(container);
-        },
-        targetUri: target.documentUri,
-        targetPath: target.path,
-        get segment() {
-          return reference.$refNode ?? EMPTY_SEGMENT;
-        },
-        local: target.documentUri === sourceUri || target.documentUri.toString() === sourceUri.toString(),
-      });
+      found.push(new LazyDescription(sourceUri, reference, container, target, locator));
     }
     return Promise.resolve(found);
   }

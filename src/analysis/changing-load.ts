@@ -2,7 +2,7 @@
 import { isAccumulated } from '../catalogue/contracts/metrics/accumulated.js';
 import type { ExpectationResult, Results } from '../catalogue/contracts/metrics/results.js';
 import { dailyPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../queueing/network/index.js';
-import { solve } from '../queueing/solver/index.js';
+import { solveOnce } from './solved-network.js';
 import { withoutCause } from './causes/index.js';
 import type { Compiled } from './compile.js';
 import { onlyMetrics } from './metrics/figures.js';
@@ -20,9 +20,9 @@ export function withChangingLoad(results: Results, { network }: Compiled, evalua
   if (results.expectations.length === 0 || shapes.every(({ type }) => type === 'flat')) return results;
   const [low, high] = [extremeLoad(network, Math.min), extremeLoad(network, Math.max)];
   const isDaily = shapes.every(({ type }) => type === 'flat' || type === 'diurnal');
-  const lowest = solve(network, low);
+  const lowest = solveOnce(network, low);
   const atLowest = evaluate(lowest, low);
-  const atHighest = isDaily ? atLowest : evaluate(solve(beforeScaling(network, shapes, lowest), high), high);
+  const atHighest = isDaily ? atLowest : evaluate(solveOnce(beforeScaling(network, shapes, lowest), high), high);
   const judged = (written: ExpectationResult, index: number): ExpectationResult => {
     if (isAccumulated(written.metric ?? '', written.unit)) return { ...written, load: 'mean' };
     const [least = written, most = written] = [atLowest.expectations[index], atHighest.expectations[index]];
@@ -36,7 +36,7 @@ export function withChangingLoad(results: Results, { network }: Compiled, evalua
   return {
     ...results,
     peak: onlyMetrics(atHighest, (name, { unit }) => !isAccumulated(name, unit)),
-    expectations: isDaily ? withSeparatePeaks(verdicts, network, (load) => evaluate(solve(network, load), load).expectations) : verdicts,
+    expectations: isDaily ? withSeparatePeaks(verdicts, network, (load) => evaluate(solveOnce(network, load), load).expectations) : verdicts,
   };
 }
 

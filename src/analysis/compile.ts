@@ -97,8 +97,8 @@ export function compile(design: Architecture, incremental: IncrementalDesign | n
   const built = withProcesses(build(architecture, net, incremental, { sites, records }), net, (calls, origin) =>
     compileSteps(calls, { redirect: null, location: null, origin }, net),
   );
-  const network = withBoundaries(withDevices(withScheduling(built, net), net, steadyDemands), architecture, net.roles);
-  incremental?.finishNetwork(net.declared);
+  const complete = withBoundaries(withDevices(withScheduling(built, net), net, steadyDemands), architecture, net.roles);
+  const network = incremental?.finishNetwork(net.declared, complete) ?? complete;
   return {
     design,
     architecture,

@@ -1,5 +1,6 @@
 import { isDeepEqual } from '../base/index.js';
 import { isSpan, type Architecture, type Component } from '../model/index.js';
+import type { Network } from '../queueing/network/index.js';
 import { trackArchitecture, type TrackedArchitecture } from './property-tracking.js';
 import { nextRevision } from '../catalogue/contracts/incremental/computation.js';
 import { TrackedTable } from '../catalogue/contracts/incremental/tracked-table.js';
@@ -16,6 +17,7 @@ export class IncrementalDesign {
   /** Declarations of the last finished network, and how many of them the current network has repeated so far. */
   private declared: readonly (string | number)[] | null = null;
   private matching = 0;
+  private network: Network | null = null;
   private tables = new Map<string, TrackedTable<object>>();
 
   /** Replaces the design, and marks the properties that differ as changed. */
@@ -42,10 +44,12 @@ export class IncrementalDesign {
     return this.declared !== null || last === null;
   }
 
-  /** Stores the declarations of a finished network. */
-  finishNetwork(declared: readonly (string | number)[]): void {
+  /** Stores the declarations of a finished network. Returns the last network when it is equal, because that one has its solutions. */
+  finishNetwork(declared: readonly (string | number)[], network: Network): Network {
     if (this.declared && this.declared.length !== declared.length) this.invalidate();
     this.declared = declared;
+    if (!this.network || !isDeepEqual(this.network, network)) this.network = network;
+    return this.network;
   }
 
   /** True for the architecture that `next` returned last. */
@@ -64,6 +68,7 @@ export class IncrementalDesign {
     this.generation = {};
     this.tables = new Map();
     this.declared = null;
+    this.network = null;
   }
 }
 

@@ -10,7 +10,7 @@ import {
   type Network,
 } from '../queueing/network/index.js';
 import type { Figures, Results } from '../catalogue/contracts/metrics/results.js';
-import { solve } from '../queueing/solver/index.js';
+import { solveOnce } from './solved-network.js';
 import { beforeScaling, extremeLoad, withChangingLoad } from './changing-load.js';
 import { compile, compiledOf } from './compile.js';
 import { resultsOf } from './metrics/results-of.js';
@@ -26,7 +26,7 @@ export function solveArchitecture(architecture: Architecture): Results {
   const compiled = compiledOf(architecture);
   const resultsAt = (measurements: Measurements, experiment: Experiment): Results =>
     resultsOf(compiled, measurements, { scenario: null, experiment, seed: null, notes: [] });
-  return withChangingLoad(resultsAt(solve(compiled.network, BASELINE), BASELINE), compiled, resultsAt);
+  return withChangingLoad(resultsAt(solveOnce(compiled.network, BASELINE), BASELINE), compiled, resultsAt);
 }
 
 /** Returns true when the highest lasting load of a design is not its written rate. */
@@ -38,7 +38,7 @@ export function hasLastingPeak(architecture: Architecture): boolean {
 export function solveAtPeak(architecture: Architecture, peakOf: (shape: LoadShape) => number = lastingPeak): Results {
   const compiled = compiledOf(architecture);
   const experiment: Experiment = { load: shapesOf(compiled.network).map((shape) => peakOf(shape)), disruptions: [] };
-  return resultsOf(compiled, solve(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  return resultsOf(compiled, solveOnce(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
 }
 
 /** The figures of a solved design with every daily curve at its peak. Without such a curve, they are the results themselves. */
@@ -61,6 +61,6 @@ export function solveBeforeScaling(architecture: Architecture): Results {
   const compiled = compiledOf(architecture);
   const { network } = compiled;
   const experiment = extremeLoad(network, Math.max);
-  const unscaled = beforeScaling(network, shapesOf(network), solve(network, extremeLoad(network, Math.min)));
-  return resultsOf(compiled, solve(unscaled, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  const unscaled = beforeScaling(network, shapesOf(network), solveOnce(network, extremeLoad(network, Math.min)));
+  return resultsOf(compiled, solveOnce(unscaled, experiment), { scenario: null, experiment, seed: null, notes: [] });
 }

@@ -1,13 +1,12 @@
 import type { Disk, Source, EditsOf } from '../../language/index.js';
 import type { SimulationMode } from '../analysis/index.js';
-import { withRemarks } from '../analysis/verdict/remarks.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import { check, type Checked, type CheckOptions } from './check.js';
 import { THE_DESIGN, type Named } from './names.js';
 import { whileOpen } from './open.js';
 import { solve, type Solved } from './solve.js';
 import { requireVariant } from './variants.js';
-import { verdictsOnDemand } from './verdicts-on-demand.js';
+import { verdictsOfRuns } from './verdicts-of-runs.js';
 
 export interface CheckTextOptions extends Named, Pick<CheckOptions, 'configuration' | 'joinsEqual'> {
   /** The expectations that are simulated. Default: none. With any, the verdicts also get their turning points. */
@@ -30,6 +29,6 @@ export function checkText<T>(
 }
 
 async function judged(design: Solved, simulate: SimulationMode): Promise<Results> {
-  const results = await verdictsOnDemand(design, { simulate });
-  return simulate === 'never' ? results : withRemarks(design.architecture, results, { solved: design.results });
+  const [results = design.results] = simulate === 'never' ? [] : await verdictsOfRuns(design, { simulate });
+  return results;
 }

@@ -3,6 +3,9 @@ import { withRemarks } from '../analysis/verdict/remarks.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 
+export { withSimulatedCauses } from '../analysis/causes/latency.js';
+export { plannedEvents, VERDICT_EVENTS } from '../analysis/verdict/index.js';
+
 const DEFAULTS: VerdictOptions = { simulate: 'undecided', explains: true };
 
 /** Judges expectations. By default, it simulates those that formulas do not settle, and finds the causes of failing latencies. */

@@ -1,4 +1,5 @@
 // The steps of a network at one moment of a scenario, in a form whose offered load is the load of that moment.
+import { memoiseByObject } from '../../base/index.js';
 import { mean, type Network, type Step } from '../../queueing/network/index.js';
 
 interface Conditions {
@@ -13,8 +14,16 @@ type Passage = readonly [step: Step, passed: number];
 
 /** A refused request takes no later step, and a slow service takes longer for all that wait for it. Only means are preserved. */
 export function withPassingRequests(network: Network, conditions: Conditions): Network {
-  return { ...network, flows: network.flows.map((flow) => ({ ...flow, body: passageOf(flow.body, conditions)[0] })) };
+  const known = byConditions(network);
+  const key = `${[...conditions.slow].join()} ${conditions.admitted.join()}`;
+  const changed = known.get(key) ?? { ...network, flows: network.flows.map((flow) => ({ ...flow, body: passageOf(flow.body, conditions)[0] })) };
+  if (known.size < MAX_CONDITIONS) known.set(key, changed);
+  return changed;
 }
+
+/** Most moments of all scenarios have the same conditions. */
+const byConditions = memoiseByObject<Network, Map<string, Network>>(() => new Map());
+const MAX_CONDITIONS = 4;
 
 function passageOf(step: Step, conditions: Conditions): Passage {
   const changed = (each: Step): Step => passageOf(each, conditions)[0];

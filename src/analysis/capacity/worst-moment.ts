@@ -3,7 +3,7 @@ import { isOverloaded, saturationOf } from '../../catalogue/contracts/metrics/re
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import type { Scenario } from '../../model/index.js';
 import { atDailyPeak, initialReplicas, sourceRates, visits, type Effect, type Network, type Visits } from '../../queueing/network/index.js';
-import { solve } from '../../queueing/solver/index.js';
+import { solveOnce } from '../solved-network.js';
 import { experimentOf } from '../scenarios/experiment.js';
 import { bottleneckOf } from './bottleneck.js';
 import type { MeasuredResource } from './measured-resource.js';
@@ -35,7 +35,7 @@ export function worstLoadsOf(design: Design, scenario: Scenario | null, phase: P
   const changesHits = compiled.network.stores.length > 0 && scenario?.load.some(({ factor }) => factor !== 1);
   // More load raises the hit ratios. Only an overload is worth the solution that finds them.
   if (!changesHits || !loads.some((each) => isOverloaded(each))) return loads;
-  const { stores } = solve(compiled.network, { load: experimentOf(scenario, compiled).experiment.load, disruptions: [] });
+  const { stores } = solveOnce(compiled.network, experimentOf(scenario, compiled).experiment);
   return worstOf({ compiled, results, hitRatio: (store) => stores[store]?.hitRatio.value ?? design.hitRatio(store) }, scenario, phase);
 }
 

@@ -3,7 +3,7 @@ import { SECONDS_PER_MONTH } from '../../model/index.js';
 import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../../queueing/network/index.js';
-import { solve } from '../../queueing/solver/index.js';
+import { solveOnce } from '../solved-network.js';
 import { onlyMetrics, withMetrics } from './figures.js';
 import type { MetricsAt } from './simulated.js';
 
@@ -28,7 +28,7 @@ export function withMonthlyMetrics(
   const hasOtherLoad = run ? surges.length > 0 || shapes.some(({ type }) => type !== 'flat') : means.some((mean) => mean !== 1);
   if (error !== undefined || !(hasOtherLoad || experiment.disruptions.length > 0)) return results;
   const month: Experiment = { load: means.map((mean, source) => mean * (experiment.load[source] ?? 1)), disruptions: [] };
-  const monthly = metricsAt(solve(network, month), month);
+  const monthly = metricsAt(solveOnce(network, month), month);
   const replaced = onlyMetrics(monthly, (name, { unit }) => (hasOtherLoad ? isAccumulated(name, unit) : unit === 'USD/mo'));
   const strategies = results.strategies?.map((each, index) => ({ ...each, cost: monthly.strategies?.[index]?.cost ?? each.cost }));
   const periods = results.periods?.map((each) => ({ ...each, ...withMetrics(each, replaced) }));

@@ -42,7 +42,8 @@ import { componentMetrics, measuredOf, transfersIn, type ComponentMetrics, type 
 import type { Estimates } from '../../catalogue/contracts/metrics/estimate.js';
 import { recordEstimates, metricsOf, callEstimates } from './by-name.js';
 import { missingNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
-import { solve, withDowntime } from '../../queueing/solver/index.js';
+import { withDowntime } from '../../queueing/solver/index.js';
+import { solveOnce } from '../solved-network.js';
 import { withSeparatePeaks } from '../separate-peaks.js';
 import { RECOVERY_TIME, withRecoveries } from './recoveries.js';
 import { withShortcut, withShortcutErrors } from './shortcut-errors.js';
@@ -108,9 +109,9 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
   const aroundBatches = (): [Results, Results] => {
     if (around) return around;
     const load = { load: loads[0] ?? [], disruptions: [] };
-    const between = solve(network, load);
+    const between = solveOnce(network, load);
     const slowed = slowedByBatches(compiled, offeredLoad(compiled, between, load).offered);
-    return (around = [metricsAt(between, load), metricsAt(solve(slowed, load), load)]);
+    return (around = [metricsAt(between, load), metricsAt(solveOnce(slowed, load), load)]);
   };
   const verdicts = expectations.map((expectation) => {
     const verdict = withShortcut({ ...evaluate(expectation, results, run?.abortedAt), engine }, expectation, results);
@@ -129,7 +130,7 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
     return withCause(judged, causeOf(expectation, results, observe(expectation)));
   });
   const solvedAt = (load: Experiment): Results['expectations'] =>
-    resultsOf(compiled, solve(network, load), { ...context, experiment: load }).expectations;
+    resultsOf(compiled, solveOnce(network, load), { ...context, experiment: load }).expectations;
   const complete = {
     ...results,
     expectations: run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts,
@@ -146,7 +147,7 @@ function loadsOfRun(network: Network, { load }: Experiment): Experiment['load'][
 
 function solvedMetrics(design: Architecture, experiment: Experiment): Results {
   const compiled = compile(design);
-  return metricsIn(compiled, solve(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  return metricsIn(compiled, solveOnce(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
 }
 
 /** Computes every declared metric of every component. An unknown metric is null and has a reason. */

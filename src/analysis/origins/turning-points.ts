@@ -3,7 +3,9 @@ import type { Architecture, Expectation } from '../../model/index.js';
 import { defaultsIn, type RangedDefault } from '../../catalogue/kinds/default-values.js';
 import type { ExpectationResult, Results, TurningPoint } from '../../catalogue/contracts/metrics/results.js';
 import { holds } from '../../catalogue/contracts/scenarios/expectations.js';
+import { involvedIn } from '../capacity/involved.js';
 import { solveArchitecture } from '../solve.js';
+import { isUnmoved } from './reach.js';
 import { Variants, type Change } from './variants.js';
 
 /** The solves of one search, times the components of the design. */
@@ -35,17 +37,29 @@ export function withTurningPoints(architecture: Architecture, results: Results, 
   const probe = proberOf(architecture, signal);
   const written = solved ?? probe([]);
   const ends = ENDS.map((end) => probe(defaults.map((each) => [each, valueAt(each, end)])));
+  const isMoved = (index: number): boolean =>
+    results.expectations[index]?.passed !== null &&
+    ends.some((other) => other && numberIn(other.expectations[index]) !== numberIn(written?.expectations[index]));
+  // One solution tries all defaults that no request of these verdicts meets. It has its own budget.
+  const involved = architecture.expectations.flatMap((each, index) => (isMoved(index) ? [involvedIn(architecture, each)] : []));
+  const distant = new Set(defaults.filter(({ component }) => involved.every((ids) => ids?.has(component) === false)));
+  const probeDistant = proberOf(architecture, signal);
   const expectations = results.expectations.map((result, index): ExpectationResult => {
     const expectation = architecture.expectations[index];
     const valueIn = (other: Results | null): number | null => numberIn(other?.expectations[index]);
     const own = valueIn(written);
-    if (!expectation || result.passed === null || !ends.some((other) => other && valueIn(other) !== own)) return result;
+    if (!expectation || !written || !isMoved(index)) return result;
     // Where a simulation has overruled the solver, its turning points mean nothing.
     if (outcomeOf(own, expectation) !== result.passed) return { ...result, onDefaults: true };
     const turns = (other: Results | null): boolean => outcomeOf(valueIn(other), expectation) === !result.passed;
     // An overload in front can hide a turn at the common worst end, so each default is also tried alone.
     const tried = ENDS.filter((end, at) => turns(ends[at] ?? null) || (end === 'worst' && result.passed === true));
-    const points = turningPoints(defaults, tried, (input, value) => probe([[input, value]]), turns);
+    const isOutOfReach = (end: End): boolean => {
+      const other = probeDistant([...distant].map((each) => [each, valueAt(each, end)]));
+      return other !== null && isUnmoved(expectation, index, written, other);
+    };
+    const reaching = distant.size > 1 && tried.every(isOutOfReach) ? defaults.filter((each) => !distant.has(each)) : defaults;
+    const points = turningPoints(reaching, tried, (input, value) => probe([[input, value]]), turns);
     const turnsWith = points.length > 0 || ends.some(turns) ? points : null;
     return { ...result, onDefaults: true, ...(turnsWith && { turnsWith }) };
   });

@@ -1,10 +1,7 @@
 import type { Course } from '../../catalogue/contracts/scenarios/error-test.js';
 import { CAUSES, type Experiment, type Measurements } from '../../queueing/network/index.js';
-import { solve } from '../../queueing/solver/index.js';
 import type { Compiled } from '../compile.js';
-
-/** The solved flows without the faults of a run. Only a run with failures needs them. */
-const withoutFaults = new WeakMap<Measurements, Measurements['flows']>();
+import { solveOnce } from '../solved-network.js';
 
 /** A flow of a simulated scenario over time, by its index. Null when the run has not recorded it. */
 export function courseOf(flow: number, { network }: Compiled, measurements: Measurements, { load }: Experiment): Course | null {
@@ -20,7 +17,6 @@ export function courseOf(flow: number, { network }: Compiled, measurements: Meas
     ...service,
   };
   if (service.failures.every((rate) => rate === 0)) return { ...course, solvedErrors: 0 };
-  const flows = withoutFaults.get(measurements) ?? solve(network, { load, disruptions: [] }).flows;
-  withoutFaults.set(measurements, flows);
+  const { flows } = solveOnce(network, { load });
   return { ...course, solvedErrors: CAUSES.reduce((sum, cause) => sum + (flows[flow]?.errors[cause].value ?? 0), 0) };
 }

@@ -1,6 +1,6 @@
 import { wholePercent } from '../../base/index.js';
 import { AS_WRITTEN } from '../../catalogue/contracts/bill.js';
-import { shortcutText, solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { addedCostText, shortcutText, solvedText, turningText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { formatDollars, withVariant, type Constant, type Severity } from '../../model/index.js';
 import { otherNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
 import type { ExpectationResult, MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
@@ -15,7 +15,7 @@ import { fitRangeSection } from './fit-ranges.js';
 import { outageSection } from './outages.js';
 import { isMeasured, strategySection } from './recovery.js';
 import { summaryOf } from './run-summary.js';
-import { reportMarkdown, reportText, type Report, type Section } from './sections.js';
+import { bodyLines, reportMarkdown, reportText, type Report, type Section } from './sections.js';
 import { storySections } from './story.js';
 import { systemSections, systemSummaryOf } from './systems.js';
 import { plain, type TextFormat } from './text.js';
@@ -68,12 +68,22 @@ export interface ResultsTextOptions extends TextFormat {
 }
 
 /** Expectations, flows, components, errors and warnings, for a terminal. */
-export function resultsText(results: Results, { problems, constants = [], details, ...format }: ResultsTextOptions): string {
-  const report: Report = {
-    title: titleOf(results),
-    provenance: provenanceOf(results),
+export function resultsText(results: Results, options: ResultsTextOptions): string {
+  return verdictsText(results, options) + textAfterVerdicts(results, results.expectations, options);
+}
+
+/** The start of `resultsText`, which ends with the expectations. */
+export function verdictsText(results: Results, { constants = [], details, ...format }: Omit<ResultsTextOptions, 'problems'>): string {
+  const sections = [constantSection(constants.filter(({ calculated }) => calculated || details)), expectationSection(results)];
+  return reportText({ title: titleOf(results), provenance: provenanceOf(results), sections, notes: [] }, format);
+}
+
+/** The rest of `resultsText`, with the remarks that the `printed` expectations have lacked. */
+export function textAfterVerdicts(results: Results, printed: readonly ExpectationResult[], { problems, details, ...format }: ResultsTextOptions): string {
+  const report = {
     sections: [
-      constantSection(constants.filter(({ calculated }) => calculated || details)),
+      causeSection(results),
+      remarkSection(results, printed),
       ...mainSections(results, results.error === undefined),
       largestCostSection(results),
       problemSection('Errors', 'error', problems),
@@ -84,11 +94,11 @@ export function resultsText(results: Results, { problems, constants = [], detail
       ? results.notes
       : [...otherNotes(results).filter((note) => note !== results.error), ...missingPriceNotes(results), ...assumedCostNotes(results)],
   };
-  return reportText(report, format);
+  return bodyLines(report, format).map((line) => `${line}\n`).join('');
 }
 
 function reportOf(results: Results): Report {
-  const all = [...aboutSections(results), ...mainSections(results), largestCostSection(results), ...detailSections(results)];
+  const all = [...aboutSections(results), expectationSection(results), causeSection(results), ...mainSections(results), largestCostSection(results), ...detailSections(results)];
   return { title: titleOf(results), provenance: provenanceOf(results), sections: all, notes: results.notes };
 }
 
@@ -146,7 +156,7 @@ export function provenanceOf({ engine, run, seed, error, confirmation }: Results
   return `Simulated${run.atDailyPeak ? ' at the daily peak' : ''}${shortcut ? ` (${shortcut})` : ''}: ${times} of ${metricText(run.simulatedSeconds, 's')}${warmup}, ${metricText(run.events, '1')} events, seed ${seed ?? '–'}. Values with ± are 95 % confidence intervals${shortcut ? ', widened by the error of the shortcut' : ''}.`;
 }
 
-/** The main tables. With `hasCost`, the components have a cost column and a total. */
+/** The main tables after the expectations. With `hasCost`, the components have a cost column and a total. */
 function mainSections(results: TitledResults, hasCost = false): Section[] {
   const { titles } = results;
   const flows = Object.entries(results.flows).flatMap(([id, metrics]) => {
@@ -155,8 +165,6 @@ function mainSections(results: TitledResults, hasCost = false): Section[] {
   });
   const components = Object.entries(results.components).map(([id, { metrics }]) => [componentName(results, id), metrics] as const);
   return [
-    expectationSection(results),
-    causeSection(results),
     worthMeasuringSection(results.expectations),
     leftOutSection(results),
     faultSection(results),
@@ -230,6 +238,18 @@ function expectationSection({ engine, expectations }: Results): Section {
 function causeSection({ expectations }: Results): Section {
   const rows = expectations.flatMap(({ text, why }) => (why === undefined ? [] : [[text, why]]));
   return { title: 'Causes', head: ['Expected', 'Cause'], align: ['left', 'left'], rows };
+}
+
+function remarkSection({ expectations }: Results, printed: readonly ExpectationResult[]): Section {
+  const rows = expectations.flatMap((each, index) => {
+    const before = printed[index] ?? each;
+    const turning = turningText(each);
+    // The printed accuracy is that of the formula alone.
+    const origin = outcomeLabel(before) === outcomeLabel(each) ? null : 'it rests on defaults';
+    const remarks = [turning === null ? origin : `${outcomeLabel(each)}; ${turning}`, addedCostText(each)].filter((part) => part !== null);
+    return before === each || remarks.length === 0 ? [] : [[each.text, remarks.join('; ')]];
+  });
+  return { title: 'Remarks', head: ['Expected', 'Remark'], align: ['left', 'left'], rows };
 }
 
 function leftOutSection({ leftOut = [] }: Results): Section {

@@ -40,11 +40,15 @@ function markdownBlocks(sections: readonly Section[]): string[] {
 }
 
 /** Formats a report for a terminal. Long lines are broken at spaces. */
-export function reportText(
-  { title, provenance, sections, notes }: Report,
-  { width = Infinity, style = NO_STYLE }: TextFormat = {},
-): string {
-  const lines = [style.heading(plain(title)), ...wrapped(plain(provenance), width).map(style.detail)];
+export function reportText(report: Report, format: TextFormat = {}): string {
+  const { width = Infinity, style = NO_STYLE } = format;
+  const head = [style.heading(plain(report.title)), ...wrapped(plain(report.provenance), width).map(style.detail)];
+  return `${[...head, ...bodyLines(report, format)].join('\n')}\n`;
+}
+
+/** The sections and the notes of a report for a terminal, each after an empty line. */
+export function bodyLines({ sections, notes }: Pick<Report, 'sections' | 'notes'>, { width = Infinity, style = NO_STYLE }: TextFormat): string[] {
+  const lines: string[] = [];
   for (const { title: heading, head, align, rows } of nonEmpty(sections)) {
     const titles = head.map((text) => ({ text, tone: 'detail' as const }));
     lines.push('', style.heading(plain(heading)), ...indented(tableLines([titles, ...rows], { align, width: width - INDENT, style })));
@@ -54,7 +58,7 @@ export function reportText(
     wrapped(plain(note), width - 2 * INDENT).map((line, index) => (index === 0 ? line : `  ${line}`)),
   );
   if (notes.length > 0) lines.push('', style.heading('Notes'), ...indented(noteLines));
-  return `${lines.join('\n')}\n`;
+  return lines;
 }
 
 const INDENT = 2;

@@ -26,7 +26,8 @@ export interface SolvedDesign extends Solved {
 /** Loads, solves and checks a design. */
 export async function loadSolved(file: string, host: Host, terminal: Terminal): Promise<SolvedDesign> {
   const { architecture, input, label } = await loadDesign(file, host, terminal);
-  return { ...solve(architecture, await findingOptions(input, host)), label, input };
+  // A copy would run the rules at once.
+  return Object.assign(solve(architecture, await findingOptions(input, host)), { label, input });
 }
 
 /** Verbs other than `check` print the verdicts of the expectations, and that of a simulation can differ from the solver's. */

@@ -36,8 +36,11 @@ export function children(step: Step): readonly Step[] {
 /** Replaces the steps directly inside a step. Returns the step itself when none of them changes. */
 export function mapChildren(step: Step, map: (child: Step) => Step): Step {
   const before = children(step);
-  const copy = withChildren(step, map);
-  return children(copy).every((child, at) => child === before[at]) ? step : copy;
+  if (before.length === 0) return step;
+  const after = before.map(map);
+  if (after.every((child, at) => child === before[at])) return step;
+  let next = 0;
+  return withChildren(step, (child) => after[next++] ?? child);
 }
 
 function withChildren(step: Step, map: (child: Step) => Step): Step {

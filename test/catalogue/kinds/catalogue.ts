@@ -1,11 +1,14 @@
 import { compile } from '../../../src/analysis/compile.js';
+import { solveOnce } from '../../../src/analysis/solved-network.js';
+import { isDeepEqual, memoiseByObject } from '../../../src/base/index.js';
+import { Recent } from '../../../src/base/recent.js';
+import type { Network } from '../../../src/queueing/network/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { experimentOf } from '../../../src/analysis/scenarios/experiment.js';
 import { resultsOf } from '../../../src/analysis/metrics/results-of.js';
 import type { Metrics, Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { simulateArchitecture } from '../../../src/analysis/index.js';
 import { ABOUT_PROPERTIES, type Architecture, type KindDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
-import { solve } from '../../../src/queueing/solver/index.js';
 import { COMPANION_PROPERTIES } from './companion-properties.js';
 
 /** True when two of the designs have different keys. It computes only as many keys as it needs. */
@@ -14,14 +17,26 @@ function differ([first, ...others]: readonly Architecture[], keyOf: (architectur
   return others.some((other) => JSON.stringify(keyOf(other)) !== key);
 }
 
+const networks = new Recent<Network>(20);
+
+/** Designs with equal networks get the same object, so that it is solved once. */
+const compiledOnce = memoiseByObject((architecture: Architecture) => {
+  const compiled = compile(architecture);
+  const key = JSON.stringify(compiled.network);
+  const known = networks.get(key);
+  const network = known && isDeepEqual(known, compiled.network) ? known : compiled.network;
+  networks.set(key, network, 1);
+  return { ...compiled, network };
+});
+
 /** True when two of the designs differ in their network, their metrics or the effects of their scenario. The cheap comparison is first. */
 export function differInMetrics(designs: readonly Architecture[]): boolean {
-  return differ(designs, (each) => compile(each).network) || differ(designs, figuresOf) || differ(designs, releaseOf);
+  return differ(designs, (each) => compiledOnce(each).network) || differ(designs, figuresOf) || differ(designs, releaseOf);
 }
 
 function releaseOf(architecture: Architecture) {
   const release = architecture.scenarios.find(({ name }) => name === 'release');
-  return release ? experimentOf(release, compile(architecture)) : null;
+  return release ? experimentOf(release, compiledOnce(architecture)) : null;
 }
 
 export function differInExport(designs: readonly Architecture[]): boolean {
@@ -30,22 +45,24 @@ export function differInExport(designs: readonly Architecture[]): boolean {
 }
 
 /** The results of the solver's formulas, without a scenario. */
-export function plainResults(architecture: Architecture): Results {
-  const compiled = compile(architecture);
+export const plainResults = memoiseByObject((architecture: Architecture): Results => {
+  const compiled = compiledOnce(architecture);
   const plain = { load: [], disruptions: [] };
-  return resultsOf(compiled, solve(compiled.network, plain), { scenario: null, experiment: plain, seed: null, notes: [] });
-}
+  return resultsOf(compiled, solveOnce(compiled.network, plain), { scenario: null, experiment: plain, seed: null, notes: [] });
+});
 
 function figuresOf(architecture: Architecture): unknown {
-  const compiled = compile(architecture);
+  // Its notes name the properties that nothing has read so far.
+  const plain = plainResults(architecture);
+  const compiled = compiledOnce(architecture);
   const [scenario = null] = architecture.scenarios;
   const { experiment } = experimentOf(scenario, compiled);
   const lived = scenario?.name === LIVED ? simulateArchitecture(architecture, { scenario: LIVED, seed: 1, replications: 1 }) : null;
-  const ruled = scenario ? resultsOf(compiled, solve(compiled.network, experiment), { scenario, experiment, seed: null, notes: [] }) : null;
+  const ruled = scenario ? resultsOf(compiled, solveOnce(compiled.network, experiment), { scenario, experiment, seed: null, notes: [] }) : null;
   const values = (metrics: Metrics): unknown => Object.values(metrics).map(({ value }) => value);
   const figures = (of: Results | null): unknown =>
     of && [...Object.values(of.components).map(({ metrics }) => values(metrics)), ...Object.values(of.flows).map(values), values(of.whole)];
-  return [experiment, figures(plainResults(architecture)), figures(ruled), figures(lived)];
+  return [experiment, figures(plain), figures(ruled), figures(lived)];
 }
 
 /** A scenario with this name is also simulated, because the solver does not cover its effects. */

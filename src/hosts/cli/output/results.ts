@@ -1,6 +1,6 @@
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { Constant, Finding } from '../../../model/index.js';
-import { resultsText } from '../../../features/report/index.js';
+import { resultsText, type Problem } from '../../../features/report/run.js';
 import type { Label } from '../load.js';
 import type { Terminal } from './terminal.js';
 
@@ -13,7 +13,11 @@ export function printResults(
   terminal: Terminal,
   constants: readonly Constant[] = [],
 ): void {
-  const problems = findings.map(({ source, ...finding }) => ({ ...finding, place: `${label(source.file)}:${source.start.line + 1}` }));
+  const problems = problemsOf(findings, label);
   const { width, style } = terminal;
   terminal.line(resultsText(results, { problems, constants, details, width, style }).trimEnd());
+}
+
+export function problemsOf(findings: readonly Finding[], label: Label): Problem[] {
+  return findings.map(({ source, ...finding }) => ({ ...finding, place: `${label(source.file)}:${source.start.line + 1}` }));
 }

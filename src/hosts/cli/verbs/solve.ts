@@ -1,52 +1,58 @@
-import { verdictsOfRuns } from '../../../api/verdicts-on-demand.js';
+import type { Runtime } from '../../../api/runtime.js';
+import { verdictsOfRuns, type RunListener } from '../../../api/verdicts-of-runs.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { constantsField } from '../../../features/report/constants.js';
 import { oldPriceNotes } from '../../../features/report/cost.js';
-import { runReport } from '../../../features/report/index.js';
+import { runReport, textAfterVerdicts, verdictsText } from '../../../features/report/run.js';
 import { EXIT, type Host } from '../host.js';
 import { resultsJson, allResultsJson } from '../output/json.js';
 import { withLabels, loadSolved, type SolvedDesign } from '../load.js';
 import { simulationMode, type SolveOptions } from '../options.js';
 import { printRunFailures } from '../output/expectations.js';
 import { junit } from '../output/junit.js';
-import { printResults } from '../output/results.js';
+import { problemsOf } from '../output/results.js';
 import type { Terminal } from '../output/terminal.js';
 
 /** `spandrel solve FILE`: computes metrics with queueing theory, and simulates the expectations that it does not settle. */
 export async function solve(file: string, options: SolveOptions, host: Host, terminal: Terminal): Promise<number> {
   const design = await loadSolved(file, host, terminal);
   const request = { ...options, simulate: simulationMode(options), subject: file };
-  const runs = await verdictsOfRuns(design, request, { onProgress: terminal.progress });
+  const printer = options.format === 'text' ? textPrinter(design, options, host, terminal) : undefined;
+  const judge = (runtime: Runtime): Promise<Results[]> => verdictsOfRuns(design, request, runtime, printer);
+  // A single run needs no threads.
+  const runs = options.all
+    ? await (await import('../simulation-pool.js')).withRuntime(host, terminal, judge)
+    : await judge({ budget: host.budget, onProgress: terminal.progress });
   terminal.progress(null);
-  print(
-    runs.map((run) => withLabels(run, design.label)),
-    design,
-    options,
-    host,
-    terminal,
-  );
+  if (!printer) terminal.raw(documentOf(runs, design, options, host));
   if (runs.some(({ error }) => error !== undefined)) return EXIT.usage;
   return printRunFailures(runs, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
 }
 
-function print(
-  runs: readonly Results[],
-  design: SolvedDesign,
-  { format, all, details, strict }: SolveOptions,
-  host: Host,
-  terminal: Terminal,
-): void {
-  const { constants } = design.architecture;
-  const dated = runs.map((run) => ({ ...run, notes: [...run.notes, ...oldPriceNotes(run, host.today)] }));
-  if (format === 'junit') terminal.raw(junit(runs, strict));
-  else if (format === 'markdown') terminal.raw(dated.map(runReport).join('\n'));
-  else if (format === 'json') {
-    const full = runs.map((run) => ({ ...run, ...constantsField(constants) }));
-    terminal.raw(all === true || !full[0] ? allResultsJson(full, []) : resultsJson(full[0]));
-  } else
-    for (const [index, run] of dated.entries()) {
+/** Prints each part as soon as it is known. The findings and the constants are the same for every run, so only the first has them. */
+function textPrinter(design: SolvedDesign, { details = false }: SolveOptions, host: Host, terminal: Terminal): RunListener {
+  const format = { details, width: terminal.width, style: terminal.style };
+  return {
+    onVerdicts: (results, index) => {
       if (index > 0) terminal.line();
-      // The findings and the constants are the same for every run.
-      printResults(run, index === 0 ? design.findings : [], design.label, details === true, terminal, index === 0 ? constants : []);
-    }
+      terminal.line(verdictsText(results, { ...format, constants: index === 0 ? design.architecture.constants : [] }).trimEnd());
+    },
+    onRun: ({ results, verdicts }, index) => {
+      const problems = index === 0 ? problemsOf(design.findings, design.label) : [];
+      const text = textAfterVerdicts(dated(results, host), verdicts, { ...format, problems }).trimEnd();
+      if (text !== '') terminal.line(text);
+    },
+  };
+}
+
+function documentOf(results: readonly Results[], design: SolvedDesign, { format, all, strict }: SolveOptions, host: Host): string | Iterable<string> {
+  const runs = results.map((run) => withLabels(run, design.label));
+  if (format === 'junit') return junit(runs, strict);
+  if (format === 'markdown') return runs.map((run) => runReport(dated(run, host))).join('\n');
+  const full = runs.map((run) => ({ ...run, ...constantsField(design.architecture.constants) }));
+  return all === true || !full[0] ? allResultsJson(full, []) : resultsJson(full[0]);
+}
+
+function dated(run: Results, { today }: Host): Results {
+  return { ...run, notes: [...run.notes, ...oldPriceNotes(run, today)] };
 }

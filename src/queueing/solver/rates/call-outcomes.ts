@@ -110,8 +110,8 @@ export class Outcomes {
         ]);
       }
       case 'choose': {
-        if (isDelay(step) || this.areSure(step.choices)) return SUCCESS;
-        const ends = step.choices.map((choice) => this.of(choice.step));
+        const ends = isDelay(step) ? null : this.ofChoices(step.choices);
+        if (!ends) return SUCCESS;
         const rest = 1 - step.choices.reduce((sum, { probability }) => sum + probability, 0);
         return mixOutcomes([
           ...ends.map((end, at): [number, Outcome] => [step.choices[at]?.probability ?? 0, end]),
@@ -145,10 +145,16 @@ export class Outcomes {
     }
   }
 
-  /** Avoids building a list in the most frequent case, in which every choice succeeds. */
-  private areSure(choices: readonly { readonly step: Step }[]): boolean {
-    for (const { step } of choices) if (this.of(step) !== SUCCESS) return false;
-    return true;
+  /** Null in the most frequent case, in which every choice succeeds. */
+  private ofChoices(choices: readonly { readonly step: Step }[]): Outcome[] | null {
+    let ends: Outcome[] | null = null;
+    let index = 0;
+    for (const { step } of choices) {
+      const end = this.of(step);
+      if (end !== SUCCESS) (ends ??= choices.map(() => SUCCESS))[index] = end;
+      index++;
+    }
+    return ends;
   }
 
   ofCall(call: Call): CallOutcome {

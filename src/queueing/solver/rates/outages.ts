@@ -22,7 +22,11 @@ export function withLastingOutages(network: Network): Network {
   return flows.every((flow, at) => flow === network.flows[at]) ? network : { ...network, flows };
 }
 
-const conditionedBody = memoiseByObject((body: Step): Step => (programFacts(body).refuses ? conditioned(body, 1) : body));
+const conditionedBody = memoiseByObject((body: Step): Step => (programFacts(body).refuses && hasOutage(body) ? conditioned(body, 1) : body));
+
+function hasOutage(step: Step): boolean {
+  return (step.do === 'choose' && step.outageOf !== undefined) || children(step).some(hasOutage);
+}
 
 function conditioned(step: Step, copies: number): Step {
   const outage = repeatedOutage(step);
@@ -58,7 +62,8 @@ export function repeatedOutage(step: Step): Choice | undefined {
 /** Background work and messages are requests of their own. */
 const outagesIn = memoiseByObject((step: Step): Outages => {
   if (step.do === 'spawn' || step.do === 'publish') return NONE;
-  const found = children(step).flatMap((child) => [...outagesIn(child)]);
-  if (step.do === 'choose' && step.outageOf !== undefined) found.push([step.outageOf, step]);
-  return found.length > 0 ? new Map(found) : NONE;
+  let found: Map<number, Choice> | undefined;
+  for (const child of children(step)) for (const [station, choice] of outagesIn(child)) (found ??= new Map()).set(station, choice);
+  if (step.do === 'choose' && step.outageOf !== undefined) (found ??= new Map()).set(step.outageOf, step);
+  return found ?? NONE;
 });

@@ -1,3 +1,4 @@
+import { memoiseByObject } from '../../../base/index.js';
 import { interarrivalTime, squaredVariation, type Accuracy, type Call, type Distribution, type Source } from '../../network/index.js';
 import { limitOf } from '../accuracy/labels.js';
 import { burstOf } from './arrivals.js';
@@ -15,13 +16,19 @@ export interface Stream extends Arrivals {
 /** Smallest mean number of further requests in a batch that has a visible effect. */
 const SMALL_BATCH = 0.01;
 
-/** All requests of a source. */
-export function sourceStream(source: Source, index: number, rate: number): Stream {
+/** A schedule has thousands of times, and each round of the solver reads them. */
+const arrivalsOf = memoiseByObject((source: Source) => {
   const { load } = source;
   const renewal = load.type === 'open' ? interarrivalTime(load.arrivals) : null;
   const poisson = load.type === 'open' && load.arrivals.type === 'poisson';
   const batch = burstOf(source);
-  const pattern = sourcePattern(index, rate, renewal && !batch ? squaredVariation(renewal) : 1);
+  return { renewal, poisson, batch, variation: renewal && !batch ? squaredVariation(renewal) : 1 };
+});
+
+/** All requests of a source. */
+export function sourceStream(source: Source, index: number, rate: number): Stream {
+  const { renewal, poisson, batch, variation } = arrivalsOf(source);
+  const pattern = sourcePattern(index, rate, variation);
   return { rate, pattern, rounds: 1, poisson, renewal, error: 0, batch };
 }
 
@@ -34,6 +41,15 @@ export function thinned(stream: Stream, part: number): Stream {
   return { rate: rate * part, pattern, rounds: 1 + (rounds - 1) * part, poisson, renewal: null, error, batch: rest };
 }
 
+/** These copies are in the innermost loop. A spread would give them many shapes. */
+function withError({ rate, pattern, rounds, poisson, renewal, batch }: Stream, error: number): Stream {
+  return { rate, pattern, rounds, poisson, renewal, error, batch };
+}
+
+function withPattern({ rate, rounds, poisson, renewal, error, batch }: Stream, pattern: Stream['pattern']): Stream {
+  return { rate, pattern, rounds, poisson, renewal, error, batch };
+}
+
 /** The stream after a random delay. It no longer has the interarrival times of its source. */
 export function randomlyDelayed(stream: Stream): Stream {
   return stream.renewal ? { ...stream, renewal: null } : stream;
@@ -42,7 +58,7 @@ export function randomlyDelayed(stream: Stream): Stream {
 /** Adds an independent error to that of a rate which changes by a ratio with some accuracy. A small change has a small error. */
 export function limitAccuracy(stream: Stream, accuracy: Accuracy, ratio: number): Stream {
   const error = ratio <= 1e-6 ? 0 : limitOf(accuracy) * Math.min(1, ratio);
-  return error === 0 ? stream : { ...stream, error: Math.min(1, Math.sqrt(stream.error ** 2 + error ** 2)) };
+  return error === 0 ? stream : withError(stream, Math.min(1, Math.sqrt(stream.error ** 2 + error ** 2)));
 }
 
 /** Merges the parts of a split stream. */
@@ -83,7 +99,7 @@ export function mergeStreams(parts: readonly Stream[], whole: Stream): Stream {
 
 /** Notes that waits behind this point may differ by a ratio, because something has evened out or bunched the requests. */
 export function withPatternError(stream: Stream, error: number): Stream {
-  return error < 1e-3 ? stream : { ...stream, pattern: { ...stream.pattern, error: Math.min(1, stream.pattern.error + error) } };
+  return error < 1e-3 ? stream : withPattern(stream, { ...stream.pattern, error: Math.min(1, stream.pattern.error + error) });
 }
 
 /** The requests that remain when a ratio with some accuracy passes a limit. Rejections remove the peaks, in which most later waits occur. */
@@ -122,7 +138,7 @@ export function delivered(stream: Stream, attempts: number): Stream {
 
 /** The stream with a maximum number of requests at once. */
 export function withLimit(stream: Stream, limit: number): Stream {
-  return limit === stream.pattern.limit ? stream : { ...stream, pattern: { ...stream.pattern, limit } };
+  return limit === stream.pattern.limit ? stream : withPattern(stream, { ...stream.pattern, limit });
 }
 
 /** The requests of one of `count` branches that reach a station together. With `isSpread`, those of one request go to different machines. */
@@ -136,10 +152,12 @@ export function inBranch(stream: Stream, count: number, isSpread: boolean): Stre
 /** The calls of a stream that succeed in the end. `left` has the tries that leave the callee, and `error` is that of their rate. */
 export function answered(sent: Stream, left: Stream, { ok, accuracy }: Outcome, error: number): Stream {
   return {
-    ...left,
     rate: sent.rate * ok,
+    pattern: left.pattern,
+    rounds: left.rounds,
+    poisson: left.poisson && ok > 1 - 1e-9,
+    renewal: left.renewal,
     error: Math.max(error, limitOf(accuracy) * (1 - ok)),
     batch: sent.batch && left.batch,
-    poisson: left.poisson && ok > 1 - 1e-9,
   };
 }

@@ -1,4 +1,4 @@
-import { bisect } from '../../../../base/index.js';
+import { bisect, memoise } from '../../../../base/index.js';
 import type { FlowStep } from '../../../../model/index.js';
 import { isKind } from '../../../../model/index.js';
 import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, Log, LogMeasure, Step } from '../../../../queueing/network/index.js';
@@ -268,7 +268,12 @@ function keysOf(view: Queue, partitions: number): Log['keys'] {
  * evenly, p + (1 - p) / n = skew / n. The exponent for p is found by bisection.
  */
 function exponentFor(skew: number, partitions: number): number {
-  const share = Math.min(0.99, Math.max(1 / KEYS, (skew - 1) / (partitions - 1)));
+  return knownExponent(Math.min(0.99, Math.max(1 / KEYS, (skew - 1) / (partitions - 1))));
+}
+
+const knownExponent = memoise((share: number) => String(share), exponentOfShare, 256);
+
+function exponentOfShare(share: number): number {
   const { low, high } = bisect(0, 10, 40, (exponent) => {
     let all = 0;
     for (let key = 1; key <= KEYS; key++) all += key ** -exponent;

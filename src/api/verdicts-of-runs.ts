@@ -1,0 +1,148 @@
+// The answer of `solve`. This file loads the simulator and the search for remarks only when they have work.
+import { needsTests, needsTraces, wantsSimulation, type SimulationMode } from '../analysis/verdict/wanted.js';
+import { inTurns } from '../base/in-turns.js';
+import type { ExpectationResult, Results } from '../catalogue/contracts/metrics/results.js';
+import { withLeftOutScenarios } from '../catalogue/contracts/scenarios/left-out.js';
+import type { Architecture } from '../model/index.js';
+import type { Runtime } from './runtime.js';
+import { Scheduler } from './scheduler.js';
+import { plannedRuns, type SimulateOptions } from './simulate.js';
+import type { Solved } from './solve.js';
+import { storedAnswer } from './stored.js';
+import { verdictsOnDemand } from './verdicts-on-demand.js';
+
+/** Events that take about as long as the start of a thread. */
+const THREAD_EVENTS = 2_000_000;
+
+type Design = Pick<Solved, 'architecture' | 'results'>;
+
+interface RunOptions extends Pick<SimulateOptions, 'subject' | 'scenario' | 'all' | 'seed'> {
+  readonly simulate: SimulationMode;
+}
+
+export interface JudgedRun {
+  /** With simulated causes, turning points and the cost of the export. */
+  readonly results: Results;
+  /** The expectations that `onVerdicts` has received. */
+  readonly verdicts: readonly ExpectationResult[];
+}
+
+/** Gets both calls once for each run, in the order of the runs, also for a stored answer. */
+export interface RunListener {
+  /** The verdicts are final. They have no remarks yet, and can lack their causes. */
+  readonly onVerdicts: (results: Results, index: number) => void;
+  readonly onRun: (run: JudgedRun, index: number) => void;
+}
+
+interface Request {
+  readonly scenarios: readonly (string | null)[];
+  readonly simulate: SimulationMode;
+  readonly seed: number;
+  readonly all: boolean;
+  /** The budget of each run. Default: that of one verdict. */
+  readonly events?: number;
+}
+
+/**
+ * The verdicts of the design, of one scenario, or with `all` of each of these. A run without results has an `error`. The runs that simulate
+ * have equal shares of the budget, so that none waits for the end of another.
+ */
+export async function verdictsOfRuns(design: Design, options: RunOptions, runtime: Runtime = {}, listener?: RunListener): Promise<Results[]> {
+  const { simulate, all = false } = options;
+  const planned = plannedRuns(design.architecture, options);
+  const [{ scenario: first, seed }] = planned;
+  const isSolved = first === null && !design.results.expectations.some((each) => wantsSimulation(each, simulate));
+  const shares = Math.max(1, planned.length - Number(isSolved));
+  const request: Request = {
+    scenarios: planned.map(({ scenario }) => scenario),
+    simulate,
+    seed,
+    all,
+    ...(runtime.budget !== undefined && { events: Math.floor(runtime.budget / shares) }),
+  };
+  const ordered = inOrder(listener);
+  if (isSolved) ordered.onVerdicts(design.results, 0);
+  const runs = await storedAnswer('solve', [design.architecture], request, () => judgeRuns(design, request, runtime, ordered));
+  runs.forEach(ordered.onRun);
+  return runs.map(({ results }) => results);
+}
+
+async function judgeRuns(design: Design, request: Request, runtime: Runtime, listener: RunListener): Promise<JudgedRun[]> {
+  const { architecture } = design;
+  const runs: JudgedRun[] = [];
+  const finish = (run: JudgedRun, index: number): void => {
+    runs[index] = run;
+    listener.onRun(run, index);
+  };
+  for (const [index, scenario] of request.scenarios.entries()) {
+    // The first run stays in this thread, which has the solved design.
+    if (index === 1 && (await doThreadsPay(architecture, request, runtime))) {
+      await judgeInThreads(architecture, request, runtime, finish);
+      break;
+    }
+    await runtime.pause?.();
+    const onProgress = (ratio: number): void => runtime.onProgress?.(`simulating ${scenario ?? architecture.name}`, ratio);
+    const judged = await verdictsOnDemand(design, { ...request, scenario, explains: false, onProgress });
+    listener.onVerdicts(judged, index);
+    await runtime.pause?.();
+    finish({ verdicts: judged.expectations, results: await withCausesAndRemarks(design, judged, request) }, index);
+  }
+  return runs;
+}
+
+async function withCausesAndRemarks({ architecture, results: solved }: Design, judged: Results, request: Request): Promise<Results> {
+  const { scenario, expectations } = judged;
+  let results = judged;
+  if ((scenario !== null || request.simulate !== 'never') && expectations.some((each) => needsTests(each) || needsTraces(each))) {
+    const { withSimulatedCauses } = await import('./verdicts.js');
+    results = withSimulatedCauses(architecture, results, { seed: request.seed });
+  }
+  if (expectations.length > 0) {
+    const { withRemarks } = await import('../analysis/verdict/remarks.js');
+    results = withRemarks(architecture, results, { solved });
+  }
+  return request.all && scenario === null ? withLeftOutScenarios(results, architecture) : results;
+}
+
+/** Threads save at most the time of the scenarios beside the largest one. */
+async function doThreadsPay(architecture: Architecture, { scenarios, events = Infinity }: Request, runtime: Runtime): Promise<boolean> {
+  if (scenarios.length < 3 || (runtime.threadsFor?.(architecture) ?? 1) < 2) return false;
+  const { plannedEvents } = await import('./verdicts.js');
+  const sizes = scenarios.slice(1).map((scenario) => Math.min(events, THREAD_EVENTS, plannedEvents(architecture, scenario)));
+  return sizes.reduce((sum, each) => sum + each) - Math.max(...sizes) >= THREAD_EVENTS;
+}
+
+/** Judges the runs after the first. A job also finds the causes. */
+async function judgeInThreads(architecture: Architecture, request: Request, runtime: Runtime, onRun: RunListener['onRun']): Promise<void> {
+  const { scenarios, seed, events = Infinity } = request;
+  const { withRemarks } = await import('../analysis/verdict/remarks.js');
+  const scheduler = new Scheduler(runtime, architecture, Infinity);
+  const turns = scenarios.map((scenario, index) => ({ scenario, index, share: scheduler.budget.part(events) })).slice(1);
+  let done = 0;
+  const report = (): void => runtime.onProgress?.('simulating scenarios', done / turns.length, `${done} of ${turns.length}`);
+  report();
+  await inTurns(turns, scheduler.budget.atOnce, async ({ scenario, index, share }) => {
+    const judged = await scheduler.run({ architecture, settings: { scenario, seed }, judges: 'design', threads: 1 }, share);
+    onRun({ verdicts: judged.expectations, results: withRemarks(architecture, judged) }, index);
+    done++;
+    report();
+  });
+}
+
+/** Delays a run until those before it have ended, and drops repeated calls. */
+function inOrder(listener: RunListener | undefined): RunListener {
+  const ended: JudgedRun[] = [];
+  let started = 0;
+  let next = 0;
+  const onVerdicts: RunListener['onVerdicts'] = (results, index) => {
+    if (index === started) listener?.onVerdicts(results, started++);
+  };
+  const onRun: RunListener['onRun'] = (run, index) => {
+    ended[index] = run;
+    for (let due = ended[next]; due; due = ended[++next]) {
+      onVerdicts({ ...due.results, expectations: due.verdicts }, next);
+      listener?.onRun(due, next);
+    }
+  };
+  return { onVerdicts, onRun };
+}
