@@ -24,19 +24,20 @@ export class Entry<Value> {
 
   private constructor(
     private readonly store: Store,
+    private readonly name: string,
     inputs: unknown,
   ) {
-    this.key = store.digest(JSON.stringify(inputs, withoutLoss));
+    this.key = `${store.digest(JSON.stringify([name, inputs], withoutLoss))}-${name.replaceAll(/\W/g, '-')}`;
   }
 
   /** `inputs` returns everything that the value depends on, as plain data. Null without a store. */
   static of<Value>(name: string, inputs: () => unknown): Entry<Value> | null {
-    return current && new Entry(current, [name, inputs()]);
+    return current && new Entry(current, name, inputs());
   }
 
   /** The entry of a value that depends on the inputs of this one, and on further ones. */
   with<Other>(inputs: unknown): Entry<Other> {
-    return new Entry(this.store, [this.key, inputs]);
+    return new Entry(this.store, this.name, [this.key, inputs]);
   }
 
   read(): Value | undefined {

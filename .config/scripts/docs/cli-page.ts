@@ -225,7 +225,8 @@ const ENVIRONMENT = `## Terminal and environment
 - **Tables** fit the width of the terminal. Standard output that is not a terminal gets one line per row.
 - **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
 - **\`--watch\`** runs the verb again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
-- **Compiled code** is cached in \`spandrel\` in your cache folder (\`$XDG_CACHE_HOME\` or \`~/.cache\`, \`~/Library/Caches\`, \`%LOCALAPPDATA%\`): at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
+- **Runs** are [stored in your cache folder](runs.md). \`SPANDREL_STORE=off\` disables that.
+- **Compiled code** is cached beside them: at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
 - **\`SPANDREL_TRACE=1\`** prints the stack trace of an internal error.
 
 ## Threads

@@ -43,6 +43,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Diagrams](reference/diagrams.md): reading, editing and saving them
 - [What if](reference/what-if.md): another load, other sizes and faults in the diagram, and the bill
 - [Consistency](reference/consistency.md): stale reads, lost updates, duplicates and lost writes
+- [Stored runs and budgets](reference/runs.md): when a design is simulated again, and how much
 - [Shortcuts](reference/shortcuts.md): verdicts for large systems and long scenarios
 - [Latency](reference/latency.md): where the time of a flow goes, with waterfalls and traces
 - [Suggested edits](reference/suggestions.md): the edits that help a failing expectation most

@@ -1,16 +1,16 @@
 // The cause of a latency, from the critical paths of the requests in a short traced simulation.
-import { groupBy } from '../../base/index.js';
+import { completed, groupBy } from '../../base/index.js';
 import { systemAt, type Architecture, type CallStep, type Expectation, type Period, type Span } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Delay, Resource, VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import { peakPeriod } from '../../queueing/network/index.js';
-import { cancellable, planOf, Simulation, startSimulation } from '../../queueing/simulator/index.js';
-import type { OnRequest, TaskRecord } from '../../queueing/simulator/tracing/task-record.js';
-import { tracingEngines } from '../../queueing/simulator/tracing/tracing-kernel.js';
+import { planOf } from '../../queueing/simulator/index.js';
+import type { TaskRecord } from '../../queueing/simulator/tracing/task-record.js';
 import type { LatencyPart, LatencySplit } from '../explain/explanation.js';
 import { FlowLatencies } from '../explain/flow-latencies.js';
 import { shortened } from '../explain/index.js';
 import { requestScope, TimeUses, type Scope } from '../explain/time-uses.js';
+import { tracedRun } from '../explain/traced-run.js';
 import { faultsOf } from '../scenarios/experiment.js';
 import { prepareRun } from '../simulate.js';
 import { needsTests, needsTraces } from '../verdict/wanted.js';
@@ -79,36 +79,37 @@ function latencyCauses(
     ({ from, until }) => `${from} ${until}`,
   );
   const experiment = { ...run.experiment, periods: [...periods.values()].flatMap((equal) => equal.slice(0, 1)) };
-  let subjects: readonly Subject[] | undefined;
-  const onRequest: OnRequest = (flow, request, calls) => {
-    subjects ??= [...wanted.keys()].map((each) =>
-      subjectOf(each, architecture, new TimeUses(compiled, sites, calls), (call) => sites[calls[call]?.site ?? -1]),
-    );
-    for (const { add } of subjects) add(flow, request);
-  };
-  const simulation = cancellable(signal, () =>
-    startSimulation(compiled.network, experiment, { ...options, engines: tracingEngines(onRequest) }),
+  const asked = [...wanted.keys()];
+  const question = asked.map((each) => [
+    each.metric,
+    each.subject,
+    each.subjectKind,
+    each.period?.from,
+    each.period?.until,
+    membersOf(each, architecture),
+  ]);
+  const traced = completed(
+    tracedRun({ compiled, sites, experiment, options: { ...options, ...(signal && { signal }) } }, question, (calls) => {
+      const subjects = asked.map((each) =>
+        subjectOf(each, architecture, new TimeUses(compiled, sites, calls), (call) => sites[calls[call]?.site ?? -1]),
+      );
+      return {
+        add: (flow, request) => {
+          for (const { add } of subjects) add(flow, request);
+        },
+        summary: () => subjects.map(splitOf),
+      };
+    }),
   );
-  if (!(simulation instanceof Simulation)) return none;
-  for (let isDone: boolean | null = false; !isDone;) {
-    isDone = signal?.aborted === true ? null : cancellable(signal, () => simulation.advance(simulation.slice));
-    if (isDone === null) {
-      simulation.abandon();
-      return none;
-    }
-  }
-  const measurements = simulation.measurements(0);
+  if (!traced?.summary) return none;
+  const { measurements, summary } = traced;
   return new Map(
-    subjects?.map(({ expectation, latencies }) => {
-      const { metric } = expectation;
-      const percentile = metric === 'mean' ? null : metric === 'apdex' ? 'p95' : metric;
-      // The very slowest requests can have another cause than those at the percentile.
-      const to = percentile === null ? 1 : slowerThan(percentile);
-      const split = latencies.between(percentile === null ? 0 : to - Math.min(WIDEST, to / 2), to);
+    asked.map((expectation, index) => {
+      const split = summary[index];
       const [tested, period] = [wanted.get(expectation), periodOf(expectation)];
       const faults = faultsOf(run.scenario).filter(({ text }) => tested?.during?.faults.includes(text));
       const seen = observer(compiled, measurements, experiment, faults)({ ...expectation, ...(period && { period }) });
-      const cause = split ? causeIn(split, percentile, expectation, results, seen) : undefined;
+      const cause = split ? causeIn(split, percentileOf(expectation), expectation, results, seen) : undefined;
       return [expectation, cause && { ...tested, ...cause }];
     }),
   );
@@ -119,6 +120,17 @@ interface Subject {
   readonly expectation: Expectation;
   readonly latencies: FlowLatencies;
   readonly add: (flow: number, request: TaskRecord) => void;
+}
+
+function percentileOf({ metric }: Expectation): string | null {
+  return metric === 'mean' ? null : metric === 'apdex' ? 'p95' : metric;
+}
+
+/** The very slowest requests can have another cause than those at the percentile. */
+function splitOf({ expectation, latencies }: Subject): LatencySplit | null {
+  const percentile = percentileOf(expectation);
+  const to = percentile === null ? 1 : slowerThan(percentile);
+  return latencies.between(percentile === null ? 0 : to - Math.min(WIDEST, to / 2), to);
 }
 
 function membersOf({ subject, subjectKind }: Expectation, architecture: Architecture): readonly string[] {

@@ -1,13 +1,13 @@
 import { completed } from '../../base/index.js';
 import { formatQuantity, type Architecture, type CallStep } from '../../model/index.js';
 import type { Experiment, Network } from '../../queueing/network/index.js';
-import { planOf, Simulation, startSimulation, type SimulationOptions } from '../../queueing/simulator/index.js';
-import type { OnRequest } from '../../queueing/simulator/tracing/task-record.js';
-import { tracingEngines } from '../../queueing/simulator/tracing/tracing-kernel.js';
+import { planOf, type SimulationOptions } from '../../queueing/simulator/index.js';
 import { noScenarioError, prepareRun, type SimulationSettings } from '../simulate.js';
+import { CANCELLED } from '../verdict/runs.js';
 import type { Explanation, FlowExplanation } from './explanation.js';
 import { FlowLatencies } from './flow-latencies.js';
 import { requestScope, TimeUses } from './time-uses.js';
+import { tracedRun } from './traced-run.js';
 
 export interface ExplanationSettings extends Partial<Omit<SimulationSettings, 'now'>> {
   /** The number of events to aim at, when `replications` or `duration` is absent. A scenario runs at least once in full. */
@@ -37,20 +37,19 @@ export function* explainInSteps(architecture: Architecture, settings: Explanatio
   const run = prepareRun(architecture, { ...settings, scenario, seed }, sites);
   if (!run) return failed(noScenarioError(architecture, scenario));
   const { compiled, experiment } = run;
-  let latencies: readonly FlowLatencies[] | undefined;
-  const onRequest: OnRequest = (flow, request, calls) => {
-    if (!latencies) {
-      const uses = new TimeUses(compiled, sites, calls);
-      latencies = architecture.flows.map(({ origin, nameSource }) => new FlowLatencies(requestScope(origin, nameSource), uses));
-    }
-    latencies[flow]?.add(request);
-  };
-  const options = { ...shortened(compiled.network, experiment, run.options, events), engines: tracingEngines(onRequest) };
-  const simulation = startSimulation(compiled.network, experiment, options);
-  if (simulation instanceof Simulation) while (!simulation.advance(simulation.batch)) yield simulation.ratio;
-  const { error, notes, run: facts, flows: measured } = simulation instanceof Simulation ? simulation.measurements(0) : simulation;
+  const options = shortened(compiled.network, experiment, run.options, events);
+  const traced = yield* tracedRun({ compiled, sites, experiment, options }, 'flows', (calls) => {
+    const uses = new TimeUses(compiled, sites, calls);
+    const latencies = architecture.flows.map(({ origin, nameSource }) => new FlowLatencies(requestScope(origin, nameSource), uses));
+    return {
+      add: (flow, request) => latencies[flow]?.add(request),
+      summary: () => architecture.flows.map(({ name }, index) => latencies[index]?.explanation(name)),
+    };
+  });
+  if (!traced) return failed(CANCELLED);
+  const { error, notes, run: facts, flows: measured } = traced.measurements;
   if (error !== undefined) return failed(error);
-  const flows = architecture.flows.map(({ name }, index) => latencies?.[index]?.explanation(name) ?? withoutRequests(name));
+  const flows = architecture.flows.map(({ name }, index) => traced.summary?.[index] ?? withoutRequests(name));
   const unfinished = architecture.flows.flatMap(({ name }, index) => {
     const { mean, p99 } = measured[index]?.latency ?? {};
     const waiting = mean?.withUnfinished ?? p99?.withUnfinished;

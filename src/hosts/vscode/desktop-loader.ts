@@ -9,7 +9,8 @@ export function activate(context: vscode.ExtensionContext): Promise<Exports> {
     loadFeatures: () => import('./desktop.js'),
     loadThread: async () => {
       const { nodeThread } = await import('../../platform/workers/node-thread.js');
-      return () => nodeThread(context.asAbsolutePath('dist/markdown-thread.cjs'), { background: true });
+      return () =>
+        nodeThread(context.asAbsolutePath('dist/markdown-thread.cjs'), { background: true, variables: { SPANDREL_STORE: 'off' } });
     },
   });
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { storeVariables } from './store-setting.js';
 
 /** The id in `contributes.mcpServerDefinitionProviders`. */
 const PROVIDER = 'spandrel.mcp';
@@ -18,7 +19,15 @@ export function registerMcpServer(context: vscode.ExtensionContext): vscode.Disp
         const folders = (vscode.workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file').map(({ uri }) => uri.fsPath);
         const args = [context.asAbsolutePath('dist/mcp.cjs'), ...folders];
         // On the desktop, the program of the extension host is Electron.
-        return [new vscode.McpStdioServerDefinition('Spandrel', process.execPath, args, { ELECTRON_RUN_AS_NODE: '1' }, version)];
+        return [
+          new vscode.McpStdioServerDefinition(
+            'Spandrel',
+            process.execPath,
+            args,
+            { ELECTRON_RUN_AS_NODE: '1', ...storeVariables() },
+            version,
+          ),
+        ];
       },
     }),
   );

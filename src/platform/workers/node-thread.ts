@@ -7,9 +7,19 @@ import type { Helpers, Port, Thread } from './thread.js';
 /** Limits of a background thread, in megabytes: a job that exceeds them ends its own thread and not the server. Node's default for new objects is 48. */
 const LIMITS = { maxOldGenerationSizeMb: 2048, maxYoungGenerationSizeMb: 8 };
 
-/** Starts a file as a worker thread of Node. A background thread has limited memory, and the process can end while it runs. */
-export function nodeThread<Job, Reply>(file: string | URL, { background }: { readonly background: boolean }): Thread<Job, Reply> {
-  const worker = new Worker(file, background ? { resourceLimits: LIMITS } : {});
+interface ThreadOptions {
+  /** A background thread has limited memory, and the process can end while it runs. */
+  readonly background: boolean;
+  /** Further environment variables. */
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
+/** Starts a file as a worker thread of Node. */
+export function nodeThread<Job, Reply>(file: string | URL, { background, variables }: ThreadOptions): Thread<Job, Reply> {
+  const worker = new Worker(file, {
+    ...(background && { resourceLimits: LIMITS }),
+    ...(variables && { env: { ...process.env, ...variables } }),
+  });
   if (background) worker.unref();
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];

@@ -325,7 +325,7 @@ export function startSimulation(
   // The caller of other engines waits for their effects. A period only adds a pass.
   const entry = options.engines
     ? null
-    : Entry.of<never>('run', () => [
+    : Entry.of<never>('pass', () => [
         initial,
         { ...experiment, periods: [] },
         seed,

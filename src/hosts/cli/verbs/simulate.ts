@@ -1,6 +1,7 @@
 import type { Runtime } from '../../../api/runtime.js';
 import { recoveryStrategies } from '../../../api/scorecard.js';
 import { plannedRuns, simulate as simulateDesign, type Runner } from '../../../api/simulate.js';
+import { storedAnswer } from '../../../api/stored.js';
 import { NotSimulated } from '../../../api/refusal.js';
 import type { Results, StrategyFigures } from '../../../catalogue/contracts/metrics/results.js';
 import {
@@ -111,9 +112,11 @@ async function simulateAll(
       }
       terminal.progress(`simulating ${name}`, ratio, flows.map((flow) => `${progressText(flow)} so far`).join('; '));
     };
-    const outcome = await simulations.run(job, onProgress, signal);
+    const { architecture: design, ...request } = job;
+    const results = await storedAnswer('simulate', [design], request, async () =>
+      simulated(await simulations.run(job, onProgress, signal), name),
+    );
     terminal.progress(null);
-    const results = simulated(outcome, name);
     if (results.error !== undefined) throw new NotSimulated(name, results.error);
     return results;
   };

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { storeVariables } from '../store-setting.js';
 import type { Calibrated } from '../../../features/calibrate/index.js';
 import type { Measurements } from '../../../features/calibrate/measurements.js';
 import { shortList } from '../../../base/index.js';
@@ -21,7 +22,7 @@ export async function calibrateDesign(document: vscode.TextDocument, argument: u
   if (files.length === 0) return;
   if (files.some(({ scheme }) => scheme !== 'file')) throw new Error('Calibration reads only files on a disk.');
   const thread = activation.context.asAbsolutePath('dist/calibrate-thread.cjs');
-  const pool: Pool = new WorkerPool(() => nodeThread(thread, { background: true }), { limit: 1, idle: 1 });
+  const pool: Pool = new WorkerPool(() => nodeThread(thread, { background: true, variables: storeVariables() }), { limit: 1, idle: 1 });
   try {
     const title = `Calibrating ${fileName(document.uri)}`;
     const measurements = await runJob(pool, { ...(await designOf(document, activation)), paths: files.map(({ fsPath }) => fsPath) }, title);

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { LanguageClient, TransportKind, type LanguageClientOptions } from 'vscode-languageclient/node';
 import type { PlatformClient } from '../platform.js';
+import { storeVariables } from '../store-setting.js';
 import { watchExit } from './server-exit.js';
 
 export { CloseAction, ErrorAction, State } from 'vscode-languageclient/node';
@@ -20,12 +21,13 @@ class ProcessClient extends LanguageClient {
 /** A client whose server is a process. */
 export function createClient(extension: vscode.Uri, options: LanguageClientOptions): PlatformClient {
   const server = { module: vscode.Uri.joinPath(extension, 'dist', 'server.cjs').fsPath, transport: TransportKind.ipc };
+  const env = storeVariables();
   return new ProcessClient(
     'arch',
     'Spandrel',
     {
-      run: { ...server, options: { execArgv: [HEAP_OPTION] } },
-      debug: { ...server, options: { execArgv: [HEAP_OPTION, '--nolazy', '--inspect=6009'] } },
+      run: { ...server, options: { env, execArgv: [HEAP_OPTION] } },
+      debug: { ...server, options: { env, execArgv: [HEAP_OPTION, '--nolazy', '--inspect=6009'] } },
     },
     options,
   );
