@@ -4,6 +4,7 @@ import { defaultsOf } from '../../src/catalogue/kinds/default-values.js';
 import { defaultsText } from '../../src/catalogue/contracts/scenarios/expectation-text.js';
 import { runText } from '../../src/features/report/run.js';
 import { design } from '../catalogue/kinds/design.js';
+import { counting } from '../support/store.js';
 
 const judged = async (expectations, database = '', rate = 5200) =>
   verdictsWithTurns(
@@ -65,4 +66,21 @@ test('the defaults of telemetry turn a verdict, and a lower bandwidth is the wor
   expect(store.over / 8e5).toSatisfy((ratio) => ratio >= 1 && ratio < (1.7e6 / 8e5) ** 0.1);
   expect(shipper.under / 25e-6).toSatisfy((ratio) => ratio <= 1 && ratio > 2.5 ** -0.1);
   expect(runText(results)).toMatch(/while ingestion_per_core of logs is over .*; .* is a default/);
+});
+
+test('the defaults that do not reach a verdict take one solve together', async () => {
+  const others = [1, 2, 3, 4, 5].map((at) => `sql_database d${at} flow g${at} { v -> d${at}: read }`).join('\n');
+  const alone = await counting(() => judged('expect p99(f) < 60ms'));
+  const beside = await counting(() => judged(`expect p99(f) < 60ms  users v { rate: 5/s } ${others}`));
+  expect(beside.result.expectations[0].turnsWith).toEqual(alone.result.expectations[0].turnsWith);
+  expect(beside.solves).toBe(alone.solves + 1);
+});
+
+test('a default reaches a verdict through the threads that another flow holds', async () => {
+  const results = verdictsWithTurns(
+    await design(`users u { rate: 10/s } users v { rate: 100/s } app_server api { time: 1ms  threads: 2 } sql_database db
+      flow f { u -> api } flow g { v -> api  api -> db: read  api -> db: write } expect mean(f) < 20ms`),
+    { simulate: 'never' },
+  );
+  expect(results.expectations[0].turnsWith[0]).toMatchObject({ component: 'db', operation: 'write' });
 });

@@ -6,7 +6,7 @@ import { otherNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
 import type { ExpectationResult, MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapText } from '../../catalogue/contracts/metrics/run-gap.js';
 import { latenciesWithTimeouts } from '../../catalogue/contracts/metrics/timeouts.js';
-import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, scopeText, withInterval } from './metric-text.js';
+import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, scopeText, verdict, withInterval } from './metric-text.js';
 import { anomaliesOf, anomalySections } from './anomalies.js';
 import { constantSection } from './constants.js';
 import { largestCosts } from '../../catalogue/contracts/metrics/cost-items.js';
@@ -242,12 +242,9 @@ function causeSection({ expectations }: Results): Section {
 
 function remarkSection({ expectations }: Results, printed: readonly ExpectationResult[]): Section {
   const rows = expectations.flatMap((each, index) => {
-    const before = printed[index] ?? each;
     const turning = turningText(each);
-    // The printed accuracy is that of the formula alone.
-    const origin = outcomeLabel(before) === outcomeLabel(each) ? null : 'it rests on defaults';
-    const remarks = [turning === null ? origin : `${outcomeLabel(each)}; ${turning}`, addedCostText(each)].filter((part) => part !== null);
-    return before === each || remarks.length === 0 ? [] : [[each.text, remarks.join('; ')]];
+    const remarks = [turning && `${verdict(each)}; ${turning}`, addedCostText(each)].filter((part) => part !== null);
+    return each === printed[index] || remarks.length === 0 ? [] : [[each.text, remarks.join('; ')]];
   });
   return { title: 'Remarks', head: ['Expected', 'Remark'], align: ['left', 'left'], rows };
 }

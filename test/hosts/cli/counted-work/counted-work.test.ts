@@ -1,0 +1,94 @@
+// Bounds the work of each verb. Unlike a time, a count does not depend on the machine or its load.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { run } from '../../../../src/hosts/cli/program.js';
+import { withoutThreads } from '../../../features/optimize/threads.js';
+import { build, SHORT_CLI } from '../../../support/built.js';
+import { counting, withStore } from '../../../support/store.js';
+import { workspace } from '../run.js';
+import { isRenewing, missesOf, RENEW, writeBounds } from './bounds.js';
+import { DESIGNS, earlier, FILES, ON_DESIGNS, OTHERS, reworded, SWEEP, TINY } from './cases.js';
+
+const COMMANDS = { ...ON_DESIGNS, ...OTHERS };
+const BUDGET = 1_000_000;
+const ADVICE = `Remove the new work, or renew the bounds: ${RENEW}`;
+/** The highest exit code of a verb that has done its work. */
+const EXPECTATION_FAILS = 2;
+
+/** A folder with the inputs of a command. */
+async function folderFor(name: string, text: string): Promise<string> {
+  const { cwd, spandrel } = workspace({ ...FILES, 'a.arch': earlier(text), 'earlier.arch': earlier(text), 'empty.arch': '' });
+  if (name === 'ci') {
+    const env = { PATH: process.env.PATH, HOME: cwd, GIT_CONFIG_NOSYSTEM: '1' };
+    for (const args of ['init -q', 'add a.arch', '-c user.name=Test -c user.email=test@example.com commit -qm Base'])
+      execFileSync('git', args.split(' '), { cwd, env, stdio: 'ignore' });
+  }
+  writeFileSync(path.join(cwd, 'a.arch'), text);
+  if (name === 'merge') await withoutThreads(() => spandrel(`${SWEEP} --shard 1/1 -o part.json`));
+  // The solver keeps the solutions of the last design.
+  await spandrel('check empty.arch');
+  return cwd;
+}
+
+async function workOf(command: string, cwd: string) {
+  let errors = '';
+  const { result: exit, ...work } = await counting(() =>
+    withoutThreads(() =>
+      run(command.split(' '), {
+        cwd,
+        budget: BUDGET,
+        env: {},
+        terminal: { out: false, err: false },
+        columns: 100,
+        manual: null,
+        out: () => undefined,
+        err: (text) => (errors += text),
+        stdin: () => Promise.resolve(new Uint8Array()),
+        onInterrupt: () => () => undefined,
+      }),
+    ),
+  );
+  expect(exit, errors).toBeLessThanOrEqual(EXPECTATION_FAILS);
+  expect(errors).not.toMatch(/^spandrel: /m);
+  return work;
+}
+
+test('every verb of the program has a command in cases.ts', async () => {
+  const { out } = await workspace().spandrel('--help');
+  const verbs = out.match(/(?<=^ {2})[a-z][\w-]*/gm);
+  expect(new Set(Object.values(COMMANDS).map((command) => command.split(' ')[0]))).toEqual(new Set(verbs));
+});
+
+describe.each(Object.entries(ON_DESIGNS))('%s', (name, command) => {
+  test.each(Object.entries(DESIGNS))('stays within its bounds on the design %s, and simulates nothing twice', async (design, text) => {
+    const cwd = await folderFor(name, text);
+    await withStore(async () => {
+      const { solves, events } = await workOf(command, cwd);
+      expect.soft(missesOf(name, { [`${design} solves`]: solves, [`${design} events`]: events }), ADVICE).toEqual([]);
+      if (events === 0) return;
+      expect.soft((await workOf(command, cwd)).events, 'events of a second run').toBe(0);
+      writeFileSync(path.join(cwd, 'a.arch'), reworded(text));
+      expect.soft((await workOf(command, cwd)).events, 'events after a changed title, owner, image and comment').toBe(0);
+    });
+  });
+});
+
+test.each(Object.entries(COMMANDS))('%s stays within its bound of loaded bytes', async (name, command) => {
+  await build();
+  const args = ['--require', path.join(import.meta.dirname, 'loaded-bytes.cjs'), ...SHORT_CLI, ...command.split(' ')];
+  // With the real budget, the search takes too long.
+  if (name === 'report' || name === 'ci') args.push('--no-search');
+  const env = { ...process.env, SPANDREL_STORE: 'off', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '', GITLAB_CI: '' };
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: await folderFor(name, TINY), env, input: '', encoding: 'utf8' });
+  expect(status, stderr).toBeLessThanOrEqual(EXPECTATION_FAILS);
+  const bytes = Number(/^loaded (\d+) bytes$/m.exec(stderr)?.[1]);
+  expect(bytes, stderr).toBeGreaterThan(0);
+  expect(missesOf(name, { 'loaded KiB': Math.ceil(bytes / 1024) }), ADVICE).toEqual([]);
+});
+
+afterAll(() => {
+  const columns = Object.keys(DESIGNS).flatMap((design) => [`${design} solves`, `${design} events`]);
+  if (isRenewing) writeBounds(Object.keys(COMMANDS), ['loaded KiB', ...columns]);
+});
