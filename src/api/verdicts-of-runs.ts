@@ -27,8 +27,10 @@ export interface JudgedRun {
   readonly verdicts: readonly ExpectationResult[];
 }
 
-/** Gets both calls once for each run, in the order of the runs, also for a stored answer. */
+/** Gets `onVerdicts` and `onRun` once for each run, in the order of the runs, also for a stored answer. */
 export interface RunListener {
+  /** The verdicts that formulas settle, when the design has others that are simulated first. That simulation can overrule them. */
+  readonly onSettled?: (results: Results) => void;
   /** The verdicts are final. They have no remarks yet, and can lack their causes. */
   readonly onVerdicts: (results: Results, index: number) => void;
   readonly onRun: (run: JudgedRun, index: number) => void;
@@ -51,7 +53,8 @@ export async function verdictsOfRuns(design: Design, options: RunOptions, runtim
   const { simulate, all = false } = options;
   const planned = plannedRuns(design.architecture, options);
   const [{ scenario: first, seed }] = planned;
-  const isSolved = first === null && !design.results.expectations.some((each) => wantsSimulation(each, simulate));
+  const settled = design.results.expectations.filter((each) => !wantsSimulation(each, simulate));
+  const isSolved = first === null && settled.length === design.results.expectations.length;
   const shares = Math.max(1, planned.length - Number(isSolved));
   const request: Request = {
     scenarios: planned.map(({ scenario }) => scenario),
@@ -62,6 +65,7 @@ export async function verdictsOfRuns(design: Design, options: RunOptions, runtim
   };
   const ordered = inOrder(listener);
   if (isSolved) ordered.onVerdicts(design.results, 0);
+  else if (first === null && settled.some(({ passed }) => passed !== null)) listener?.onSettled?.({ ...design.results, expectations: settled });
   const runs = await storedAnswer('solve', [design.architecture], request, () => judgeRuns(design, request, runtime, ordered));
   runs.forEach(ordered.onRun);
   return runs.map(({ results }) => results);

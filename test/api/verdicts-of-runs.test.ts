@@ -4,6 +4,7 @@ import { solve } from '../../src/api/solve.js';
 import { verdictsOfRuns } from '../../src/api/verdicts-of-runs.js';
 import { verdictsWithTurns } from '../../src/api/verdicts.js';
 import { work } from '../../src/base/work.js';
+import { simulatedVerdictLines } from '../../src/features/report/run.js';
 import { design } from '../catalogue/kinds/design.js';
 import { workspace } from '../hosts/cli/run.js';
 import { counting, withStore } from '../support/store.js';
@@ -58,6 +59,29 @@ test.each([
   const [first, second] = await withStore(async () => [(await followed(TEXT)).runs, await other()]);
   expect(second).not.toEqual(first);
   expect(second).toEqual(await other());
+});
+
+test('the verdicts that formulas settle do not wait for the simulation of others', () =>
+  withStore(async () => {
+    const text = `users u { rate: 5/s } message_queue q { engine: sqs } worker w { time: 50ms } flow f { u -> q ~> w }
+      expect end_to_end(q) < 5s  expect mean(f) < 1s`;
+    const before = work.events;
+    const seen: unknown[] = [];
+    const onSettled = ({ expectations }) => seen.push(work.events - before, ...expectations.map((each) => each.text));
+    await verdictsOfRuns(solve(await design(text)), ALL, {}, { onSettled, onVerdicts: () => undefined, onRun: () => undefined });
+    expect(seen).toEqual([0, 'mean(f) < 1s']);
+    const { spandrel } = workspace({ 'a.arch': text });
+    const { out } = await spandrel('solve a.arch');
+    expect(out).toMatch(/By\n +✓ +mean\(f\).*\n\nExpectations simulated: .*\n.*\n +✓ +end_to_end.* simulator .*\n\n/);
+    expect((await spandrel('solve a.arch')).out).toBe(out);
+  }));
+
+test('a settled verdict that a simulation overrules is printed again', async () => {
+  const { results } = solve(await design(TEXT));
+  const [mean, cost] = results.expectations;
+  const overruled = { ...mean, value: 1, passed: false, engine: 'simulator', solved: { value: mean.value, passed: true } } as const;
+  const lines = simulatedVerdictLines({ ...results, expectations: [overruled, cost] }, results, {});
+  expect(lines.slice(3)).toEqual([expect.stringMatching(/✗ +mean\(f\).*overrules the solved/)]);
 });
 
 test('a run that exceeds the budget passes nothing', async () => {

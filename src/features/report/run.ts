@@ -78,6 +78,15 @@ export function verdictsText(results: Results, { constants = [], details, ...for
   return reportText({ title: titleOf(results), provenance: provenanceOf(results), sections, notes: [] }, format);
 }
 
+/** The verdicts that a simulation has added to the `settled` ones, and those that it has changed. */
+export function simulatedVerdictLines(results: Results, settled: Results, format: TextFormat): string[] {
+  const printed = new Set(expectationSection(settled).rows.map((row) => JSON.stringify(row)));
+  const section = expectationSection(results);
+  const title = results.confirmation ? confirmationText(results.confirmation) : 'Expectations that formulas do not settle';
+  const rows = section.rows.filter((row) => !printed.has(JSON.stringify(row)));
+  return bodyLines({ sections: [{ ...section, title, rows }], notes: [] }, format);
+}
+
 /** The rest of `resultsText`, with the remarks that the `printed` expectations have lacked. */
 export function textAfterVerdicts(results: Results, printed: readonly ExpectationResult[], { problems, details, ...format }: ResultsTextOptions): string {
   const report = {
@@ -144,16 +153,17 @@ function titleOf(results: TitledResults): string {
 /** The settings of a run: replications, time, events, seed. */
 export function provenanceOf({ engine, run, seed, error, confirmation }: Results): string {
   if (error !== undefined) return error;
-  if (engine === 'solver' && confirmation) {
-    const size = `${confirmation.replications} replications of ${metricText(confirmation.duration, 's')}`;
-    return `Solved with queueing theory. Expectations simulated: ${size}, seed ${confirmation.seed}.`;
-  }
+  if (engine === 'solver' && confirmation) return `Solved with queueing theory. ${confirmationText(confirmation)}.`;
   if (engine === 'solver') return 'Solved with queueing theory.';
   if (!run) return 'Simulated.';
   const times = run.replications === 1 ? '1 replication' : `${run.replications} replications`;
   const warmup = run.warmupSeconds > 0 ? `, including ${metricText(run.warmupSeconds, 's')} of warm-up, which the metrics exclude` : '';
   const shortcut = run.shortcut && shortcutText(run.shortcut);
   return `Simulated${run.atDailyPeak ? ' at the daily peak' : ''}${shortcut ? ` (${shortcut})` : ''}: ${times} of ${metricText(run.simulatedSeconds, 's')}${warmup}, ${metricText(run.events, '1')} events, seed ${seed ?? '–'}. Values with ± are 95 % confidence intervals${shortcut ? ', widened by the error of the shortcut' : ''}.`;
+}
+
+function confirmationText({ replications, duration, seed }: NonNullable<Results['confirmation']>): string {
+  return `Expectations simulated: ${replications} replications of ${metricText(duration, 's')}, seed ${seed}`;
 }
 
 /** The main tables after the expectations. With `hasCost`, the components have a cost column and a total. */

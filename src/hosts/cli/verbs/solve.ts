@@ -3,7 +3,7 @@ import { verdictsOfRuns, type RunListener } from '../../../api/verdicts-of-runs.
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { constantsField } from '../../../features/report/constants.js';
 import { oldPriceNotes } from '../../../features/report/cost.js';
-import { runReport, textAfterVerdicts, verdictsText } from '../../../features/report/run.js';
+import { runReport, simulatedVerdictLines, textAfterVerdicts, verdictsText } from '../../../features/report/run.js';
 import { EXIT, type Host } from '../host.js';
 import { resultsJson, allResultsJson } from '../output/json.js';
 import { withLabels, loadSolved, type SolvedDesign } from '../load.js';
@@ -32,10 +32,17 @@ export async function solve(file: string, options: SolveOptions, host: Host, ter
 /** Prints each part as soon as it is known. The findings and the constants are the same for every run, so only the first has them. */
 function textPrinter(design: SolvedDesign, { details = false }: SolveOptions, host: Host, terminal: Terminal): RunListener {
   const format = { details, width: terminal.width, style: terminal.style };
+  const { constants } = design.architecture;
+  let settled: Results | undefined;
   return {
+    onSettled: (results) => {
+      settled = results;
+      terminal.line(verdictsText(results, { ...format, constants }).trimEnd());
+    },
     onVerdicts: (results, index) => {
-      if (index > 0) terminal.line();
-      terminal.line(verdictsText(results, { ...format, constants: index === 0 ? design.architecture.constants : [] }).trimEnd());
+      if (index > 0) terminal.line(`\n${verdictsText(results, format).trimEnd()}`);
+      else if (settled) terminal.lines(simulatedVerdictLines(results, settled, format));
+      else terminal.line(verdictsText(results, { ...format, constants }).trimEnd());
     },
     onRun: ({ results, verdicts }, index) => {
       const problems = index === 0 ? problemsOf(design.findings, design.label) : [];

@@ -20,7 +20,7 @@ flow f { u -> api -> jobs ~> mailer }
 expect end_to_end(jobs) < 5s
 `,
   /** It has a daily curve, retries and a latency that fails. */
-  cache: `${START}users u { rate: 5/s  shape: diurnal(peak: 14h, ratio: 3) }
+  cache: `${START}users u { rate: 5/s  shape: diurnal(peak: 14:00, ratio: 3) }
 cache c { in: r  ttl: 5s  keys: 20 }
 app_server origin { in: r  time: 40ms }
 flow f {

@@ -80,7 +80,7 @@ test.each(Object.entries(COMMANDS))('%s stays within its bound of loaded bytes',
   const args = ['--require', path.join(import.meta.dirname, 'loaded-bytes.cjs'), ...SHORT_CLI, ...command.split(' ')];
   // With the real budget, the search takes too long.
   if (name === 'report' || name === 'ci') args.push('--no-search');
-  const env = { ...process.env, SPANDREL_STORE: 'off', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '', GITLAB_CI: '' };
+  const env = { ...process.env, SPANDREL_STORE: 'off', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '' };
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: await folderFor(name, TINY), env, input: '', encoding: 'utf8' });
   expect(status, stderr).toBeLessThanOrEqual(EXPECTATION_FAILS);
   const bytes = Number(/^loaded (\d+) bytes$/m.exec(stderr)?.[1]);
