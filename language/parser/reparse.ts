@@ -43,6 +43,8 @@ interface NodeInternals {
   _offset: number;
   _startLine: number;
   _endLine: number;
+  _length: number;
+  _endColumn: number;
   _rangeCache: unknown;
   content?: readonly CstNode[];
 }
@@ -64,8 +66,24 @@ export function reparse(old: ParseResult<Document>, text: string, parser: Langiu
   // The recovery from an error can leave a statement without words.
   if (statements.length < old.value.imports.length + old.value.elements.length) return null;
   const before: OldFile = { root: old.value, tree, text: tree.fullText, statements, errors: SyntaxErrors.of(old) };
-  const result = before.errors.count === 0 ? reparseBetween(before, text, parser, opensLine) : null;
+  const result = before.errors.count === 0 ? (withEditedComment(before, text) ?? reparseBetween(before, text, parser, opensLine)) : null;
   return result ?? reparseBetween(before, text, parser, isIsolated);
+}
+
+/** Keeps every statement when only the words of a line comment between two of them have changed. Otherwise null. */
+function withEditedComment({ root, tree, text: oldText, statements }: OldFile, text: string): ParseResult<Document> | null {
+  const { start, end } = changedRange(oldText, text);
+  const shift = text.length - oldText.length;
+  const index = tree.content.findIndex((node) => node.end >= end);
+  const comment = tree.content[index];
+  if (!comment?.hidden || !comment.text.startsWith('//') || start < comment.offset + '//'.length) return null;
+  if (/[\r\n]/.test(text.slice(start, end + shift))) return null;
+  const internals = comment as unknown as NodeInternals;
+  internals._length += shift;
+  internals._endColumn += shift;
+  for (const node of tree.content.slice(index + 1)) move(node, shift, 0);
+  for (const { statement } of statements) unlinkReferences(statement);
+  return { value: documentOf(root, text, tree.content, statements), parserErrors: [], lexerErrors: [] };
 }
 
 /** Parses from one bounding statement to the other, and adds the unchanged statements around them. */
@@ -111,19 +129,26 @@ function reparseBetween(old: OldFile, text: string, parser: LangiumParser, isBou
 
   const lines = count(text, from, to + shift) - count(oldText, from, to);
   const leading = count(text, 0, from);
-  const tree = new RootCstNodeImpl(text);
   const reused = [before.content.slice(0, firstIndex), before.content.slice(lastIndex + 1)] as const;
   for (const node of partRoot.content) move(node, from, leading);
   if (shift !== 0 || lines !== 0) for (const node of reused[1]) move(node, shift, lines);
   errors.move(from, leading);
   lower.move(shift, lines);
-  tree.content = [...reused[0], ...partRoot.content, ...reused[1]];
-  for (const node of tree.content) (node as { container?: unknown }).container = tree;
 
-  const value = opening ? { ...root } : { ...part.value };
   const reusedStatements = [...(opening ? statements.slice(0, first) : []), ...(closing ? statements.slice(last + 1) : [])];
   for (const { statement } of reusedStatements) unlinkReferences(statement);
   const order = [...(opening ? statements.slice(0, first) : []), ...parsed, ...(closing ? statements.slice(last + 1) : [])];
+  const value = documentOf(opening ? root : part.value, text, [...reused[0], ...partRoot.content, ...reused[1]], order);
+  const { lexerErrors, parserErrors } = upper.and(errors).and(lower);
+  return { value, parserErrors, lexerErrors, ...(part.lexerReport && { lexerReport: part.lexerReport }) };
+}
+
+/** A new root for both trees, with the header of another one. */
+function documentOf(header: Document, text: string, content: readonly CstNode[], order: readonly StatementNode[]): Document {
+  const tree = new RootCstNodeImpl(text);
+  tree.content = [...content];
+  for (const node of content) (node as { container?: unknown }).container = tree;
+  const value = { ...header };
   const imports: Document['imports'] = [];
   const elements: Document['elements'] = [];
   for (const { statement } of order) {
@@ -137,8 +162,7 @@ function reparseBetween(old: OldFile, text: string, parser: LangiumParser, isBou
   }
   Object.assign(value, { imports, elements, $cstNode: tree });
   tree.astNode = value;
-  const { lexerErrors, parserErrors: parserErrors } = upper.and(errors).and(lower);
-  return { value, parserErrors: parserErrors, lexerErrors: lexerErrors, ...(part.lexerReport && { lexerReport: part.lexerReport }) };
+  return value;
 }
 
 function endsInBody(text: string): boolean {

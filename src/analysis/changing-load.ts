@@ -36,7 +36,9 @@ export function withChangingLoad(results: Results, { network }: Compiled, evalua
   return {
     ...results,
     peak: onlyMetrics(atHighest, (name, { unit }) => !isAccumulated(name, unit)),
-    expectations: isDaily ? withSeparatePeaks(verdicts, network, (load) => evaluate(solveOnce(network, load), load).expectations) : verdicts,
+    expectations: isDaily
+      ? withSeparatePeaks(verdicts, network, (load) => evaluate(solveOnce(network, load), load).expectations)
+      : verdicts,
   };
 }
 

@@ -49,7 +49,12 @@ interface Request {
  * The verdicts of the design, of one scenario, or with `all` of each of these. A run without results has an `error`. The runs that simulate
  * have equal shares of the budget, so that none waits for the end of another.
  */
-export async function verdictsOfRuns(design: Design, options: RunOptions, runtime: Runtime = {}, listener?: RunListener): Promise<Results[]> {
+export async function verdictsOfRuns(
+  design: Design,
+  options: RunOptions,
+  runtime: Runtime = {},
+  listener?: RunListener,
+): Promise<Results[]> {
   const { simulate, all = false } = options;
   const planned = plannedRuns(design.architecture, options);
   const [{ scenario: first, seed }] = planned;
@@ -65,7 +70,8 @@ export async function verdictsOfRuns(design: Design, options: RunOptions, runtim
   };
   const ordered = inOrder(listener);
   if (isSolved) ordered.onVerdicts(design.results, 0);
-  else if (first === null && settled.some(({ passed }) => passed !== null)) listener?.onSettled?.({ ...design.results, expectations: settled });
+  else if (first === null && settled.some(({ passed }) => passed !== null))
+    listener?.onSettled?.({ ...design.results, expectations: settled });
   const runs = await storedAnswer('solve', [design.architecture], request, () => judgeRuns(design, request, runtime, ordered));
   runs.forEach(ordered.onRun);
   return runs.map(({ results }) => results);

@@ -16,7 +16,10 @@ type Passage = readonly [step: Step, passed: number];
 export function withPassingRequests(network: Network, conditions: Conditions): Network {
   const known = byConditions(network);
   const key = `${[...conditions.slow].join()} ${conditions.admitted.join()}`;
-  const changed = known.get(key) ?? { ...network, flows: network.flows.map((flow) => ({ ...flow, body: passageOf(flow.body, conditions)[0] })) };
+  const changed = known.get(key) ?? {
+    ...network,
+    flows: network.flows.map((flow) => ({ ...flow, body: passageOf(flow.body, conditions)[0] })),
+  };
   if (known.size < MAX_CONDITIONS) known.set(key, changed);
   return changed;
 }

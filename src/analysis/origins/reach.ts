@@ -1,4 +1,4 @@
-// Whether a changed value reaches an expectation. Load also spreads against the calls, so only a solution shows that it does not.
+// The reach of a changed value. Load also spreads against the calls, so only a solution shows that an expectation is outside it.
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import type { Expectation } from '../../model/index.js';

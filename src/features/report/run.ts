@@ -6,7 +6,18 @@ import { otherNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
 import type { ExpectationResult, MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapText } from '../../catalogue/contracts/metrics/run-gap.js';
 import { latenciesWithTimeouts } from '../../catalogue/contracts/metrics/timeouts.js';
-import { metricText, isExactZero, outcomeLabel, mark, markCell, outcomeText, provenance, scopeText, verdict, withInterval } from './metric-text.js';
+import {
+  metricText,
+  isExactZero,
+  outcomeLabel,
+  mark,
+  markCell,
+  outcomeText,
+  provenance,
+  scopeText,
+  verdict,
+  withInterval,
+} from './metric-text.js';
 import { anomaliesOf, anomalySections } from './anomalies.js';
 import { constantSection } from './constants.js';
 import { largestCosts } from '../../catalogue/contracts/metrics/cost-items.js';
@@ -88,7 +99,11 @@ export function simulatedVerdictLines(results: Results, settled: Results, format
 }
 
 /** The rest of `resultsText`, with the remarks that the `printed` expectations have lacked. */
-export function textAfterVerdicts(results: Results, printed: readonly ExpectationResult[], { problems, details, ...format }: ResultsTextOptions): string {
+export function textAfterVerdicts(
+  results: Results,
+  printed: readonly ExpectationResult[],
+  { problems, details, ...format }: ResultsTextOptions,
+): string {
   const report = {
     sections: [
       causeSection(results),
@@ -103,11 +118,20 @@ export function textAfterVerdicts(results: Results, printed: readonly Expectatio
       ? results.notes
       : [...otherNotes(results).filter((note) => note !== results.error), ...missingPriceNotes(results), ...assumedCostNotes(results)],
   };
-  return bodyLines(report, format).map((line) => `${line}\n`).join('');
+  return bodyLines(report, format)
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 function reportOf(results: Results): Report {
-  const all = [...aboutSections(results), expectationSection(results), causeSection(results), ...mainSections(results), largestCostSection(results), ...detailSections(results)];
+  const all = [
+    ...aboutSections(results),
+    expectationSection(results),
+    causeSection(results),
+    ...mainSections(results),
+    largestCostSection(results),
+    ...detailSections(results),
+  ];
   return { title: titleOf(results), provenance: provenanceOf(results), sections: all, notes: results.notes };
 }
 

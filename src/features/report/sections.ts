@@ -47,7 +47,10 @@ export function reportText(report: Report, format: TextFormat = {}): string {
 }
 
 /** The sections and the notes of a report for a terminal, each after an empty line. */
-export function bodyLines({ sections, notes }: Pick<Report, 'sections' | 'notes'>, { width = Infinity, style = NO_STYLE }: TextFormat): string[] {
+export function bodyLines(
+  { sections, notes }: Pick<Report, 'sections' | 'notes'>,
+  { width = Infinity, style = NO_STYLE }: TextFormat,
+): string[] {
   const lines: string[] = [];
   for (const { title: heading, head, align, rows } of nonEmpty(sections)) {
     const titles = head.map((text) => ({ text, tone: 'detail' as const }));

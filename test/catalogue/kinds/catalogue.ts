@@ -58,7 +58,9 @@ function figuresOf(architecture: Architecture): unknown {
   const [scenario = null] = architecture.scenarios;
   const { experiment } = experimentOf(scenario, compiled);
   const lived = scenario?.name === LIVED ? simulateArchitecture(architecture, { scenario: LIVED, seed: 1, replications: 1 }) : null;
-  const ruled = scenario ? resultsOf(compiled, solveOnce(compiled.network, experiment), { scenario, experiment, seed: null, notes: [] }) : null;
+  const ruled = scenario
+    ? resultsOf(compiled, solveOnce(compiled.network, experiment), { scenario, experiment, seed: null, notes: [] })
+    : null;
   const values = (metrics: Metrics): unknown => Object.values(metrics).map(({ value }) => value);
   const figures = (of: Results | null): unknown =>
     of && [...Object.values(of.components).map(({ metrics }) => values(metrics)), ...Object.values(of.flows).map(values), values(of.whole)];

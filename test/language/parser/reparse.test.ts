@@ -1,4 +1,4 @@
-import type { ParseResult } from 'langium';
+import { CstUtils, type ParseResult } from 'langium';
 import { describe, expect, test } from 'vitest';
 import type { Document } from '../../../language/generated/ast.js';
 import { reparse } from '../../../language/parser/reparse.js';
@@ -50,6 +50,23 @@ describe('after a change of the text', () => {
     expect(result?.value.elements[6]?.$cstNode?.text).toBe('sql_database d { replicas: 2 }');
     expect(result?.value.name).toBe('shop');
     expect(read).toBeLessThan(TEXT.length / 2);
+  });
+
+  test('other words in a comment keep every statement, and nothing is parsed', () => {
+    const { before, result, read } = change('A comment.', 'Another { "comment');
+    expect([read, result?.value.elements.every((each, index) => each === before[index])]).toEqual([0, true]);
+  });
+
+  test.each(['\n', '\r\n'])('every edit in and beside a comment gives the tokens of a full parse, with the line end %j', (lineEnd) => {
+    const text = '// a\nregion r // b\n// c\ncache c\ncache d\n// d'.replaceAll('\n', lineEnd);
+    const tokensOf = ({ value }: ParseResult) =>
+      [...CstUtils.flattenCst(value.$cstNode)].map((each) => [each.tokenType.name, each.offset, each.text, each.range]);
+    for (let at = 0; at <= text.length; at++)
+      for (const typed of ['', 'x', '/', '{ "', lineEnd]) {
+        const edited = text.slice(0, at) + typed + text.slice(typed === '' ? at + 1 : at);
+        const { result } = change(text, edited, text);
+        if (result) expect(tokensOf(result), edited).toEqual(tokensOf(parser.parse(edited)));
+      }
   });
 
   test('the first and the last statement can change', () => {

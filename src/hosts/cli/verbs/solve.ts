@@ -32,7 +32,7 @@ export async function solve(file: string, options: SolveOptions, host: Host, ter
 /** Prints each part as soon as it is known. The findings and the constants are the same for every run, so only the first has them. */
 function textPrinter(design: SolvedDesign, { details = false }: SolveOptions, host: Host, terminal: Terminal): RunListener {
   const format = { details, width: terminal.width, style: terminal.style };
-  const { constants } = design.architecture;
+  const { constants = [] } = design.architecture;
   let settled: Results | undefined;
   return {
     onSettled: (results) => {
@@ -52,7 +52,12 @@ function textPrinter(design: SolvedDesign, { details = false }: SolveOptions, ho
   };
 }
 
-function documentOf(results: readonly Results[], design: SolvedDesign, { format, all, strict }: SolveOptions, host: Host): string | Iterable<string> {
+function documentOf(
+  results: readonly Results[],
+  design: SolvedDesign,
+  { format, all, strict }: SolveOptions,
+  host: Host,
+): string | Iterable<string> {
   const runs = results.map((run) => withLabels(run, design.label));
   if (format === 'junit') return junit(runs, strict);
   if (format === 'markdown') return runs.map((run) => runReport(dated(run, host))).join('\n');

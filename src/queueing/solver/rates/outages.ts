@@ -22,7 +22,9 @@ export function withLastingOutages(network: Network): Network {
   return flows.every((flow, at) => flow === network.flows[at]) ? network : { ...network, flows };
 }
 
-const conditionedBody = memoiseByObject((body: Step): Step => (programFacts(body).refuses && hasOutage(body) ? conditioned(body, 1) : body));
+const conditionedBody = memoiseByObject((body: Step): Step =>
+  programFacts(body).refuses && hasOutage(body) ? conditioned(body, 1) : body,
+);
 
 function hasOutage(step: Step): boolean {
   return (step.do === 'choose' && step.outageOf !== undefined) || children(step).some(hasOutage);
