@@ -8,7 +8,7 @@ export const DESIGNS = {
   chain: `${START}users u { rate: 2/s }
 sql_database db { in: r }
 flow f { u -> api -> db: write }
-expect mean(f) < 25ms
+expect mean(f) < 18ms
 expect cost() < $5000/mo
 scenario outage { duration: 30s  at 5s: fail db for 5s  expect errors(f) < 1% }
 `,
