@@ -1,10 +1,25 @@
 import { Document, Scalar, visit } from 'yaml';
+import { memoise } from '../../base/index.js';
 
 /** Characters that must be escaped: control characters, direction marks, and line separators that do not look like line ends. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\u2028\u2029]/u;
 
+/** The search for unused values exports a design many times, and each value changes few documents. */
+const KEPT_DOCUMENTS = 2048;
+
 /** YAML that parsers of versions 1.1 and 1.2 read alike: ambiguous strings are quoted, and lines are not folded. */
-export function yaml(value: unknown): string {
+export const yaml = memoise(contentOf, printed, KEPT_DOCUMENTS);
+
+/** JSON, with marks for the values that only YAML tells apart. */
+function contentOf(document: unknown): string {
+  return JSON.stringify(document, function (this: Record<string, unknown>, key, value: unknown) {
+    if (typeof value === 'string') return typeof this[key] === 'string' ? value : { '#embedded': value };
+    if (typeof value === 'number') return Number.isFinite(value) ? value : { '#number': String(value) };
+    return value instanceof Map || value instanceof Set ? { '#entries': [...value] } : value;
+  });
+}
+
+function printed(value: unknown): string {
   const document = new Document(value, { aliasDuplicateObjects: false, compat: 'yaml-1.1' });
   visit(document, {
     Scalar: (_, node) => {
