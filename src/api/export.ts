@@ -1,34 +1,27 @@
 import { isNotation, NOTATIONS, type Notation } from '../features/diagram/index.js';
-import {
-  EXPORT_TARGETS,
-  draftOf,
-  isExportTarget,
-  type Decisions,
-  type Exported,
-  type ExportFile,
-  type ExportTarget,
-} from '../features/export/index.js';
+import { EXPORT_TARGETS, draftOf, isExportTarget, type Exported, type ExportTarget } from '../features/export/index.js';
 import { variantOf } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
-import { wholeGraph } from './draw/graph.js';
-import { drawSequence } from './draw/sequence.js';
+import type { DiagramFileOptions } from './draw/export-file.js';
+import { judgementOf, type JudgementOptions } from './export-judgement.js';
 import { requireFlow, THE_DESIGN, UnknownName } from './names.js';
 import { Refusal } from './refusal.js';
-import { solve, type Solved } from './solve.js';
+import type { Runtime } from './runtime.js';
+import type { Solved } from './solve.js';
 import { withDifferences } from '../features/export/differences/index.js';
 
-export interface ExportOptions {
+export interface ExportOptions extends JudgementOptions, DiagramFileOptions {
   readonly target: ExportTarget | Notation;
-  /** The manifest of the last export into the same folder. Resources with data keep its names. */
-  readonly previous: string | null;
-  readonly decisions?: Decisions | undefined;
-  /** Leaves out the comparison with the design, which can take some seconds. */
-  readonly isDraft?: boolean | undefined;
-  /** Limits Terraform or the CDK to one system. */
-  readonly system?: string | undefined;
-  /** Limits a diagram to one flow. */
-  readonly flow?: string | undefined;
-  readonly sequence?: boolean | undefined;
+}
+
+/** Only a diagram needs a solved design. */
+type Design = Solved | Pick<Solved, 'architecture'>;
+
+export interface StartedExport {
+  /** All files, with the missing protections, the broken flows and the losses. Its README says that it is unfinished. */
+  readonly draft: Exported;
+  /** Judges the design as deployed, and finds the values that set nothing. Of the files, it changes only the README. */
+  readonly finish: (runtime?: Runtime) => Promise<Exported>;
 }
 
 export function requireTarget(target: string): asserts target is ExportOptions['target'] {
@@ -37,8 +30,13 @@ export function requireTarget(target: string): asserts target is ExportOptions['
   throw new Refusal(`there is no export to ${target}${didYouMean(target, targets) || `; there are ${targets.join(', ')}`}`);
 }
 
-/** The files of an export. Only a diagram needs a solved design. A target that cannot take the design throws `ExportRefused`. */
-export function exportDesign(design: Solved | Pick<Solved, 'architecture'>, options: ExportOptions): Exported {
+/** A finished export. */
+export async function exportDesign(design: Design, options: ExportOptions, runtime?: Runtime): Promise<Exported> {
+  return (await startExport(design, options)).finish(runtime);
+}
+
+/** The files of an export, without a simulation. A target that cannot take the design throws `ExportRefused`. */
+export async function startExport(design: Design, options: ExportOptions): Promise<StartedExport> {
   const { architecture } = design;
   const { target, previous, decisions, flow, sequence, system } = options;
   if (system !== undefined) {
@@ -50,17 +48,26 @@ export function exportDesign(design: Solved | Pick<Solved, 'architecture'>, opti
   if (flow !== undefined && !isNotation(target))
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
   if (!isNotation(target)) {
-    const draft = draftOf(architecture, target, previous, decisions, system);
-    return options.isDraft ? draft.exported : withDifferences(architecture, draft);
+    const built = draftOf(architecture, target, previous, decisions, system);
+    const draft = withDifferences(architecture, built);
+    if (draft.files.length === 0) return finished(draft);
+    return {
+      draft,
+      finish: async (runtime = {}) => withDifferences(architecture, built, await judgementOf(architecture, built, options, runtime)),
+    };
   }
   requireFlow(THE_DESIGN, flow, architecture);
-  const file = diagramFile('results' in design ? design : solve(architecture), target, options);
-  return { ...variantOf(architecture), files: [file], notes: [], warnings: [], losses: [], kept: null };
+  const { diagramFile } = await import('./draw/export-file.js');
+  return finished({
+    ...variantOf(architecture),
+    files: [diagramFile(design, target, options)],
+    notes: [],
+    warnings: [],
+    losses: [],
+    kept: null,
+  });
 }
 
-function diagramFile(design: Solved, notation: Notation, { flow, sequence }: ExportOptions): ExportFile {
-  if (sequence && flow !== undefined)
-    return { path: 'sequence.mmd', text: drawSequence(design.architecture, { flow, format: 'mmd', solved: design.results }).text() };
-  const { extension, write } = NOTATIONS[notation];
-  return { path: `${flow === undefined ? 'architecture' : 'flow'}.${extension}`, text: write(wholeGraph(design, { flow })) };
+function finished(draft: Exported): StartedExport {
+  return { draft, finish: () => Promise.resolve(draft) };
 }

@@ -333,8 +333,10 @@ export interface ExportParams extends DocumentParams {
   readonly previous: string | null;
   readonly decisions?: Decisions;
   readonly system?: string | undefined;
-  /** Leaves out the comparison with the design. */
+  /** Leaves out the judgement, which can take some seconds. */
   readonly isDraft?: boolean;
+  /** Names the request in `PROGRESS`. */
+  readonly run?: string;
 }
 export type ExportResult =
   | ({ readonly ok: true; readonly systems?: readonly string[] } & Exported)

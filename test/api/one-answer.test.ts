@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { compare, versionOf } from '../../src/api/compare/index.js';
 import { wholeGraph } from '../../src/api/draw/graph.js';
-import { exportDesign } from '../../src/api/export.js';
+import { exportArchitecture } from '../../src/features/export/index.js';
 import { open } from '../../src/api/open.js';
 import { optimize } from '../../src/api/optimize.js';
 import { scorecard } from '../../src/api/scorecard.js';
@@ -125,7 +125,7 @@ describe.each(cases)('$name at a load of $load, seed $seed', ({ name, load, seed
   if (machines !== null)
     test('machines', () => {
       const files = (target) =>
-        exportDesign(design, { target, previous: null })
+        exportArchitecture(design.architecture, target)
           .files.map((file) => file.text)
           .join('\n');
       const terraform = files('terraform');
@@ -169,7 +169,7 @@ describe.each(cases)('$name at a load of $load, seed $seed', ({ name, load, seed
       cost: each.results.whole.cost?.value,
       // The README has notes on written properties.
       files: (['terraform', 'cdk', 'kubernetes', 'compose'] as const).flatMap((target) =>
-        exportDesign(each, { target, previous: null }).files.filter(({ path }) => !path.endsWith('README.md')),
+        exportArchitecture(each.architecture, target).files.filter(({ path }) => !path.endsWith('README.md')),
       ),
     });
     expect(outputs(written)).toEqual(outputs(design));

@@ -87,10 +87,10 @@ describe.each(RELEASES)('An edited export of $release', ({ recorded }) => {
     const architecture = await design(stored('site.arch'), 'site.arch');
     const folder = new Map([MANIFEST, ...pathsToRead([], stored(target, MANIFEST))].map((file) => [file, stored(target, file)]));
     const read = (file: string): string => folder.get(file)!;
-    const exportAgain = () => {
+    const exportAgain = async () => {
       const { files, kept, losses } = isExportTarget(target)
         ? exportArchitecture(architecture, target, withTexts(read(MANIFEST), folder))
-        : exportDesign({ architecture }, { target, previous: read(MANIFEST) });
+        : await exportDesign({ architecture }, { target, previous: read(MANIFEST) });
       const { write, manifest, conflicts } = reconcile(files, read(MANIFEST), folder, { kept });
       expect([losses, conflicts.map((each) => [each.path, each.overlaps])]).toEqual([[], []]);
       for (const file of [...write, manifest]) folder.set(file.path, file.text);
@@ -101,9 +101,9 @@ describe.each(RELEASES)('An edited export of $release', ({ recorded }) => {
       expect(read(file)).not.toContain(text);
       folder.set(file, read(file).replace(at, text));
     }
-    exportAgain();
+    await exportAgain();
     for (const [file, , text] of EDITS[target]!) expect(read(file)).toContain(text);
     expect(IDENTITIES[target]?.(read)).toEqual(stores);
-    expect(exportAgain()).toEqual([]);
+    expect(await exportAgain()).toEqual([]);
   });
 });

@@ -102,6 +102,12 @@ export function awsExport(
   return finished(files, { ...planned.kept, ...edit.kept, ...lists });
 }
 
+/** `planOf` of an export into an empty folder. */
+export function firstPlanOf(tool: Tool, system: string | undefined): (design: Architecture) => object {
+  const earlier = { ...lastExportIn(null, {}), ...(system !== undefined && { system }) };
+  return (design) => printedPart(plan(design, earlier), tool);
+}
+
 /** The fields of a plan that reach a resource or a note. A network has only the tags of the project, and the CDK starts a scaled service at its minimum. */
 function printedPart({ regions, ...rest }: Plan, tool: Tool): object {
   const printed = regions.map(({ services, ...region }) => ({

@@ -7,8 +7,8 @@ import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import { plain, table } from './markdown.js';
 import { operationOf } from '../../catalogue/contracts/deployment/operation.js';
 
-/** Exports of a design to several targets share its results. */
-const solvedOnce = memoiseByObject(solveArchitecture);
+/** The exports of a design and their judgements share its results. */
+export const solvedOnce = memoiseByObject(solveArchitecture);
 
 /** The section of the README on cost: the fixed cost of the export beside the estimate for the design under its load. */
 export function costSection(plan: Plan, architecture: Architecture): string {

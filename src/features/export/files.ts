@@ -1,3 +1,6 @@
+/** The only file that depends on the judgement of an export. */
+export const README = 'README.md';
+
 /** A file of an export: its path below the target folder, with `/`, and its text, with a newline at the end. */
 export interface ExportFile {
   readonly path: string;

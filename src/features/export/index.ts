@@ -9,7 +9,7 @@ import { k6Files } from './k6/index.js';
 import { kubernetesFiles } from './kubernetes/index.js';
 import { monitoringFiles } from './monitoring/index.js';
 import { collisions, isSafePath } from './paths.js';
-import { awsExport, type AwsExport } from './aws.js';
+import { awsExport, firstPlanOf, type AwsExport } from './aws.js';
 import type { Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
 import type { Decisions } from './edits/assessment.js';
 import { withChanges } from './edits/upgrade.js';
@@ -103,6 +103,13 @@ export function draftOf(
   const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept };
   const hasContainers = target === 'kubernetes' || target === 'compose';
   return { target, protects, exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built, plan, outputOf };
+}
+
+/** `outputOf` of an export into an empty folder. */
+export function firstOutputOf(architecture: Architecture, target: ExportTarget, system: string | undefined): Draft['outputOf'] {
+  if (target !== 'terraform' && target !== 'cdk') return draftOf(architecture, target, null).outputOf;
+  const planOf = firstPlanOf(target, system);
+  return (other) => JSON.stringify(planOf(other));
 }
 
 function withUpgrade(architecture: Architecture, built: Exported, previous: string | null, decisions: Decisions): Exported {

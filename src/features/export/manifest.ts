@@ -1,3 +1,4 @@
+import { memoise } from '../../base/index.js';
 import { readPreviousExport, type PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
 import { newerFormat } from '../../model/index.js';
 import { isSafePath } from './paths.js';
@@ -56,10 +57,12 @@ function valueOf({ source, design, environment, kept, files }: Written, isNext: 
   };
 }
 
-/** The digest of a text. Line ends do not count, because a checkout can change them. */
-export function digest(text: string): string {
-  return sha256(text.replaceAll('\r\n', '\n'));
-}
+/** The digest of a text. Line ends do not count, because a checkout can change them. An export asks several times for each file. */
+export const digest = memoise(
+  (text: string) => text,
+  (text) => sha256(text.replaceAll('\r\n', '\n')),
+  512,
+);
 
 /** The message for a manifest that a newer version wrote; null for one that can be read. */
 export function newerManifest(manifest: string | null): string | null {

@@ -184,6 +184,8 @@ export interface ExportOptions {
   readonly conflictMarkers?: boolean;
   readonly strict?: boolean;
   readonly system?: string;
+  /** False with `--no-simulate`. */
+  readonly simulate?: boolean;
   readonly keepData?: boolean;
   readonly acceptLoss?: readonly string[];
   readonly notDeployed?: readonly string[];

@@ -330,20 +330,22 @@ function addDesignRequests(
 }
 
 function addExport(connection: Connection, language: LanguageHost, designs: DesignStore, pool: ExportPool): void {
-  // The editor asks for the same export before and after its questions.
-  let last: { architecture: Architecture; params: protocol.ExportParams; result: protocol.ExportResult } | undefined;
+  // The editor asks for the same draft and the same judgement before and after its questions.
+  const answers = new Map<unknown, { architecture: Architecture; params: protocol.ExportParams; result: protocol.ExportResult }>();
   connection.onRequest<protocol.ExportResult, unknown>(
     protocol.EXPORT,
-    async (params: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
+    async ({ run = '', ...params }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
       await language.waitUntilBuilt(params.uri, token);
       const current = currentDesign(params.uri, language, designs);
       if (!current.ok) return current;
       const { architecture } = current;
+      const last = answers.get(params.isDraft);
       if (last?.architecture === architecture && isDeepEqual(last.params, params)) return last.result;
-      const outcome = await pool.run({ ...params, previous: params.previous ?? null, architecture }, undefined, signalOf(token));
+      const report = (progress: object): void => void connection.sendNotification(protocol.PROGRESS, { run, ...progress });
+      const outcome = await pool.run({ ...params, previous: params.previous ?? null, architecture }, report, signalOf(token));
       if (outcome.type !== 'done')
         return { ok: false, error: outcome.type === 'failed' ? `The export failed: ${outcome.error}` : 'The export was cancelled.' };
-      last = { architecture, params, result: outcome.result };
+      answers.set(params.isDraft, { architecture, params, result: outcome.result });
       return outcome.result;
     },
   );

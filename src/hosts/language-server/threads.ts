@@ -33,7 +33,8 @@ export function serverThreads({ start, threads, source, history }: Platform): Om
     suggestions: pool('optimize', 3, 0),
     whatIfs: () => pool('optimize', 1, 1),
     comparisons: { history, createPool: () => pool('simulation', 1, 1) },
-    exports: pool('simulation', 1, 0),
+    // The files of an export do not wait for the judgement of another one.
+    exports: pool('simulation', Infinity, 0),
     reports: pool('simulation', Infinity, 0),
   };
 }

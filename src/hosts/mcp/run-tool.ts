@@ -42,7 +42,7 @@ function outputOf(job: ToolJob, workspace: Workspace, host: ToolHost): Promise<O
     case 'compare':
       return compare(job.input, workspace);
     case 'export':
-      return exportDesign(job.input, workspace);
+      return exportDesign(job.input, workspace, host.onProgress);
     case 'calibrate':
       return import('./tools/calibrate.js').then(({ calibrate }) => calibrate(job.input, workspace, host.onProgress));
     case 'describe':

@@ -4,7 +4,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { callsIn } from '../../../src/catalogue/contracts/call-graph.js';
-import { asDeployed } from '../../../src/features/export/differences/as-deployed.js';
+import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { draftOf, MANIFEST, reconcile, type Decisions } from '../../../src/features/export/index.js';
 import { withTexts } from '../../../src/features/export/manifest.js';
 import { design } from '../../features/export/design.js';
@@ -144,7 +144,7 @@ describe('A kept value', () => {
     expect(warnings).toContain('door: Its kept throttle of 50/s is below its peak load');
     // 100 requests per second reach the gateway.
     expect(
-      asDeployed(architecture, plan)
+      (await judgeDeployed(architecture, plan))
         .consequences.map(({ message }) => message)
         .join('\n'),
     ).toMatch(/availability of `look`.* 50% as deployed/);

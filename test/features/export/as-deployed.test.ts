@@ -4,7 +4,7 @@ import { withRemarks } from '../../../src/analysis/verdict/remarks.js';
 import { exportDesign } from '../../../src/api/export.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { scopeText } from '../../../src/catalogue/contracts/scenarios/expectation-text.js';
-import { asDeployed } from '../../../src/features/export/differences/as-deployed.js';
+import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { design } from './design.js';
 
 const ENTRY = 'region r "us-east-1"  users u { rate: 60/s }  load_balancer lb { in: r  tls: terminate }';
@@ -61,7 +61,9 @@ test('RabbitMQ gives a function one message at a time, and has no price', async 
 test('the values come from the plan, not from the design', async () => {
   const architecture = await design('users u { rate: 60/s }  api_gateway g { rate_limit: 900/s }  function fn  flow f { u -> g -> fn }');
   const wrong = JSON.parse(JSON.stringify(plan(architecture)).replace('"rate":900', '"rate":20'));
-  expect(asDeployed(architecture, wrong).consequences[0]?.message).toMatch(/^The availability of `f` is .* 33(?:\.3)?% as deployed/);
+  expect((await judgeDeployed(architecture, wrong)).consequences[0]?.message).toMatch(
+    /^The availability of `f` is .* 33(?:\.3)?% as deployed/,
+  );
 });
 
 test.each([

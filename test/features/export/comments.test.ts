@@ -13,10 +13,12 @@ describe.each(['first', 'serverless', 'observability'])('comments and blank line
   const diagrams = name === 'first' ? (Object.keys(NOTATIONS) as Notation[]) : [];
 
   test.each([...EXPORT_TARGETS, ...diagrams])('change no file of %s', async (target) => {
-    const [plain, commented] = (await designs).map((architecture) => {
-      const { files, kept } = exportDesign({ architecture }, { target, previous: null });
-      return [...files, reconcile(files, null, new Map(), { kept }).manifest];
-    });
+    const [plain, commented] = await Promise.all(
+      (await designs).map(async (architecture) => {
+        const { files, kept } = await exportDesign({ architecture }, { target, previous: null }, { budget: 200_000 });
+        return [...files, reconcile(files, null, new Map(), { kept }).manifest];
+      }),
+    );
     expect(commented).toEqual(plain);
   });
 });

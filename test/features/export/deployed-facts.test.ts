@@ -3,7 +3,7 @@ import { solveArchitecture } from '../../../src/analysis/solve.js';
 import { verdictsOf } from '../../../src/analysis/verdict/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { asDeployed } from '../../../src/features/export/differences/as-deployed.js';
+import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design, example } from './design.js';
 import { everything } from './every.js';
@@ -47,7 +47,7 @@ describe('the cache key of a CDN', () => {
 
   test('fails an expectation, and the note has a repair', async () => {
     const architecture = await design(`${site('session')}  expect hit_ratio(front) >= 90%`);
-    expect(asDeployed(architecture, plan(architecture)).consequences.find(({ about }) => about === 'verdict')).toMatchObject({
+    expect((await judgeDeployed(architecture, plan(architecture))).consequences.find(({ about }) => about === 'verdict')).toMatchObject({
       isBlocking: true,
       message: expect.stringMatching(/holds as designed .* fails as deployed .* a cache key for each client of `article`/),
     });
@@ -105,7 +105,7 @@ describe('a replica of RDS', () => {
   test('that serves reads lags, and its standby loses no writes', async () => {
     const architecture = await design(`${store('replicas: 1  replication: sync  read_from: replicas')}  expect stale_reads(db) < 1%
       scenario lost { duration: 80s  at 5s: fail db.primary  expect lost_writes(db) <= 0 }`);
-    const { verdicts, consequences } = asDeployed(architecture, plan(architecture));
+    const { verdicts, consequences } = await judgeDeployed(architecture, plan(architecture));
     expect(verdicts).toMatchObject([{ passed: false }, { passed: true }]);
     expect(consequences.find(({ about }) => about === 'verdict')?.message).toMatch(/holds as designed .* asynchronous read replicas/);
   });

@@ -1,5 +1,6 @@
 // Edits the text of each value and compares the exported files, so that it also finds a field of the plan that a printer drops.
 import { describe, expect, test } from 'vitest';
+import { completed } from '../../../src/base/index.js';
 import { unusedValues } from '../../../src/features/export/differences/unused-values.js';
 import { draftOf, EXPORT_TARGETS, exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
@@ -34,7 +35,7 @@ async function silent(subject: string, values: readonly (readonly [string, reado
   const found: string[] = [];
   for (const target of EXPORT_TARGETS) {
     const { exported, outputOf } = draftOf(architecture, target, null);
-    const { unused, untried } = unusedValues(architecture, outputOf, exported.notes);
+    const { unused, untried } = completed(unusedValues(architecture, outputOf, exported.notes));
     expect(untried).toBe(0);
     const own = shown(architecture, target);
     const changes = async (name: string, texts: string[]): Promise<boolean> => {

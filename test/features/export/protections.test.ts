@@ -5,7 +5,7 @@ import { reconcile, type ExportTarget } from '../../../src/features/export/index
 import { design, FLAT } from './design.js';
 
 async function exported(text: string, target: ExportTarget = 'terraform', previous = target === 'terraform' ? FLAT : null) {
-  const result = exportDesign({ architecture: await design(`users u { rate: 5/s }  app_server app\n${text}`) }, { target, previous });
+  const result = await exportDesign({ architecture: await design(`users u { rate: 5/s }  app_server app\n${text}`) }, { target, previous });
   return {
     ...result,
     file: (name: string) => result.files.find(({ path }) => path === name)?.text ?? '',
@@ -71,7 +71,7 @@ test.each([
   ['sql_database db  system s { backup x { of: [db]  immutable: on } }', 1],
   ['sql_database db  backup x { of: [db]  immutable: on }  system s { function fn }', 0],
 ])('one system of %s lacks %i', async (text, count) => {
-  const { consequences } = exportDesign(
+  const { consequences } = await exportDesign(
     { architecture: await design(`users u  ${text}`) },
     { target: 'terraform', previous: null, system: 's' },
   );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { asDeployed } from '../../../src/features/export/differences/as-deployed.js';
+import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { gatewayRoutes } from '../../../src/features/export/listener-rules.js';
 import { design } from './design.js';
@@ -12,7 +12,7 @@ const printed = async (text: string, tool: 'terraform' | 'cdk') =>
   (await exported(text, tool)).files.flatMap((file) => (file.path.endsWith('.md') ? [] : file.text)).join('\n');
 const judged = async (text: string) => {
   const architecture = await design(`${API} ${text}`);
-  return asDeployed(architecture, plan(architecture));
+  return judgeDeployed(architecture, plan(architecture));
 };
 
 test.each([

@@ -1,9 +1,8 @@
 // Judges the design that a plan builds, and compares it with the written one.
 import { solveArchitecture } from '../../../analysis/solve.js';
-import { verdictsOf } from '../../../analysis/verdict/index.js';
 import { isTotalCost } from '../../../analysis/verdict/remarks.js';
-import { groupBy, listed, shortList } from '../../../base/index.js';
-import { gapsOf } from '../../../catalogue/aws-plan/deployed/calls.js';
+import { wantsSimulation } from '../../../analysis/verdict/wanted.js';
+import { isDeepEqual, listed, shortList } from '../../../base/index.js';
 import { deployedDesign, type DeployedChange, type DeployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
 import { addedCostOf, costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
 import type { Harm, Plan } from '../../../catalogue/aws-resources/plan.js';
@@ -13,6 +12,8 @@ import type { AddedCost, ExpectationResult, Results } from '../../../catalogue/c
 import { outcomeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { holds } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../../model/index.js';
+import { solvedOnce } from '../cost.js';
+import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
@@ -29,6 +30,17 @@ export interface AsDeployed {
   readonly verdicts: readonly ExpectationResult[];
   /** A sentence for each expectation that does not hold as deployed, and that already fails as designed. */
   readonly failedBefore: readonly string[];
+  /** The scenarios that no difference reaches. `verdicts` lacks theirs. */
+  readonly unaffected: readonly string[];
+}
+
+type Verdicts = readonly ExpectationResult[];
+
+export interface Judge {
+  /** Simulates until the expectations of each scenario are decided. Null stands for those of the design. */
+  readonly simulate: (architecture: Architecture, scenarios: readonly (string | null)[]) => Promise<readonly Verdicts[]>;
+  /** Also simulates the unaffected scenarios, and reports their expectations that are not known. */
+  readonly isStrict: boolean;
 }
 
 interface Pair {
@@ -42,14 +54,27 @@ interface Pair {
   readonly lacksPrice: string | null;
 }
 
-export function asDeployed(design: Architecture, plan: Plan): AsDeployed {
+export async function asDeployed(design: Architecture, plan: Plan, judge: Judge): Promise<AsDeployed> {
   const deployed = deployedDesign(design, plan);
-  const [before, after] = [solveArchitecture(design), solveArchitecture(deployed.architecture)];
+  const isSame = isDeepEqual(design, deployed.architecture);
+  const before = solvedOnce(design);
+  const after = isSame ? before : solveArchitecture(deployed.architecture);
   const { unpriced } = costOf(plan, design);
   const lacksPrice = unpriced.length > 0 ? `the price list lacks ${shortList(unpriced)}` : null;
   const pair: Pair = { lacksPrice, design, plan, deployed, before, after, added: addedCostOf(plan, design) };
-  const judged = [null, ...design.scenarios.filter(({ expectations }) => expectations.length > 0)].map((each) => compared(pair, each));
-  const verdicts = judged.flatMap((each) => each.verdicts);
+  const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0);
+  // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.
+  const unaffected = isSame ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each))) : [];
+  const isAffected = (scenario: Scenario | null): boolean => scenario === null || !unaffected.includes(scenario);
+  const runs = [null, ...scenarios].filter((each) => judge.isStrict || isAffected(each));
+  const measured = await verdictsOfEach(deployed.architecture, after, runs, judge);
+  const present = runs.map((scenario) => ({ scenario, verdicts: adjusted(pair, scenario, measured.get(scenario) ?? []) }));
+  // The written design runs only when an expectation does not hold as deployed.
+  const doubted = present.filter(({ verdicts }) => verdicts.some(({ passed }) => passed !== true)).map(({ scenario }) => scenario);
+  const former = isSame ? measured : await verdictsOfEach(design, before, doubted, judge);
+  const judged = present.map((run) => ({ ...run, ...compared(pair, run.scenario, run.verdicts, former.get(run.scenario) ?? []) }));
+  const affected = judged.filter(({ scenario }) => isAffected(scenario));
+  const verdicts = affected.flatMap((each) => each.verdicts);
   return {
     consequences: [
       ...brokenFlows(design, plan),
@@ -60,16 +85,21 @@ export function asDeployed(design: Architecture, plan: Plan): AsDeployed {
     ],
     changes: deployed.changes,
     verdicts,
-    failedBefore: judged.flatMap((each) => each.failedBefore),
+    failedBefore: affected.flatMap((each) => each.failedBefore),
+    unaffected: unaffected.map(({ name }) => name),
   };
 }
 
-function brokenFlows(design: Architecture, plan: Plan): Consequence[] {
-  return [...groupBy(gapsOf(design, plan), ({ cause }) => cause)].map(([cause, gaps]) => {
-    const flows = [...new Set(gaps.flatMap((gap) => gap.flows))].map((name) => `\`${name}\``);
-    const subject = flows.length > 1 ? `flows ${shortList(flows)} do` : `flow ${listed(flows)} does`;
-    return { about: 'flow', harm: 'outage', message: `The ${subject} not run as designed: ${cause}.`, isBlocking: true };
-  });
+async function verdictsOfEach(
+  architecture: Architecture,
+  { expectations: solved }: Results,
+  runs: readonly (Scenario | null)[],
+  { simulate }: Judge,
+): Promise<ReadonlyMap<Scenario | null, Verdicts>> {
+  const open = runs.filter((run) => run !== null || solved.some((each) => wantsSimulation(each, 'undecided')));
+  const names = open.map((run) => run?.name ?? null);
+  const simulated = open.length > 0 ? await simulate(architecture, names) : [];
+  return new Map([[null, solved], ...open.map((run, index) => [run, simulated[index] ?? []] as const)]);
 }
 
 /** Scenarios do not count the time of people, so no verdict shows this change. */
@@ -84,25 +114,36 @@ function manualFailovers({ changes }: DeployedDesign): Consequence[] {
     }));
 }
 
-/** The written design runs only when an expectation does not hold as deployed. */
-function compared(pair: Pair, scenario: Scenario | null): Pick<AsDeployed, 'verdicts' | 'failedBefore'> & { changed: Consequence[] } {
-  const { design, deployed, added } = pair;
-  const judge = (architecture: Architecture, solved: Results): readonly ExpectationResult[] =>
-    verdictsOf(architecture, { simulate: 'undecided', scenario: scenario?.name ?? null, solved }).expectations;
-  const polling = (index: number): number => {
+function polling({ plan, after }: Pair, expectation: Expectation | undefined): number {
+  const rate = after.components[expectation?.subject ?? '']?.metrics.throughput?.value ?? 0;
+  return expectation ? addedByPolling(plan, expectation, rate) : 0;
+}
+
+function isAdjusted(pair: Pair, expectation: Expectation): boolean {
+  return isTotalCost(expectation) || polling(pair, expectation) > 0;
+}
+
+/** Adds the differences that the deployed design has no property for: polling, and fixed costs. */
+function adjusted(pair: Pair, scenario: Scenario | null, measured: Verdicts): Verdicts {
+  const { design, added } = pair;
+  return measured.map((verdict, index) => {
     const expectation = (scenario ?? design).expectations[index];
-    const rate = pair.after.components[expectation?.subject ?? '']?.metrics.throughput?.value ?? 0;
-    return expectation ? addedByPolling(pair.plan, expectation, rate) : 0;
-  };
-  const verdicts = judge(deployed.architecture, pair.after).map((verdict, index) => {
-    const expectation = (scenario ?? design).expectations[index];
-    if (expectation && polling(index) > 0) return raised(verdict, expectation, polling(index));
-    if (!expectation || !isTotalCost(verdict) || verdict.value === null) return verdict;
+    if (!expectation || !isAdjusted(pair, expectation)) return verdict;
+    if (!isTotalCost(expectation)) return raised(verdict, expectation, polling(pair, expectation));
+    if (verdict.value === null) return verdict;
     const value = verdict.value + added.usd;
     if (pair.lacksPrice !== null) return { ...verdict, value, passed: null, reason: pair.lacksPrice };
     return { ...verdict, value, passed: verdict.passed === null ? null : holds(value, expectation.comparison, expectation.limit) };
   });
-  const former = verdicts.every(({ passed }) => passed === true) ? [] : judge(design, pair.before);
+}
+
+function compared(
+  pair: Pair,
+  scenario: Scenario | null,
+  verdicts: Verdicts,
+  former: Verdicts,
+): { changed: Consequence[]; failedBefore: string[] } {
+  const { expectations } = scenario ?? pair.design;
   const nameOf = ({ text }: ExpectationResult): string => `\`${text}\`${scenario ? ` in \`${scenario.name}\`` : ''}`;
   const failedBefore = verdicts
     .filter(({ passed }, index) => passed !== true && former[index]?.passed === false)
@@ -117,11 +158,11 @@ function compared(pair: Pair, scenario: Scenario | null): Pick<AsDeployed, 'verd
     return {
       about: 'verdict',
       harm: harmOf(is),
-      message: `${name} ${verdictText(was, 'designed')}, and ${verdictText(is, 'deployed')}.${cause}${polling(index) > 0 ? ' Lambda polls each shard once a second.' : ''}`,
+      message: `${name} ${verdictText(was, 'designed')}, and ${verdictText(is, 'deployed')}.${cause}${polling(pair, expectations[index]) > 0 ? ' Lambda polls each shard once a second.' : ''}`,
       isBlocking: true,
     };
   });
-  return { verdicts, changed, failedBefore };
+  return { changed, failedBefore };
 }
 
 /** An expectation on another metric protects against an outage. */

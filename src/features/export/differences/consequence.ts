@@ -11,6 +11,15 @@ export interface Consequence {
   readonly isBlocking: boolean;
 }
 
-export function blockingOf({ consequences = [] }: { readonly consequences?: readonly Consequence[] }): Consequence[] {
+interface WithConsequences {
+  readonly consequences?: readonly Consequence[];
+}
+
+/** The consequences that the judgement has added to those of the draft. */
+export function addedTo({ consequences: shown = [] }: WithConsequences, { consequences = [] }: WithConsequences): Consequence[] {
+  return consequences.filter(({ message }) => !shown.some((each) => each.message === message));
+}
+
+export function blockingOf({ consequences = [] }: WithConsequences): Consequence[] {
   return consequences.filter(({ isBlocking }) => isBlocking);
 }

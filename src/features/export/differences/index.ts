@@ -1,21 +1,46 @@
-import { counted, groupBy } from '../../../base/index.js';
+import { counted, groupBy, listed } from '../../../base/index.js';
 import { expectationCountText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import type { Architecture } from '../../../model/index.js';
+import { README } from '../files.js';
 import type { Draft, Exported } from '../index.js';
 import { markdownSentence, table } from '../markdown.js';
 import { protectionSection, refusalsOf, uncheckedNotes } from '../protections/report.js';
 import { protectionsOf } from '../protections/stated.js';
-import { asDeployed, type AsDeployed } from './as-deployed.js';
+import type { AsDeployed } from './as-deployed.js';
+import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
-import { unusedValues, type UnusedValues } from './unused-values.js';
+import type { UnusedValues } from './unused-values.js';
 
-/** Adds the consequences of an export and the values that it does not use, also to its README. It can simulate for some seconds. */
-export function withDifferences(design: Architecture, { target, exported, plan, protects, outputOf }: Draft): Exported {
+/** The costly part of the differences. */
+export interface Judgement {
+  /** Null for a target other than AWS, and when the user skips it. */
+  readonly judged: AsDeployed | null;
+  readonly values: UnusedValues;
+}
+
+const SKIPPED: Consequence = {
+  about: 'unknown',
+  harm: 'outage',
+  message: 'The design was not judged as deployed, so its expectations, its capacity and its added cost are not known.',
+  isBlocking: true,
+};
+
+const UNFINISHED = '**Warning.** The export had not finished comparing these files with the design. If it has ended, export again.';
+
+/** The sentences of an export that can name a value. */
+export function namingNotes(design: Architecture, { exported, protects }: Draft): string[] {
+  const protections = protects ? protectionsOf(design, protects) : [];
+  return [...exported.notes, ...protections.map(({ component, text }) => `${component.id}: ${text}`)];
+}
+
+/** Adds the differences from the design to an export and to its README. Missing protections and broken flows need no judgement. */
+export function withDifferences(design: Architecture, { target, exported, plan, protects }: Draft, judgement?: Judgement): Exported {
   const protections = protects ? protectionsOf(design, protects) : [];
   if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
-  const judged = plan && asDeployed(design, plan);
+  const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
+  const skipped = plan && !judged ? [SKIPPED] : [];
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
   const consequences = byHarm([
     ...refusalsOf(protections),
@@ -25,11 +50,10 @@ export function withDifferences(design: Architecture, { target, exported, plan, 
       message: `\`${component}\`: ${message}`,
       isBlocking: true,
     })),
-    ...(judged?.consequences ?? []),
+    ...(judged?.consequences ?? (plan ? brokenFlows(design, plan) : [])),
+    ...skipped,
     ...(target === 'kubernetes' || target === 'compose' ? [notJudged(design)] : []),
   ]);
-  const named = [...exported.notes, ...protections.map(({ component, text }) => `${component.id}: ${text}`)];
-  const values = unusedValues(design, outputOf, named, new Set(plan?.unbuilt?.map(({ component }) => component)));
   const remarks = [
     ...(plan && values.unused.some(({ name }) => name === 'encryption')
       ? ['Stored data is always encrypted on AWS, whatever `encryption` says.']
@@ -40,20 +64,25 @@ export function withDifferences(design: Architecture, { target, exported, plan, 
   ];
   const completed = (readme: string): string => {
     const [title = '', origin = '', ...rest] = readme.trimEnd().split('\n\n');
-    const first = [...firstSection(design, consequences, judged), ...protectionSection(protections)];
+    const first = [...(judgement ? [] : [UNFINISHED]), ...firstSection(design, consequences, judged), ...protectionSection(protections)];
     return `${[title, origin, ...first, ...rest, ...lastSection(values), ...remarks].join('\n\n')}\n`;
   };
   return {
     ...exported,
-    files: exported.files.map((file) => (file.path === 'README.md' ? { ...file, text: completed(file.text) } : file)),
+    files: exported.files.map((file) => (file.path === README ? { ...file, text: completed(file.text) } : file)),
     notes: [
       ...exported.notes,
-      ...[...(judged?.failedBefore ?? []), ...uncheckedNotes(protections), ...unusedNotes(values), ...remarks].map(
-        (note) => `${design.name}: ${note}`,
-      ),
+      ...[
+        ...(judged?.failedBefore ?? []),
+        ...unaffectedNotes(judged),
+        ...uncheckedNotes(protections),
+        ...unusedNotes(values),
+        ...remarks,
+      ].map((note) => `${design.name}: ${note}`),
     ],
     warnings: byHarm(exported.warnings),
-    consequences,
+    // A host shows these while the judgement runs.
+    consequences: judgement ? consequences : consequences.filter((each) => each !== SKIPPED),
   };
 }
 
@@ -68,17 +97,25 @@ function firstSection(design: Architecture, consequences: readonly Consequence[]
   const items = consequences.map(({ message, isBlocking }) => `- ${isBlocking ? '**Warning.** ' : ''}${markdownSentence(message)}`);
   if (judged) {
     const condition = consequences.some(({ about }) => about === 'flow') ? ', once the flows above are repaired' : '';
+    if (judged.verdicts.length > 0) items.push(`- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`);
+    else if (judged.unaffected.length === 0) items.push('- The design has no expectations to judge.');
     items.push(
-      judged.verdicts.length > 0
-        ? `- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`
-        : '- The design has no expectations to judge.',
       ...judged.failedBefore.map((sentence) => `  - ${markdownSentence(sentence)}`),
+      ...unaffectedNotes(judged).map((sentence) => `- ${markdownSentence(sentence)}`),
     );
   }
   const rows = changeTexts(design, judged?.changes ?? []).map(([id, values]) => [`\`${id}\``, markdownSentence(values)]);
   return items.length === 0
     ? []
     : ['## As deployed', items.join('\n'), ...(rows.length > 0 ? [table(['Component', 'Judged with'], rows)] : [])];
+}
+
+function unaffectedNotes(judged: AsDeployed | null): string[] {
+  const names = judged?.unaffected.map((name) => `\`${name}\``) ?? [];
+  if (names.length === 0) return [];
+  return [
+    `No difference reaches the scenario${names.length > 1 ? 's' : ''} ${listed(names)}. \`spandrel solve --all\` gives these verdicts.`,
+  ];
 }
 
 function rowsOf({ unused }: UnusedValues): [string, string][] {

@@ -27,13 +27,13 @@ export interface UnusedValues {
   readonly untried: number;
 }
 
-/** `outputOf` gives an export as text. A value that one of the `notes` names needs no further note. */
-export function unusedValues(
+/** `outputOf` gives an export as text. A value that one of the `notes` names needs no further note. It yields its progress before each trial. */
+export function* unusedValues(
   design: Architecture,
   outputOf: (design: Architecture) => string,
   notes: readonly string[],
   unbuilt: ReadonlySet<string> = new Set(),
-): UnusedValues {
+): Generator<number, UnusedValues> {
   const read = new Set<string>();
   const own = outputOf(recorded(design, read));
   const notesOf = groupBy(notes, (note) => note.slice(0, note.indexOf(':')));
@@ -49,14 +49,18 @@ export function unusedValues(
       return true;
     }
   };
-  const unused = [...propertyTrials(design), ...flowTrials(design), ...optionTrials(design)].filter((trial) => {
-    if (isNoted(trial) || unbuilt.has(trial.subject.replace(/ .*/, ''))) return false;
-    if (!read.has(`${trial.subject} ${trial.name}`)) return true;
-    if (left > 0) return !trial.others.some((value) => differs(trial.withValue(value)));
-    untried++;
-    return false;
-  });
-  return { unused: unused.map(({ subject, name }) => ({ subject, name })), untried };
+  const trials = [...propertyTrials(design), ...flowTrials(design), ...optionTrials(design)];
+  const unused: Stated[] = [];
+  for (const [index, { others, withValue, ...stated }] of trials.entries()) {
+    if (isNoted(stated) || unbuilt.has(stated.subject.replace(/ .*/, ''))) continue;
+    if (!read.has(`${stated.subject} ${stated.name}`)) unused.push(stated);
+    else if (left <= 0) untried++;
+    else {
+      yield Math.max(index / trials.length, 1 - left / BUDGET);
+      if (!others.some((value) => differs(withValue(value)))) unused.push(stated);
+    }
+  }
+  return { unused, untried };
 }
 
 const callName = ({ from, to }: { readonly from: string; readonly to: string }): string => `${from} -> ${to}`;

@@ -26,7 +26,7 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
   unknown: 'differs from the export',
 };
 
-/** Prints the consequences, warnings and losses, before the files are written. */
+/** Prints the consequences, warnings and losses. */
 export function printWarnings(exported: Exported, terminal: Terminal): void {
   const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
   const ranked = rankedDifferences(exported);

@@ -1,7 +1,8 @@
 import path from 'node:path';
-import { exportDesign, requireTarget } from '../../../api/export.js';
+import { requireTarget, startExport } from '../../../api/export.js';
 import { writeExport } from '../../../api/write-export.js';
 import { isNotation } from '../../../features/diagram/index.js';
+import type { Unfinished } from '../../../features/export/folder.js';
 import type { Exported } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
 import { designFile } from '../export-design.js';
@@ -11,7 +12,8 @@ import { printExport, printWarnings } from '../output/export-report.js';
 import { loadDesign, loadSolved } from '../load.js';
 import type { ExportOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
-import { blockingOf } from '../../../features/export/differences/consequence.js';
+import { withRuntime } from '../simulation-pool.js';
+import { addedTo, blockingOf } from '../../../features/export/differences/consequence.js';
 
 /** `spandrel export TARGET FILE -o DIR`: writes an export to a folder. Nothing is written when one of its files is in conflict. */
 export async function exportTo(target: string, file: string, options: ExportOptions, host: Host, terminal: Terminal): Promise<number> {
@@ -21,12 +23,26 @@ export async function exportTo(target: string, file: string, options: ExportOpti
   if (options.strict && (isNotation(target) || target === 'k6'))
     throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
-  const makeAndWarn = (previous: string | null): Exported => {
-    const exported = exportDesign(design, { target, previous, decisions: options, system: options.system });
-    if (options.format !== 'json') printWarnings(exported, terminal);
-    return exported;
+  const { system, simulate, strict } = options;
+  const isText = options.format !== 'json';
+  const judges = simulate !== false && (target === 'terraform' || target === 'cdk');
+  const makeAndWarn = async (previous: string | null): Promise<Unfinished<Exported>> => {
+    const { draft, finish } = await startExport(design, { target, previous, decisions: options, system, simulate, strict });
+    if (isText) printWarnings(draft, terminal);
+    return {
+      draft,
+      finish: async (isWritten) => {
+        if (isText && isWritten && judges) terminal.note(`${options.output}: the files are written; judging the design as deployed`);
+        const exported = await withRuntime(host, terminal, finish).catch((error: unknown) => {
+          if (!isWritten || !(error instanceof CommandError) || error.exit !== EXIT.interrupted) throw error;
+          throw new CommandError('interrupted; the files are written, and were not judged', EXIT.interrupted);
+        });
+        if (isText) printWarnings({ ...exported, consequences: addedTo(draft, exported), losses: [], warnings: [] }, terminal);
+        return exported;
+      },
+    };
   };
-  const { exported, comparison, isWritten } = await writeExport(
+  const { exported, comparison, isWritten, readmeWarning } = await writeExport(
     exportFolder(path.resolve(host.cwd, options.output), host.inputs),
     LOCK_HOLDER,
     makeAndWarn,
@@ -35,11 +51,12 @@ export async function exportTo(target: string, file: string, options: ExportOpti
       markers: options.conflictMarkers === true,
       source: path.basename(file === '-' ? 'stdin.arch' : file),
       design: file === '-' ? undefined : designFile(path.resolve(host.cwd, file), path.resolve(host.cwd, options.output)),
-      strict: options.strict,
+      strict,
       folderName: options.output,
       allowedLosses: options.keepData ? [] : undefined,
     },
   );
+  if (readmeWarning !== undefined) terminal.error(`warning: ${readmeWarning}`);
   printExport({ target, exported, comparison, isWritten }, options, terminal);
   if (options.strict && blockingOf(exported).length > 0) return EXIT.expectation;
   return isWritten && comparison.marked.length === 0 ? EXIT.fine : EXIT.conflict;

@@ -1,22 +1,31 @@
-import { exportDesign } from '../../../api/export.js';
+import { startExport } from '../../../api/export.js';
 import { refused } from '../../../api/refusal.js';
 import { EXPORT_TARGETS, ExportRefused, isExportTarget } from '../../../features/export/index.js';
 import { removePrototypes, type Architecture } from '../../../model/index.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
-import type { ExportParams, ExportResult } from '../../../protocol/designs.js';
+import type { ExportParams, ExportResult, ProgressParams } from '../../../protocol/designs.js';
 
 export interface ExportJob extends ExportParams {
   readonly architecture: Architecture;
 }
 
-/** An export simulates the deployed design, so it runs in a thread. */
-export type ExportPool = WorkerPool<ExportJob, never, ExportResult>;
+type Progress = Pick<ProgressParams, 'step' | 'ratio'>;
 
-export function runExport({ architecture, target, ...options }: ExportJob): ExportResult {
+/** An export simulates the deployed design, so it runs in a thread. */
+export type ExportPool = WorkerPool<ExportJob, Progress, ExportResult>;
+
+export async function runExport(
+  { architecture, target, isDraft, ...options }: ExportJob,
+  onProgress: (progress: Progress) => void,
+): Promise<ExportResult> {
   if (!isExportTarget(target))
     return { ok: false, error: `The export target ${target} is unknown; there are ${EXPORT_TARGETS.join(', ')}.` };
   try {
-    const exported = exportDesign({ architecture: removePrototypes(architecture) }, { ...options, target });
+    const { draft, finish } = await startExport({ architecture: removePrototypes(architecture) }, { ...options, target });
+    const report = (step: string, ratio: number): void => {
+      onProgress({ step, ratio });
+    };
+    const exported = isDraft ? draft : await finish({ onProgress: report });
     return exported.files.length > 0
       ? { ok: true, ...exported, ...(architecture.systems && { systems: architecture.systems.map(({ id }) => id) }) }
       : { ok: false, error: exported.notes.at(-1) ?? 'The export has no files.' };

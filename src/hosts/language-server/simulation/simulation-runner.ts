@@ -16,7 +16,7 @@ export function simulationRunner(
 ): Runner {
   const helpers = new WorkerPool<ShareJob, never, SimulationPart>(start, { limit: Infinity, idle: 0 });
   return (job: SimulationJob | ShareJob | ReportJob | ComparisonJob | ExportJob, onProgress, ask) => {
-    if ('previous' in job) return import('./export-job.js').then(({ runExport }) => runExport(job));
+    if ('previous' in job) return import('./export-job.js').then(({ runExport }) => runExport(job, onProgress));
     if ('base' in job) return compare(job, ask);
     const threads = count(job.architecture);
     return 'about' in job

@@ -1,5 +1,7 @@
 import path from 'node:path';
-import { exportDesign as exportFiles } from '../../../api/export.js';
+import { startExport, type StartedExport } from '../../../api/export.js';
+import type { Runtime } from '../../../api/runtime.js';
+import type { Unfinished } from '../../../features/export/folder.js';
 import { writeExport } from '../../../api/write-export.js';
 import { ExportRefused, type Exported, type ExportFolder } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
@@ -20,19 +22,27 @@ import { furtherNotes, rankedDifferences } from '../../../features/export/differ
 const TEXT_SHARE = 0.8;
 
 /** The tool `export`. It writes like `spandrel export --keep-data`: accepting a loss or overwriting an edit is left to a person. */
-export async function exportDesign(input: Input<'export'>, workspace: Workspace): Promise<Output<'export'>> {
+export async function exportDesign(
+  input: Input<'export'>,
+  workspace: Workspace,
+  onProgress?: (ratio: number) => void,
+): Promise<Output<'export'>> {
   const draft = await workspace.open(input);
   const design = await solveDraft(draft, workspace);
-  const make = (previous: string | null): Exported => {
-    const exported = exportOf(design, input, previous);
+  const runtime: Runtime = { onProgress: (_, ratio) => onProgress?.(ratio) };
+  const make = async (previous: string | null): Promise<Unfinished<Exported>> => {
+    const { draft: exported, finish } = await exportOf(design, input, previous);
     const paths = exported.files.map((file) => file.path);
     if (input.show !== undefined && !paths.includes(input.show))
       throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
-    return exported;
+    return { draft: exported, finish: () => finish(runtime) };
   };
   const { exported, summary: outcome } =
     input.folder === undefined
-      ? { exported: make(null), summary: 'Nothing was written; `folder` writes the files, and `show` returns one.' }
+      ? {
+          exported: await (await make(null)).finish(false),
+          summary: 'Nothing was written; `folder` writes the files, and `show` returns one.',
+        }
       : await write(make, input.folder, path.posix.basename(workspace.label(draft.uri)), input.file, workspace);
   const { files } = exported;
   const ranked = rankedDifferences(exported);
@@ -62,23 +72,27 @@ export async function exportDesign(input: Input<'export'>, workspace: Workspace)
   );
 }
 
-function exportOf(design: Solved, { target, flow, sequence, system }: Input<'export'>, previous: string | null): Exported {
+async function exportOf(
+  design: Solved,
+  { target, flow, sequence, system, simulate }: Input<'export'>,
+  previous: string | null,
+): Promise<StartedExport> {
   try {
-    return exportFiles(design, { target, previous, flow, sequence, system });
+    return await startExport(design, { target, previous, flow, sequence, system, simulate });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }
 }
 
 async function write(
-  make: (previous: string | null) => Exported,
+  make: (previous: string | null) => Promise<Unfinished<Exported>>,
   name: string,
   source: string,
   file: string | undefined,
   workspace: Workspace,
 ): Promise<{ exported: Exported; summary: string }> {
   const folder = await workspace.inside(workspace.resolve(name), name);
-  const { exported, comparison } = await writeExport(confined(folder, workspace), LOCK_HOLDER, make, {
+  const { exported, comparison, readmeWarning } = await writeExport(confined(folder, workspace), LOCK_HOLDER, make, {
     force: false,
     source,
     design: file === undefined ? undefined : designFile(workspace.resolve(file), workspace.resolve(name)),
@@ -97,7 +111,7 @@ async function write(
   const left = stale.map((file) => `${file.path} is no longer part of the export.`);
   return {
     exported: { ...exported, notes: [...left, ...exported.notes] },
-    summary: `${plural(written.length, 'file')} written to ${name}, ${unchanged.length} up to date.`,
+    summary: `${plural(written.length, 'file')} written to ${name}, ${unchanged.length} up to date.${readmeWarning === undefined ? '' : ` ${readmeWarning}`}`,
   };
 }
 

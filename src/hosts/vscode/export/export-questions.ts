@@ -5,7 +5,7 @@ import type { Comparison } from '../../../features/export/folder.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
 import { isMergeable, type Conflict } from '../../../features/export/reconcile.js';
 import { blockingOf } from '../../../features/export/differences/consequence.js';
-import { byHarm, rankedDifferences, type Difference } from '../../../features/export/differences/ranking.js';
+import { rankedDifferences, type Difference } from '../../../features/export/differences/ranking.js';
 
 export function lossText({ component, message, protection, migration }: Exported['losses'][number]): string {
   return `Data loss in ${component}: ${message} ${protection} ${migration}`;
@@ -16,14 +16,12 @@ const SHOWN = 4;
 
 const KEEP = 'Do Not Export';
 
-/** Shows losses, consequences and warnings. Returns `continue`, a decision that needs another export, or undefined when the user cancels. */
+/** Shows the losses, consequences and warnings of a draft. Returns `continue`, a decision that needs another export, or undefined when the user cancels. */
 export async function askAboutDeployment(exported: Exported): Promise<Decisions | 'continue' | undefined> {
   const { losses } = exported;
   const warnings = exported.warnings.filter(({ warning }) => warning !== 'broken');
-  // The dialog has room for a few, and a changed verdict matters most among equal harms.
-  const blocking = byHarm(blockingOf(exported).sort((a, b) => Number(b.about === 'verdict') - Number(a.about === 'verdict')));
-  // Nearly every export adds some cost. The notification and the README name it, without a question.
-  const differs = blocking.some(({ about }) => about !== 'cost' && about !== 'unknown');
+  const blocking = blockingOf(exported);
+  const differs = blocking.some(({ about }) => about !== 'unknown');
   if (losses.length === 0 && warnings.length === 0 && !differs) return 'continue';
   const lost = componentsOf(losses);
   const affected = componentsOf([...losses, ...warnings.filter(({ warning }) => warning === 'kept')]);

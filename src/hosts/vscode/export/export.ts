@@ -2,11 +2,13 @@ import * as v from 'valibot';
 import * as vscode from 'vscode';
 import { writeExport, type WriteOptions, type WrittenExport } from '../../../api/write-export.js';
 import { counted } from '../../../base/index.js';
-import type { Comparison } from '../../../features/export/folder.js';
+import { addedTo } from '../../../features/export/differences/consequence.js';
+import type { Comparison, Unfinished } from '../../../features/export/folder.js';
 import { EXPORT } from '../../../protocol/designs.js';
 import { fileName } from '../documents/documents.js';
 import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
 import { designFile, exportFolder } from './export-folder.js';
+import { judgeExport, warnAboutJudgement } from './export-judgement.js';
 import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
 import { platform } from '../platform.js';
 import type { Proposals } from '../documents/proposals.js';
@@ -38,8 +40,16 @@ export interface ExportOutcome {
   readonly conflicts: readonly string[];
 }
 
-/** Exports the design into a folder. */
-type Run = (folder: vscode.Uri, options: WriteOptions & { readonly decisions: Decisions }) => Promise<WrittenExport>;
+interface RunOptions extends WriteOptions {
+  readonly decisions: Decisions;
+  /** Leaves out the judgement. */
+  readonly isDraft?: boolean;
+  /** Called before the judgement. */
+  readonly onDraft?: (draft: Exported) => void;
+}
+
+/** Exports the design into a folder. Throws a `CancellationError` when the user cancels before the files are written. */
+type Run = (folder: vscode.Uri, options: RunOptions) => Promise<WrittenExport>;
 
 /** Asks for one of the formats that the palette does not list. */
 export async function pickFormat(): Promise<Target | undefined> {
@@ -62,7 +72,7 @@ export async function exportArchitecture(
 ): Promise<ExportOutcome | undefined> {
   const request = { uri: document.uri.toString(), target };
   // Errors in the design are reported before the folder is requested.
-  const first = await server.request(EXPORT, { ...request, previous: null, isDraft: true });
+  const first = await server.request(EXPORT, { ...request, previous: null, decisions: {}, isDraft: true });
   if (!first.ok) {
     void vscode.window.showWarningMessage(first.error);
     return undefined;
@@ -75,23 +85,38 @@ export async function exportArchitecture(
   const destination: Destination = { design: document.uri, name, title: TITLES[target] };
   const folder = parsedArgument.success ? parsedArgument.output.folder : await pickFolder(destination);
   if (!folder) return undefined;
-  const run: Run = (into, { decisions, ...options }) =>
-    writeExport(
-      exportFolder(into),
-      platform().lockHolder,
-      async (previous) => {
-        const exported = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: TITLES[target] }, () =>
-          server.request(EXPORT, { ...request, previous, decisions, system }),
-        );
-        if (!exported.ok) throw new Error(exported.error);
-        return exported;
-      },
-      { ...options, source: fileName(document.uri), design: designFile(document.uri, into) },
-    );
-  if (parsedArgument.success) return exportSilently(run, folder);
-  const outcome = await exportWithQuestions(run, folder, destination, proposals);
-  if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
-  return outcome;
+  const run: Run = async (into, { decisions, isDraft, onDraft, ...options }) => {
+    const title = TITLES[target];
+    const make = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
+      const params = { ...request, previous, decisions, system };
+      const draft = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
+        server.request(EXPORT, { ...params, isDraft: true }),
+      );
+      if (!draft.ok) throw new Error(draft.error);
+      onDraft?.(draft);
+      const finish = async (isWritten: boolean): Promise<Exported> => {
+        const judged = await judgeExport(server, params, isWritten ? `The files are in ${nameOf(into)}` : title);
+        if (!judged && !isWritten) throw new vscode.CancellationError();
+        if (!judged) void vscode.window.showWarningMessage(`The files in ${nameOf(into)} were not judged. Export again to judge them.`);
+        else if (!options.dryRun) warnAboutJudgement(addedTo(draft, judged));
+        return judged ?? draft;
+      };
+      return isDraft ? draft : { draft, finish };
+    };
+    const origin = { source: fileName(document.uri), design: designFile(document.uri, into) };
+    const written = await writeExport(exportFolder(into), platform().lockHolder, make, { ...options, ...origin });
+    if (written.readmeWarning !== undefined) void vscode.window.showWarningMessage(written.readmeWarning);
+    return written;
+  };
+  try {
+    if (parsedArgument.success) return await exportSilently(run, folder);
+    const outcome = await exportWithQuestions(run, folder, destination, proposals);
+    if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
+    return outcome;
+  } catch (error) {
+    if (error instanceof vscode.CancellationError) return undefined;
+    throw error;
+  }
 }
 
 /** Asks for the whole design or one of its systems. Undefined when the user cancels. */
@@ -106,10 +131,12 @@ async function pickSystem(target: Target, systems: readonly string[]): Promise<{
 }
 
 async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
-  const { exported, comparison, isWritten } = await run(folder, { decisions: {} });
-  const [missing] = exported.consequences?.filter(({ about }) => about === 'protection') ?? [];
-  if (missing) void vscode.window.showWarningMessage(missing.message.replaceAll('`', ''));
-  for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
+  const onDraft = (exported: Exported): void => {
+    const [missing] = exported.consequences?.filter(({ about }) => about === 'protection') ?? [];
+    if (missing) void vscode.window.showWarningMessage(missing.message.replaceAll('`', ''));
+    for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
+  };
+  const { comparison, isWritten } = await run(folder, { decisions: {}, onDraft });
   if (isWritten) await showReadme(folder);
   return outcomeOf(folder, comparison, isWritten);
 }
@@ -123,14 +150,15 @@ async function exportWithQuestions(
 ): Promise<ExportOutcome | undefined> {
   const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
     exportWithQuestions(run, into, destination, proposals, decided);
-  const preview = await run(folder, { decisions, dryRun: true });
-  const decided = await askAboutDeployment(preview.exported);
-  if (decided === undefined) return outcomeOf(folder, preview.comparison, false);
+  const draft = await run(folder, { decisions, dryRun: true, isDraft: true });
+  const decided = await askAboutDeployment(draft.exported);
+  if (decided === undefined) return outcomeOf(folder, draft.comparison, false);
   if (decided !== 'continue')
     return again(folder, {
       acceptLoss: [...(decisions.acceptLoss ?? []), ...(decided.acceptLoss ?? [])],
       notDeployed: [...(decisions.notDeployed ?? []), ...(decided.notDeployed ?? [])],
     });
+  const preview = await run(folder, { decisions, dryRun: true });
   const answer = await askAboutFiles(nameOf(folder), preview.comparison, (paths) => {
     const texts = new Map([...preview.exported.files, ...preview.comparison.write].map(({ path, text }) => [path, text]));
     return proposals.show(
@@ -145,7 +173,7 @@ async function exportWithQuestions(
     return other && again(other, {});
   }
   // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
-  const allowedLosses = preview.exported.losses;
+  const allowedLosses = draft.exported.losses;
   const { exported, comparison, isWritten } = await run(folder, {
     decisions,
     allowedLosses,

@@ -1,0 +1,59 @@
+// The costly part of an export. Its stored answers do not depend on the manifest, which the export itself changes.
+import type { Plan } from '../catalogue/aws-resources/plan.js';
+import { NO_PREVIOUS_EXPORT } from '../catalogue/aws-resources/previous-export.js';
+import type { AsDeployed } from '../features/export/differences/as-deployed.js';
+import { namingNotes, type Judgement } from '../features/export/differences/index.js';
+import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';
+import { firstOutputOf, type Decisions, type Draft } from '../features/export/index.js';
+import type { Architecture } from '../model/index.js';
+import { advance, type Runtime } from './runtime.js';
+import { storedAnswer } from './stored.js';
+
+export interface JudgementOptions {
+  /** The manifest of the last export into the same folder. Resources with data keep its names. */
+  readonly previous: string | null;
+  readonly decisions?: Decisions | undefined;
+  /** Limits Terraform or the CDK to one system. */
+  readonly system?: string | undefined;
+  /** False does not judge the design as deployed, which is a blocking consequence. */
+  readonly simulate?: boolean | undefined;
+  /** Also needs the verdicts of the scenarios that no difference reaches. */
+  readonly strict?: boolean | undefined;
+}
+
+export async function judgementOf(design: Architecture, draft: Draft, options: JudgementOptions, runtime: Runtime): Promise<Judgement> {
+  const { simulate = true, strict = false } = options;
+  const judged = draft.plan && simulate ? await judgeDeployed(design, draft.plan, runtime, strict) : null;
+  return { judged, values: await valuesOf(design, draft, options, runtime) };
+}
+
+/** Judges the design that a plan builds. */
+export function judgeDeployed(design: Architecture, planned: Plan, runtime: Runtime = {}, isStrict = false): Promise<AsDeployed> {
+  const plan = { ...planned, kept: NO_PREVIOUS_EXPORT };
+  return storedAnswer('as deployed', [design], { plan, isStrict, budget: runtime.budget }, async () => {
+    const { asDeployed } = await import('../features/export/differences/as-deployed.js');
+    const { exportRuns } = await import('./export-runs.js');
+    return asDeployed(design, plan, { simulate: exportRuns(design, runtime), isStrict });
+  });
+}
+
+function valuesOf(
+  design: Architecture,
+  draft: Draft,
+  { previous, decisions, system }: JudgementOptions,
+  runtime: Runtime,
+): Promise<UnusedValues> {
+  const { target, plan, outputOf } = draft;
+  const inEmptyFolder = previous === null ? outputOf : firstOutputOf(design, target, system);
+  // A folder counts only when its history changes the resources or the notes.
+  const hasHistory = previous !== null && inEmptyFolder(design) !== outputOf(design);
+  const history = hasHistory ? [previous, decisions?.notDeployed, decisions?.acceptLoss] : null;
+  const notes = namingNotes(design, draft);
+  const unbuilt = new Set(plan?.unbuilt?.map(({ component }) => component));
+  return storedAnswer('unused values', [design], { target, system, history, notes, unbuilt }, async () => {
+    const trials = unusedValues(design, hasHistory ? outputOf : inEmptyFolder, notes, unbuilt);
+    let step = trials.next();
+    for (; !step.done; step = trials.next()) await advance(runtime, 'trying other values', step.value);
+    return step.value;
+  });
+}
