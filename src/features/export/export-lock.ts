@@ -25,6 +25,8 @@ export interface Holder {
   readonly process: number;
   /** Returns true if a process of this machine is running. */
   isRunning(process: number): boolean;
+  /** Runs writes to their end, also when the user cancels the export. */
+  readonly uninterrupted?: <T>(writes: () => Promise<T>) => Promise<T>;
 }
 
 /**
@@ -33,11 +35,21 @@ export interface Holder {
  */
 export async function inTurn<T>(folder: ExportFolder, holder: Holder, work: (hold: () => Promise<void>) => Promise<T>): Promise<T> {
   const lock = new Lock(folder, holder);
-  await lock.take();
-  try {
-    return await work(() => lock.hold());
-  } finally {
-    await lock.release();
+  const attempt = async (): Promise<{ readonly result: T } | null> => {
+    if (!(await lock.take())) return null;
+    try {
+      return { result: await work(() => lock.hold()) };
+    } finally {
+      await lock.release();
+    }
+  };
+  const start = performance.now();
+  for (;;) {
+    const done = await (holder.uninterrupted?.(attempt) ?? attempt());
+    if (done) return done.result;
+    if (performance.now() - start > PATIENCE)
+      throw new ExportRefused(`another export is writing into the folder (${LOCK}); try again when it has ended`);
+    await pause(PAUSE);
   }
 }
 
@@ -50,6 +62,8 @@ class Lock {
   readonly #id = crypto.randomUUID();
   #renewals = 0;
   #renewed = 0;
+  /** The lock of another export, and the time since which it is unchanged. */
+  #seen = { text: '', since: performance.now() };
 
   constructor(
     private readonly folder: ExportFolder,
@@ -61,20 +75,17 @@ class Lock {
     return `${JSON.stringify({ machine, process, id: this.#id, renewals: this.#renewals })}\n`;
   }
 
-  async take(): Promise<void> {
-    const start = performance.now();
-    let [seen, since] = ['', start];
-    while (!(await this.folder.create(LOCK, this.#text))) {
+  /** False while another export has the lock. */
+  async take(): Promise<boolean> {
+    if (!(await this.folder.create(LOCK, this.#text))) {
       const text = (await this.folder.read(LOCK)) ?? '';
       const now = performance.now();
-      if (text !== seen) [seen, since] = [text, now];
-      if (text !== '' && this.#hasEnded(text)) since = -Infinity;
-      if (now - since > LEASE && (await this.#takeOver())) break;
-      if (now - start > PATIENCE)
-        throw new ExportRefused(`another export is writing into the folder (${LOCK}); try again when it has ended`);
-      await pause(PAUSE);
+      if (text !== this.#seen.text) this.#seen = { text, since: now };
+      const isAbandoned = now - this.#seen.since > LEASE || this.#hasEnded(text);
+      if (!isAbandoned || !(await this.#takeOver())) return false;
     }
     this.#renewed = performance.now();
+    return true;
   }
 
   async hold(): Promise<void> {

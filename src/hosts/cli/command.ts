@@ -1,10 +1,11 @@
 import { errorText } from '../../platform/files/error-text.js';
+import { setWriteGuard } from '../../platform/files/uninterrupted.js';
 import { EXIT, type Host } from './host.js';
+import { Interrupts } from './interrupts.js';
 import { run } from './program.js';
 import { standardStream } from './standard-stream.js';
 
-/** Listeners for Ctrl-C. Without one, Ctrl-C ends the program. */
-const listeners = new Set<() => void>();
+const interrupts = new Interrupts();
 
 /** Messages that cannot be written change no exit code, because the results are complete. */
 const err = standardStream(process.stderr, () => undefined);
@@ -23,7 +24,10 @@ const host: Omit<Host, 'manual' | 'columns'> = {
   cwd: process.cwd(),
   env: process.env,
   terminal: { out: process.stdout.isTTY, err: process.stderr.isTTY },
-  out,
+  // Ctrl-C also ends the programs that a verb has started, so a later result would be incomplete.
+  out: (text) => {
+    if (!interrupts.isInterrupted) out(text);
+  },
   err,
   hasOutputFailed: () => hasOutputFailed,
   stdin: async (limit) => {
@@ -37,20 +41,13 @@ const host: Omit<Host, 'manual' | 'columns'> = {
     return Buffer.concat(chunks);
   },
   stdinStream: () => process.stdin,
-  onInterrupt: (listener) => {
-    listeners.add(listener);
-    return () => {
-      listeners.delete(listener);
-    };
-  },
+  onInterrupt: interrupts.onInterrupt,
+  onProgress: interrupts.onProgress,
 };
 
 /** Runs the command line of this process and sets its exit code. `manual` is the URL of the manual's folder. */
 export async function command(manual: string): Promise<void> {
-  process.on('SIGINT', () => {
-    if (listeners.size === 0) process.exit(EXIT.interrupted);
-    for (const listener of listeners) listener();
-  });
+  setWriteGuard(interrupts);
   try {
     process.exitCode = await run(process.argv.slice(2), {
       ...host,
@@ -68,4 +65,5 @@ export async function command(manual: string): Promise<void> {
     err(`spandrel: internal error: ${message}\n${trace ? stack : 'Set SPANDREL_TRACE=1 to see where it comes from.'}\n`);
     process.exitCode = EXIT.bug;
   }
+  interrupts.finish();
 }

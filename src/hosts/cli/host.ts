@@ -26,8 +26,10 @@ export interface Host {
   stdin(limit: number): Promise<Uint8Array>;
   /** Standard input as a stream, for measurements of any size. */
   readonly stdinStream?: () => AsyncIterable<Uint8Array>;
-  /** Calls the listener on Ctrl-C; returns a function that removes it. */
+  /** Calls the listener on Ctrl-C, unless the program is ended first. Returns a function that removes it. */
   onInterrupt(listener: () => void): () => void;
+  /** Called during long work, with the width of its progress bar. That is 0 while none is shown. */
+  readonly onProgress?: (width: number) => void;
   /** Called with the absolute path of each file or folder before it is read, also when it does not exist. */
   readonly onRead?: (path: string) => void;
   /** Standard input, and the paths that `onRead` has received so far. `withInputs` adds them for each run of a verb. */

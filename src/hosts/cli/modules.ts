@@ -45,7 +45,7 @@ export function loadCached(url: URL): unknown {
   };
   // At the end V8 has compiled the functions that the verb needs. After wrong usage it may be no verb at all.
   process.once('exit', (status) => {
-    if (cache && !isComplete && status !== EXIT.usage) {
+    if (cache && !isComplete && status !== EXIT.usage && status !== EXIT.interrupted) {
       cache.write(new Map([...(code ?? []), ...[...scripts].map(([name, script]) => [name, script.createCachedData()] as const)]));
     }
   });

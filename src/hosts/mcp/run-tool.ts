@@ -1,4 +1,6 @@
 import { NotSimulated, Refusal } from '../../api/refusal.js';
+import { setWriteGuard } from '../../platform/files/uninterrupted.js';
+import { guardOf } from '../../platform/workers/between-writes.js';
 import type { ToolJob, ToolResult } from './jobs.js';
 import type { Output, ToolName } from './schemas.js';
 import { check } from './tools/check.js';
@@ -20,6 +22,7 @@ export interface ToolHost {
 
 /** Runs a tool. Wrong input is refused with a message; an exception is a bug. */
 export async function runTool(job: ToolJob, host: ToolHost): Promise<ToolResult> {
+  setWriteGuard(job.writes && guardOf(job.writes));
   try {
     return { output: await outputOf(job, new Workspace(job.folders), host) };
   } catch (error) {

@@ -6,6 +6,7 @@ import type { WorkerPool } from '../../platform/workers/worker-pool.js';
 import { VERSION } from '../cli/version.js';
 import { RESOURCE_SCHEME, type ToolJob, type ToolResult } from './jobs.js';
 import { INPUTS, OUTPUTS, type ToolName } from './schemas.js';
+import { betweenWrites } from '../../platform/workers/between-writes.js';
 
 /** Threads that run tools. They report progress from 0 to 1. */
 export type ToolPool = WorkerPool<ToolJob, number, ToolResult>;
@@ -77,9 +78,8 @@ export function createServer(pool: ToolPool, folders: readonly string[]): McpSer
       // The transport logs a failed write.
       notify({ method: 'notifications/progress', params: { progressToken, progress, total: 1 } }).catch(() => undefined);
     };
-    // An export that writes runs to its end, so that it releases the lock of its folder.
-    const writes = job.tool === 'export' && job.input.folder !== undefined;
-    const outcome = await pool.run(job, onProgress, writes ? undefined : signal);
+    const cancel = betweenWrites(signal);
+    const outcome = await pool.run({ ...job, writes: cancel.state }, onProgress, cancel.signal);
     if (outcome.type === 'done') return outcome.result;
     return { refusal: outcome.type === 'cancelled' ? 'The call was cancelled' : `Internal error: ${outcome.error}` };
   };

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises';
 import { errorText } from './error-text.js';
 import { writeOutput } from './output.js';
 import { createFile } from './write.js';
+import { uninterrupted } from './uninterrupted.js';
 
 /** A file to write. `name` is its name in a message. */
 interface Output {
@@ -28,13 +29,14 @@ export class WriteError extends Error {
 
 /** Writes a new design and its record, or neither. */
 export async function createWithRecord(design: Output, record: RecordOutput): Promise<void> {
+  await uninterrupted(async () => {
   await createFile(design.path, design.text).catch((error: unknown) => Promise.reject(new WriteError(design, error)));
   try {
     await writeOutput(record.path, record.text, record.inputs);
   } catch (error) {
     await rm(design.path, { force: true });
     throw new WriteError(record, error);
-  }
+  }});
 }
 
 /**

@@ -1,10 +1,12 @@
 import { hostname } from 'node:os';
 import type { Holder } from '../../features/export/index.js';
+import { uninterrupted } from './uninterrupted.js';
 
 /** This process as the holder of an export lock. */
 export const LOCK_HOLDER: Holder = {
   machine: hostname(),
   process: process.pid,
+  uninterrupted,
   isRunning: (id) => {
     try {
       return process.kill(id, 0);

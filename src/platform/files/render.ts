@@ -6,6 +6,7 @@ import { ensure } from '../../features/import/data.js';
 import type { Rendered, RenderJob } from '../../features/import/input/disk.js';
 import { errorText } from './error-text.js';
 import { kustomizeObstacle } from './render-guard.js';
+import { removeAtEnd } from './uninterrupted.js';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -87,7 +88,9 @@ export function renderer(root: string, variables: Variables, limits = LIMITS): R
 
   const render = (job: RenderJob): Rendered =>
     ensure(results, JSON.stringify(job), () => {
-      const scratch = fs.mkdtempSync(path.join(tmpdir(), 'spandrel-render-'));
+      const scratch = path.join(tmpdir(), `spandrel-render-${crypto.randomUUID()}`);
+      removeAtEnd(scratch);
+      fs.mkdirSync(scratch, { mode: 0o700 });
       try {
         return run(job, scratch);
       } finally {

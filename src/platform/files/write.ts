@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { access, constants, link, lstat, open, readdir, readFile, readlink, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { uninterrupted } from './uninterrupted.js';
 
 /** Names of temporary files. They do not contain the name of the target, which may already have the maximum length. */
 const TEMPORARY = /^\.spandrel-[0-9a-f]{12}\.tmp$/;
@@ -38,13 +39,14 @@ export async function replaceFile(file: string, content: string | Uint8Array, be
   }
   // A rename needs only permissions for the folder, so it would also replace a read-only file.
   if (existing) await access(target, constants.W_OK);
+  await uninterrupted(async () => {
   try {
     await replace(target, content, existing, ready);
   } catch (error) {
     if (!existing || !NOT_REPLACEABLE.has(codeOf(error))) throw error;
     await ready();
     await overwrite(target, content);
-  }
+  }});
 }
 
 /**
@@ -53,6 +55,7 @@ export async function replaceFile(file: string, content: string | Uint8Array, be
  */
 export async function createFile(file: string, content: string | Uint8Array): Promise<void> {
   const temporary = temporaryIn(path.dirname(file));
+  await uninterrupted(async () => {
   try {
     await writeFile(temporary, content, { flag: 'wx' });
     await link(temporary, file);
@@ -61,7 +64,7 @@ export async function createFile(file: string, content: string | Uint8Array): Pr
     await createInPlace(file, content);
   } finally {
     await rm(temporary, { force: true }).catch(() => undefined);
-  }
+  }});
 }
 
 /** Errors of file systems without hard links. On Windows, exFAT gives `EISDIR`. */

@@ -54,7 +54,9 @@ export function openTerminal(host: Host, options: TerminalSettings): Terminal {
   const coloured = isColoured(host, options);
   let shown = 0;
   const clear = (): void => {
-    if (shown > 0) host.err(`\r${' '.repeat(shown)}\r`);
+    if (shown === 0) return;
+    host.err(`\r${' '.repeat(shown)}\r`);
+    host.onProgress?.(0);
     shown = 0;
   };
   const line = (text = ''): void => {
@@ -83,6 +85,7 @@ export function openTerminal(host: Host, options: TerminalSettings): Terminal {
       host.err(`${withoutControls(text, false)}\n`);
     },
     progress: (label, ratio, more = '') => {
+      if (label !== null) host.onProgress?.(shown);
       if (!host.terminal.err || options.quiet) return;
       clear();
       if (label === null) return;
@@ -90,6 +93,7 @@ export function openTerminal(host: Host, options: TerminalSettings): Terminal {
         `${label} ${bar(ratio ?? 0)} ${Math.floor((ratio ?? 0) * 100)} %${more === '' ? '' : `  ${more}`}`,
         false,
       ).slice(0, Math.max(host.columns - 1, 20));
+      host.onProgress?.(text.length);
       host.err(text);
       shown = text.length;
     },
