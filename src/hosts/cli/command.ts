@@ -1,5 +1,6 @@
 import { errorText } from '../../platform/files/error-text.js';
 import { setWriteGuard } from '../../platform/files/uninterrupted.js';
+import { openStore } from '../../platform/store/node-store.js';
 import { EXIT, type Host } from './host.js';
 import { Interrupts } from './interrupts.js';
 import { run } from './program.js';
@@ -47,6 +48,7 @@ const host: Omit<Host, 'manual' | 'columns'> = {
 
 /** Runs the command line of this process and sets its exit code. `manual` is the URL of the manual's folder. */
 export async function command(manual: string): Promise<void> {
+  openStore();
   setWriteGuard(interrupts);
   try {
     process.exitCode = await run(process.argv.slice(2), {

@@ -8,7 +8,7 @@ export const STATE = { watching: 0, interrupted: 1, writing: 2, written: 3, answ
 const GRACE = 400;
 
 // The script is text, so that the thread loads none of the program. npm repeats the signal: the outer `until` receives one that arrives
-// while the inner one starts again.
+// while the inner one starts again. A signal can end any statement, so these loops use nothing that Node loads on demand.
 const SCRIPT = `
 const { parentPort, receiveMessageOnPort, workerData: state } = require('node:worker_threads');
 const { rmSync, writeSync } = require('node:fs');
@@ -24,13 +24,13 @@ const until = (isDone, step) => {
       runInThisContext('step()', { breakOnSigint: true });
     } catch (error) {
       if (error.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED') throw error;
-      deadline = Math.min(deadline, performance.now() + ${GRACE});
+      deadline = Math.min(deadline, Date.now() + ${GRACE});
       Atomics.store(state, ${STATE.interrupted}, 1);
       parentPort.postMessage(null);
     }
   }
 };
-const mayEnd = () => deadline < Infinity && performance.now() > deadline && !read(${STATE.writing});
+const mayEnd = () => deadline < Infinity && Date.now() > deadline && !read(${STATE.writing});
 until(mayEnd, () => until(mayEnd, () => {
   Atomics.store(state, ${STATE.watching}, 1);
   Atomics.notify(state, ${STATE.watching});

@@ -4,6 +4,7 @@ import type { Architecture } from '../../../model/index.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { Design, DesignStore } from '../designs/design-store.js';
 import * as protocol from '../../../protocol/designs.js';
+import { signalOf } from '../signal.js';
 
 /** A comparison for a worker thread, which reads the old design itself. */
 export interface ComparisonJob extends protocol.CompareParams {
@@ -54,7 +55,7 @@ export function addComparisons(connection: Connection, language: LanguageHost, d
     wanted: ComparisonJob['wanted'],
     params: protocol.CompareParams,
     { architecture, text }: Design,
-    signal?: AbortSignal,
+    signal: AbortSignal,
   ): Promise<ComparisonAnswer> => {
     clearTimeout(idleTimer);
     running += 1;
@@ -81,7 +82,8 @@ export function addComparisons(connection: Connection, language: LanguageHost, d
       }
       await language.waitUntilBuilt(params.uri, token);
       const design = designs.get(params.uri);
-      return design ? run('review', params, design, simulation?.signal) : { error: 'The file has errors, so it cannot be compared.' };
+      const signal = AbortSignal.any([signalOf(token), ...(simulation ? [simulation.signal] : [])]);
+      return design ? run('review', params, design, signal) : { error: 'The file has errors, so it cannot be compared.' };
     },
   );
 
@@ -94,7 +96,7 @@ export function addComparisons(connection: Connection, language: LanguageHost, d
       if (!design || committed === null) return null;
       // An unchanged file that reads no other one needs no thread.
       if (committed === design.text.replaceAll('\r\n', '\n') && !/\bimport\b|\.csv/i.test(committed)) return null;
-      const answer = await run('alert', { uri, base: { commit: 'HEAD' }, view: null }, design);
+      const answer = await run('alert', { uri, base: { commit: 'HEAD' }, view: null }, design, signalOf(token));
       return 'alert' in answer ? answer.alert : null;
     },
   );
