@@ -42,6 +42,7 @@ import type { SimulationPool } from '../../platform/workers/simulation.js';
 import { isDeepEqual, contentHash } from '../../base/index.js';
 import { declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../../model/index.js';
 import { systemOf } from './designs/parts.js';
+import { signalOf } from './signal.js';
 
 /** The platform of the language server: Node, or a worker of a browser. */
 export interface ServerHost {
@@ -419,16 +420,6 @@ function addReport(
       return reportResult(outcome, architecture);
     },
   );
-}
-
-/** Converts the cancellation of a request to an abort signal. */
-function signalOf(token: CancellationToken): AbortSignal {
-  const abort = new AbortController();
-  token.onCancellationRequested(() => {
-    abort.abort();
-  });
-  if (token.isCancellationRequested) abort.abort();
-  return abort.signal;
 }
 
 function titled({ name, title }: protocol.Titled): protocol.Titled {

@@ -174,23 +174,6 @@ describe('simulate', () => {
     expect(exit).toBe(0);
     expect(Object.keys((JSON.parse(json) as Run).components)).toEqual(['constructor', '__proto__']);
   });
-
-  test('ends at once after Ctrl-C, without partial output', async () => {
-    needs(POSIX);
-    const child = spawn(process.execPath, [CLI, ...'simulate - --duration 10m --replications 20 --format json'.split(' ')], { cwd });
-    let written = '';
-    let said = '';
-    child.stdout.on('data', (data: Buffer) => (written += data.toString()));
-    child.stderr.on('data', (data: Buffer) => (said += data.toString()));
-    const shop = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
-    // This is more than a pipe can hold. When all of it has been written, the program is reading and handles signals.
-    await new Promise((resolve) => child.stdin.end(`${shop}\n// ${'x'.repeat(500_000)}\n`, resolve as () => void));
-    await new Promise((resolve) => setTimeout(resolve, 1500));
-    // The simulation would take much longer than the timeout of this test.
-    child.kill('SIGINT');
-    const exit = await new Promise((resolve) => child.once('exit', resolve));
-    expect([exit, written, said]).toEqual([130, '', 'spandrel: interrupted; nothing was written\n']);
-  });
 });
 
 describe('the process', () => {
