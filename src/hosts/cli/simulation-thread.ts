@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import type { SimulationPart } from '../../analysis/index.js';
 import { nodeThread, serveJobs } from '../../platform/workers/node-thread.js';
-import { runSimulationJob, type ShareJob, type SimulationJob, type SimulationProgress } from '../../platform/workers/simulation.js';
+import type { ShareJob, SimulationJob, SimulationProgress } from '../../platform/workers/simulation.js';
 import { threadCount } from '../../platform/workers/thread-count.js';
 import type { Thread } from '../../platform/workers/thread.js';
 import { WorkerPool, type PoolSize } from '../../platform/workers/worker-pool.js';
@@ -17,7 +17,9 @@ export function startThread<Job, Reply>(): Thread<Job, Reply> {
 /** Runs the simulations that the main thread sends, until that ends this thread. */
 export function serveSimulations(): void {
   const helpers = new WorkerPool<ShareJob, never, SimulationPart>(startThread, POOL_SIZE);
-  serveJobs((job: SimulationJob | ShareJob, onProgress: (progress: SimulationProgress) => void) =>
-    runSimulationJob(job, onProgress, helpers, threadCount(job.architecture)),
+  // The main thread loads this file too, and needs no simulator for a stored answer.
+  const simulator = import('../../platform/workers/simulation.js');
+  serveJobs(async (job: SimulationJob | ShareJob, onProgress: (progress: SimulationProgress) => void) =>
+    (await simulator).runSimulationJob(job, onProgress, helpers, threadCount(job.architecture)),
   );
 }
