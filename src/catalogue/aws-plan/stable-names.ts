@@ -82,6 +82,7 @@ function pairs(
   removed: ReadonlySet<PreviousComponent>,
   identity: (of: Component | PreviousComponent) => string,
 ): (readonly [Component, PreviousComponent])[] {
+  if (removed.size === 0) return [];
   const unique = <T extends Component | PreviousComponent>(all: Iterable<T>): Map<string, T | null> => {
     const byIdentity = new Map<string, T | null>();
     for (const each of all) byIdentity.set(identity(each), byIdentity.has(identity(each)) ? null : each);

@@ -1,6 +1,7 @@
 import { runsElsewhere } from '../../catalogue/aws-plan/aws-part.js';
 import { costOf } from '../../catalogue/aws-plan/fixed-cost.js';
 import { memoiseByObject } from '../../base/index.js';
+import { Entry } from '../../base/store.js';
 import type { Architecture } from '../../model/index.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
@@ -10,12 +11,34 @@ import { operationOf } from '../../catalogue/contracts/deployment/operation.js';
 /** The exports of a design and their judgements share its results. */
 export const solvedOnce = memoiseByObject(solveArchitecture);
 
+interface Estimates {
+  readonly components: readonly { readonly id: string; readonly usd: number | null; readonly isLowerBound: boolean }[];
+  readonly isLowerBound: boolean;
+}
+
+/** The costs under load. They are stored, because nothing else in the files needs the solver. */
+function estimatesOf(architecture: Architecture): Estimates {
+  const ownKinds = architecture.catalogue.kinds.filter(({ builtin }) => !builtin);
+  const entry = Entry.of<Estimates>('estimated costs', () => ({ ...architecture, catalogue: ownKinds }));
+  const stored = entry?.read();
+  if (stored) return stored;
+  const solved = solvedOnce(architecture);
+  const components = Object.entries(solved.components).map(([id, { metrics }]) => ({
+    id,
+    usd: metrics.cost?.value ?? metrics.cost?.atLeast ?? null,
+    isLowerBound: metrics.cost?.atLeast !== undefined,
+  }));
+  const estimates = { components, isLowerBound: solved.whole.cost?.value === null };
+  entry?.write(estimates);
+  return estimates;
+}
+
 /** The section of the README on cost: the fixed cost of the export beside the estimate for the design under its load. */
 export function costSection(plan: Plan, architecture: Architecture): string {
   const cost = costOf(plan, architecture);
-  const { components: solved, whole } = solvedOnce(architecture);
-  const estimated = (component: string): number | null =>
-    solved[component]?.metrics.cost?.value ?? solved[component]?.metrics.cost?.atLeast ?? null;
+  const estimates = estimatesOf(architecture);
+  const solved = new Map(estimates.components.map((each) => [each.id, each]));
+  const estimated = (component: string): number | null => solved.get(component)?.usd ?? null;
   const unbuilt = new Set(plan.unbuilt?.map(({ component }) => component));
   const onAws = architecture.components.filter((each) => !runsElsewhere(each) && !unbuilt.has(each.id)).map(({ id }) => id);
   const names = [...new Set([...cost.components.keys(), ...onAws.filter((id) => (estimated(id) ?? 0) > 0)])];
@@ -30,9 +53,7 @@ export function costSection(plan: Plan, architecture: Architecture): string {
     return [
       `\`${name}\``,
       dollars(fixed?.usd ?? null),
-      bound(solved[name]?.metrics.cost?.atLeast !== undefined) +
-        dollars(estimated(name)) +
-        (selfHosted.includes(name) ? ' self-hosted' : ''),
+      bound(solved.get(name)?.isLowerBound === true) + dollars(estimated(name)) + (selfHosted.includes(name) ? ' self-hosted' : ''),
       plain(fixed?.what.join('; ') ?? ''),
     ];
   });
@@ -48,7 +69,7 @@ export function costSection(plan: Plan, architecture: Architecture): string {
         [
           '**Total**',
           `**${bound(cost.unpriced.length > 0)}${dollars(cost.usd)}**`,
-          `**${bound(whole.cost?.value === null)}${dollars(total)}**`,
+          `**${bound(estimates.isLowerBound)}${dollars(total)}**`,
           '',
         ],
       ],

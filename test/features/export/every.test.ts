@@ -1,5 +1,6 @@
 import prettier from 'prettier';
 import { describe, expect, test } from 'vitest';
+import { memoise } from '../../../src/base/index.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { CLOUD_KINDS } from './cloud-kinds.js';
@@ -8,12 +9,14 @@ import { everything, propertiesOf, turns } from './every.js';
 
 const { catalogue } = await example('shop.arch');
 const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'] as const;
+/** The exports of one design share its solution. */
+const designOf = memoise(String, (turn: number) => design(everything(catalogue, turn), 'every.arch'), Infinity);
 
 describe('Every kind with every property', () => {
   test.each(Array.from({ length: turns(catalogue) }, (_, turn) => turn))(
     'is exported to all targets, with value %i of each property',
     async (turn) => {
-      const architecture = await design(everything(catalogue, turn), 'every.arch');
+      const architecture = await designOf(turn);
       const { components } = architecture;
       for (const [kind, properties] of propertiesOf(catalogue)) {
         const written = components.find(({ id }) => id === `it_${kind}`)?.written.map(({ name }) => name);
@@ -33,7 +36,7 @@ describe('Every kind with every property', () => {
   );
 
   test('has CDK files in the format of Prettier', async () => {
-    const { files } = exportArchitecture(await design(everything(catalogue, 0), 'every.arch'), 'cdk');
+    const { files } = exportArchitecture(await designOf(0), 'cdk');
     for (const { path, text } of files.filter(({ path }) => path.endsWith('.ts')))
       expect(await prettier.format(text, { parser: 'typescript', printWidth: 120, singleQuote: true, trailingComma: 'all' }), path).toBe(
         text,

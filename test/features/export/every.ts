@@ -1,4 +1,5 @@
 /** Generated designs with one component of every kind and each of its properties set. Every exporter must support them. */
+import { memoiseByObject } from '../../../src/base/index.js';
 import type { Catalogue, KindDeclaration } from '../../../src/model/index.js';
 
 /** Components that the components under test refer to. */
@@ -158,8 +159,8 @@ interface Component {
   readonly values: readonly (readonly [name: string, values: readonly string[]])[];
 }
 
-function componentsOf({ kinds }: Catalogue): Component[] {
-  return kinds
+const componentsOf = memoiseByObject(({ kinds }: Catalogue): Component[] =>
+  kinds
     .filter(({ abstract, lineage }) => !abstract && lineage.includes('component'))
     .map((kind) => ({
       kind,
@@ -171,8 +172,8 @@ function componentsOf({ kinds }: Catalogue): Component[] {
         const values = SPECIAL[`${kind.name}.${name}`] ?? valuesOf(type);
         return values.length === 0 ? [] : [[name, values] as const];
       }),
-    }));
-}
+    })),
+);
 
 /** A component in which each property has its next value. */
 function written({ kind, values }: Component, id: string, turn: number): string {
@@ -202,12 +203,12 @@ export function everything(catalogue: Catalogue, turn: number): string {
 }
 
 /** A design with the component `it`, and only those around it that it needs. */
-export function alone({ kinds }: Catalogue, kind: string, lines: readonly string[]): string {
-  const declaration = kinds.find(({ name }) => name === kind)!;
+export function alone(catalogue: Catalogue, kind: string, lines: readonly string[]): string {
+  const declaration = catalogue.kinds.find(({ name }) => name === kind)!;
   const place = declaration.lineage.includes('placed') ? 'in: home' : '';
   const flow = `${flowOf(declaration, 'it')}  flow walk { people -> entry -> program }`;
   const named = new Set(
-    `home ${flow} ${valuesFor({ kinds } as Catalogue, kind)
+    `home ${flow} ${valuesFor(catalogue, kind)
       .flatMap(([, each]) => each)
       .join(' ')}`.split(/\W+/),
   );

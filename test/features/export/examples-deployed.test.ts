@@ -13,7 +13,7 @@ const read = (uri: string) => readFileSync(new URL(uri), 'utf8');
 test.each(names)('%s changes no verdict as deployed', async (name) => {
   const uri = pathToFileURL(path.join(folder, name)).href;
   const { architecture } = await open({ uri, text: read(uri) }, { read, list: () => [] });
-  const { consequences, verdicts } = await judgeDeployed(architecture!, plan(architecture!));
+  const { consequences, verdicts } = await judgeDeployed(architecture!, plan(architecture!), {}, true);
   expect(verdicts).not.toEqual([]);
   expect(consequences.filter(({ about }) => about === 'verdict' || about === 'unknown')).toEqual([]);
 });

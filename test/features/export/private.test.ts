@@ -1,5 +1,6 @@
 /** No export opens a private component to the internet. The tests read the exported files, not the plan. */
 import { describe, expect, test } from 'vitest';
+import { memoise } from '../../../src/base/index.js';
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 import { planned } from './planned.js';
@@ -33,13 +34,19 @@ const textOf = ({ files }: Exported): string =>
   files.flatMap(({ path, text }) => (/\.(?:md|example)$|^tests?\//.test(path) ? [] : [text])).join('\n');
 const exported = async (text: string, target: ExportTarget): Promise<Exported> => exportArchitecture(await design(text), target);
 
-async function openings(text: string): Promise<string[]> {
+/** The files of a design for each target, which are exported on demand. */
+async function textsOf(text: string): Promise<(target: Target) => string> {
   const architecture = await design(text);
-  return TARGETS.flatMap((target) => {
-    const files = textOf(exportArchitecture(architecture, target));
-    return OPENINGS[target].filter((pattern) => pattern.test(files)).map((pattern) => `${target} ${pattern.source}`);
-  });
+  return memoise(String, (target: Target) => textOf(exportArchitecture(architecture, target)), Infinity);
 }
+
+function openingsIn(files: (target: Target) => string): string[] {
+  return TARGETS.flatMap((target) =>
+    OPENINGS[target].filter((pattern) => pattern.test(files(target))).map((pattern) => `${target} ${pattern.source}`),
+  );
+}
+
+const openings = async (text: string): Promise<string[]> => openingsIn(await textsOf(text));
 
 const SERVER = 'x -> behind';
 const BALANCER = 'load_balancer entry { tls: terminate }  x -> entry -> behind';
@@ -74,15 +81,11 @@ describe('Every kind in every target', () => {
   test.each(SUBJECTS)(
     'a private %s { %s } is closed, and its caller has an address if it has one for a public one',
     async (kind, variant) => {
-      const text = around(kind, `${variant}  public: off`);
-      expect(await openings(text)).toEqual([]);
-      const designs = [await design(text), await design(around(kind, `${variant}  public: on`))];
-      for (const target of TARGETS) {
-        const [closed, open] = designs.map((each) =>
-          /\b(?:X|ENTRY|BEHIND)_[A-Z]{3}|linksAs\('X'\)/.test(textOf(exportArchitecture(each, target))),
-        );
-        expect(closed === true || !open, target).toBe(true);
-      }
+      const closed = await textsOf(around(kind, `${variant}  public: off`));
+      expect(openingsIn(closed)).toEqual([]);
+      const open = await textsOf(around(kind, `${variant}  public: on`));
+      const address = /\b(?:X|ENTRY|BEHIND)_[A-Z]{3}|linksAs\('X'\)/;
+      for (const target of TARGETS) expect(address.test(closed(target)) || !address.test(open(target)), target).toBe(true);
     },
   );
 

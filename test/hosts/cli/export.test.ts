@@ -5,8 +5,8 @@ import { ROOT } from '../../support/bundle.js';
 import { symlink } from '../../support/platform.js';
 import { workspace } from './run.js';
 
-// Each export would simulate the scenarios.
-const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace(/^scenario .+?^\}/gms, '');
+// Each export would simulate the scenarios and the percentiles.
+const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace(/^scenario .+?^\}|^expect .+?$/gms, '');
 
 describe('export', () => {
   test('shows a broken flow first, and writes nothing with --strict', async () => {
@@ -31,6 +31,13 @@ describe('export', () => {
       if (target === 'kubernetes' || target === 'compose') expect((await spandrel(`export ${target} b.arch -o out --strict`)).exit).toBe(0);
     },
   );
+
+  test('--no-simulate says that nothing was judged, which fails --strict', async () => {
+    const { spandrel } = workspace({ 'a.arch': 'users u  load_balancer b  app_server s  u -> b -> s  expect cost() < $9k/mo' });
+    const err = expect.stringMatching(/^warning: The design was not judged as deployed/m);
+    expect(await spandrel('export cdk a.arch -o out --no-simulate --strict')).toMatchObject({ exit: 2, err, out: '' });
+    expect(await spandrel('export cdk a.arch -o out --no-simulate')).toMatchObject({ exit: 0, err });
+  });
 
   test('writes each file once, and keeps files that the user has changed', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });

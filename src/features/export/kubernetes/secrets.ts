@@ -33,5 +33,7 @@ export function withSeparateSecrets(value: unknown, field = ''): unknown {
   if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
   const { name, key } = value as Record<string, unknown>;
   if (field === 'secretKeyRef' && name === PASSWORDS && typeof key === 'string') return { name: secretOf(key), key };
-  return Object.fromEntries(Object.entries(value).map(([inner, each]) => [inner, withSeparateSecrets(each, inner)]));
+  const copy: Record<string, unknown> = { ...value };
+  for (const inner of Object.keys(copy)) if (typeof copy[inner] === 'object') copy[inner] = withSeparateSecrets(copy[inner], inner);
+  return copy;
 }
