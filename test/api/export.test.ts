@@ -89,7 +89,7 @@ describe('the files come first', () => {
   });
 
   test.each([
-    ['## Components', false],
+    ['## Monthly cost', false],
     ['was not judged', true],
   ])('an edit of "%s" during the judgement stays, also with `force`', async (line, isConflict) => {
     const { files, run, edit } = folder();

@@ -12,7 +12,7 @@ import { args, sized } from './size.mjs';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 // Comments make the file large but quick to read.
 const BULK = `// ${'a comment '.repeat(20)}\n`.repeat(1000);
-const SHOP = fs.readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace(/^scenario .+?^\}/gms, '');
+const SHOP = fs.readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace(/^scenario .+?^\}|^expect .+?$/gms, '');
 
 /** The commands with their arguments, the existing files, and whether repeating the command must complete the work. */
 export const COMMANDS = {
@@ -53,7 +53,7 @@ export async function interrupt(cli, name, { times, seed }) {
         // The manifest lists the new files before they are complete. The next export shows whether it is valid.
         if (path.basename(file) === '.spandrel.json') continue;
         const present = left.get(file);
-        if (!present || !(present.equals(bytes) || present.equals(after.get(file))))
+        if (!present || !(present.equals(bytes) || present.equals(after.get(file)) || isListed(file, left)))
           problems.push(`${file} has ${present?.length ?? 'no'} bytes`);
       }
       if (watched === '.') continue;
@@ -65,6 +65,13 @@ export async function interrupt(cli, name, { times, seed }) {
     fs.rmSync(folder, { recursive: true, force: true });
   }
   return { kills, problems };
+}
+
+/** True for a README whose whole text is in the manifest. An export writes one before its judgement, and one after. */
+function isListed(file, files) {
+  if (path.basename(file) !== 'README.md') return false;
+  const manifest = JSON.parse(files.get(path.join(path.dirname(file), '.spandrel.json')));
+  return [...manifest.files, ...(manifest.next?.files ?? [])].some(({ lines }) => lines.join('\n') === String(files.get(file)));
 }
 
 /** Runs a command. With a delay, kills it that many milliseconds after its first change in the watched folder. */

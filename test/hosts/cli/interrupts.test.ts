@@ -84,6 +84,13 @@ test('completes an export, and releases its lock', async () => {
   expect(names('cut')).toEqual(names('whole'));
 });
 
+test('ends the judgement of an export, whose README says so', () => {
+  const { cwd, err } = interrupted('export terraform a.arch -o tf', 'at(process.stderr, "write", /░/, () => { interrupt(); compute(); });');
+  expect(err).toContain('the files are written');
+  expect(err).not.toContain('nothing was written');
+  expect(readFileSync(path.join(cwd, 'tf/README.md'), 'utf8')).toContain('was not judged as deployed');
+});
+
 test('does not wait for the lock of another export', () => {
   const lock = { 'tf/.spandrel.lock': JSON.stringify({ machine: hostname(), process: process.pid }) };
   const { cwd } = interrupted('export terraform a.arch -o tf', 'at(files, "link", /\\.lock$/, interrupt);', lock);
