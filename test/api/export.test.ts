@@ -82,7 +82,7 @@ describe('the files come first', () => {
     await run(SITE);
     edit(README, /$/, 'Ask Ann.\n');
     expect((await run(LARGER)).comparison.merged).toEqual([README]);
-    expect(files.get(README)).toMatch(/2 expectations hold[^]*Ask Ann\.\n$/);
+    expect(files.get(README)).toMatch(/2 expectations hold[\s\S]*Ask Ann\.\n$/);
     edit(README, HOLDS, 'Fine.');
     await run(`${SITE}  expect mean(f) < 2s`);
     expect(writes).toEqual([]);
