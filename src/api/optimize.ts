@@ -2,14 +2,15 @@ import type { Disk, Source } from '../../language/index.js';
 import type { Replacement } from '../features/edits/design-text.js';
 import { isNamedBy, variablesOf } from '../features/edits/variables.js';
 import type { Answer } from '../features/optimize/answer.js';
-import { optimize as search, type OptimizeHost, type OptimizeSettings } from '../features/optimize/optimize.js';
+import type { OptimizeHost, OptimizeSettings } from '../features/optimize/optimize.js';
 import type { Architecture } from '../model/index.js';
 import { DEFAULT_HEADROOM, DEFAULT_SEED, MAX_HEADROOM } from './defaults.js';
 import { didYouMean } from './did-you-mean.js';
-import { withEditable } from './editable.js';
+import { storedWithEditable } from './editable.js';
 import { InvalidOption } from './refusal.js';
-import { advance, runJob, type Runtime } from './runtime.js';
+import { advance, type Runtime } from './runtime.js';
 import { solve } from './solve.js';
+import { isOverBudget, Scheduler } from './scheduler.js';
 
 export type OptimizeOptions = Partial<OptimizeSettings>;
 
@@ -29,22 +30,27 @@ export interface Cheapest {
 /** Finds the cheapest design that passes the solver, the checks and all scenarios. */
 export function optimize(source: Source, disk: Disk, options: OptimizeOptions = {}, runtime: Runtime = {}): Promise<Cheapest> {
   const { headroom = DEFAULT_HEADROOM, keep = [], seed = DEFAULT_SEED, severities = {} } = options;
-  return withEditable(source, disk, async (design) => {
+  const settings = { headroom, keep, seed, severities };
+  return storedWithEditable('optimize', source, disk, [settings, runtime.budget], async (design) => {
     const { architecture: written } = design;
     if (!(headroom >= 1 && headroom <= MAX_HEADROOM))
       throw new InvalidOption('headroom', `${headroom} is not a factor from 1 to ${MAX_HEADROOM}`);
     requireKept(keep, written);
+    const { optimize: search } = await import('../features/optimize/optimize.js');
+    const scheduler = new Scheduler(runtime, written, Infinity);
+    const leftOut = new Set<string | null>();
     let runs = 0;
     const host: OptimizeHost = {
       onSearch: (ratio) => advance(runtime, 'searching', ratio),
-      simulate: (architecture, scenario) =>
-        runJob(
-          runtime,
-          { architecture, settings: { scenario, seed, explains: false }, untilCertain: true },
-          `simulation ${++runs}, ${scenario ?? written.name}`,
-        ),
+      leftOut,
+      simulate: async (architecture, scenario) => {
+        const job = { architecture, settings: { scenario, seed, explains: false }, untilCertain: true };
+        const results = await scheduler.run(job, scheduler.budget, `simulation ${++runs}, ${scenario ?? written.name}`);
+        if (scheduler.budget.events < Infinity && isOverBudget(results)) leftOut.add(scenario);
+        return results;
+      },
     };
-    const { answer, changes, editChanges, designChanges, overrides } = await search(design, { headroom, keep, seed, severities }, host);
+    const { answer, changes, editChanges, designChanges, overrides } = await search(design, settings, host);
     return {
       answer,
       written,

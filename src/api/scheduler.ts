@@ -57,6 +57,6 @@ export class Scheduler {
 }
 
 /** True when more events could give a result or a verdict that is missing. */
-function isOverBudget({ error, expectations }: Results): boolean {
+export function isOverBudget({ error, expectations }: Results): boolean {
   return error === OVER_BUDGET || expectations.some(({ overBudget }) => overBudget);
 }

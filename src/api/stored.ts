@@ -21,6 +21,6 @@ export async function storedAnswer<Answer>(
 }
 
 /** The kinds of the standard library belong to the build. */
-function withoutLibrary(architecture: Architecture): Architecture {
+export function withoutLibrary(architecture: Architecture): Architecture {
   return { ...architecture, catalogue: { kinds: architecture.catalogue.kinds.filter(({ builtin }) => !builtin) } };
 }

@@ -1,13 +1,15 @@
 import type { Disk, Source } from '../../language/index.js';
+import type { Budget } from '../base/budget.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import { firstUnit, type Shard } from '../features/shards/part.js';
 import { planSweep, type Point, type Sweep, type SweepHead, type SweepPlan, type SweepSimulation } from '../features/sweep/sweep.js';
 import type { Architecture } from '../model/index.js';
-import { withEditable } from './editable.js';
+import { storedWithEditable } from './editable.js';
 import { InvalidOption, Refusal } from './refusal.js';
-import { advance, runJob, type Runtime } from './runtime.js';
+import { advance, type Runtime } from './runtime.js';
 import { plannedRuns, type SimulateOptions } from './simulate.js';
 import { solve } from './solve.js';
+import { Scheduler } from './scheduler.js';
 
 export interface SweepOptions extends Pick<SimulateOptions, 'subject' | 'scenario' | 'seed' | 'replications' | 'duration' | 'warmup'> {
   readonly vary: readonly string[];
@@ -16,19 +18,22 @@ export interface SweepOptions extends Pick<SimulateOptions, 'subject' | 'scenari
   readonly simulate?: boolean;
   /** Measures only this share of the designs. */
   readonly shard?: Shard;
-  /** Called before the first design is measured. It can throw to refuse the sweep. */
+  /** Called before the first design is measured, and for the answer, which may be a stored one. It can throw to refuse the sweep. */
   readonly onPlanned?: (head: SweepHead) => void;
 }
 
 /** Measures a design for every combination of some values. */
-export function sweep(source: Source, disk: Disk, options: SweepOptions, runtime: Runtime = {}): Promise<Sweep> {
-  const { vary, metric = [], shard = { index: 1, count: 1 } } = options;
-  return withEditable(source, disk, async (design) => {
+export async function sweep(source: Source, disk: Disk, options: SweepOptions, runtime: Runtime = {}): Promise<Sweep> {
+  const { vary, metric = [], shard = { index: 1, count: 1 }, simulate, scenario, seed, replications, duration, warmup } = options;
+  const inputs = { vary, metric, shard, simulate, scenario, seed, replications, duration, warmup, budget: runtime.budget };
+  const measured = await storedWithEditable('sweep', source, disk, inputs, async (design) => {
     const plan = await planSweep(design, vary, metric, simulationOf(design.architecture, options));
     if (typeof plan === 'string') throw new Refusal(plan);
     options.onPlanned?.(plan.head);
-    return { ...plan.head, points: await measure(plan, shard, runtime.threadsFor?.(design.architecture) ?? 1, runtime) };
+    return { ...plan.head, points: await measure(plan, shard, new Scheduler(runtime, design.architecture, Infinity), runtime) };
   });
+  options.onPlanned?.(measured);
+  return measured;
 }
 
 function simulationOf(architecture: Architecture, options: SweepOptions): SweepSimulation | null {
@@ -40,23 +45,24 @@ function simulationOf(architecture: Architecture, options: SweepOptions): SweepS
   return null;
 }
 
-/** Measures the designs of a shard. Simulations run side by side, each in one thread. */
-async function measure(plan: SweepPlan, shard: Shard, allThreads: number, runtime: Runtime): Promise<Point[]> {
+/** Measures the designs of a shard. Simulations run side by side, with equal shares of the budget. */
+async function measure(plan: SweepPlan, shard: Shard, scheduler: Scheduler, runtime: Runtime): Promise<Point[]> {
   const { simulation } = plan.head;
   const first = firstUnit(shard);
   const count = Math.max(0, Math.ceil((plan.count - first) / shard.count));
-  const threads = Math.max(1, Math.floor(allThreads / Math.max(1, count)));
-  const resultsOf = async (architecture: Architecture): Promise<Results> =>
-    simulation ? runJob(runtime, { architecture, settings: { ...simulation, explains: false }, threads }) : solve(architecture).results;
-  const points: Point[] = [];
-  let [next, done] = [0, 0];
-  const work = async (): Promise<void> => {
-    while (next < count) {
-      const own = next++;
-      points[own] = await plan.point(first + own * shard.count, resultsOf);
+  const threads = Math.max(1, Math.floor(scheduler.budget.atOnce / Math.max(1, count)));
+  const resultsOf = async (architecture: Architecture, share: Budget): Promise<Results> =>
+    simulation
+      ? scheduler.run({ architecture, settings: { ...simulation, explains: false }, threads }, share)
+      : solve(architecture).results;
+  let done = 0;
+  const tasks = Array.from({ length: count }, (_, own) => ({
+    name: `design ${own + 1}`,
+    run: async (share: Budget): Promise<Point> => {
+      const point = await plan.point(first + own * shard.count, (architecture) => resultsOf(architecture, share));
       await advance(runtime, 'measuring', ++done / count, `${done} of ${count} designs`);
-    }
-  };
-  await Promise.all(Array.from({ length: simulation ? allThreads : 1 }, work));
-  return points;
+      return point;
+    },
+  }));
+  return (await scheduler.budget.share(tasks)).filter((point) => point !== null);
 }

@@ -5,7 +5,7 @@ import { verdictsOf } from './index.js';
 import { verdictKey } from './key.js';
 
 /** Events that all simulations of one comparison may take: a few seconds of one core. */
-const REGRESSION_EVENTS = 20_000_000;
+export const REGRESSION_EVENTS = 20_000_000;
 
 /** An expectation that does not hold after an edit, and did not fail before it. */
 export interface Regression {

@@ -1,25 +1,15 @@
 import { wantsSimulation, type SimulationMode } from '../../analysis/verdict/wanted.js';
-import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { DiagramGraph } from '../../features/diagram/index.js';
 import type { Solved } from '../../features/review/design.js';
-import {
-  alertOf,
-  comparedDesigns,
-  pictureOf,
-  reviewOf,
-  versionOf,
-  type Review,
-  type Simulate,
-  type Simulations,
-  type Version,
-} from '../../features/review/index.js';
-import type { ReviewOptions } from '../../features/review/review.js';
+import { alertOf, comparedDesigns, pictureOf, versionOf, type Simulations, type Version } from '../../features/review/index.js';
+import { isDesign, type ReviewOptions } from '../../features/review/review.js';
 import type { Architecture } from '../../model/index.js';
 import { DEFAULT_SEED } from '../defaults.js';
-import { probeRunner } from '../probe-runner.js';
-import { runJob, type Runtime } from '../runtime.js';
+import type { Runtime } from '../runtime.js';
 import { solve } from '../solve.js';
-import { verdictsOnDemand } from '../verdicts-on-demand.js';
+import { storedWithReads } from '../stored-with-reads.js';
+import { withoutLibrary } from '../stored.js';
+import { simulatedReview, type SimulatedReview } from './simulated-review.js';
 
 export { versionOf };
 
@@ -35,15 +25,7 @@ export interface CompareOptions extends Partial<Omit<ReviewOptions, keyof Simula
   readonly replications?: number | undefined;
 }
 
-interface CompareRuntime extends Runtime {
-  /** Returns stored verdicts, or those of `judge`. */
-  readonly cached?: (architecture: Architecture, mode: SimulationMode, judge: () => Promise<Results>) => Promise<Results>;
-}
-
-export interface Reviewed {
-  readonly review: Review;
-  /** The results of the new design, when a simulation has judged its expectations. */
-  readonly judged: Results | null;
+export interface Reviewed extends SimulatedReview {
   /** True when formulas leave an expectation of one of the designs undecided. */
   readonly needsSimulation: boolean;
   /** Computes the graph of the change, which most outputs do not need. Null without a valid design. */
@@ -51,53 +33,37 @@ export interface Reviewed {
 }
 
 /** The effects of a change. `versionOf` makes a version from the result of `open`; null is a file that does not exist. */
-export async function compare(
-  before: Version,
-  after: Version,
-  options: CompareOptions = {},
-  runtime: CompareRuntime = {},
-): Promise<Reviewed> {
+export async function compare(before: Version, after: Version, options: CompareOptions = {}, runtime: Runtime = {}): Promise<Reviewed> {
   const {
     simulate: mode = 'undecided',
-    scenarios,
+    scenarios = false,
     weaknesses = scenarios,
     seed = DEFAULT_SEED,
     replications,
     file = '',
+    label = (uri: string): string => uri,
     ...names
   } = options;
-  const judged = new Map<Version | Solved, Results>();
-  const of = async (design: Solved, wanted: SimulationMode): Promise<Results> => {
-    const onProgress = (ratio: number): void => runtime.onProgress?.(`simulating ${design.architecture.name}`, ratio);
-    const judge = (): Promise<Results> => verdictsOnDemand(design, { simulate: wanted, explains: false, seed, onProgress });
-    const results = await (runtime.cached?.(design.architecture, wanted, judge) ?? judge());
-    judged.set(design, results);
-    return results;
-  };
-  const simulate: Simulate = (architecture, scenario) => {
-    const settings = { scenario, seed, ...(replications !== undefined && { replications }) };
-    // The steady state comes here only when the verdict function has declined it.
-    const untilCertain = scenario !== null && replications === undefined;
-    return runJob(runtime, { architecture, settings, untilCertain }, `simulating ${scenario ?? architecture.name}`);
-  };
-  const search: Simulations['search'] = (architecture) => ({
-    ...probeRunner(architecture, seed, runtime),
-    onProgress: (_, ratio) => runtime.onProgress?.('searching for weaknesses', ratio),
-  });
-  const review = await reviewOf(before, after, {
-    ...names,
-    file,
-    verdicts: { mode, of },
-    ...(scenarios && { simulate }),
-    ...(weaknesses && { search }),
-  });
+  const settings = { ...names, file, mode, scenarios, weaknesses, seed, replications };
+  const { review, judged, spent } = await storedWithReads(
+    'compare',
+    () => [inputsOf(before), inputsOf(after), settings, runtime.budget],
+    label,
+    (onRead) => simulatedReview(before, after, { ...settings, label: (uri) => onRead(uri, label(uri)) }, runtime),
+  );
   const designs = comparedDesigns(before, after);
   return {
     review,
-    judged: judged.get(after) ?? null,
+    judged,
+    spent,
     needsSimulation: designs?.some(({ results }) => results.expectations.some((each) => wantsSimulation(each, 'undecided'))) ?? false,
     graph: (view) => designs && review.comparison && pictureOf(...designs, review.comparison, view),
   };
+}
+
+/** The results follow from the architecture. The findings also depend on the severities. */
+function inputsOf(version: Version): unknown {
+  return isDesign(version) ? [withoutLibrary(version.architecture), version.findings, version.suppressed] : version;
 }
 
 /** The worst effect of a change, from formulas alone and without the design rules. */

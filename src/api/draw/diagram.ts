@@ -3,7 +3,6 @@ import {
   FORMATS,
   isLaidOut,
   isPicture,
-  layout,
   levelsOf,
   systemsIn,
   tooLarge,
@@ -25,6 +24,7 @@ import { Refusal, TooLarge } from '../refusal.js';
 import { solve, type FindingOptions } from '../solve.js';
 import { wholeGraph } from './graph.js';
 import { hiddenBy, themeOf, type PictureOptions } from './options.js';
+import { storedLayout } from './stored-layout.js';
 
 export interface DrawOptions extends PictureOptions, FindingOptions {
   readonly format?: Format;
@@ -68,7 +68,7 @@ export async function draw(architecture: Architecture, options: DrawOptions, elk
 
   const whole = wholeGraph(solve(architecture, options), options);
   const graph = shownPart(whole, format, options);
-  const orthogonal = await layout(graph, elk);
+  const orthogonal = await storedLayout(graph, elk);
   const laidOut = options.edges === 'splines' ? { ...orthogonal, geometry: withSplines(orthogonal) } : orthogonal;
   return { whole, graph, laidOut, text: () => FORMATS[format].write(laidOut, themeOf(options)) };
 }

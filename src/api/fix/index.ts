@@ -7,6 +7,9 @@ import type { ReportedRegression } from './regressions.js';
 import { Rounds, type ChosenFix, type Selection, type Step } from './rounds.js';
 import { skippedFixesOf, type SkippedFix } from './skipped.js';
 import { variantIn, Versions } from './versions.js';
+import { Budget } from '../../base/budget.js';
+import type { Runtime } from '../runtime.js';
+import { storedForText } from '../stored-with-reads.js';
 
 /** Passes over all variants. A fix that one pass rejects can be harmless after the others. */
 const MAX_PASSES = 5;
@@ -15,8 +18,8 @@ export interface FixOptions {
   /** Also applies the fixes that choose a value or add cost. */
   readonly all?: boolean;
   readonly configuration?: Configuration;
-  /** Gives the fixed text its final layout. */
-  readonly format?: (text: string) => string;
+  /** Gives the fixed text its final layout. Equal names stand for equal functions. */
+  readonly layout?: { readonly name: string; readonly format: (text: string) => string };
 }
 
 export interface AppliedFix extends ChosenFix {
@@ -36,8 +39,13 @@ export interface FixedText {
 }
 
 /** Fixes the base design and then each environment, until a further pass changes nothing. */
-export async function fixText(source: Source, disk: Disk, options: FixOptions = {}): Promise<FixedText> {
-  const versions = new Versions(source.uri, disk, options.configuration);
+export function fixText(source: Source, disk: Disk, options: FixOptions = {}, { budget = Infinity }: Runtime = {}): Promise<FixedText> {
+  return storedForText('fix', source, disk, [options, budget], (files) =>
+    fixed(source, new Versions(source.uri, files, options.configuration, new Budget(budget)), options),
+  );
+}
+
+async function fixed(source: Source, versions: Versions, options: FixOptions): Promise<FixedText> {
   const selection: Selection = { choose: chooser(options.all === true), environment: source.variant?.environment };
   const steps: Step[] = [];
   const latest = (): string => steps.at(-1)?.to ?? source.text;
@@ -61,7 +69,7 @@ export async function fixText(source: Source, disk: Disk, options: FixOptions = 
     );
     appliedFixes.push(...fixes.map((each) => ({ ...each, environment, price: priceIn(prices, each.fix) })));
   }
-  const text = options.format?.(latest()) ?? latest();
+  const text = options.layout?.format(latest()) ?? latest();
   const original = versions.firstValid() ?? text;
   const before = variantIn(await versions.variantsOf(original), selection.environment ?? null)?.results;
   const after = variantIn(await versions.variantsOf(text), selection.environment ?? null)?.results;

@@ -2,6 +2,8 @@
 import type { Regression } from '../../analysis/verdict/regressions.js';
 import { variantOf, withVariant, type Architecture } from '../../model/index.js';
 import { outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import type { Budget } from '../../base/budget.js';
+import { charged } from '../../base/charged.js';
 
 /** An expectation that fails after the fixes, or that is not known after them. */
 export interface ReportedRegression {
@@ -16,10 +18,10 @@ export interface ReportedRegression {
 }
 
 /** Loads the simulator only for a design with expectations. */
-export async function regressionsOfFixes(before: Architecture, after: Architecture): Promise<ReportedRegression[]> {
+export async function regressionsOfFixes(before: Architecture, after: Architecture, budget: Budget): Promise<ReportedRegression[]> {
   if ([after, ...after.scenarios].every(({ expectations }) => expectations.length === 0)) return [];
-  const { regressionsOf } = await import('../../analysis/verdict/regressions.js');
-  return regressionsOf(before, after).map((each) => {
+  const { regressionsOf, REGRESSION_EVENTS } = await import('../../analysis/verdict/regressions.js');
+  return charged(budget, REGRESSION_EVENTS, (events) => regressionsOf(before, after, events)).map((each) => {
     const { file, line, text, passed } = each.after;
     return {
       file,

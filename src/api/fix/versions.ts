@@ -6,6 +6,7 @@ import { check, type Checked } from '../check.js';
 import { loadVariants, type InEnvironment } from '../variants.js';
 import { pricesOf } from './prices.js';
 import { regressionsOfFixes, type ReportedRegression } from './regressions.js';
+import type { Budget } from '../../base/budget.js';
 
 /** The base design and all environments of a text. */
 export type Variants = readonly InEnvironment<Checked>[];
@@ -23,6 +24,7 @@ export class Versions {
     readonly uri: string,
     private readonly disk: Disk,
     private readonly configuration: Configuration | undefined,
+    private readonly budget: Budget,
   ) {}
 
   async variantsOf(text: string): Promise<Variants> {
@@ -58,7 +60,7 @@ export class Versions {
     const regressions: ReportedRegression[] = [];
     for (const { environment, loaded } of await this.variantsOf(after)) {
       const old = variantIn(await this.variantsOf(before), environment)?.architecture;
-      if (old && loaded.architecture) regressions.push(...(await regressionsOfFixes(old, loaded.architecture)));
+      if (old && loaded.architecture) regressions.push(...(await regressionsOfFixes(old, loaded.architecture, this.budget)));
     }
     this.compared.set(key, regressions);
     return regressions;

@@ -22,6 +22,7 @@ import { matchSource, type MatchedSource } from './match/index.js';
 import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
 import type { Measurements } from './measurements.js';
 import { originText, summaryOf } from './sources.js';
+import { Budget } from '../../base/budget.js';
 
 export interface CalibrationSettings extends Partial<DriftSettings> {
   /** False only compares. */
@@ -55,6 +56,7 @@ export async function calibrate(
   measurements: readonly Measurements[],
   settings: CalibrationSettings = {},
   onStep: OnStep = () => Promise.resolve(),
+  budget = new Budget(Infinity),
 ): Promise<Calibrated | { readonly error: string }> {
   const { architecture } = design;
   const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
@@ -79,7 +81,7 @@ export async function calibrate(
   const cases = await levelCases(design, levels);
   if ('error' in cases) return cases;
   const objectives = objectivesOf(architecture, ignore);
-  const metrics = await metricPairs(cases, objectives, (ratio) => onStep('comparing', ratio));
+  const metrics = await metricPairs(cases, objectives, budget.part(budget.left / (fits ? 2 : 1)), (ratio) => onStep('comparing', ratio));
   const direct = sources.flatMap(({ matched, summary, direct: own }) =>
     own.flatMap(({ pair, values }) => (pair ? { pair, values: matched.measurements.flaw === undefined ? values : [], summary } : [])),
   );
@@ -99,7 +101,7 @@ export async function calibrate(
   const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), keep) : [];
   const steady = levels.filter(({ flaw, level }) => flaw === null && level.observations.some(({ metric }) => metric !== 'errors'));
   if (fits) await onStep('fitting', 0);
-  const found = fits && steady.length > 0 ? await fitFrom(design, measured, steady, keep) : null;
+  const found = fits && steady.length > 0 ? await fitFrom(design, measured, steady, keep, budget) : null;
   const fitted = found?.outcome === 'fitted' ? fittedDesign(found) : null;
   const summaries = sources.map(({ summary }) => summary);
   const used = summaries.filter(({ source }) => steady.some((each) => each.source === source));
@@ -147,6 +149,7 @@ export async function calibrate(
         ...sources.flatMap((each) => sourceNotes(each, design, fits)),
         ...designNotes(design, metrics, objectives, fits),
         ...unwritten,
+        ...(budget.leftOut.length > 0 ? ['The budget of events has shortened or left out simulations of the fit.'] : []),
       ]),
     ],
   };
@@ -159,6 +162,7 @@ async function fitFrom(
   measured: readonly NewValue[],
   levels: readonly MeasuredLevel[],
   keep: readonly string[],
+  budget: Budget,
 ): Promise<Fit | null> {
   const times = measured
     .filter(({ property }) => property === 'time')
@@ -168,7 +172,7 @@ async function fitFrom(
   const cases = architecture && (await levelCases({ ...design, architecture, load: (_, set) => design.load(times, set) }, levels));
   if (!architecture || !Array.isArray(cases)) return null;
   // A value in another file is fitted too, and then named. Otherwise other values would take its part of the difference.
-  return fit(architecture, cases, { canEdit: ({ id }, property) => !isKept(keep, id, property) });
+  return fit(architecture, cases, { budget, canEdit: ({ id }, property) => !isKept(keep, id, property) });
 }
 
 function fittedDesign({ architecture, differences }: Fit): FittedDesign {

@@ -43,6 +43,6 @@ function spanOf({ series }: Measurements): { readonly start: number; readonly en
   return times.length > 0 ? { start: Math.min(...times), end: Math.max(...times) } : null;
 }
 
-function dayOf(date: Date): string | null {
+export function dayOf(date: Date): string | null {
   return Number.isNaN(date.getTime()) ? null : date.toISOString().replace(/T.*/, '');
 }

@@ -16,6 +16,7 @@ import { CENT, type Candidate, type Space } from './search/space.js';
 import { changesFor, isNamedBy, variablesOf } from '../edits/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
 import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
+import { OVER_BUDGET } from '../../base/budget.js';
 
 export interface OptimizeSettings {
   /** Factor on the load at which the objectives must still hold. */
@@ -29,6 +30,8 @@ export interface OptimizeSettings {
 export interface OptimizeHost {
   /** Calls `simulateUntilCertain`, in any thread. */
   simulate(architecture: Architecture, scenario: string | null, seed: number): Promise<Results>;
+  /** The scenarios in which the budget has left a run open so far. Null is the steady state. */
+  readonly leftOut?: ReadonlySet<string | null>;
   /** Called after each design of the search, with the progress from 0 to 1. A host can pause here, and end the search with an exception. */
   onSearch(ratio: number): void | Promise<void>;
 }
@@ -112,6 +115,8 @@ export async function optimize(
   const lacking = isSized && refuted.length === 0 ? await verification.lackingHeadroom((proposal ?? written).choice) : [];
   const removed = proposal && grown ? await verification.refuted(written.choice) : [];
   if (proposal && grown && removed.length + lacking.length === 0) removed.push(...(await verification.lackingHeadroom(written.choice)));
+  const leftOut = [...(host.leftOut ?? [])].map((scenario): RunGap => ({ cause: 'not-simulated', scenario, reason: OVER_BUDGET }));
+  if (leftOut.length > 0) return unknown(leftOut, effort());
   const isRepair = needsRepair || grown !== null;
   const verdict = !isSized || refuted.length > 0 ? 'impossible' : !proposal ? 'unchanged' : isRepair ? 'repaired' : 'cheaper';
   const final = proposal ?? written;

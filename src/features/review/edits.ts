@@ -273,3 +273,12 @@ function faultText({ at, fault, target, other, amount, duration, flaw }: FaultEv
     ...(duration === null ? [] : [`for ${quantityLiteral(duration, 'duration')}`]),
   ].join(' ');
 }
+
+/** The properties of a program, which only exports read. */
+const OF_PROGRAM = /^(?:image|command|port|env|secrets)(?:\.|$)/;
+
+/** False for an edit of a scenario, and for one that only changes the program of a component. */
+export function changesSystem({ subject, change, properties }: Edit): boolean {
+  if (subject === 'scenario') return false;
+  return subject !== 'component' || change !== 'changed' || properties.some(({ name }) => !OF_PROGRAM.test(name));
+}

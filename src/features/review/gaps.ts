@@ -13,12 +13,24 @@ export interface Gap {
    * - `assumed`: a new finding would be an error if its assumptions were confirmed.
    * - `noise`: a simulation cannot tell on which side of its limit an objective is.
    * - `skipped`: a scenario with expectations was not simulated, because no simulation was asked for.
+   * - `budget`: the budget of the request has left a run of one of the designs open.
+   * - `unsearched`: a budget has ended the search for weaknesses.
    * - `unpriced`: a cost is unknown that was known or is new.
    * - `still-unpriced`: a component without a price in both designs has changed, or one without a price is added beside others.
    * - `errors`: the old text has errors.
    * - `unreadable`: the old text needs a file that could not be read.
    */
-  readonly cause: RunGap['cause'] | 'undecided' | 'noise' | 'skipped' | 'unpriced' | 'still-unpriced' | 'errors' | 'unreadable';
+  readonly cause:
+    | RunGap['cause']
+    | 'undecided'
+    | 'noise'
+    | 'skipped'
+    | 'budget'
+    | 'unsearched'
+    | 'unpriced'
+    | 'still-unpriced'
+    | 'errors'
+    | 'unreadable';
   readonly version: 'before' | 'after';
   readonly scenario: string | null;
   /** The expectation, for `undecided` and `noise`. */
@@ -37,15 +49,15 @@ export interface Compared extends Comparison {
 export const BREAKING_TOPICS: readonly Topic[] = ['data', 'objective', 'finding'];
 /** The topics that need the solver's results. */
 const SOLVED_TOPICS: readonly Topic[] = ['objective', 'finding', 'fault', 'cost', 'metric', 'capacity'];
-export const ALL_TOPICS: readonly Topic[] = ['data', ...SOLVED_TOPICS, 'requirement', 'safeguard', 'structure'];
+export const ALL_TOPICS: readonly Topic[] = ['data', ...SOLVED_TOPICS, 'requirement', 'weakness', 'safeguard', 'structure'];
 
 export function gapOf(cause: Gap['cause'], reason: string, more: Partial<Gap> = {}): Gap {
   return { cause, version: 'after', scenario: null, objective: null, reason, blocks: [], ...more };
 }
 
-/** True when a gap replaces the verdict. A design that never had all its prices gets a verdict, and only a policy on the cost fails. */
+/** True when a gap replaces the verdict. With a price that was never known or an incomplete search, only a policy on that topic fails. */
 export function isBlocking({ blocks, cause }: Gap): boolean {
-  return blocks.length > 0 && cause !== 'still-unpriced';
+  return blocks.length > 0 && cause !== 'still-unpriced' && cause !== 'unsearched';
 }
 
 /** True when a gap can hide harm in one of the topics. */
@@ -105,6 +117,10 @@ export function gapText({ cause, version, scenario, objective }: Gap): string {
       return `${subject} is too near to its limit to be decided`;
     case 'skipped':
       return `scenario ${name ?? ''} was not simulated`;
+    case 'budget':
+      return `${name === null ? 'the steady state' : `scenario ${name}`} needs a larger budget`;
+    case 'unsearched':
+      return 'the search for weaknesses is incomplete';
     case 'unpriced':
       return 'the cost is unknown';
     case 'still-unpriced':

@@ -5,15 +5,20 @@ import type { Architecture, Scenario } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { SearchOptions } from '../weaknesses/search.js';
-import type { MetricChange } from './comparison.js';
+import type { Edit, MetricChange } from './comparison.js';
 import type { Solved } from './design.js';
-import { aligned, type Sides } from './edits.js';
+import { aligned, changesSystem, type Sides } from './edits.js';
 import { gapOf, runGaps, type Compared, type Gap } from './gaps.js';
 import { metricChanges } from './metrics.js';
 import { objectiveChanges, objectiveGaps, unconfirmedSides, type Expected } from './objectives.js';
 
 /** Simulates a scenario, or with null the steady state, whatever its size. Both designs should get the same seed. */
 export type Simulate = (architecture: Architecture, scenario: string | null) => Promise<Results>;
+
+export interface ScenarioRun {
+  readonly architecture: Architecture;
+  readonly scenario: string;
+}
 
 /** The simulations that a comparison may start. */
 export interface Simulations {
@@ -24,6 +29,8 @@ export interface Simulations {
   };
   /** Runs the scenarios, and the objectives that are too large for the budget of a verdict. */
   readonly simulate?: Simulate | undefined;
+  /** Runs scenarios side by side, and returns their results in order. Default: `simulate` for one after the other. */
+  readonly simulateAll?: (runs: readonly ScenarioRun[]) => Promise<readonly (Results | null)[]>;
   /** The means of the search for weaknesses in a design. */
   readonly search?: (architecture: Architecture) => SearchOptions;
 }
@@ -32,7 +39,7 @@ export interface Simulations {
 export async function simulateBoth(solved: Compared, before: Solved, after: Solved, sides: Sides, runs: Simulations): Promise<Compared> {
   const isJudged = after.architecture.expectations.length > 0 && isAffected(solved, null);
   const steady = isJudged ? await withSteadyVerdicts(solved, before, after, sides, runs) : solved;
-  if (runs.simulate) return withScenarios(steady, affectedScenarios(solved, sides), sides, runs.simulate);
+  if (runs.simulate) return withScenarios(steady, affectedScenarios(solved, sides), sides, runs.simulate, runs.simulateAll);
   return { ...steady, gaps: [...steady.gaps, ...skippedScenarios(solved, sides)] };
 }
 
@@ -99,14 +106,25 @@ interface ScenarioPair {
   readonly current: Scenario;
 }
 
-async function withScenarios(steady: Compared, pairs: readonly ScenarioPair[], sides: Sides, simulate: Simulate): Promise<Compared> {
+async function withScenarios(
+  steady: Compared,
+  pairs: readonly ScenarioPair[],
+  sides: Sides,
+  simulate: Simulate,
+  simulateAll: Simulations['simulateAll'],
+): Promise<Compared> {
+  const runs = pairs.flatMap(({ old, current }) => [
+    ...(old ? [{ architecture: sides.before, scenario: old.name }] : []),
+    { architecture: sides.after, scenario: current.name },
+  ]);
+  const results = runs.length > 0 && simulateAll ? [...(await simulateAll(runs))] : [];
   let comparison = steady;
   const metrics = [...steady.metrics];
   const simulated: string[] = [];
   for (const { old, current } of pairs) {
     const { name, expectations } = current;
-    const was = old && (await simulate(sides.before, old.name));
-    const is = await explained(sides.after, await simulate(sides.after, name));
+    const was = old && (results.shift() ?? (await simulate(sides.before, old.name)));
+    const is = await explained(sides.after, results.shift() ?? (await simulate(sides.after, name)));
     const expected = [
       { expectations: old?.expectations ?? [], results: was },
       { expectations, results: is },
@@ -151,8 +169,11 @@ export function skippedScenarios(solved: Compared, sides: Sides): Gap[] {
 }
 
 /** True when the system or the experiment differs. */
-function isEdited({ metrics, edits }: Compared, scenario: string | null): boolean {
-  return metrics.length > 0 || edits.some(({ subject, name }) => subject !== 'scenario' || name === scenario);
+function isEdited({ metrics, edits, cost }: Compared, scenario: string | null): boolean {
+  const isRead = (edit: Edit): boolean =>
+    // Secrets have a price.
+    edit.subject === 'scenario' ? edit.name === scenario : changesSystem(edit) || cost.components.length > 0;
+  return metrics.length > 0 || edits.some(isRead);
 }
 
 function isAffected(solved: Compared, scenario: string | null): boolean {

@@ -1,11 +1,15 @@
 // The search for weaknesses in a comparison.
+import { counted } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import type { SearchOptions } from '../weaknesses/search.js';
 import type { WeaknessChange } from '../weaknesses/weakness.js';
 import { coverageText, loadText, weaknessSentences } from '../weaknesses/wording.js';
 import type { Solved } from './design.js';
-import type { Sides } from './edits.js';
-import type { Compared } from './gaps.js';
+import { changesSystem, type Sides } from './edits.js';
+import { gapOf, type Compared } from './gaps.js';
+
+/** The reasons of faults that more events could judge. */
+const FOR_BUDGET = /budget|too many events/;
 
 /** Adds the weaknesses that the edits bring or make easier to trigger. A new design has nothing to be compared with. */
 export async function withWeaknesses(
@@ -15,15 +19,24 @@ export async function withWeaknesses(
   { matching, label }: Sides,
   options: SearchOptions,
 ): Promise<Compared> {
-  const isEdited = comparison.edits.some(({ subject }) => subject !== 'scenario');
-  if (!isEdited || [before, after].some(({ architecture, results }) => architecture.flows.length === 0 || results.error !== undefined))
+  const edits = comparison.edits.filter(changesSystem);
+  if (
+    edits.length === 0 ||
+    [before, after].some(({ architecture, results }) => architecture.flows.length === 0 || results.error !== undefined)
+  )
     return comparison;
+  const { reachedTriggers } = await import('./reach.js');
+  const triggers = reachedTriggers(before, after, edits);
+  if (!triggers) return comparison;
   const { weaknessChanges } = await import('../weaknesses/changes.js');
   const oldNames = new Map([...matching.components].map(([old, current]) => [current, old]));
-  const { changes, search } = await weaknessChanges(before, after, (id) => oldNames.get(id) ?? id, options);
+  const { changes, search } = await weaknessChanges(before, after, (id) => oldNames.get(id) ?? id, { ...options, triggers });
   const notes = search.leftOut.length > 0 ? [`The search for weaknesses is incomplete. ${coverageText(search)}`] : [];
   const weaknesses = changes.map((each) => ({ ...each, file: label(each.file) }));
-  return { ...comparison, weaknesses, search, notes: [...comparison.notes, ...notes] };
+  const untried = search.leftOut.filter(({ reason }) => FOR_BUDGET.test(reason)).length;
+  const gaps =
+    untried > 0 ? [gapOf('unsearched', `the budget of events has left out ${counted(untried, 'fault')}`, { blocks: ['weakness'] })] : [];
+  return { ...comparison, weaknesses, search, gaps: [...comparison.gaps, ...gaps], notes: [...comparison.notes, ...notes] };
 }
 
 export function weaknessSentence(weakness: WeaknessChange): string {

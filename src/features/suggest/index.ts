@@ -31,7 +31,9 @@ import { candidatesOf, intrusionOf, type Candidate } from './search.js';
 import { sizeLevers } from './size-levers.js';
 import { loadsIn } from './sizing.js';
 import type { Suggestion } from './suggestion.js';
-import { eventsFor, expectationsIn, SUGGESTION_EVENTS, Trials, type TrialSettings } from './trials.js';
+import { eventsFor, expectationsIn, SUGGESTION_EVENTS, Trials, WITH_RESERVE, type TrialSettings } from './trials.js';
+import { Budget } from '../../base/budget.js';
+import { charged } from '../../base/charged.js';
 
 const SHOWN = 3;
 /** Candidates that get a full verdict: after the search, and during it. */
@@ -57,17 +59,21 @@ export async function suggestEdits(
   options: SuggestionOptions = {},
 ): Promise<{ readonly suggestions: readonly Suggestion[]; readonly notes: readonly string[] }> {
   const { architecture } = design;
-  const { scenario = null, seed = 1, events = SUGGESTION_EVENTS, flow, onProgress, onJudging, onFound } = options;
+  const {
+    scenario = null,
+    seed = 1,
+    events = SUGGESTION_EVENTS,
+    budget = new Budget(Infinity),
+    flow,
+    onProgress,
+    onJudging,
+    onFound,
+  } = options;
   const expectations = expectationsIn(architecture, scenario);
   if (expectations.length === 0) return { suggestions: [], notes: [] };
-  const budget = eventsFor(architecture, scenario, events);
-  const results = verdictsOf(architecture, {
-    simulate: 'undecided',
-    scenario,
-    seed,
-    events: budget,
-    ...(onJudging && { onProgress: onJudging }),
-  });
+  const results = charged(budget, eventsFor(architecture, scenario, Math.min(events, budget.left)), (most) =>
+    verdictsOf(architecture, { simulate: 'undecided', scenario, seed, events: most, ...(onJudging && { onProgress: onJudging }) }),
+  );
   const hasFlow = (expectation: Expectation): boolean => flowsOf({ architecture, expectation }).some(({ name }) => name === flow);
   const failing = expectations.flatMap((expectation, index) => {
     const result = results.expectations[index];
@@ -77,7 +83,8 @@ export async function suggestEdits(
   const suggestions: Suggestion[] = [];
   for (const [done, { index, result }] of searched.entries()) {
     const report = (ratio: number): void | Promise<void> => onProgress?.((done + ratio) / searched.length);
-    suggestions.push(await suggestionFor(design, index, result, { scenario, seed, events, onProgress: report, onFound }));
+    const share = budget.part(budget.left / (searched.length - done));
+    suggestions.push(await suggestionFor(design, index, result, { scenario, seed, events, budget: share, onProgress: report, onFound }));
   }
   const open = results.expectations.filter(({ passed, lacksFault }) => passed === null && !lacksFault).map(({ text }) => text);
   const unsimulated = results.expectations.filter(({ lacksFault }) => lacksFault).map(({ text }) => text);
@@ -96,13 +103,14 @@ export async function suggestionFor(
   design: DesignText,
   index: number,
   verdict: ExpectationResult,
-  { scenario = null, seed = 1, events = SUGGESTION_EVENTS, onProgress, onFound }: SuggestionOptions,
+  { scenario = null, seed = 1, events: most = SUGGESTION_EVENTS, budget = new Budget(Infinity), onProgress, onFound }: SuggestionOptions,
 ): Promise<Suggestion> {
   const { architecture } = design;
   const expectation = expectationsIn(architecture, scenario)[index];
   if (!expectation) throw new RangeError(`The design has no expectation ${index}`);
   const solved = solveArchitecture(architecture);
-  const trials = new Trials(design, solved, index, verdict, { scenario, seed, events, onProgress });
+  const events = Math.min(most, budget.left / WITH_RESERVE);
+  const trials = new Trials(design, solved, index, verdict, { scenario, seed, events, budget, onProgress });
   const judge: Judge = { design, trials, index, scenario, failing: verdict };
   let failing = verdict;
   let problem = problemOf(design, { solved, expectation, cause: verdict.cause }, scenario);

@@ -11,9 +11,12 @@ import { overloadsOf, saturationOf } from '../../analysis/capacity/index.js';
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { ratioOf } from '../optimize/search/conditions.js';
 import { involvement, keyOf, type Option } from './lever.js';
+import type { Budget } from '../../base/budget.js';
 
 /** Events of all simulations for one expectation: a few seconds of one core. Half is for the search, the rest for its results. */
 export const SUGGESTION_EVENTS = 24_000_000;
+/** Multiple of these events up to which a proposed edit still gets the verdict of the failing expectation. */
+export const WITH_RESERVE = 1.5;
 /** Parts of the budget that one verdict gets: of a tried edit, and of a proposed one. */
 const [TRIED, PROPOSED] = [1 / 40, 1 / 8];
 /** Edited texts that are read and solved for one expectation, and their characters together. */
@@ -26,6 +29,8 @@ export interface TrialSettings {
   readonly scenario: string | null;
   readonly seed: number;
   readonly events: number;
+  /** Pays for all runs. */
+  readonly budget: Budget;
   /** Called before each piece of work with the used ratio of the budget. An exception ends the search. */
   readonly onProgress?: ((ratio: number) => void | Promise<void>) | undefined;
 }
@@ -57,8 +62,7 @@ const runsOf = memoiseByObject<DesignText, Map<string, Results>>(() => new Map()
 export class Trials {
   /** True when an edit was not tried, because the budget had ended. */
   isAtLimit = false;
-  private spent = 0;
-  /** The part of `spent` that tried edits took. */
+  /** The events that tried edits took. */
   private searched = 0;
   private loads = 0;
   private readonly mostLoads: number;
@@ -113,12 +117,12 @@ export class Trials {
     await this.report();
     const isOwn = scenario === this.settings.scenario;
     const isRough = isOwn && (this.isBlind || solved.expectations[this.index]?.accuracy === 'rough');
-    const left = (isOwn ? 1.5 : 1) * this.settings.events - this.spent;
+    const left = (isOwn ? WITH_RESERVE : 1) * this.settings.events - this.settings.budget.spent;
     const events = Math.max(0, Math.min(left, eventsFor(architecture, scenario, this.settings.events)));
     const key = JSON.stringify([options.map(({ changes }) => changes), scenario, isRough, events, this.settings.seed]);
     const known = runsOf(this.design).get(key);
     // A known run counts too, so that no result depends on an earlier search.
-    this.spent += known?.confirmation?.events ?? 0;
+    this.settings.budget.spend(known?.confirmation?.events ?? 0);
     const run = known ?? this.judged(architecture, scenario, isRough ? 'all' : 'undecided', events);
     runsOf(this.design).set(key, run);
     return run.expectations;
@@ -144,7 +148,9 @@ export class Trials {
   }
 
   private async report(): Promise<void> {
-    await this.settings.onProgress?.(Math.min(1, Math.max(this.loads / this.mostLoads, this.spent / this.settings.events)));
+    await this.settings.onProgress?.(
+      Math.min(1, Math.max(this.loads / this.mostLoads, this.settings.budget.spent / Math.max(1, this.settings.events))),
+    );
   }
 
   private screened(options: readonly Option[], architecture: Architecture): Trial | null {
@@ -172,8 +178,9 @@ export class Trials {
   }
 
   private judged(architecture: Architecture, scenario: string | null, simulate: 'all' | 'undecided', events: number): Results {
-    const results = verdictsOf(architecture, { simulate, scenario, events, seed: this.settings.seed });
-    this.spent += results.confirmation?.events ?? 0;
+    const { seed, budget } = this.settings;
+    const results = verdictsOf(architecture, { simulate, scenario, events: Math.min(events, budget.left), seed });
+    budget.spend(results.confirmation?.events ?? 0);
     return results;
   }
 

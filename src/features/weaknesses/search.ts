@@ -30,6 +30,8 @@ export interface Search {
 export interface SearchOptions extends Runner {
   /** The budget. Default: one that grows with the design. */
   readonly events?: number | undefined;
+  /** The faults to try. Default: all. */
+  readonly triggers?: readonly Trigger[];
   /** Called with each new state, and with the progress from 0 to 1. */
   readonly onProgress?: ((search: Search, ratio: number) => void) | undefined;
 }
@@ -55,7 +57,7 @@ interface Screened {
 export async function searchWeaknesses(design: Design, options: SearchOptions): Promise<Search> {
   const { events = budgetOf(design.architecture), onProgress } = options;
   const prober = new Prober(options);
-  const triggers = triggersOf(design);
+  const triggers = options.triggers ?? triggersOf(design);
   const { stage, found, problem } = await stageOf(design, prober);
   const entries = new Map<string, Entry>(found.map((each) => [idOf(each.harm), { ...each, others: [] }]));
   const screened: Screened[] = [];

@@ -9,12 +9,9 @@ import { configurationFor, labelOf, sourceOf } from './load.js';
 export async function loadAndFix(file: string, host: Host, all: boolean): Promise<FixedText & { readonly input: Input }> {
   const input = await readInput(file, host);
   // A file in canonical form is formatted again after the fixes. Any other file keeps its format.
-  const isCanonical = canonical(input) === input.text;
-  const fixed = await fixText(sourceOf(input, host.variant), diskFor(input.path, host), {
-    all,
-    configuration: await configurationFor(input, host),
-    format: (text) => (isCanonical ? canonical({ text, form: input.form }) : null) ?? text,
-  });
+  const format = (text: string): string => (canonical(input) === input.text ? canonical({ text, form: input.form }) : null) ?? text;
+  const options = { all, configuration: await configurationFor(input, host), layout: { name: JSON.stringify(input.form), format } };
+  const fixed = await fixText(sourceOf(input, host.variant), diskFor(input.path, host), options, { budget: host.budget });
   const label = labelOf([input], host);
   return { ...fixed, input, regressions: fixed.regressions.map((each) => ({ ...each, file: label(each.file) })) };
 }

@@ -33,7 +33,12 @@ export function suggested(
       terminal.progress('trying edits', ratio, best);
       return pause();
     };
-    return suggest(sourceOf(input, host.variant), diskFor(input.path, host), { ...options, onJudging, onProgress, onFound });
+    return suggest(
+      sourceOf(input, host.variant),
+      diskFor(input.path, host),
+      { ...options, onJudging, onProgress, onFound },
+      { budget: host.budget },
+    );
   });
 }
 

@@ -30,13 +30,14 @@ export class WriteError extends Error {
 /** Writes a new design and its record, or neither. */
 export async function createWithRecord(design: Output, record: RecordOutput): Promise<void> {
   await uninterrupted(async () => {
-  await createFile(design.path, design.text).catch((error: unknown) => Promise.reject(new WriteError(design, error)));
-  try {
-    await writeOutput(record.path, record.text, record.inputs);
-  } catch (error) {
-    await rm(design.path, { force: true });
-    throw new WriteError(record, error);
-  }});
+    await createFile(design.path, design.text).catch((error: unknown) => Promise.reject(new WriteError(design, error)));
+    try {
+      await writeOutput(record.path, record.text, record.inputs);
+    } catch (error) {
+      await rm(design.path, { force: true });
+      throw new WriteError(record, error);
+    }
+  });
 }
 
 /**

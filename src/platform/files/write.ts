@@ -40,13 +40,14 @@ export async function replaceFile(file: string, content: string | Uint8Array, be
   // A rename needs only permissions for the folder, so it would also replace a read-only file.
   if (existing) await access(target, constants.W_OK);
   await uninterrupted(async () => {
-  try {
-    await replace(target, content, existing, ready);
-  } catch (error) {
-    if (!existing || !NOT_REPLACEABLE.has(codeOf(error))) throw error;
-    await ready();
-    await overwrite(target, content);
-  }});
+    try {
+      await replace(target, content, existing, ready);
+    } catch (error) {
+      if (!existing || !NOT_REPLACEABLE.has(codeOf(error))) throw error;
+      await ready();
+      await overwrite(target, content);
+    }
+  });
 }
 
 /**
@@ -56,15 +57,16 @@ export async function replaceFile(file: string, content: string | Uint8Array, be
 export async function createFile(file: string, content: string | Uint8Array): Promise<void> {
   const temporary = temporaryIn(path.dirname(file));
   await uninterrupted(async () => {
-  try {
-    await writeFile(temporary, content, { flag: 'wx' });
-    await link(temporary, file);
-  } catch (error) {
-    if (!WITHOUT_LINKS.has(codeOf(error))) throw error;
-    await createInPlace(file, content);
-  } finally {
-    await rm(temporary, { force: true }).catch(() => undefined);
-  }});
+    try {
+      await writeFile(temporary, content, { flag: 'wx' });
+      await link(temporary, file);
+    } catch (error) {
+      if (!WITHOUT_LINKS.has(codeOf(error))) throw error;
+      await createInPlace(file, content);
+    } finally {
+      await rm(temporary, { force: true }).catch(() => undefined);
+    }
+  });
 }
 
 /** Errors of file systems without hard links. On Windows, exFAT gives `EISDIR`. */

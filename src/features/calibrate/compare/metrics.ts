@@ -10,6 +10,8 @@ import type { Observation } from '../levels.js';
 import { WITH_FAILURES, type MeasuredLevel } from '../match/loads.js';
 import type { Pair } from './drift.js';
 import { errorBudget, type Objective } from './objectives.js';
+import type { Budget } from '../../../base/budget.js';
+import { charged } from '../../../base/charged.js';
 
 export interface LevelCase extends MeasuredLevel {
   /** The design as it ran: with the settings and the replicas of the level. */
@@ -36,6 +38,7 @@ const MAX_ERROR = 0.5;
 export async function metricPairs(
   cases: readonly LevelCase[],
   objectives: readonly Objective[],
+  events: Budget,
   pause: (ratio: number) => Promise<void>,
 ): Promise<MetricPair[]> {
   const pairs: MetricPair[] = [];
@@ -43,7 +46,8 @@ export async function metricPairs(
     await pause(index / cases.length);
     const solved = predict(each.architecture, each.level);
     const doubtful = solved.filter(isDoubtful).map(({ observation }) => observation);
-    const simulated = doubtful.length > 0 ? simulate(each, doubtful, Math.max(EVENTS.each, EVENTS.all / cases.length)) : null;
+    const share = Math.min(events.events / cases.length, Math.max(EVENTS.each, EVENTS.all / cases.length));
+    const simulated = doubtful.length > 0 ? charged(events, share, (most) => simulate(each, doubtful, most)) : null;
     for (const prediction of solved) {
       const { observation } = prediction;
       const run = isDoubtful(prediction) ? simulated?.(observation) : undefined;

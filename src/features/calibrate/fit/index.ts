@@ -16,6 +16,7 @@ import { scoreOf } from './score.js';
 import { Search, type SearchContext, type Selection } from './search.js';
 import { sharedTime } from './shared-times.js';
 import { farEnd, fittedDesign, fittedValue, inseparableOf, spreadsOf, withCeilings, type Spread } from './values.js';
+import { Budget } from '../../../base/budget.js';
 
 export { atLevel, casesOf, predict, type Case, type Prediction } from './predict.js';
 export type { Difference, Fit, FitAssignment, FittedValue } from './result.js';
@@ -24,6 +25,8 @@ export { fitSentences } from './text.js';
 export interface FitOptions {
   /** False for a property that the edits cannot change, such as one in an imported file. By default, for those of parts of composites. */
   readonly canEdit?: (component: Component, property: string) => boolean;
+  /** Pays for the simulations. A level without one keeps the wide margin of the solver. */
+  readonly budget?: Budget;
 }
 
 /** The solves after which a search takes no further value, times the components of the design. */
@@ -40,7 +43,7 @@ const NOTICEABLE = 1.03;
 const EXCLUDED = 8;
 
 export function fit(architecture: Architecture, cases: readonly Case[], options: FitOptions = {}): Fit {
-  const { canEdit = ({ parent }: Component): boolean => parent === null } = options;
+  const { budget = new Budget(Infinity), canEdit = ({ parent }: Component): boolean => parent === null } = options;
   const measured = modelsOf(cases);
   const candidates = candidatesOf(architecture, [...new Set(cases.map((each) => each.architecture))], canEdit);
   const loads = countLoads(withLatencies(measured));
@@ -48,17 +51,17 @@ export function fit(architecture: Architecture, cases: readonly Case[], options:
   const nothing = { ...remarks, values: [], assignments: [], inseparable: [], loads, test: null, architecture };
   if (measured.length === 0 || candidates.length === 0) return { ...nothing, outcome: 'no_data' };
 
-  const first = attempt(architecture, cases, candidates, measured);
+  const first = attempt(architecture, cases, candidates, budget, measured);
   const excess = excessFailures(first.differences);
   const failures = failuresOf(excess);
   // Failures of unknown work are fitted as served and as unserved. The fit with fewer changes leads, and the other widens its intervals.
   const [best = first, ...others] = (failures ? (failures.areFast ? [false] : [true, false]) : [])
-    .map((areServed) => attempt(architecture, withoutFailures(cases, excess, areServed), candidates))
+    .map((areServed) => attempt(architecture, withoutFailures(cases, excess, areServed), candidates, budget))
     .sort((a, b) => Number(b.explains) - Number(a.explains) || a.selection.point.size - b.selection.point.size);
   const { models, selection, differences, test } = best;
   const { point } = selection;
   const doubts = [...new Set(differences.flatMap(({ doubt }) => (doubt ? doubtText(doubt) : [])))];
-  const separate = separateQueues(architecture, best, candidates);
+  const separate = separateQueues(architecture, best, candidates, budget);
   const common = { ...nothing, differences, doubts, failures, unbalanced: separate?.ids ?? [] };
   if (!best.explains) return { ...common, outcome: 'unexplained', sharedTime: sharedTime(architecture, differences, candidates) };
   if (point.size === 0) return { ...common, outcome: 'agrees' };
@@ -89,17 +92,23 @@ interface Attempt extends Pick<Fit, 'test' | 'differences'> {
 }
 
 /** Chooses the values for some levels, and tests them on the highest. */
-function attempt(architecture: Architecture, cases: readonly Case[], candidates: readonly Candidate[], all = modelsOf(cases)): Attempt {
+function attempt(
+  architecture: Architecture,
+  cases: readonly Case[],
+  candidates: readonly Candidate[],
+  budget: Budget,
+  all = modelsOf(cases),
+): Attempt {
   const models = spread(all);
   const effort = EFFORT / Math.max(10, architecture.components.length);
   const context: SearchContext = { candidates, runnersUp: new Map() };
-  const search = (levels: readonly LevelModel[], start: Point): Selection => selectionFor(levels, context, start, effort);
+  const search = (levels: readonly LevelModel[], start: Point): Selection => selectionFor(levels, context, start, effort, budget);
   // The test level has no influence on its own prediction, not even on the choice of the values.
   const highest = withLatencies(models).at(-1);
   const hidden = withLatencies(models).filter((model) => highest && isSameLoad(model, highest));
   const lower = models.filter((model) => !hidden.includes(model));
   const trained = hidden.length < withLatencies(models).length ? search(lower, new Map()).point : null;
-  if (trained) highest?.correctAt(trained, EVENTS / models.length);
+  if (trained) highest?.correctAt(trained, EVENTS / models.length, budget);
   const tested = highest && trained ? differencesAt([highest], trained).filter(isDecisive) : [];
   const test = highest && trained ? { level: highest.level, differences: tested, passed: tested.every((each) => isWithin(each)) } : null;
   const explains = ({ point: found }: Selection): boolean => isExplanation(differencesAt(all, found));
@@ -118,6 +127,7 @@ function separateQueues(
   architecture: Architecture,
   shared: Attempt,
   candidates: readonly Candidate[],
+  budget: Budget,
 ): (Attempt & { ids: string[] }) | null {
   const { point } = shared.selection;
   const ids = [...new Set(shared.cases.flatMap((each) => unbalanced(each.architecture)))].filter((id) =>
@@ -135,13 +145,14 @@ function separateQueues(
     architecture,
     shared.cases.map((each) => ({ ...each, separate: ids })),
     candidates,
+    budget,
   );
   const score = ({ models, selection }: Attempt): number => scoreOf(new Objective(models, selection.point), selection.point);
   return found.explains && (!shared.explains || score(found) < score(shared) + EXCLUDED) ? { ...found, ids } : null;
 }
 
 /** Searches with the solver, and again after each correction by the simulator, until the values stay. */
-function selectionFor(models: readonly LevelModel[], context: SearchContext, start: Point, effort: number): Selection {
+function selectionFor(models: readonly LevelModel[], context: SearchContext, start: Point, effort: number, budget: Budget): Selection {
   const solves = (): number => models.reduce((sum, model) => sum + model.solves, 0);
   const limit = solves() + effort;
   let selection = new Search(models, context, start, () => solves() > limit).run();
@@ -149,7 +160,7 @@ function selectionFor(models: readonly LevelModel[], context: SearchContext, sta
     const { point } = selection;
     const rough = models.filter((model) => model.isRoughAt(point)).length;
     if (rough === 0 && !models.some(({ isCorrected }) => isCorrected)) break;
-    for (const model of models) model.correctAt(point, EVENTS / Math.max(2, rough));
+    for (const model of models) model.correctAt(point, EVENTS / Math.max(2, rough), budget);
     selection = new Search(models, context, point, () => solves() > limit).run();
     const all = [...point.keys(), ...selection.point.keys()];
     const { point: next } = selection;

@@ -8,6 +8,8 @@ import { propertyOf, type Candidate } from './candidates.js';
 import { corrected, correctionsOf, isRough, type Correction } from './correction.js';
 import { atLevel, solvedFor, subjectOf, type Case, type Prediction, type Solved } from './predict.js';
 import { deviationOf, distanceOf, isLatency, steadyObservations } from './residuals.js';
+import type { Budget } from '../../../base/budget.js';
+import { charged } from '../../../base/charged.js';
 
 /** The logarithms of the values that differ from the design. */
 export type Point = ReadonlyMap<Candidate, number>;
@@ -97,10 +99,13 @@ export class LevelModel {
   }
 
   /** Replaces the corrections by those at a point. */
-  correctAt(point: Point, events: number): void {
-    this.corrections = this.isRoughAt(point)
-      ? correctionsOf(withValues(this.design, valuesAt(point)), this.at(point).predictions, events, this.separate)
-      : [];
+  correctAt(point: Point, most: number, budget: Budget): void {
+    this.corrections = [];
+    if (!this.isRoughAt(point)) return;
+    if (budget.left < most) budget.leftOut.push('correction');
+    this.corrections = charged(budget, most, (events) =>
+      correctionsOf(withValues(this.design, valuesAt(point)), this.at(point).predictions, events, this.separate),
+    );
   }
 
   private at(point: Point): { readonly predictions: readonly Prediction[]; readonly overload: number } {

@@ -1,13 +1,11 @@
 import { compare, type Reviewed } from '../../../api/compare/index.js';
-import type { Runtime } from '../../../api/runtime.js';
+import { sumBy } from '../../../base/index.js';
 import { commentPicture, isRelevant, readPolicy, reviewsMarkdown, violations, withoutRepetitions } from '../../../features/review/index.js';
 import type { Condition } from '../../../features/review/index.js';
-import { threadCount } from '../../../platform/workers/thread-count.js';
 import { CommandError, EXIT, type Host } from '../host.js';
-import { interruptible } from '../long-run.js';
 import { simulationMode } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
-import { simulated, simulationPool } from '../simulation-pool.js';
+import { withRuntime } from '../simulation-pool.js';
 import type { FileChange } from './changes.js';
 
 export interface ReviewSettings {
@@ -29,32 +27,17 @@ export function policyOf({ failOn }: ReviewSettings): readonly Condition[] {
 }
 
 /** Reviews the changes, with their scenarios on request. */
-export async function reviewAll(
-  changes: readonly FileChange[],
-  settings: ReviewSettings,
-  host: Host,
-  terminal: Terminal,
-): Promise<Reviewed[]> {
+export function reviewAll(changes: readonly FileChange[], settings: ReviewSettings, host: Host, terminal: Terminal): Promise<Reviewed[]> {
   const { simulate: scenarios, seed, replications } = settings;
   const options = { simulate: simulationMode(settings), scenarios, weaknesses: scenarios && settings.search, seed, replications };
-  const pool = simulationPool();
-  const runtime: Runtime = {
-    onProgress: terminal.progress,
-    threadsFor: threadCount,
-    // Outside of a simulation, Ctrl-C has no listener and ends the program at once.
-    simulate: (job, onProgress) =>
-      interruptible(host, terminal, async ({ signal }) =>
-        simulated(await pool.run(job, onProgress, signal), job.settings.scenario ?? job.architecture.name),
-      ),
-  };
-  try {
+  return withRuntime(host, terminal, async (runtime) => {
     const all: Reviewed[] = [];
-    for (const { before, after, ...names } of changes) all.push(await compare(before, after, { ...names, ...options }, runtime));
+    for (const { before, after, ...names } of changes) {
+      const budget = runtime.budget && Math.max(0, runtime.budget - sumBy(all, ({ spent }) => spent));
+      all.push(await compare(before, after, { ...names, ...options }, { ...runtime, budget }));
+    }
     return withoutRepetitions(all);
-  } finally {
-    terminal.progress(null);
-    pool.dispose();
-  }
+  });
 }
 
 export function commentOf(all: readonly Reviewed[]): string {

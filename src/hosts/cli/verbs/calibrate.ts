@@ -61,7 +61,11 @@ export async function calibrateDesign(
       return read;
     };
     const settings = { ...options, measurements, fits: !check, isLoadTest: options.loadTest, today: host.today };
-    return calibrate(sourceOf(input, host.variant), diskFor(input.path, host), settings, { ...run, onProgress: terminal.progress });
+    return calibrate(sourceOf(input, host.variant), diskFor(input.path, host), settings, {
+      ...run,
+      budget: host.budget,
+      onProgress: terminal.progress,
+    });
   });
   if (options.format === 'json') terminal.raw(jsonText({ version: CALIBRATION_VERSION, ...calibration }));
   else terminal.lines(calibrationText(calibration, options.details === true, terminal));

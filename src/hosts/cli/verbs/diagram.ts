@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { draw, NoDeployment } from '../../../api/draw/diagram.js';
 import { TooLarge } from '../../../api/refusal.js';
-import { elkInProcess } from '../../../features/diagram/layout/elk-in-process.js';
 import { FORMATS, isFormat, isLaidOut } from '../../../features/diagram/index.js';
 import { variantOf } from '../../../model/index.js';
 import { contentsText } from '../../../model/shared-files.js';
@@ -14,6 +13,7 @@ import type { DiagramOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { png } from '../png.js';
 import { save } from '../save.js';
+import { LAYOUT_ENGINE } from '../layout-engine.js';
 
 /** `spandrel diagram FILE -o x.svg`: writes the diagram to a file. */
 export async function diagram(file: string, options: DiagramOptions, host: Host, terminal: Terminal): Promise<number> {
@@ -31,7 +31,7 @@ export async function diagram(file: string, options: DiagramOptions, host: Host,
   const { architecture, input } = design;
   for (const scenario of options.run ?? []) requireScenario(file, scenario, architecture);
   const chosen = { ...options, ...(await findingOptions(input, host)), format: textFormat, subject: file };
-  const drawn = await draw(architecture, chosen, elkInProcess()).catch((error: unknown) => {
+  const drawn = await draw(architecture, chosen, LAYOUT_ENGINE).catch((error: unknown) => {
     if (error instanceof NoDeployment) throw new CommandError(`${error.message}, which --level deployment needs`);
     throw error instanceof TooLarge ? new CommandError(`${output} was not written: ${error.message}`) : error;
   });

@@ -11,6 +11,7 @@ import { png } from '../png.js';
 import { save } from '../save.js';
 import type { VariantOptions } from '../variant-options.js';
 import { isDocument, portableLabel, portableName } from '../portable-names.js';
+import { LAYOUT_ENGINE } from '../layout-engine.js';
 
 export interface DiffOptions extends ReviewSettings, VariantOptions {
   readonly format: string;
@@ -87,11 +88,8 @@ async function print(all: readonly Reviewed[], { format, base = '' }: DiffOption
 }
 
 async function svgOf(graph: DiagramGraph, options: Pick<DiffOptions, 'theme'> = {}): Promise<string> {
-  const [{ drawChange }, { elkInProcess }] = await Promise.all([
-    import('../../../api/draw/change.js'),
-    import('../../../features/diagram/layout/elk-in-process.js'),
-  ]);
-  return drawChange(graph, options, elkInProcess());
+  const { drawChange } = await import('../../../api/draw/change.js');
+  return drawChange(graph, options, LAYOUT_ENGINE);
 }
 
 async function savePicture(graph: DiagramGraph | null, file: string, options: DiffOptions, host: Host, terminal: Terminal): Promise<void> {

@@ -2,12 +2,10 @@
 import type { Disk } from '../../../../language/index.js';
 import { alertAbout, compare, versionOf } from '../../../api/compare/index.js';
 import { openOldVersion } from '../../../api/open.js';
-import { verdictKey, type SimulationMode } from '../../../analysis/index.js';
 import { configurationOf } from '../../../features/checks/index.js';
 import { loadOldVersion, type OldVersion } from '../../../platform/files/unread-files.js';
 import { contentHash } from '../../../base/index.js';
-import { removePrototypes, type Architecture } from '../../../model/index.js';
-import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import { removePrototypes } from '../../../model/index.js';
 import { textOf } from '../../../features/report/text.js';
 import { sectionsOf, summaryOf, UNREADABLE } from '../../../features/review/index.js';
 import type { ComparisonAnswer, ComparisonJob } from './comparisons.js';
@@ -33,7 +31,7 @@ export async function runComparison(job: ComparisonJob, files: ComparisonFiles):
     const { severities } = await configurationOf(job.uri, async (uri) => disk.read(uri));
     const [before, after] = [old && versionOf(old, severities), versionOf({ architecture, findings: [] }, severities)];
     const options = { file: fileName(job.uri), label: fileName, simulate: job.simulate ? 'undecided' : 'never' } as const;
-    const { review, ...compared } = await compare(before, after, options, { cached: cachedVerdicts });
+    const { review, ...compared } = await compare(before, after, options);
     const graph = compared.graph(job.view);
     if (!graph) return { error: 'The designs cannot be compared.' };
     const sections = sectionsOf(review);
@@ -47,19 +45,6 @@ export async function runComparison(job: ComparisonJob, files: ComparisonFiles):
     if (!(error instanceof Unavailable)) throw error;
     return job.wanted === 'alert' ? { alert: UNREADABLE } : { error: error.message };
   }
-}
-
-/** The verdicts of the last designs, the most recent last. The old design stays the same while the user types. */
-const lastVerdicts = new Map<string, Results>();
-const CACHED_VERDICTS = 4;
-
-async function cachedVerdicts(architecture: Architecture, simulate: SimulationMode, judge: () => Promise<Results>): Promise<Results> {
-  const key = simulate + verdictKey(architecture, null);
-  const results = lastVerdicts.get(key) ?? (await judge());
-  lastVerdicts.delete(key);
-  lastVerdicts.set(key, results);
-  for (const old of [...lastVerdicts.keys()].slice(0, -CACHED_VERDICTS)) lastVerdicts.delete(old);
-  return results;
 }
 
 function fileName(uri: string): string {
