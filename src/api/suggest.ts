@@ -64,8 +64,9 @@ async function withStages<Answer>(
   { budget }: Runtime,
   search: (disk: Disk, onFound: Options['onFound']) => Promise<Answer>,
 ): Promise<Answer> {
+  const inputs = [{ ...options, onFound: null, onJudging: null, onProgress: null }, budget];
   const shown: [Suggestion, Stage][] = [];
-  const { answer, stages } = await storedForText(name, source, disk, [options, budget], async (files) => ({
+  const { answer, stages } = await storedForText(name, source, disk, inputs, async (files) => ({
     answer: await search(files, (...stage) => {
       shown.push(stage);
       options.onFound?.(...stage);

@@ -72,7 +72,7 @@ test('completes the current file, and starts no other', () => {
 
 test('waits for a slow write after long work, also when npm repeats the signal', () => {
   const script = 'at(files, "open", /\\.tmp wx/, () => { interrupt(); interrupt(); compute(600); interrupt(); });';
-  const { cwd, err } = interrupted('sweep a.arch --vary a.replicas=1,2 -o b.csv', script);
+  const { cwd, err } = interrupted('sweep a.arch --vary a.replicas=1,2 --format csv -o b.csv', script);
   expect(readFileSync(path.join(cwd, 'b.csv'), 'utf8').trim().split('\n')).toHaveLength(3);
   expect(err).not.toContain('nothing was written');
 });
