@@ -6,7 +6,10 @@ import { errorMeasurements, planOf, Simulation, startSimulation } from '../queue
 import { resultsOf } from './metrics/results-of.js';
 import { prepareRun, resultsOfRun, simulateArchitecture, type SimulationSettings } from './simulate.js';
 
-export type PreparedRun = NonNullable<ReturnType<typeof prepareRun>>;
+/** A plan is generous: a run without retries takes 60 to 75% of its events. */
+export const FEWEST_OF_PLAN = 0.75;
+
+type PreparedRun = NonNullable<ReturnType<typeof prepareRun>>;
 
 /** The result of `simulateArchitecture`, unless the run takes more than `events`. One that is planned to do so is not started. */
 export function simulateWithin(
@@ -18,10 +21,13 @@ export function simulateWithin(
   const run = prepareRun(architecture, settings);
   if (!run) return simulateArchitecture(architecture, settings);
   const plan = planOf(run.compiled.network, run.experiment, run.options);
-  return typeof plan === 'string' || plan.events > events ? withoutResult(run) : runWithin(run, settings, events, onProgress);
+  return typeof plan === 'string' || FEWEST_OF_PLAN * plan.events > events
+    ? withoutResult(run)
+    : runWithin(run, settings, events, onProgress);
 }
 
 export function runWithin(run: PreparedRun, settings: SimulationSettings, events: number, onProgress?: (ratio: number) => void): Results {
+  if (events <= 0) return withoutResult(run);
   const simulation = startSimulation(run.compiled.network, run.experiment, run.options);
   if (!(simulation instanceof Simulation)) return withoutResult(run, simulation.error);
   while (!simulation.advance(simulation.batch)) {

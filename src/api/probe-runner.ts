@@ -1,17 +1,18 @@
 import type { Runner } from '../features/weaknesses/prober.js';
 import type { Architecture } from '../model/index.js';
 import { DEFAULT_SEED } from './defaults.js';
-import { runJob, type Runtime } from './runtime.js';
+import { reportScheduler } from './report-budget.js';
+import type { Runtime } from './runtime.js';
 
-/** Runs the probes of a search for weaknesses in the threads of a host. */
-export function probeRunner(design: Architecture, seed: number | undefined, runtime: Runtime): Runner {
+/** Runs the probes of a search for weaknesses in the threads of a host. `spent` are the events that the request has taken before. */
+export function probeRunner(design: Architecture, seed: number | undefined, runtime: Runtime, spent = 0): Runner {
+  const scheduler = reportScheduler(design, runtime, spent);
   return {
-    atOnce: runtime.threadsFor?.(design) ?? 1,
-    simulate: async (architecture, scenario, replications, records) => {
-      await runtime.pause?.();
+    budget: scheduler.budget,
+    simulate: ({ architecture, scenario, events, probe }, share) => {
       // A confirmation is independent of the screening, and has the random numbers of `simulate`.
-      const settings = { scenario, replications, records, seed: (seed ?? DEFAULT_SEED) - (replications > 1 ? 0 : 1) };
-      return runJob(runtime, { architecture, settings, threads: 1, judges: 'probe' });
+      const settings = { scenario, ...probe, explains: false, seed: (seed ?? DEFAULT_SEED) - (probe?.replications === 1 ? 1 : 0) };
+      return scheduler.run({ architecture, settings, events, threads: 1, judges: probe ? 'probe' : 'design' }, share);
     },
   };
 }

@@ -28,8 +28,9 @@ export class Scheduler {
   async run(job: SimulationJob, share = this.budget, step?: string): Promise<Results> {
     const events = Math.min(job.events ?? Infinity, share.left);
     await this.runtime.pause?.();
-    const { spent, ...results } = await runJob(this.runtime, events < Infinity ? { ...job, events } : job, step);
+    const { spent, setups = [], ...results } = await runJob(this.runtime, events < Infinity ? { ...job, events } : job, step);
     share.spend(spent ?? results.run?.events ?? 0);
+    for (const [key, shared] of setups) share.spendOnce(key, shared);
     return results;
   }
 

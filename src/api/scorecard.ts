@@ -1,43 +1,72 @@
+// A stored answer loads neither the scorecard nor the simulator.
+import type { Budget } from '../base/budget.js';
 import type { Results, StrategyFigures } from '../catalogue/contracts/metrics/results.js';
-import { scorecardOf, type Scorecard } from '../features/scorecard/index.js';
+import type { Scorecard } from '../features/scorecard/card.js';
 import type { Simulate } from '../features/scorecard/runs.js';
-import { measureStrategies } from '../features/scorecard/strategies.js';
+import type { Architecture } from '../model/index.js';
 import { DEFAULT_SEED } from './defaults.js';
-import { runJob, type Runtime } from './runtime.js';
+import type { Runtime } from './runtime.js';
 import type { Solved } from './solve.js';
+import { storedAnswer } from './stored.js';
 
 interface ScorecardOptions {
   readonly seed?: number | undefined;
+  /** Called with the scorecard so far after each trial, and with the progress from 0 to 1. A stored answer has no such steps. */
+  readonly onPartial?: ((card: Scorecard, ratio: number) => void) | undefined;
 }
 
-/** Rates a design. Its `expectations` are the verdicts of `solve`. */
+/** The scorecard before any simulation. It has the results of formulas and checks, and no good grade. */
+export function solvedScorecard({ architecture, results, findings }: Solved): Promise<Scorecard> {
+  return storedAnswer('solved scorecard', [architecture], findings, async () => {
+    const { solvedScorecardOf } = await import('../features/scorecard/index.js');
+    return solvedScorecardOf({ architecture, solved: results, findings });
+  });
+}
+
+/** Rates a design. Its `expectations` are the verdicts of `solve`, with any budget. */
 export function scorecard(
   { architecture, results, findings }: Solved,
-  options: ScorecardOptions = {},
+  { seed = DEFAULT_SEED, onPartial }: ScorecardOptions = {},
   runtime: Runtime = {},
 ): Promise<Scorecard> {
-  const onProgress = (ratio: number): void => runtime.onProgress?.(`measuring ${architecture.name}`, ratio);
-  onProgress(0);
-  const atOnce = runtime.threadsFor?.(architecture) ?? 1;
-  return scorecardOf({ architecture, solved: results, findings, simulate: simulatorOf(options, runtime), atOnce, onProgress });
+  return storedAnswer('scorecard', [architecture], { findings, seed, budget: runtime.budget }, async () => {
+    const onProgress = (ratio: number): void => runtime.onProgress?.(`measuring ${architecture.name}`, ratio);
+    onProgress(0);
+    const { scorecardOf } = await import('../features/scorecard/index.js');
+    return scorecardOf({
+      architecture,
+      solved: results,
+      findings,
+      ...(await simulatorOf(architecture, seed, runtime)),
+      onProgress,
+      onPartial,
+    });
+  });
 }
 
 /** The recovery strategies of every plan after the loss of its region: in one of `runs`, or else in the trial of the scorecard. */
-export function recoveryStrategies(
+export async function recoveryStrategies(
   { architecture, results }: Pick<Solved, 'architecture' | 'results'>,
-  { runs = [], ...options }: ScorecardOptions & { readonly runs?: readonly Results[] } = {},
+  { runs = [], seed = DEFAULT_SEED }: Pick<ScorecardOptions, 'seed'> & { readonly runs?: readonly Results[] } = {},
   runtime: Runtime = {},
 ): Promise<readonly StrategyFigures[]> {
-  return measureStrategies(architecture, results, runs, simulatorOf(options, runtime, 'simulating the loss of a region'));
+  const { measureStrategies } = await import('../features/scorecard/strategies.js');
+  const { simulate, budget } = await simulatorOf(architecture, seed, runtime, 'simulating the loss of a region');
+  return measureStrategies(architecture, results, runs, simulate, budget);
 }
 
-function simulatorOf({ seed = DEFAULT_SEED }: ScorecardOptions, runtime: Runtime, step?: string): Simulate {
-  return async ({ architecture, judges, ...settings }) => {
-    await runtime.pause?.();
-    return runJob(
-      runtime,
-      { architecture, settings: { ...settings, seed, explains: judges === 'design' }, threads: 1, ...(judges && { judges }) },
+async function simulatorOf(
+  design: Architecture,
+  seed: number,
+  runtime: Runtime,
+  step?: string,
+): Promise<{ simulate: Simulate; budget: Budget }> {
+  const scheduler = (await import('./report-budget.js')).reportScheduler(design, runtime);
+  const simulate: Simulate = ({ architecture, judges, events = Infinity, ...settings }, share) =>
+    scheduler.run(
+      { architecture, settings: { explains: false, ...settings, seed }, threads: 1, events, ...(judges && { judges }) },
+      share,
       step,
     );
-  };
+  return { simulate, budget: scheduler.budget };
 }

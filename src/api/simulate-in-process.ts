@@ -1,5 +1,4 @@
 import { simulateProbe } from '../analysis/trials/probe.js';
-import { simulateTrial } from '../analysis/trials/simulate.js';
 import { simulateArchitecture, type OnProgress, type SimulationSettings } from '../analysis/simulate.js';
 import { simulateUntilCertain } from '../analysis/verdict/until-certain.js';
 import { VERDICT_EVENTS } from '../analysis/verdict/index.js';
@@ -18,20 +17,26 @@ export function simulateInProcess(architecture: Architecture, settings: Partial<
 
 /** Runs the job of a worker thread in the caller's thread. */
 export function simulateJob(job: SimulationJob, onProgress: OnProgress): JobResults {
+  if (job.events === undefined) return resultsOfJob(job, onProgress);
   const before = work.charged;
-  const results = resultsOfJob(job, onProgress);
-  return job.events === undefined ? results : { ...results, spent: work.charged - before };
+  const setups = (work.setups = new Map<string, number>());
+  try {
+    return { ...resultsOfJob(job, onProgress), spent: work.charged - before, setups };
+  } finally {
+    work.setups = null;
+  }
 }
 
 function resultsOfJob({ architecture, settings, untilCertain, judges, events = Infinity }: SimulationJob, onProgress: OnProgress): Results {
   const onRatio = (ratio: number): void => {
     onProgress(ratio, () => []);
   };
-  const { scenario, seed, explains = true } = settings;
+  const { scenario, seed, explains = true, records = false } = settings;
   if (judges === 'design')
     return verdicts(architecture, { scenario, seed, explains, events: Math.min(events, VERDICT_EVENTS), onProgress: onRatio });
-  if (judges === 'trial') return simulateTrial(architecture, settings, onRatio);
-  if (judges === 'probe') return simulateProbe(architecture, settings);
+  if (judges === 'trial')
+    return verdicts(architecture, { simulate: 'all', scenario, seed, explains, records, events, onProgress: onRatio });
+  if (judges === 'probe') return simulateProbe(architecture, settings, events);
   if (untilCertain) return simulateUntilCertain(architecture, settings, onProgress, events);
   return events < Infinity
     ? simulateWithin(architecture, settings, events, onRatio)

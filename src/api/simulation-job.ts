@@ -21,5 +21,5 @@ export interface SimulationJob {
   readonly events?: number;
 }
 
-/** A job with a limit reports the events that it took, those from the store included. */
-export type JobResults = Results & { readonly spent?: number };
+/** A job with a limit reports the events that it took, those from the store included, and the work that equal runs share. */
+export type JobResults = Results & { readonly spent?: number; readonly setups?: ReadonlyMap<string, number> };

@@ -1,43 +1,23 @@
 import type { Disk, Source } from '../../language/index.js';
-import { withRemedies } from '../features/remedies/index.js';
-import { reportOf } from '../features/weaknesses/report.js';
-import { searchWeaknesses, type Search, type SearchOptions } from '../features/weaknesses/search.js';
 import type { WeaknessReport } from '../features/weaknesses/weakness.js';
-import { withEditable } from './editable.js';
-import { probeRunner } from './probe-runner.js';
+import type { Architecture } from '../model/index.js';
+import { DEFAULT_SEED } from './defaults.js';
+import { open } from './open.js';
 import type { Runtime } from './runtime.js';
-import { solve } from './solve.js';
+import type { WeaknessOptions } from './search-weaknesses.js';
+import { storedAnswer } from './stored.js';
 
-interface WeaknessOptions {
-  readonly seed?: number | undefined;
-  /** The budget of the search. */
-  readonly events?: number | undefined;
-  /** Called with each new state of the list, and with the progress from 0 to 1. */
-  readonly onFound?: (report: WeaknessReport, ratio: number) => void;
+interface Options extends WeaknessOptions {
+  /** The design of the source, when the caller has opened it. */
+  readonly architecture?: Architecture;
 }
 
-/** Share of the progress before the remedies. */
-const SEARCHING = 0.7;
-
 /** Searches a design for the causes of outages, and tries remedies for the worst ones. Refuses a text with errors. */
-export function weaknesses(
-  source: Source,
-  disk: Disk,
-  { seed, events, onFound }: WeaknessOptions = {},
-  runtime: Runtime = {},
-): Promise<WeaknessReport> {
-  return withEditable(source, disk, async (text) => {
-    const { architecture, results } = solve(text.architecture);
-    const optionsOf = (step: string, from: number, until: number): SearchOptions => ({
-      ...probeRunner(architecture, seed, runtime),
-      events,
-      onProgress: (state: Search, done: number): void => {
-        const ratio = from + done * (until - from);
-        runtime.onProgress?.(step, ratio, `${state.entries.length} found`);
-        onFound?.(reportOf(state), ratio);
-      },
-    });
-    const search = await searchWeaknesses({ architecture, results }, optionsOf('searching for weaknesses', 0, SEARCHING));
-    return reportOf(await withRemedies(search, text, optionsOf('trying remedies', SEARCHING, 1)));
-  });
+export async function weaknesses(source: Source, disk: Disk, options: Options = {}, runtime: Runtime = {}): Promise<WeaknessReport> {
+  const { seed = DEFAULT_SEED, spent = 0 } = options;
+  const architecture = options.architecture ?? (await open(source, disk)).architecture;
+  const search = async (): Promise<WeaknessReport> =>
+    (await import('./search-weaknesses.js')).searchWithRemedies(source, disk, options, runtime);
+  // A remedy is an edit of the text, so its layout counts.
+  return architecture ? storedAnswer('weaknesses', [architecture], { source, seed, spent, budget: runtime.budget }, search) : search();
 }

@@ -21,13 +21,16 @@ export class Budget {
   spent = 0;
   /** The tasks of `share` that were not started, or stayed open. */
   readonly leftOut: string[] = [];
+  private readonly paid: Set<string>;
 
   constructor(
     readonly events: number,
     /** The most simultaneous tasks. No result depends on it. */
     readonly atOnce = 1,
     private readonly whole?: Budget,
-  ) {}
+  ) {
+    this.paid = new Set(whole?.paid);
+  }
 
   get left(): number {
     return Math.max(0, this.events - this.spent);
@@ -37,6 +40,13 @@ export class Budget {
     // A sum of whole numbers does not depend on their order.
     this.spent += Math.ceil(events);
     this.whole?.spend(events);
+  }
+
+  /** Pays for work that later runs share, such as the content of a large cache. */
+  spendOnce(key: string, events: number): void {
+    if (!this.paid.has(key)) this.spent += Math.ceil(events);
+    this.paid.add(key);
+    this.whole?.spendOnce(key, events);
   }
 
   /** A budget for some of the work. This one pays what the part spends, and keeps the rest. */
@@ -49,7 +59,13 @@ export class Budget {
    * they do not spend goes to the next round. Returns the last value of each task, and null for one that was not started.
    */
   async share<Value>(tasks: readonly Task<Value>[], onValue?: (value: Value, index: number) => void): Promise<(Value | null)[]> {
-    const states = tasks.map((task, index) => ({ task, index, least: task.least ?? 0, isOpen: true, value: null as Value | null }));
+    const states = tasks.map((task, index) => ({
+      task,
+      index,
+      least: Math.ceil(task.least ?? 0),
+      isOpen: true,
+      value: null as Value | null,
+    }));
     for (;;) {
       const open = states.filter(({ isOpen }) => isOpen);
       const round = affordable(open, this.left);
@@ -65,8 +81,8 @@ export class Budget {
         const needs = state.task.needs?.(value, share) ?? null;
         state.value = value;
         state.isOpen = needs !== null;
-        // The same share would give the same value.
-        state.least = Math.max(needs ?? 0, share.events + 1);
+        // A task that has spent nothing would do the same with the same share.
+        state.least = Math.max(Math.ceil(needs ?? 0), share.spent === 0 && needs !== null && needs <= state.least ? share.events + 1 : 1);
         onValue?.(value, state.index);
       });
     }

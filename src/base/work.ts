@@ -6,4 +6,6 @@ export const work = {
   events: 0,
   /** The events that a budget pays for: simulated or from the store. */
   charged: 0,
+  /** While a job with a limit runs: the work that equal runs share, in events by key. */
+  setups: null as Map<string, number> | null,
 };

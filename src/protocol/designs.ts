@@ -317,6 +317,8 @@ export interface ProgressParams {
   readonly ratio: number;
   /** Current metrics of the flows, for a simulation. */
   readonly flows?: readonly FlowProgress[];
+  /** The rows so far, for a scorecard. */
+  readonly content?: MeasuredReport['content'];
   /** The list so far, for a search of weaknesses. */
   readonly found?: FoundWeaknesses;
   /** The best repairs so far, for a search of repairs. */

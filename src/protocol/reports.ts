@@ -35,7 +35,7 @@ export interface ReportState {
   readonly about: ReportContent['about'];
   /** The file and the time of the measurement: `shop.arch · 17:56`. */
   readonly origin: string;
-  /** Null before the first measurement has ended. */
+  /** Null before the first result. A scorecard has rows while it is measured. */
   readonly content: ReportContent | null;
   /** Progress from 0 to 1 while a measurement runs. */
   readonly ratio: number | null;

@@ -8,6 +8,8 @@ export interface WeaknessesParams {
   /** The hash of the design of the scorecard. Another design is not searched. */
   readonly hash: string;
   readonly seed: number;
+  /** The events that the scorecard has taken from the budget. */
+  readonly spent?: number;
   readonly run: string;
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../src/base/budget.js';
 import { simulateArchitecture, solveArchitecture, verdictsOf } from '../../src/analysis/index.js';
 import { scorecardOf } from '../../src/features/scorecard/index.js';
 import { readResults, runText } from '../../src/features/report/index.js';
@@ -59,7 +60,7 @@ describe('a daily curve', () => {
       solved: solveArchitecture(architecture),
       findings: [],
       simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 })),
-      atOnce: 1,
+      budget: new Budget(Infinity),
     });
     expect(lines[0]?.figures[0]?.figure.value).toBeCloseTo(1.25, 1.5);
     expect(lines[0]?.verdict.sentence).toContain('the peak load');

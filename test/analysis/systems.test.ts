@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../src/base/budget.js';
 import { simulateArchitecture, solveArchitecture } from '../../src/analysis/index.js';
 import { checkArchitecture } from '../../src/features/checks/index.js';
 import { EXPORT_TARGETS, exportArchitecture } from '../../src/features/export/index.js';
@@ -98,7 +99,13 @@ test('the scorecard lists the systems and their owners', async () => {
     'users u { rate: 1/s }  system s { owner: "red"  description: "Sells."  app_server a { cost: $10/mo } }\nu -> a',
   );
   const results = solveArchitecture(architecture);
-  const card = await scorecardOf({ architecture, solved: results, findings: [], atOnce: 1, simulate: () => Promise.resolve(results) });
+  const card = await scorecardOf({
+    architecture,
+    solved: results,
+    findings: [],
+    budget: new Budget(Infinity),
+    simulate: () => Promise.resolve(results),
+  });
   expect(card.documentation?.parts).toEqual([{ subject: 'system', name: 's', description: 'Sells.' }]);
   expect(scorecardText(card, String)).toMatch(/Systems\n.*\n +s +red .* 100% +\$10\/mo\n\nCost by owner\n.*\n +red +\$10\/mo\n/);
 });

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { tryFault, type TrialOutcome } from '../../src/analysis/trials/outcome.js';
-import { simulateTrial } from '../../src/analysis/trials/simulate.js';
+import type { TrialOutcome } from '../../src/analysis/trials/outcome.js';
 import { singleFaults } from '../../src/analysis/trials/single-faults.js';
 import { trialOf, trialText, type Baseline } from '../../src/analysis/trials/trial.js';
 import { strainOf, weaknessOf } from '../../src/analysis/trials/weakness.js';
+import { simulateJob } from '../../src/api/simulate-in-process.js';
 import { solve } from '../../src/api/solve.js';
 import { verdicts } from '../../src/api/verdicts.js';
+import { Budget } from '../../src/base/budget.js';
+import { trialTasks } from '../../src/features/scorecard/trials.js';
 import { contextOf } from '../../src/features/checks/context.js';
 import type { Component } from '../../src/model/index.js';
 import { design } from '../catalogue/kinds/design.js';
@@ -19,9 +21,10 @@ async function tried(text: string, fault: string): Promise<TrialOutcome> {
   const baseline = await baselineOf(text);
   const event = singleFaults(baseline.architecture).find((each) => trialOf(baseline, each, 0).fault === `fail ${fault}`);
   if (!event) throw new Error(`${fault} is not tried`);
-  return tryFault(baseline, event, (architecture, scenario) =>
-    Promise.resolve(simulateTrial(architecture, { scenario, seed: 1 }, () => undefined)),
+  const tasks = trialTasks(baseline, [event], Infinity, (run) =>
+    Promise.resolve(simulateJob({ ...run, settings: { ...run, seed: 1, explains: false } }, () => undefined)),
   );
+  return (await new Budget(Infinity).share(tasks))[0]!;
 }
 
 /** The verdicts that do not hold. */

@@ -1,9 +1,11 @@
 // The search for the highest load that a design carries. A design that carries a load is taken to carry each lower one.
+import { answered } from '../../base/answered.js';
 import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
 import type { Architecture } from '../../model/index.js';
 import { isUtilisation } from '../metrics/simulated.js';
+import { verdictsOf } from '../verdict/index.js';
 import { bottleneckOf, resourcesOf } from './bottleneck.js';
-import { LEAST_LOAD, LoadProbe, type Breach, type ProbeOptions } from './load-probe.js';
+import { LEAST_LOAD, LoadProbe, type Breach, type ProbeOptions, type Probing } from './load-probe.js';
 
 /** The highest load that is tried, as a multiple of the stated one. */
 export const MOST_LOAD = 1024;
@@ -38,30 +40,50 @@ interface LimitOptions extends ProbeOptions {
 
 /** The load at which an expectation starts to fail, a resource is overloaded, or a flow loses requests. */
 export function loadLimitOf(design: Architecture, options: LimitOptions): LoadLimit {
+  return answered(
+    loadLimitInSteps(design, options),
+    ({ architecture, events }) => verdictsOf(architecture, { simulate: 'undecided', events }).expectations,
+  );
+}
+
+/** The same as `loadLimitOf`. The caller runs the simulations. */
+export function* loadLimitInSteps(design: Architecture, options: LimitOptions): Probing<LoadLimit> {
   const probe = new LoadProbe(design, options);
   const events = options.simulates ? PROBE_EVENTS : 0;
   const mayCarry = (load: number): boolean => probe.at(load).isCarried !== false;
-  const [below, above] = boundaryOf(mayCarry, firstGuess(probe), SOLVED);
+  const [below, above] = answered(boundaryOf(firstGuess(probe), SOLVED), mayCarry);
   const ceiling = options.marks?.find((mark) => mark > below && mark < above && !mayCarry(mark)) ?? above;
   const isOpen = options.simulates && [below, above].some((load) => load <= MOST_LOAD && probe.at(load).isOpen);
-  const carries = (load: number): boolean => probe.at(load, events).isCarried === true;
-  const [low, high] = !isOpen && carries(below) ? [below, ceiling] : boundaryOf(carries, below, isOpen ? SIMULATED : SOLVED);
+  const [low, high] =
+    !isOpen && probe.at(below).isCarried === true
+      ? [below, ceiling]
+      : yield* carriedBoundary(probe, events, boundaryOf(below, isOpen ? SIMULATED : SOLVED));
   const unknown = probe.unknown();
   if (high > MOST_LOAD) return { load: null, isLowerBound: false, breach: null, failure: null, unknown };
-  const failing = [high, ceiling, ...(isOpen ? [low * KNOWN] : [])]
-    .filter((load) => load > low && load <= MOST_LOAD)
-    .sort((a, b) => a - b)
-    .find((load) => probe.at(load, events).isCarried === false);
-  const breach = failing === undefined ? null : probe.at(failing, events).breach;
-  const failure = failing !== undefined && breach ? { ...breach, load: failing } : null;
+  const higher = [high, ceiling, ...(isOpen ? [low * KNOWN] : [])].filter((load) => load > low && load <= MOST_LOAD);
+  let breach: Breach | null = null;
+  let failure: LoadLimit['failure'] = null;
+  for (const load of higher.sort((a, b) => a - b)) {
+    const found = yield* probe.simulated(load, events);
+    if (found.isCarried !== false) continue;
+    breach = found.breach;
+    failure = breach && { ...breach, load };
+    break;
+  }
   const isLowerBound = !failure || failure.load > low * KNOWN;
-  return { load: low, isLowerBound, breach: isLowerBound ? probe.at(high, events).breach : breach, failure, unknown };
+  return { load: low, isLowerBound, breach: isLowerBound ? (yield* probe.simulated(high, events)).breach : breach, failure, unknown };
+}
+
+function* carriedBoundary(probe: LoadProbe, events: number, search: ReturnType<typeof boundaryOf>): Probing<[low: number, high: number]> {
+  let step = search.next();
+  while (!step.done) step = search.next((yield* probe.simulated(step.value, events)).isCarried === true);
+  return step.value;
 }
 
 /** The lowest load at which the solver finds a failure, within a factor of `precision`. Infinity without one. It mostly takes two solutions. */
 export function solvedCeiling(design: Architecture, options: ProbeOptions, precision: number): number {
   const probe = new LoadProbe(design, options);
-  return boundaryOf((load) => probe.at(load).isCarried !== false, firstGuess(probe), precision)[1];
+  return answered(boundaryOf(firstGuess(probe), precision), (load) => probe.at(load).isCarried !== false)[1];
 }
 
 /** Just below the load at which the bottleneck is full or an expectation on a utilisation fails, if both grow in proportion. */
@@ -79,13 +101,13 @@ function withinRange(load: number): number {
 
 /**
  * A load that holds, and one at most `precision` times as high that does not, or Infinity. Both lie on one side of the stated load. The
- * steps grow from the guess until they cross the boundary, and a bisection follows.
+ * steps grow from the guess until they cross the boundary, and a bisection follows. It yields each load, and takes whether it holds.
  */
-function boundaryOf(holds: (load: number) => boolean, guess: number, precision: number): [low: number, high: number] {
-  let [low, high] = holds(1) ? [1, Infinity] : [0, 1];
+function* boundaryOf(guess: number, precision: number): Generator<number, [low: number, high: number], boolean> {
+  let [low, high] = (yield 1) ? [1, Infinity] : [0, 1];
   let load = Math.min(high, Math.max(low, guess));
   for (let step = precision; high > low * precision * (1 + 1e-9); step = Math.min(4, step ** 4)) {
-    const isHeld = holds(load);
+    const isHeld = yield load;
     if (isHeld) low = load;
     else high = load;
     if (low === MOST_LOAD) break;

@@ -4,7 +4,6 @@ import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
 import type { ExpectationResult, Figures, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Expectation, Flow } from '../../model/index.js';
 import { hasLastingPeak, hasSuddenPeak, solveArchitecture, solveAtPeak, solveBeforeScaling } from '../solve.js';
-import { verdictsOf } from '../verdict/index.js';
 import { wantsSimulation } from '../verdict/wanted.js';
 import { atLoad } from './at-load.js';
 import { bottleneckOf, overloadsOf, resourcesOf } from './bottleneck.js';
@@ -41,6 +40,15 @@ export interface ProbeOptions {
   readonly signal?: { readonly aborted: boolean };
 }
 
+/** The expectations that formulas do not settle at a load, as a design for `solve`. */
+export interface OpenLoad {
+  readonly architecture: Architecture;
+  readonly events: number;
+}
+
+/** Yields designs, and takes their verdicts. Null keeps those of the solver. */
+export type Probing<Result> = Generator<OpenLoad, Result, readonly ExpectationResult[] | null>;
+
 interface Solution {
   readonly design: Architecture;
   readonly results: Results;
@@ -52,7 +60,8 @@ interface Solution {
 export class LoadProbe {
   readonly stated: Solution;
   private readonly solutions = new Map<number, Solution>();
-  private readonly probes = new Map<string, Probe>();
+  private readonly probes = new Map<number, Probe>();
+  private readonly confirmed = new Map<number, Probe>();
   /** The flows without an expectation on their errors. */
   private readonly flows: readonly Flow[];
 
@@ -65,16 +74,11 @@ export class LoadProbe {
     this.flows = flowsWithoutLimit(design, holding);
   }
 
-  /** `events` is the budget of the simulation. With 0 the solver answers alone. */
-  at(load: number, events = 0): Probe {
+  /** The answer of the solver. */
+  at(load: number): Probe {
     if (this.options.signal?.aborted === true) return { isCarried: null, breach: null, isOpen: false };
-    const key = `${load} ${events}`;
-    let probe = this.probes.get(key);
-    if (!probe)
-      this.probes.set(
-        key,
-        (probe = events > 0 ? this.simulated(load, events) : this.judged(load, this.solutionAt(load).results.expectations)),
-      );
+    let probe = this.probes.get(load);
+    if (!probe) this.probes.set(load, (probe = this.judged(load, this.solutionAt(load).results.expectations)));
     return probe;
   }
 
@@ -104,21 +108,24 @@ export class LoadProbe {
     return low === true || (verdict.passed === false && (low === null || (stated === null && load > 1)));
   }
 
-  private simulated(load: number, events: number): Probe {
+  /** `events` is the limit of the simulation. With 0 the solver answers alone. */
+  *simulated(load: number, events: number): Probing<Probe> {
     const solved = this.at(load);
-    if (!solved.isOpen) return solved;
+    if (!solved.isOpen || events === 0) return solved;
+    const known = this.confirmed.get(load);
+    if (known) return known;
     const { design, results } = this.solutionAt(load);
     const asked = results.expectations.flatMap((each, index) => (this.counts(each, index, load) ? index : []));
-    const only = <T>(all: readonly T[]): T[] => all.filter((_, index) => asked.includes(index));
-    const { signal } = this.options;
-    const { expectations } = verdictsOf(
-      { ...design, expectations: only(design.expectations) },
-      { simulate: 'undecided', events, solved: { ...results, expectations: only(results.expectations) }, ...(signal && { signal }) },
-    );
-    return this.judged(
+    const verdicts = yield {
+      architecture: { ...design, expectations: design.expectations.filter((_, index) => asked.includes(index)) },
+      events,
+    };
+    const probe = this.judged(
       load,
-      results.expectations.map((each, index) => expectations[asked.indexOf(index)] ?? each),
+      results.expectations.map((each, index) => verdicts?.[asked.indexOf(index)] ?? each),
     );
+    this.confirmed.set(load, probe);
+    return probe;
   }
 
   private judged(load: number, verdicts: readonly ExpectationResult[]): Probe {

@@ -1,19 +1,20 @@
 // Runs the trial of a fault, and collects its verdicts.
+import { OVER_BUDGET } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import { NOT_YET, notRun, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { evaluate, holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
-import type { Architecture, Component, Expectation, FaultEvent, Scenario } from '../../model/index.js';
+import type { Component, Expectation, FaultEvent, Scenario } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { overloadsOf, resourcesOf, saturationOf } from '../capacity/index.js';
 import { deliveriesOf } from '../scenarios/consumer-lag.js';
 import { dailyPeakOf } from '../solve.js';
 import { isStoppedBy } from './estimate.js';
 import { longestReaction, reactionOf, scalingDelay, SETTLING } from './reaction.js';
-import { trialOf, withScenario, type Baseline, type Trial } from './trial.js';
+import { trialOf, type Baseline, type Trial } from './trial.js';
 
-/** Calls `simulateTrial`, in any thread. */
-export type TrialRunner = (architecture: Architecture, scenario: string) => Promise<Results>;
+/** Simulates the scenario of a trial, or that of its second, longer run. */
+type TrialRunner = (scenario: Scenario, isLonger: boolean) => Promise<Results>;
 
 export interface TrialVerdict {
   readonly text: string;
@@ -36,12 +37,19 @@ export interface TrialOutcome {
   readonly scales: boolean;
 }
 
+/** The outcome of a fault without a run. */
+export function untried(baseline: Baseline, event: FaultEvent, reason = OVER_BUDGET): TrialOutcome {
+  const trial = trialOf(baseline, event, reactionOf(baseline.architecture, baseline.results, event));
+  const run = notRun(baseline.results, reason);
+  return { event, trial, run, scales: true, ...verdictsIn(run, trial, baseline) };
+}
+
 /** Tries a fault. A design that needs autoscaling, or still has the backlog of the outage, gets a second, longer trial. */
 export async function tryFault(baseline: Baseline, event: FaultEvent, runner: TrialRunner): Promise<TrialOutcome> {
   const seconds = reactionOf(baseline.architecture, baseline.results, event);
   const after = async (reaction: number): Promise<TrialOutcome> => {
     const trial = trialOf(baseline, event, reaction);
-    const run = await runner(withScenario(baseline.architecture, trial.scenario), trial.scenario.name);
+    const run = await runner(trial.scenario, reaction > seconds);
     return { event, trial, run, scales: true, ...verdictsIn(run, trial, baseline) };
   };
   const first = await after(seconds);
@@ -126,6 +134,8 @@ function mustRecover(flow: string, expectations: readonly Expectation[], { archi
 
 /** The reason why the metrics of a run prove nothing. Null for a complete run. */
 export function problemOf(run: Results): string | null {
+  if (run.error === OVER_BUDGET) return 'the budget has left out the run';
+  if (run.error === NOT_YET) return 'the run has not ended yet';
   const gap = runGapOf(run);
   if (!gap) return omissionsFor(null, run)[0] ?? null;
   return gap.cause === 'aborted' ? 'the run was aborted, because too much work had accumulated' : 'the run could not be simulated';

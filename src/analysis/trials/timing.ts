@@ -13,9 +13,6 @@ export interface Timing {
   readonly duration: number;
 }
 
-/** Events after which a probe ends without a result. */
-export const PROBE_EVENTS = 16_000_000;
-
 /** Shortest and longest measurement. */
 const SECONDS = { least: 3, most: 300 };
 /** Responses of the rarest flow in a replication: before the fault, which shows the normal service, and after the reaction. */

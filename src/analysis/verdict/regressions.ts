@@ -1,6 +1,7 @@
 // The expectations that an edit breaks. An expectation whose own text changes is not compared.
+import { answered } from '../../base/answered.js';
 import type { Architecture } from '../../model/index.js';
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { verdictsOf } from './index.js';
 import { verdictKey } from './key.js';
 
@@ -17,11 +18,23 @@ export interface Regression {
 
 /** The regressions of the design and of its scenarios. */
 export function regressionsOf(before: Architecture, after: Architecture, events = REGRESSION_EVENTS): Regression[] {
+  return judgedHere(regressionsInSteps(before, after, events));
+}
+
+/** Yields the subjects whose verdicts it needs. */
+type Comparing = Generator<{ architecture: Architecture; scenario: string | null; events: number }, Regression[], Results>;
+
+function judgedHere(steps: Comparing): Regression[] {
+  return answered(steps, ({ architecture, ...options }) => verdictsOf(architecture, { simulate: 'undecided', ...options }));
+}
+
+/** The same as `regressionsOf`. The caller runs the simulations. */
+export function regressionsInSteps(before: Architecture, after: Architecture, events: number): Comparing {
   return compared(before, after, [...(after.expectations.length > 0 ? [null] : []), ...scenariosOf(before, after)], events);
 }
 
 export function scenarioRegressionsOf(before: Architecture, after: Architecture): Regression[] {
-  return compared(before, after, scenariosOf(before, after), REGRESSION_EVENTS);
+  return judgedHere(compared(before, after, scenariosOf(before, after), REGRESSION_EVENTS));
 }
 
 function scenariosOf(before: Architecture, after: Architecture): string[] {
@@ -33,22 +46,21 @@ function scenariosOf(before: Architecture, after: Architecture): string[] {
 }
 
 /** Judges each subject after the edit, and before it when an expectation does not hold. Each gets an equal part of the remaining budget. */
-function compared(before: Architecture, after: Architecture, subjects: readonly (string | null)[], events: number): Regression[] {
+function* compared(before: Architecture, after: Architecture, subjects: readonly (string | null)[], events: number): Comparing {
   let left = events;
-  return subjects.flatMap((scenario, index) => {
+  const regressions: Regression[] = [];
+  for (const [index, scenario] of subjects.entries()) {
     const share = left / (subjects.length - index) / 2;
-    const judged = (design: Architecture): readonly ExpectationResult[] => {
-      const { expectations, confirmation } = verdictsOf(design, { simulate: 'undecided', scenario, events: share });
-      left -= confirmation?.events ?? 0;
-      return expectations;
-    };
-    const open = judged(after).filter(({ passed }) => passed !== true);
-    const former = open.length > 0 ? judged(before) : [];
-    return open.flatMap((is) => {
-      const was = former.find(({ text }) => text === is.text);
+    const now = yield { architecture: after, scenario, events: share };
+    const open = now.expectations.filter(({ passed }) => passed !== true);
+    const former = open.length > 0 ? yield { architecture: before, scenario, events: share } : null;
+    left -= (now.confirmation?.events ?? 0) + (former?.confirmation?.events ?? 0);
+    for (const is of open) {
+      const was = former?.expectations.find(({ text }) => text === is.text);
       // An expectation that both designs leave open is named only when a larger budget could tell them apart.
       const isNews = was !== undefined && was.passed !== false && (was.passed !== is.passed || is.overBudget === true);
-      return isNews ? [{ scenario, before: was, after: is }] : [];
-    });
-  });
+      if (isNews) regressions.push({ scenario, before: was, after: is });
+    }
+  }
+  return regressions;
 }

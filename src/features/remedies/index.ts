@@ -3,7 +3,8 @@ import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { problemOf as problemIn } from '../../analysis/trials/outcome.js';
 import { withScenario } from '../../analysis/trials/trial.js';
-import { regressionsOf } from '../../analysis/verdict/regressions.js';
+import { regressionsInSteps } from '../../analysis/verdict/regressions.js';
+import { answeredLater } from '../../base/answered.js';
 import { shortList } from '../../base/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
@@ -16,7 +17,7 @@ import { isSameHarm } from '../weaknesses/harm.js';
 import { harmsIn } from '../weaknesses/harms.js';
 import { outageIn } from '../weaknesses/observation.js';
 import { probeOf, scenarioFor, triggerCode, type Probe, type Stage } from '../weaknesses/probe.js';
-import { budgetOf, Prober, type Effort } from '../weaknesses/prober.js';
+import { Prober, type Effort } from '../weaknesses/prober.js';
 import { confirm, type Entry, type Search, type SearchOptions } from '../weaknesses/search.js';
 import { floodOf, mapEvents, type Design } from '../weaknesses/triggers.js';
 import type { Remedy } from '../weaknesses/weakness.js';
@@ -25,9 +26,9 @@ import { defencesOf, moreReplicas, type Ladder } from './defences.js';
 
 const NOT_ENOUGH = 'not enough for';
 const MOST_REMEDIES = 2;
-/** The events for the remedies of all weaknesses, as a share of the budget of the search. */
-const SHARE = 0.5;
-/** Events for the expectations and scenarios of an edited design. */
+/** The events without which no edit is tried, in mean screenings: its own, and its confirmation. */
+const LEAST = 3;
+/** The most events for the expectations and scenarios of an edited design. */
 const REGRESSION_EVENTS = 4_000_000;
 /** Share of a flow's requests that a remedy may fail without a fault. */
 const MORE_ERRORS = 0.002;
@@ -44,31 +45,31 @@ interface Task {
 /** Adds remedies to the worst entries of a search. */
 export async function withRemedies(search: Search, text: DesignText, options: SearchOptions): Promise<Search> {
   const { stage } = search;
-  const events = SHARE * (options.events ?? budgetOf(stage.architecture));
   const worst = search.entries.slice(0, SHOWN);
   let state = search;
   let done = 0;
-  await new Prober(options).all(worst, async (entry) => {
-    const prober = new Prober(options);
-    const remedies = await remediesOf({ text, stage, entry, prober }, events / worst.length);
+  const repair = async (entry: Entry, prober: Prober): Promise<void> => {
+    const remedies = await remediesOf({ text, stage, entry, prober }, search.probeEvents);
     const entries = state.entries.map((each) => (each === entry && remedies ? { ...each, remedies } : each));
-    state = { stage, entries, coverage: { ...state.coverage, events: state.coverage.events + prober.spent } };
+    state = { ...state, entries, coverage: { ...state.coverage, events: state.coverage.events + prober.budget.spent } };
     options.onProgress?.(state, ++done / worst.length);
-  });
+  };
+  await new Prober(options).all(worst, repair, LEAST * search.probeEvents);
   return state;
 }
 
 /** Null when the budget has ended before the first remedy. Machines are bought only when no defence is enough. */
-async function remediesOf(task: Task, events: number): Promise<Remedy[] | null> {
+async function remediesOf(task: Task, probeEvents: number): Promise<Remedy[] | null> {
   const remedies: Remedy[] = [];
   const partial: Remedy[] = [];
-  const hasBudget = (): boolean => task.prober.spent < (remedies.length > 0 ? events / 2 : events);
+  const { budget } = task.prober;
+  const hasBudget = (): boolean => !task.prober.isCut && budget.left > (remedies.length > 0 ? budget.events / 2 : probeEvents);
   const climb = async (ladder: Ladder): Promise<void> => {
     for (const option of ladder) {
       // An edit that contains a remedy adds nothing.
       if (remedies.some(({ title }) => option.title.includes(title.replace('Set ', '')))) return;
       const remedy = hasBudget() && remedies.length < MOST_REMEDIES ? await verified(option, task) : null;
-      if (!remedy) continue;
+      if (!remedy || task.prober.isCut) continue;
       const isPartial = remedy.remarks.some((each) => each.startsWith(NOT_ENOUGH));
       (isPartial ? partial : remedies).push(remedy);
       if (!isPartial) return;
@@ -122,7 +123,10 @@ async function verified({ title, changes, condition }: Option, { text, stage: be
     return run.expectations.every(passes) && !harmsIn({ stage, probe, run }).some((each) => isSameHarm(each, harm));
   };
   if (!(await holds('screen')) || !(await holds('confirm'))) return null;
-  const regressions = regressionsOf(before.architecture, architecture, REGRESSION_EVENTS);
+  const regressions = await answeredLater(
+    regressionsInSteps(before.architecture, architecture, Math.min(REGRESSION_EVENTS, prober.budget.left)),
+    (run) => prober.simulate(run),
+  );
   if (regressions.some(({ after }) => after.passed === false)) return null;
   const open = regressions.map(({ scenario, after }) => `\`${scenario ?? after.text}\``);
   const fault = triggerCode(probe.trigger);

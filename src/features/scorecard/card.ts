@@ -74,6 +74,20 @@ export interface FaultTrial {
   readonly recovery?: { readonly plan: string; readonly rto: MetricValue };
   /** The reason why the run proves nothing. Absent for a complete run. */
   readonly problem?: string;
+  /** The replications of the run that has judged it. One has no confidence interval. Absent without a run. */
+  readonly replications?: number;
+}
+
+/** The work of a report, and what it has decided. */
+interface Spending {
+  readonly events: number;
+  /** With the events of the search, when there is one. */
+  readonly spent: number;
+  /** The number of single faults, and of those that the design is known to survive or not to survive. */
+  readonly trials: number;
+  readonly decided: number;
+  /** The faults and the other runs of the scorecard that need more events. The search has its own list. */
+  readonly leftOut: readonly string[];
 }
 
 /** The consistency of a store. */
@@ -131,6 +145,7 @@ export interface Scorecard extends Variant, Partial<SystemSummary>, Partial<Weak
   readonly strategies: readonly StrategyFigures[];
   /** The runs that have no result or were aborted. The aspects that need them are incomplete. */
   readonly gaps: readonly Omit<RunGap, 'scenario'>[];
+  readonly budget: Spending;
   readonly notes: readonly string[];
   /** Descriptions, technologies, links and labels of calls. Absent when the design has none. */
   readonly documentation?: Documentation;

@@ -26,6 +26,7 @@ export function rowOf(fault: FaultRun, architecture: Architecture): FaultTrial {
     losses: stores.filter(({ lostWrites }) => lostWrites.value !== 0).sort((a, b) => compareLosses(a.lostWrites, b.lostWrites)),
     ...(slowest && { recovery: { plan: slowest.plan, rto: slowest.rto } }),
     ...(problem === null ? {} : { problem }),
+    ...(fault.run.run && { replications: fault.run.run.replications }),
   };
 }
 

@@ -1,10 +1,8 @@
 import { problemOf, type TrialOutcome } from '../../analysis/trials/outcome.js';
-import { singleFaults } from '../../analysis/trials/single-faults.js';
-import { lengthOf } from '../../analysis/trials/timing.js';
-import { appliesToFaults, scenarioOf, withScenario } from '../../analysis/trials/trial.js';
-import { inTurns } from '../../base/index.js';
+import { appliesToFaults } from '../../analysis/trials/trial.js';
+import { Budget, OVER_BUDGET } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import { NOT_YET, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveAtPeak } from '../../analysis/solve.js';
 import { dailyPeak, shapesOf } from '../../queueing/network/index.js';
@@ -16,18 +14,20 @@ import { metricText } from '../report/metric-text.js';
 import { strategiesAfter } from './strategies.js';
 import { verdictOf } from '../report/verdict.js';
 import { worstAnomalies } from './anomalies.js';
-import { partitionOutcomes, partitionRuns } from './partitions.js';
+import { partitionOutcomes } from './partitions.js';
 import { availability } from './availability.js';
-import type { Scorecard, ScoreLine } from './card.js';
+import { computed, type Scorecard, type ScoreLine } from './card.js';
 import { concurrency } from './concurrency.js';
 import { consistency, storesOf } from './consistency.js';
 import { efficiency } from './efficiency.js';
 import { rowOf } from './fault-outcome.js';
 import { faultTolerance } from './faults.js';
 import { scalability } from './scalability.js';
-import { attackOn, attackSeconds, security } from './security.js';
+import { attackSeconds, security } from './security.js';
 import { firstStepsOf } from './first-steps.js';
-import { baselineOf, runTrial, type Run, type Simulate } from './runs.js';
+import { measure, unmeasured, type Measured } from './measure.js';
+import { baselineOf, type Simulate } from './runs.js';
+import { survives } from './wording.js';
 import { systemSummaryOf } from '../report/systems.js';
 import { unlessAssumed, withOrigins, withoutAssumedVerdicts } from './assumed.js';
 import { withRemarks } from '../../analysis/verdict/remarks.js';
@@ -36,52 +36,70 @@ export type { Scorecard } from './card.js';
 export type { Run } from './runs.js';
 export { scorecardHtml, scorecardMarkdown, scorecardSummary, scorecardText } from './print.js';
 
-export interface ScorecardInput {
+interface SolvedInput {
   readonly architecture: Architecture;
   /** The solver's results. */
   readonly solved: Results;
   readonly findings: readonly Finding[];
+}
+
+export interface ScorecardInput extends SolvedInput {
   /** Runs a simulation. When it rejects, for example after a cancellation, the scorecard rejects as well. */
   readonly simulate: Simulate;
-  /** Maximum number of simultaneous simulations. */
-  readonly atOnce: number;
+  /** That of the whole report. The scorecard leaves a part for the search. */
+  readonly budget: Budget;
+  readonly onPartial?: ((card: Scorecard, ratio: number) => void) | undefined;
   /** Called with the progress from 0 to 1. */
   readonly onProgress?: (ratio: number) => void;
 }
-
-/** Number of replications without faults. */
-const REPLICATIONS = 3;
-/** Minimum number of responses of the rarest flow in each replication, which percentiles need. */
-const PERCENTILES = 2000;
 
 /**
  * Computes the scorecard. The design is solved at growing load, and simulated without faults, with each machine, zone and region failing
  * alone, and under attack. It never fails because of the design: an unknown value is null and has a reason.
  */
-export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> {
-  const { architecture, solved: written, findings, simulate, atOnce, onProgress } = occasion;
-  // The simulations stay at the peak of a daily curve, and are compared with the solved values at that load.
-  const isDaily = shapesOf(compiledOf(architecture).network).some(({ type }) => type === 'diurnal');
-  const solved = isDaily ? solveAtPeak(architecture, dailyPeak) : written;
-  const baseline = await baselineOf(architecture, written, simulate);
-  const { expectations } = withRemarks(architecture, { ...written, expectations: baseline.verdicts }, { solved: written });
-  const faults = singleFaults(architecture);
-  const [first, ...others] = attackOn(architecture);
-  const seconds = attackSeconds(solved);
-  const attack = first && scenarioOf([first, ...others], first.at + seconds, []);
-  const planned: Run[] = [
-    { architecture, scenario: null, replications: REPLICATIONS, duration: lengthOf(solved, PERCENTILES), records: true },
-    ...(attack ? [{ architecture: withScenario(architecture, attack), scenario: attack.name, replications: 1 }] : []),
-  ];
-  const cuts = partitionRuns(baseline);
-  let done = 0;
-  const advance = (): void => onProgress?.(++done / (planned.length + faults.length + cuts.length));
-  const faultless = await inTurns(planned, atOnce, (each) => simulate(each).finally(advance));
-  const trials = await inTurns(faults, atOnce, (fault) => runTrial(baseline, fault, simulate).finally(advance));
-  const partitioned = await inTurns(cuts, atOnce, (each) => simulate(each).finally(advance));
+export async function scorecardOf(input: ScorecardInput): Promise<Scorecard> {
+  const { architecture, solved: written, simulate, budget, onProgress, onPartial } = input;
+  const solved = atSimulatedLoad(input);
+  const onMeasured = (measured: Measured, ratio: number): void => {
+    onPartial?.(cardOf(input, solved, measured, budget, 'partial'), ratio);
+    onProgress?.(ratio);
+  };
+  const measured = await measure(baselineOf(architecture, written), { solved, simulate, budget, onMeasured });
+  onProgress?.(1);
+  return cardOf(input, solved, measured, budget, 'final');
+}
 
-  const [run = solved, underAttack] = faultless;
-  const runs = [...faultless, ...trials.map((each) => each.run)];
+/** The scorecard before any simulation. */
+export function solvedScorecardOf(input: SolvedInput): Scorecard {
+  return cardOf(input, atSimulatedLoad(input), unmeasured(baselineOf(input.architecture, input.solved)), new Budget(0), 'partial');
+}
+
+/** The simulations stay at the peak of a daily curve, and are compared with the solved values at that load. */
+function atSimulatedLoad({ architecture, solved }: SolvedInput): Results {
+  return hasDailyCurve(architecture) ? solveAtPeak(architecture, dailyPeak) : solved;
+}
+
+function hasDailyCurve(architecture: Architecture): boolean {
+  return shapesOf(compiledOf(architecture).network).some(({ type }) => type === 'diurnal');
+}
+
+function isMissing({ error }: Results): boolean {
+  return error === OVER_BUDGET || error === NOT_YET;
+}
+
+/** Only the final card has the parts that take many solutions: the remarks on verdicts, and the effect of more replicas. */
+function cardOf(
+  { architecture, solved: written, findings }: SolvedInput,
+  solved: Results,
+  measured: Measured,
+  budget: Budget,
+  state: 'partial' | 'final',
+): Scorecard {
+  const { baseline, limit, healthy, attack, trials, partitioned } = measured;
+  const judged = { ...written, expectations: baseline.verdicts };
+  const { expectations } = state === 'final' ? withRemarks(architecture, judged, { solved: written }) : judged;
+  const run = isMissing(healthy) ? solved : healthy;
+  const runs = [healthy, ...(attack ? [attack] : []), ...trials.map((each) => each.run)].filter((each) => !isMissing(each));
   const objectives = architecture.expectations.flatMap((expectation, index) => {
     const result = expectations[index];
     return result ? { expectation, result, solved: written.expectations[index] ?? result } : [];
@@ -94,27 +112,27 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
     const chosen = strategies.filter((each) => plans.some(({ id, strategy }) => id === each.plan && strategy === each.strategy));
     return { ...outcome, strategies, plans: chosen };
   });
-  const { line, growth, isOverloaded } = scalability(architecture, written, objectives);
+  const { line, growth, isOverloaded } = scalability(architecture, written, objectives, limit, state === 'final');
   const details = {
     faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture)),
     stores: storesOf(architecture, run, failed),
     anomalies: worstAnomalies([run, ...trials.map((each) => each.run), ...partitioned]),
     partitions: partitionOutcomes(architecture, run, partitioned),
   };
-  const fromRun = (each: ScoreLine): ScoreLine => unlessComplete(each, run);
+  const fromRun = (each: ScoreLine): ScoreLine => unlessComplete(each, healthy);
   // A missing metric matters only where a verdict needs it, and that verdict names it.
   const notes = [...runs.flatMap(({ error }) => error ?? []), ...otherNotes(run)];
   const card = {
     architecture: architecture.name,
     ...variantOf(architecture),
     lines: [
-      line,
+      measured.isLimitConfirmed ? line : unconfirmed(line),
       fromRun(concurrency(architecture, solved, run)),
       fromRun(consistency(architecture, run, details)),
       faultTolerance(architecture, details.faults, { leftOut, isOverloaded }),
       fromRun(availability(architecture, run, objectives)),
-      fromRun(efficiency(architecture, written, isDaily ? written : run, objectives)),
-      security(architecture, findings, underAttack ? { run: underAttack, seconds } : null),
+      fromRun(efficiency(architecture, written, hasDailyCurve(architecture) ? written : run, objectives)),
+      security(architecture, findings, attack && { run: attack, seconds: attackSeconds(solved) }),
     ].map((each) => unlessAssumed(withOrigins(each, written), architecture)),
     expectations,
     growth,
@@ -122,6 +140,13 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
     ...details,
     strategies: failed.flatMap(({ strategies }) => strategies),
     gaps: [solved, ...runs].flatMap((each) => runGapOf(each) ?? []).map(({ cause, reason }) => ({ cause, reason })),
+    budget: {
+      events: budget.events,
+      spent: budget.spent,
+      trials: trials.length,
+      decided: details.faults.filter((each) => survives(each) !== null).length,
+      leftOut: measured.leftOut,
+    },
     notes: [...new Set([...judgement(trials), ...notes])],
     ...(architecture.systems && systemSummaryOf(problemOf(run) === null ? run : written)),
     ...documentationOf(architecture),
@@ -131,9 +156,25 @@ export async function scorecardOf(occasion: ScorecardInput): Promise<Scorecard> 
 
 /** Takes a good grade away when the run behind it did not end. */
 function unlessComplete(line: ScoreLine, run: Results): ScoreLine {
+  if (isMissing(run)) return unconfirmed(line);
   const problem = problemOf(run);
   if (problem === null || line.verdict.grade !== 'good') return line;
   return { ...line, verdict: verdictOf('unrated', 'not known', `The simulation without faults has no result: ${problem}.`) };
+}
+
+/** A line with solved values in place of simulated ones. */
+function unconfirmed(line: ScoreLine): ScoreLine {
+  const { grade, headline, sentence } = line.verdict;
+  const figures = line.figures.map(({ name, figure }) => ({
+    name,
+    figure:
+      figure.accuracy === 'simulated' ? computed(figure.value, figure.unit, 'not confirmed by a run without faults', 'rough') : figure,
+  }));
+  return {
+    ...line,
+    figures,
+    verdict: grade === 'good' ? verdictOf('unrated', headline, `${sentence} No simulation has confirmed this.`) : line.verdict,
+  };
 }
 
 function judgement(trials: readonly TrialOutcome[]): string[] {

@@ -16,8 +16,8 @@ import type { Run } from './runs.js';
 const SETTLED = 10;
 
 /** A run for each written store that a partition can make inconsistent. It cuts the first machine off from the others. */
-export function partitionRuns({ architecture, results, compiled }: Baseline): Run[] {
-  return partitions(architecture).flatMap(({ component, cap }): Run | [] => {
+export function partitionRuns({ architecture, results, compiled }: Baseline): (Run & { readonly name: string })[] {
+  return partitions(architecture).flatMap(({ component, cap }) => {
     const store = componentAt(architecture, component);
     if (!store || cap === 'CP' || changesOf(component, architecture).length === 0) return [];
     const hasPeers = isKind(store, 'cache') || isKind(store, 'wide_column_database');
@@ -26,7 +26,13 @@ export function partitionRuns({ architecture, results, compiled }: Baseline): Ru
     const event = { ...loss, fault: 'partition', other: failureOf(store).target, at, duration: from - at + SETTLED };
     if (effectsOf(event, compiled).length === 0) return [];
     const scenario = scenarioOf([event], from + 2 * SETTLED, []);
-    return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1, records: true };
+    return {
+      name: `a partition of ${component}`,
+      architecture: withScenario(architecture, scenario),
+      scenario: scenario.name,
+      replications: 1,
+      records: true,
+    };
   });
 }
 

@@ -6,11 +6,12 @@ import { anomalySections } from '../report/anomalies.js';
 import { markCell, metricText, provenance, withInterval } from '../report/metric-text.js';
 import { strategySection } from '../report/recovery.js';
 import { reportHtml, reportMarkdown, reportText, type Report, type Section } from '../report/sections.js';
-import type { TextFormat } from '../report/text.js';
+import { NO_STYLE, plain, tableLines, type TextFormat } from '../report/text.js';
 import { nameText, sentenceText, type Titles } from '../report/titles.js';
 import { GRADE_LABELS } from '../report/verdict.js';
 import type { Scorecard } from './card.js';
 import {
+  budgetNotes,
   countOfWrites,
   gradeOf,
   lossOf,
@@ -44,10 +45,25 @@ export function scorecardSummary(card: Scorecard, label: Label, format?: TextFor
       title: titleOf(card),
       provenance: `${counts}--details adds the metrics and each fault.`,
       sections: [verdicts(card, undefined), expected(open), firstSteps(card, label, undefined), ...weaknessList(card, 'short')],
-      notes: [...new Set(card.gaps.map(({ reason }) => reason))],
+      notes: [...budgetNotes(card), ...new Set(card.gaps.map(({ reason }) => reason))],
     },
     format,
   );
+}
+
+/** The rows of a solved scorecard that need no fault. They have no grade, because a simulation can change it. */
+export function solvedRowsText(card: Scorecard, format?: TextFormat): string {
+  const rows = card.lines
+    .filter(({ aspect }) => aspect !== 'consistency' && aspect !== 'fault tolerance')
+    .map(({ aspect, verdict }) => [aspect, verdict.headline]);
+  const { style = NO_STYLE, width = Infinity } = format ?? {};
+  const title = style.heading(plain(`${withVariant(card.architecture, card)}: solved, before the simulations`));
+  return [title, ...tableLines(rows, { align: ['left', 'left'], width: width - 2, style }).map((line) => `  ${line}`), ''].join('\n');
+}
+
+/** A line for each fault with a known outcome. */
+export function trialLines({ faults }: Scorecard): string[] {
+  return faults.flatMap((trial) => (survives(trial) === null ? [] : `${MARKS[gradeOf(trial)]} ${trial.fault}`));
 }
 
 /** With `titles`, components are named as in the panel. */
@@ -82,7 +98,7 @@ function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
       strategySection(card.strategies),
       ...(card.documentation ? documentationSections(card.documentation, name) : []),
     ],
-    notes: card.notes,
+    notes: [...budgetNotes(card), ...card.notes],
   };
 }
 
@@ -90,9 +106,10 @@ function titleOf(card: Scorecard): string {
   return `${withVariant(card.architecture, card)}: scorecard${incompleteText(card)}`;
 }
 
-function incompleteText({ gaps }: Scorecard): string {
+function incompleteText({ gaps, budget }: Scorecard): string {
   if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
-  return gaps.length === 0 ? '' : `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
+  if (gaps.length === 0) return budget.leftOut.length === 0 ? '' : ', incomplete because the budget has left out runs';
+  return `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
 }
 
 const MARKS = { good: '✓', warning: '!', bad: '✗', unrated: '?' } as const;

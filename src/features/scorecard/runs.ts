@@ -1,10 +1,9 @@
 // The simulations of a scorecard.
-import { hazardsOf } from '../../analysis/hazards/index.js';
-import { tryFault, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import type { Baseline } from '../../analysis/trials/trial.js';
 import { needsTraces, wantsSimulation } from '../../analysis/verdict/wanted.js';
+import { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import type { Architecture, FaultEvent } from '../../model/index.js';
+import type { Architecture } from '../../model/index.js';
 import { contextOf } from '../checks/context.js';
 
 export interface Run {
@@ -17,17 +16,27 @@ export interface Run {
   readonly records?: boolean;
   /** Asks for the verdicts of `solve`, or for those of a trial, which choose the size of their runs. */
   readonly judges?: 'design' | 'trial';
+  /** Adds the causes of failing expectations. */
+  readonly explains?: boolean;
+  /** A limit below that of its share. */
+  readonly events?: number;
 }
 
-export type Simulate = (run: Run) => Promise<Results>;
+/** Runs a simulation within a share of the budget, which pays for it. */
+export type Simulate = (run: Run, share: Budget) => Promise<Results>;
 
-export async function baselineOf(architecture: Architecture, results: Results, simulate: Simulate): Promise<Baseline> {
-  const isOpen = results.expectations.some((each) => wantsSimulation(each, 'undecided') || needsTraces(each));
-  const { expectations } = isOpen ? await simulate({ architecture, scenario: null, judges: 'design' }) : results;
-  return { ...contextOf(architecture, results), results, verdicts: expectations };
+/** A design with the verdicts of the solver. */
+export function baselineOf(architecture: Architecture, results: Results): Baseline {
+  return { ...contextOf(architecture, results), results, verdicts: results.expectations };
 }
 
-export function runTrial(baseline: Baseline, fault: FaultEvent, simulate: Simulate): Promise<TrialOutcome> {
-  const records = hazardsOf(baseline.architecture).length > 0;
-  return tryFault(baseline, fault, (architecture, scenario) => simulate({ architecture, scenario, records, judges: 'trial' }));
+/** Adds the verdicts of `solve`. They decide the exit code, so they have the limit of `solve` whatever the budget is, which pays for them. */
+export async function withVerdicts(baseline: Baseline, simulate: Simulate, budget: Budget): Promise<Baseline> {
+  const { architecture, verdicts } = baseline;
+  if (!verdicts.some((each) => wantsSimulation(each, 'undecided') || needsTraces(each))) return baseline;
+  const { expectations } = await simulate(
+    { architecture, scenario: null, judges: 'design', explains: true },
+    new Budget(Number.MAX_SAFE_INTEGER, 1, budget),
+  );
+  return { ...baseline, verdicts: expectations };
 }

@@ -38,12 +38,17 @@ interface Scalability {
   readonly isOverloaded: boolean;
 }
 
-/** The load limit, without the expectations that already fail, and the effect of more replicas on it. */
-export function scalability(architecture: Architecture, written: Results, objectives: readonly Objective[]): Scalability {
+/** Rates the load limit, which ignores the expectations that already fail. `grows` adds the effect of more replicas. */
+export function scalability(
+  architecture: Architecture,
+  written: Results,
+  objectives: readonly Objective[],
+  limit: LoadLimit,
+  grows: boolean,
+): Scalability {
   const [solved, stated] = hasLastingPeak(architecture) ? [solveAtPeak(architecture), 'the peak load'] : [written, 'the stated load'];
   const expectations = objectives.map(({ result }) => result);
   const ignored = expectations.flatMap(({ text, passed }) => (passed === false ? text : []));
-  const limit = loadLimitOf(architecture, { stated: { ...written, expectations }, ignored, simulates: true });
   const { load, breach, failure } = limit;
   const unmet = objectives.filter(({ expectation, result }) =>
     LOAD_OBJECTIVE.test(expectation.metric)
@@ -53,7 +58,7 @@ export function scalability(architecture: Architecture, written: Results, object
   const leftOut = unmet.map(({ result }) => result.text);
   const bottleneck = breach?.bottleneck;
   const component = bottleneck && componentAt(architecture, bottleneck.component);
-  const grown = component ? grownLimits(architecture, component, limit, ignored) : [];
+  const grown = component && grows ? grownLimits(architecture, component, limit, ignored) : [];
   const isOverloaded = failure !== null && failure.load <= 1 && failure.by !== 'expectation';
   const failing = unmet.find(({ result }) => result.passed === false);
   const causes = failing && !isOverloaded ? causesOf(architecture, failing.expectation, written) : [];

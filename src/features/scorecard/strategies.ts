@@ -6,9 +6,11 @@ import { metricValue } from '../../catalogue/contracts/metrics/units.js';
 import type { Results, StrategyFigures } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
 import type { Architecture } from '../../model/index.js';
-import type { TrialOutcome } from '../../analysis/trials/outcome.js';
+import type { Budget } from '../../base/budget.js';
+import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { failureOf } from '../../analysis/trials/single-faults.js';
-import { baselineOf, runTrial, type Simulate } from './runs.js';
+import { baselineOf, withVerdicts, type Simulate } from './runs.js';
+import { trialTasks } from './trials.js';
 import { isMeasured } from '../report/recovery.js';
 
 /**
@@ -20,6 +22,7 @@ export async function measureStrategies(
   solved: Results,
   runs: readonly Results[],
   simulate: Simulate,
+  budget: Budget,
 ): Promise<readonly StrategyFigures[]> {
   const strategies: StrategyFigures[] = [];
   for (const plan of viewsOf(architecture, 'disaster_recovery')) {
@@ -27,8 +30,10 @@ export async function measureStrategies(
     const primary = plan.primary === undefined ? null : componentAt(architecture, plan.primary);
     if (measuredRun) strategies.push(...withBill(figuresOf(plan.id, measuredRun), solved));
     else if (primary) {
-      const outcome = await runTrial(await baselineOf(architecture, solved, simulate), failureOf(primary), simulate);
-      strategies.push(...strategiesAfter(plan, architecture, solved, outcome));
+      const baseline = await withVerdicts(baselineOf(architecture, solved), simulate, budget);
+      const fault = failureOf(primary);
+      const [outcome] = await budget.share(trialTasks(baseline, [fault], budget.left, simulate));
+      strategies.push(...strategiesAfter(plan, architecture, solved, outcome ?? untried(baseline, fault)));
     }
   }
   return strategies;

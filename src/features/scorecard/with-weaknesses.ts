@@ -20,5 +20,5 @@ export function withWeaknesses(card: Scorecard, report: WeaknessReport): Scoreca
     const result = line.aspect === 'consistency' ? label : headline;
     return { ...line, verdict: verdictOf('warning', result, `${sentence} \`${worst.component}\` has a weakness: ${label}.`) };
   });
-  return { ...card, ...report, lines };
+  return { ...card, ...report, lines, budget: { ...card.budget, spent: card.budget.spent + report.search.events } };
 }

@@ -1,10 +1,22 @@
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { metricText, withInterval } from '../report/metric-text.js';
 import type { Grade } from '../report/verdict.js';
-import type { FaultTrial, Growth } from './card.js';
+import type { FaultTrial, Growth, Scorecard } from './card.js';
 
 /** How the metrics of a scorecard are measured. */
 export const SCORECARD_METHOD = 'Solved at growing load. Simulated without faults, with each single fault, and under attack.';
+
+/** The runs that the budget has left out or shortened, and how to get them. */
+export function budgetNotes({ budget: { events, leftOut }, faults }: Scorecard): string[] {
+  const millions = Number((events / 1e6).toPrecision(3));
+  const names = leftOut.map((name) => (faults.some(({ fault }) => fault === name) ? `\`${name}\`` : name));
+  const single = faults.filter((trial) => trial.replications === 1 && trial.problem === undefined).length;
+  const notes = [
+    ...(names.length > 0 ? [`The budget of ${millions} million events has left out ${new Intl.ListFormat('en-GB').format(names)}.`] : []),
+    ...(single > 0 ? [`${single} of ${faults.length} faults had one replication, without confidence intervals.`] : []),
+  ];
+  return notes.length === 0 ? [] : [`${notes.join(' ')} \`spandrel report --budget ${Math.ceil(4 * millions)}\` simulates more.`];
+}
 
 /** The time from a fault until all flows are served again. */
 export function servedText({ servedAfter, problem }: FaultTrial): string {

@@ -3,7 +3,7 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { EVERYTHING, type Target } from '../../model/index.js';
 import { idOf, isSameHarm, type Harm } from './harm.js';
 import { triggerCode, type Stage } from './probe.js';
-import { budgetOf, Prober } from './prober.js';
+import { BUDGET_ENDED, Prober } from './prober.js';
 import { weaknessOf } from './report.js';
 import { confirm, searchWeaknesses, type Entry, type SearchOptions } from './search.js';
 import { smallestOf } from './smallest.js';
@@ -13,6 +13,9 @@ import type { Coverage, WeaknessChange } from './weakness.js';
 
 /** The margin by which the old design must withstand the smallest trigger of the new one. It is one step of the search. */
 const MARGIN = { seconds: 2, load: 0.1 };
+
+/** The events without which an entry is not compared, in mean screenings. */
+const LEAST = 3;
 
 type OldName = (id: string) => string;
 /** A text is the reason why the old design has no verdict. */
@@ -24,29 +27,29 @@ export async function weaknessChanges(
   oldName: OldName,
   options: SearchOptions,
 ): Promise<{ readonly changes: WeaknessChange[]; readonly search: Coverage }> {
-  const { entries, coverage } = await searchWeaknesses(after, options);
+  const { entries, coverage, probeEvents } = await searchWeaknesses(after, options);
   if (entries.length === 0) return { changes: [], search: coverage };
-  const prober = new Prober(options);
+  const prober = new Prober(options).part(1);
   const { stage, found, problem } = await stageOf(before, prober);
-  const compared = async (entry: Entry): Promise<Outcome> => {
+  const compared = async (entry: Entry, own: Prober): Promise<Outcome> => {
     const { component, source, mechanism } = entry.harm;
     const harm = { ...entry.harm, component: oldName(component), ...(source !== undefined && { source: oldName(source) }) };
     if (mechanism === 'peak-overload')
       return found.some((each) => idOf(each.harm) === idOf(harm)) ? null : { change: 'added', before: null };
     if (stage.load < coverage.load) return 'it does not carry the same load';
-    return problem ?? inOldDesign(harm, oldTrigger(entry.screened ?? entry.probe.trigger, stage, oldName), entry, stage, prober);
+    const outcome =
+      problem ?? (await inOldDesign(harm, oldTrigger(entry.screened ?? entry.probe.trigger, stage, oldName), entry, stage, own));
+    return own.isCut ? BUDGET_ENDED : outcome;
   };
-  const outcomes: Outcome[] = [];
-  for await (const batch of prober.batches(entries, (options.events ?? budgetOf(after.architecture)) / 2, compared))
-    outcomes.push(...batch);
+  const outcomes = await prober.all(entries, async (entry, own) => ({ outcome: await compared(entry, own) }), LEAST * probeEvents);
   const changes: WeaknessChange[] = [];
   const leftOut = [...coverage.leftOut];
   for (const [index, entry] of entries.entries()) {
-    const { [index]: outcome = 'the budget of events has ended' } = outcomes;
+    const { outcome } = outcomes[index] ?? { outcome: BUDGET_ENDED };
     if (typeof outcome === 'string') leftOut.push({ fault: triggerCode(entry.probe.trigger), reason: `in the old design, ${outcome}` });
     else if (outcome) changes.push({ ...weaknessOf(entry, after.architecture), ...outcome });
   }
-  return { changes, search: { ...coverage, leftOut, events: coverage.events + prober.spent } };
+  return { changes, search: { ...coverage, leftOut, events: coverage.events + prober.budget.spent } };
 }
 
 /** Null when the old design has no such fault. */

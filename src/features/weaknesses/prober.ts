@@ -1,16 +1,24 @@
 // Runs probes, and counts their events against a budget.
-import { PROBE_EVENTS } from '../../analysis/trials/timing.js';
 import { withScenario } from '../../analysis/trials/trial.js';
-import { inTurns } from '../../base/index.js';
+import { OVER_BUDGET, type Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Expectation } from '../../model/index.js';
 import { scenarioFor, type Probe } from './probe.js';
 
+export interface ProbeRun {
+  readonly architecture: Architecture;
+  readonly scenario: string | null;
+  /** A limit below that of its share. */
+  readonly events: number;
+  /** The size of a probe. Without it, the run gives the verdicts of `solve`. */
+  readonly probe?: { readonly replications: number; readonly records: boolean };
+}
+
 export interface Runner {
-  /** Calls `simulateProbe`, in any thread. A rejection ends the search. */
-  readonly simulate: (architecture: Architecture, scenario: string, replications: number, records: boolean) => Promise<Results>;
-  /** The most simultaneous simulations. No result depends on it. */
-  readonly atOnce: number;
+  /** Runs a simulation within a share of the budget, which pays for it. A rejection ends the search. */
+  readonly simulate: (run: ProbeRun, share: Budget) => Promise<Results>;
+  /** The events of the search and of all that follows it. */
+  readonly budget: Budget;
 }
 
 /** The replications of a probe. */
@@ -19,37 +27,48 @@ export type Effort = keyof typeof EFFORT;
 
 /** The work around a run for each component, in events of the same processor time. */
 const OVERHEAD = 6000;
-/** Items between two looks at the budget. It is fixed, so that the number of threads changes no result. */
-const BATCH = 4;
+/** Events after which a probe ends without a result, or the share of a budget that is large enough for more. */
+const LARGEST = { events: 16_000_000, share: 0.1 };
 
-/** The events of a whole search. */
-export function budgetOf({ components }: Architecture): number {
-  return 30_000_000 + 4_000_000 * Math.min(80, Math.max(15, components.length));
-}
+export const BUDGET_ENDED = 'the budget of events has ended';
 
+/** Runs one simulation at a time. `all` gives each item a prober of its own. */
 export class Prober {
-  spent = 0;
+  /** True when the budget has ended or prevented a run. A harm that was not seen may then exist. */
+  isCut = false;
 
-  constructor(private readonly runner: Runner) {}
+  constructor(
+    private readonly runner: Runner,
+    readonly budget = runner.budget,
+  ) {}
 
-  async run(architecture: Architecture, probe: Probe, expectations: readonly Expectation[], effort: Effort): Promise<Results> {
-    const scenario = scenarioFor(architecture, probe, expectations);
-    const results = await this.runner.simulate(
-      withScenario(architecture, scenario),
-      scenario.name,
-      EFFORT[effort],
-      probe.trigger.nature === 'data',
-    );
-    this.spent += (results.run?.events ?? PROBE_EVENTS) + OVERHEAD * architecture.components.length;
+  run(design: Architecture, probe: Probe, expectations: readonly Expectation[], effort: Effort): Promise<Results> {
+    const scenario = scenarioFor(design, probe, expectations);
+    return this.simulate({
+      architecture: withScenario(design, scenario),
+      scenario: scenario.name,
+      events: Math.max(LARGEST.events, LARGEST.share * this.runner.budget.events),
+      probe: { replications: EFFORT[effort], records: probe.trigger.nature === 'data' },
+    });
+  }
+
+  async simulate(run: ProbeRun): Promise<Results> {
+    const isShort = this.budget.left < run.events;
+    const results = await this.runner.simulate(run, this.budget);
+    this.budget.spend(OVERHEAD * run.architecture.components.length);
+    this.isCut ||= isShort && results.error === OVER_BUDGET;
     return results;
   }
 
-  /** Works on the items in their order, until `most` events are spent. */
-  async *batches<T, R>(items: readonly T[], most: number, work: (item: T) => Promise<R>): AsyncGenerator<R[]> {
-    for (let next = 0; next < items.length && this.spent < most; next += BATCH) yield await this.all(items.slice(next, next + BATCH), work);
+  /** A prober for a share of the remaining events. */
+  part(share: number): Prober {
+    return new Prober(this.runner, this.budget.part(share * this.budget.left));
   }
 
-  all<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
-    return inTurns(items, this.runner.atOnce, work);
+  /** Works on the items side by side. An item starts only with `least` events, the first ones first. The others have null. */
+  all<T, R>(items: readonly T[], work: (item: T, prober: Prober) => Promise<R>, least = 1): Promise<(R | null)[]> {
+    return this.budget.share(
+      items.map((item, index) => ({ name: String(index), least, run: (share) => work(item, new Prober(this.runner, share)) })),
+    );
   }
 }

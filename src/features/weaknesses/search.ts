@@ -1,11 +1,15 @@
 // Screens each trigger in a short run, confirms the suspects, and looks for their smallest triggers.
+import { compiledOf } from '../../analysis/compile.js';
+import { leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { problemOf } from '../../analysis/trials/outcome.js';
+import { OVER_BUDGET } from '../../base/budget.js';
+import { sum } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { idOf, isSameHarm, type Harm } from './harm.js';
 import { harmsIn } from './harms.js';
 import { fullAmong } from './observation.js';
 import { probeOf, triggerCode, type Stage } from './probe.js';
-import { budgetOf, Prober, type Runner } from './prober.js';
+import { BUDGET_ENDED, Prober, type Runner } from './prober.js';
 import { ranked } from './ranking.js';
 import { smallestOf, type Smallest } from './smallest.js';
 import { stageOf, type Found } from './stage.js';
@@ -25,17 +29,27 @@ export interface Search {
   /** The worst first. */
   readonly entries: readonly Entry[];
   readonly coverage: Coverage;
+  /** The mean events of a screening. */
+  readonly probeEvents: number;
 }
 
 export interface SearchOptions extends Runner {
-  /** The budget. Default: one that grows with the design. */
-  readonly events?: number | undefined;
   /** Called with each new state, and with the progress from 0 to 1. */
   readonly onProgress?: ((search: Search, ratio: number) => void) | undefined;
 }
 
-/** Share of the budget for the triggers. The rest is for their smallest forms. */
-const SCREENING = 0.75;
+/** Share of the budget after which no trigger is started, when entries wait for their smallest triggers and remedies, and otherwise. */
+const SCREENING = { withEntries: 0.55, without: 0.85 };
+/** Share of the rest for the smallest triggers. */
+const SHRINKING = 0.4;
+/** The events without which a step is not started, in mean screenings. */
+const LEAST = { screening: 2, confirmation: 2, shrinking: 4 };
+/** The size of a screening before one has run: the seconds that it cannot skip, and the events to which a shortcut reduces them. */
+const FIRST_PROBE = { seconds: 60, events: 3_000_000 };
+/** Triggers between two looks at the budget. The number is fixed, so that the threads change no result. */
+const BATCH = 4;
+/** Share of the progress for the triggers. */
+const SCREENED = 0.75;
 /** Multiple of the time for a recovery that a confirmation waits. */
 const PATIENCE = 2;
 /** Seconds of a fault whose usual length accumulates too much work for the simulator. */
@@ -53,12 +67,18 @@ interface Screened {
 }
 
 export async function searchWeaknesses(design: Design, options: SearchOptions): Promise<Search> {
-  const { events = budgetOf(design.architecture), onProgress } = options;
+  const { budget, onProgress } = options;
+  const before = budget.spent;
+  const events = budget.left;
   const prober = new Prober(options);
+  const first = prober.part(events < leastOfSearch(design.architecture) ? 0 : 1);
   const triggers = triggersOf(design);
-  const { stage, found, problem } = await stageOf(design, prober);
+  const { stage, found, problem } = await stageOf(design, first);
   const entries = new Map<string, Entry>(found.map((each) => [idOf(each.harm), { ...each, others: [] }]));
   const screened: Screened[] = [];
+  const costs: number[] = [];
+  const expected = Math.min(FIRST_PROBE.events, replicationEvents(compiledOf(design.architecture), null, FIRST_PROBE.seconds));
+  const probeEvents = (): number => Math.max(1, costs.length > 0 ? sum(costs) / costs.length : expected);
   const state = (reason: string): Search => {
     const all = [...screened, ...triggers.slice(screened.length).map((trigger) => ({ trigger, problem: reason }))];
     const tried = all.flatMap((each) => (each.problem === null ? triggerCode(each.trigger) : []));
@@ -66,28 +86,33 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
       ...all.flatMap((each) => (each.problem === null ? [] : { fault: triggerCode(each.trigger), reason: each.problem })),
       ...stage.unhealthy.map((name) => ({ fault: `any, for ${name}`, reason: `${name} is not healthy without a fault` })),
     ];
-    const coverage = { load: stage.load, tried, leftOut, events: prober.spent };
-    return { stage, entries: ranked([...entries.values()], design.results), coverage };
+    const coverage = { load: stage.load, tried, leftOut, events: budget.spent - before };
+    return { stage, entries: ranked([...entries.values()], design.results), coverage, probeEvents: probeEvents() };
   };
-  if (problem !== null) return state(problem);
+  if (problem !== null) return state(first.isCut ? BUDGET_ENDED : problem);
 
-  for await (const batch of prober.batches(triggers, SCREENING * events, (trigger) => screen(stage, trigger, prober))) {
-    screened.push(...(await record(batch, entries, stage, prober)));
-    onProgress?.(
-      state('the search has not reached it'),
-      SCREENING * Math.min(1, Math.max(screened.length / triggers.length, prober.spent / events / SCREENING)),
+  const used = (): number => (budget.spent - before) / events / (entries.size > 0 ? SCREENING.withEntries : SCREENING.without);
+  while (screened.length < triggers.length && (used() < 1 || screened.length === 0)) {
+    const next = triggers.slice(screened.length, screened.length + BATCH);
+    const outcomes = await prober.all(
+      next,
+      (trigger, own) => screen(stage, trigger, own).finally(() => costs.push(own.budget.spent)),
+      LEAST.screening * probeEvents(),
     );
+    const batch = outcomes.flatMap((each) => each ?? []);
+    if (batch.length === 0) break;
+    screened.push(...(await record(batch, entries, stage, prober, LEAST.confirmation * probeEvents())));
+    onProgress?.(state('the search has not reached it'), SCREENED * Math.min(1, Math.max(screened.length / triggers.length, used())));
   }
-  const result = (): Search => state('the budget of events has ended');
-  const open = result().entries.filter(({ harm }) => harm.mechanism !== 'peak-overload');
+  const open = state(BUDGET_ENDED).entries.filter(({ harm }) => harm.mechanism !== 'peak-overload');
   let done = 0;
-  // The worst entries get their smallest triggers also when the screening has taken the whole budget.
-  for await (const batch of prober.batches(open, Math.max(events, prober.spent + 1), (entry) => shrunk(entry, stage, prober))) {
-    for (const entry of batch) entries.set(idOf(entry.harm), entry);
-    done += batch.length;
-    onProgress?.(result(), SCREENING + ((1 - SCREENING) * done) / open.length);
-  }
-  return result();
+  const shrink = async (entry: Entry, own: Prober): Promise<void> => {
+    const smaller = await shrunk(entry, stage, own);
+    if (!own.isCut) entries.set(idOf(entry.harm), smaller);
+    onProgress?.(state(BUDGET_ENDED), SCREENED + ((1 - SCREENED) * ++done) / open.length);
+  };
+  await prober.part(SHRINKING).all(open, shrink, LEAST.shrinking * probeEvents());
+  return state(BUDGET_ENDED);
 }
 
 async function shrunk(entry: Entry, stage: Stage, prober: Prober): Promise<Entry> {
@@ -108,6 +133,7 @@ function isWhole({ run }: Results): boolean {
 async function screen(stage: Stage, trigger: Trigger, prober: Prober): Promise<Screened> {
   const probe = probeOf(stage, trigger);
   const run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
+  if (prober.isCut) return { trigger, harms: [], isClose: false, problem: BUDGET_ENDED };
   if (!isWhole(run) && (secondsOf(trigger) ?? 0) > SHORT) return screen(stage, withSeconds(trigger, SHORT), prober);
   const seen = { stage, probe, run };
   const harms = run.run ? harmsIn(seen) : [];
@@ -117,7 +143,13 @@ async function screen(stage: Stage, trigger: Trigger, prober: Prober): Promise<S
 }
 
 /** Confirms the harms that are new, and adds them to the entries. */
-async function record(batch: readonly Screened[], entries: Map<string, Entry>, stage: Stage, prober: Prober): Promise<Screened[]> {
+async function record(
+  batch: readonly Screened[],
+  entries: Map<string, Entry>,
+  stage: Stage,
+  prober: Prober,
+  least: number,
+): Promise<Screened[]> {
   const isNew = (harm: Harm): boolean => {
     const known = entries.get(idOf(harm));
     return !known || (harm.lasts === true && !known.harm.lasts);
@@ -129,7 +161,10 @@ async function record(batch: readonly Screened[], entries: Map<string, Entry>, s
     // A further suspect of the same cause waits for the outcome of the first.
     const causes = open.map(({ harms }) => harms.filter(isNew).map(idOf)[0]);
     const suspects = open.filter((_, index) => causes.indexOf(causes[index]) === index);
-    for (const { trigger, found, problem } of await prober.all(suspects, (each) => confirm(stage, each.trigger, prober))) {
+    const confirmed = await prober.all(suspects, (each, own) => confirm(stage, each.trigger, own), least);
+    for (const [index, suspect] of suspects.entries()) {
+      const outcome = confirmed[index];
+      const { trigger, found, problem } = outcome && outcome.problem !== BUDGET_ENDED ? outcome : unconfirmed(suspect, stage);
       problems.set(trigger, problem);
       for (const each of found.filter(({ harm }) => isNew(harm))) {
         const known = entries.get(idOf(each.harm));
@@ -145,6 +180,12 @@ async function record(batch: readonly Screened[], entries: Map<string, Entry>, s
   return batch.map((each) => ({ ...each, problem: problems.get(each.trigger) ?? each.problem }));
 }
 
+/** The harms of a screening whose confirmation the budget has left out. */
+function unconfirmed({ trigger, harms }: Screened, stage: Stage): Awaited<ReturnType<typeof confirm>> {
+  const found = harms.map((harm) => ({ harm, probe: probeOf(stage, trigger), isConfirmed: false }));
+  return { trigger, found, problem: found.length > 0 ? null : BUDGET_ENDED };
+}
+
 /** The harms of a trigger in a longer run with several replications. */
 export async function confirm(
   stage: Stage,
@@ -153,11 +194,12 @@ export async function confirm(
 ): Promise<{ trigger: Trigger; found: Found[]; problem: string | null }> {
   let probe = probeOf(stage, trigger, PATIENCE);
   let run = await prober.run(stage.architecture, probe, stage.expectations, 'confirm');
+  if (prober.isCut) return { trigger, found: [], problem: BUDGET_ENDED };
   const isConfirmed = isWhole(run) && run.run?.shortcut?.problem === undefined;
   if (!isWhole(run)) {
     probe = probeOf(stage, trigger);
     run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
   }
   const found = (run.run ? harmsIn({ stage, probe, run }) : []).map((harm) => ({ harm, probe, isConfirmed }));
-  return { trigger, found, problem: problemOf(run) };
+  return { trigger, found, problem: run.error === OVER_BUDGET ? BUDGET_ENDED : problemOf(run) };
 }

@@ -21,6 +21,7 @@ export async function smallestOf(stage: Stage, trigger: Trigger, harm: Harm, pro
   if (harm.mechanism === 'no-alert' || harm.mechanism === 'bad-release' || trigger.events.length > 1)
     return { seconds: longest, load: stage.load };
   const shows = async (seconds: number | null, load: number): Promise<boolean> => {
+    if (prober.isCut) return false;
     const probe = probeOf({ ...stage, load }, seconds === null ? trigger : withSeconds(trigger, seconds));
     const run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
     return harmsIn({ stage, probe, run }).some((each) => isSameHarm(each, harm));

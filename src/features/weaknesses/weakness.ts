@@ -39,7 +39,7 @@ export interface Weakness {
   readonly otherTriggers: readonly string[];
   /** Text that can be appended to the design, and then fails. */
   readonly scenario: string;
-  /** False when only a scaled system has shown it, in a state that scaling distorts. */
+  /** False when only a scaled system has shown it, in a state that scaling distorts, or when the budget has left out its confirmation. */
   readonly isConfirmed: boolean;
   /** Null when none were tried. */
   readonly remedies: readonly Remedy[] | null;

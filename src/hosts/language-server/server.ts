@@ -408,8 +408,8 @@ function addReport(
       const { apply } = await severitySettings.policyFor(language.designOf(uri));
       const outcome = await reports.run(
         { about, architecture, solved: analysis.results, findings: apply(analysis.findings), scenario, seed },
-        (ratio) => {
-          const progress: protocol.ProgressParams = { run, ratio };
+        (state) => {
+          const progress: protocol.ProgressParams = { run, ...state };
           void connection.sendNotification(protocol.PROGRESS, progress);
         },
         signalOf(token),

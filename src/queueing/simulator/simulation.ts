@@ -3,6 +3,7 @@ import { formatQuantity } from '../../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network } from '../network/index.js';
 import { errorMeasurements, measurementsOf } from './statistics/measure.js';
 import { withElections } from './program/elections.js';
+import { chargeContents } from './program/fill-work.js';
 import { prepare, type Model } from './program/model.js';
 import { cancellable } from './cancellation.js';
 import type { EngineFactory } from './engine.js';
@@ -266,6 +267,7 @@ export class Simulation {
     step: number,
     measure: (ended: Replication) => Value,
   ): Pass<Value> {
+    chargeContents(this.shortcut?.model ?? this.model, this.lookups, this.seed);
     return new Pass({
       entry: this.entry?.with([index, span, step, this.lookups]),
       start: () => this.replication(index, ...span, step),

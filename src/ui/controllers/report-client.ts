@@ -115,7 +115,9 @@ export class ReportClient {
     const run = randomId();
     let lines = this.host.trackLines();
     const listener = this.services.connection.onProgress((event) => {
-      if (event.run === run && this.#running === cancellation) this.#update({ ratio: event.ratio });
+      if (event.run !== run || this.#running !== cancellation || cancellation.signal.aborted) return;
+      if (event.content) this.#showPartial(event.content);
+      else this.#update({ ratio: event.ratio });
     });
     this.#update({ ratio: 0, error: null });
     try {
@@ -148,6 +150,13 @@ export class ReportClient {
     }
   }
 
+  /** Shows the rows of a running measurement, unless the panel has a complete one of the same design. They stay after a cancellation. */
+  #showPartial(content: ReportContent): void {
+    if (this.#state.source?.measured && !this.#state.isOutdated) return;
+    this.#watch?.dispose();
+    this.#update({ content, origin: fileNameOf(this.uri), isOutdated: false, source: this.#source(null) });
+  }
+
   #stop(): void {
     this.#running?.abort();
     this.#searching?.abort();
@@ -168,7 +177,7 @@ export class ReportClient {
     });
     this.#update({ searchRatio: 0 });
     const result = await this.services.connection
-      .request(WEAKNESSES, { uri: this.uri, hash, seed: this.host.seed(), run }, signal)
+      .request(WEAKNESSES, { uri: this.uri, hash, seed: this.host.seed(), spent: content.card.budget.spent, run }, signal)
       .catch((error: unknown) => ({ ok: false, error: messageOf(error) }) as const);
     listener.dispose();
     if (signal.aborted) return;

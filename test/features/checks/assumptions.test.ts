@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../../src/base/budget.js';
 import { format } from '../../../language/format/format.js';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
 import { verdictsOf } from '../../../src/analysis/verdict/index.js';
@@ -163,7 +164,7 @@ describe('the commands', () => {
       architecture,
       solved: solveArchitecture(architecture),
       findings: [],
-      atOnce: 1,
+      budget: new Budget(Infinity),
       simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1, replications: 1 })),
     });
   }

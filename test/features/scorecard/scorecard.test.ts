@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../../src/base/budget.js';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
 import { RULES } from '../../../src/features/checks/index.js';
 import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../../src/features/scorecard/index.js';
@@ -344,7 +345,7 @@ describe('verdicts', () => {
       architecture,
       solved: solveArchitecture(architecture),
       findings: [],
-      atOnce: 1,
+      budget: new Budget(Infinity),
       simulate: (settings) => {
         const results = simulateArchitecture(settings.architecture, { ...settings, seed: 1 });
         return Promise.resolve({ ...results, run: results.run && { ...results.run, abortedAt: results.run.simulatedSeconds } });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../../src/base/budget.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
 import { runTool } from '../../../src/hosts/mcp/run-tool.js';
 import type { ToolJob } from '../../../src/hosts/mcp/jobs.js';
@@ -71,7 +72,7 @@ describe('an aborted run', () => {
       architecture,
       solved: solveArchitecture(architecture),
       findings: [],
-      atOnce: 1,
+      budget: new Budget(Infinity),
       simulate: (run) => Promise.resolve(shortRun(run.architecture, run.scenario, run.scenario === null)),
     });
     expect(scorecardText(card, (uri) => uri)).toMatch(/^design: scorecard, incomplete because 1 simulation did not finish\n/);

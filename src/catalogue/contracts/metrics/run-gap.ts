@@ -1,4 +1,4 @@
-import { formatQuantity } from '../../../model/index.js';
+import { formatQuantity, table } from '../../../model/index.js';
 import type { Results } from './results.js';
 
 /** The reason why a run of an engine has judged nothing. */
@@ -14,6 +14,28 @@ export interface RunGap {
   readonly scenario: string | null;
   /** One or more sentences. */
   readonly reason: string;
+}
+
+/** The `error` of a run that a partial answer still waits for. */
+export const NOT_YET = 'The run has not ended yet.';
+
+/** Stands for a simulation that was not made. It has no values. */
+export function notRun({ architecture }: Results, error: string): Results {
+  return {
+    architecture,
+    engine: 'simulator',
+    scenario: null,
+    seed: null,
+    flows: table(),
+    components: table(),
+    whole: table(),
+    expectations: [],
+    faults: [],
+    timeline: null,
+    run: null,
+    notes: [],
+    error,
+  };
 }
 
 /** Null for a run that has reached its end. */

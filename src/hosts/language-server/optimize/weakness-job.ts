@@ -11,6 +11,7 @@ import type { OptimizeJob } from './optimize-job.js';
 export interface WeaknessJob extends Omit<OptimizeJob, 'settings'> {
   readonly weaknesses: true;
   readonly seed: number;
+  readonly spent: number;
 }
 
 interface Progress {
@@ -22,14 +23,14 @@ export type WeaknessPool = WorkerPool<WeaknessJob, Progress, WeaknessesResult>;
 
 /** Searches in the caller's thread alone, which leaves the other cores to the editor. */
 export function runWeaknessJob(
-  { uri, text, variant = {}, unsaved, seed }: WeaknessJob,
+  { uri, text, variant = {}, unsaved, seed, spent }: WeaknessJob,
   disk: Disk,
   onProgress: (progress: Progress) => void,
 ): Promise<WeaknessesResult> {
   const onFound = (report: WeaknessReport, ratio: number): void => {
     onProgress({ ratio, found: { report } });
   };
-  return weaknesses({ uri, text, variant }, withUnsaved(disk, unsaved), { seed, onFound }).then(
+  return weaknesses({ uri, text, variant }, withUnsaved(disk, unsaved), { seed, spent, onFound }).then(
     (report) => ({ ok: true, report }),
     refused,
   );

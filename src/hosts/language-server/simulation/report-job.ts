@@ -1,15 +1,15 @@
 import { explainInProcess } from '../../../api/explain.js';
 import type { Runtime } from '../../../api/runtime.js';
-import { recoveryStrategies, scorecard } from '../../../api/scorecard.js';
+import { recoveryStrategies, scorecard, solvedScorecard } from '../../../api/scorecard.js';
 import { simulateJob } from '../../../api/simulate-in-process.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { removePrototypes, type Architecture, type Finding } from '../../../model/index.js';
-import { scorecardMarkdown } from '../../../features/scorecard/index.js';
+import { scorecardMarkdown, type Scorecard } from '../../../features/scorecard/index.js';
 import { comparePlans, strategiesMarkdown, titlesOf } from '../../../features/report/index.js';
 import type { SimulationJob, SimulationPool } from '../../../platform/workers/simulation.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import { firstFlow, latencyMarkdown } from './latency-report.js';
-import type { ReportParams } from '../../../protocol/designs.js';
+import type { ProgressParams, ReportParams } from '../../../protocol/designs.js';
 import type { MeasuredReport } from '../../../protocol/reports.js';
 
 /** A report for a worker thread to measure. */
@@ -22,8 +22,9 @@ export interface ReportJob {
   readonly seed: number;
 }
 
-/** Measures reports. The progress is a number from 0 to 1. */
-export type ReportPool = WorkerPool<ReportJob, number, MeasuredReport>;
+type Progress = Pick<ProgressParams, 'ratio' | 'content'>;
+
+export type ReportPool = WorkerPool<ReportJob, Progress, MeasuredReport>;
 
 /** Most simulations at the same time: one in the report's own thread and one in a helper thread. */
 const AT_ONCE = 2;
@@ -31,14 +32,16 @@ const AT_ONCE = 2;
 /** Measures a report in the caller's thread, and in one of `helpers` when `threads` allows a second one. */
 export async function measureReport(
   { about, architecture: received, solved, findings, scenario, seed }: ReportJob,
-  onProgress: (ratio: number) => void,
+  onProgress: (progress: Progress) => void,
   helpers: SimulationPool,
   threads: number,
 ): Promise<MeasuredReport> {
   const architecture = removePrototypes(received);
   const design = { name: architecture.name, title: architecture.title, titles: titlesOf(architecture) };
   if (about === 'latency') {
-    const labelled = explainInProcess(architecture, { scenario, seed }, onProgress);
+    const labelled = explainInProcess(architecture, { scenario, seed }, (ratio) => {
+      onProgress({ ratio });
+    });
     const explanation = labelled(String);
     return {
       report: latencyMarkdown(labelled(fileName)),
@@ -47,7 +50,7 @@ export async function measureReport(
   }
   const runtime: Runtime = {
     onProgress: (_, ratio) => {
-      onProgress(ratio);
+      onProgress({ ratio });
     },
   };
   if (about === 'recovery') {
@@ -58,7 +61,10 @@ export async function measureReport(
     };
   }
   const atOnce = Math.min(AT_ONCE, threads);
-  helpers.prepare(atOnce - 1);
+  const onPartial = (card: Scorecard, ratio: number): void => {
+    onProgress({ ratio, content: { about, ...design, card } });
+  };
+  onPartial(await solvedScorecard({ architecture, results: solved, findings }), 0);
   let isHelperBusy = false;
   const simulate = async (job: SimulationJob): Promise<Results> => {
     if (isHelperBusy || atOnce === 1) return simulateHere(job);
@@ -69,7 +75,11 @@ export async function measureReport(
     throw new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
   };
   try {
-    const card = await scorecard({ architecture, results: solved, findings }, { seed }, { ...runtime, simulate, threadsFor: () => atOnce });
+    const card = await scorecard(
+      { architecture, results: solved, findings },
+      { seed, onPartial },
+      { ...runtime, simulate, threadsFor: () => atOnce },
+    );
     return { report: scorecardMarkdown(card, fileName, design.titles), content: { about, ...design, card } };
   } finally {
     helpers.dispose();

@@ -17,7 +17,7 @@ export interface ReportServices extends PanelServices {
 }
 
 /** Rises when the shape of `ReportContent` changes, so that a panel stored by an earlier build is measured again. */
-const REPORT_FORMAT = 2;
+const REPORT_FORMAT = 3;
 
 /** The argument of the command that explains the latency. Without a scenario, it is the steady state. */
 const Choice = v.object({ flow: v.nullish(v.string(), null), scenario: v.nullish(v.string(), null) });

@@ -54,7 +54,7 @@ function Page(): JSX.Element | null {
   );
 }
 
-function Heading({ about, origin, content, ratio, choice }: ReportState): JSX.Element {
+function Heading({ about, origin, content, ratio, choice, source }: ReportState): JSX.Element {
   return (
     <header>
       <h1>
@@ -72,7 +72,7 @@ function Heading({ about, origin, content, ratio, choice }: ReportState): JSX.El
               Simulate Again
             </Button>
           ) : null}
-          {hasRows(content) ? (
+          {hasRows(content) && source?.measured !== null ? (
             <>
               {canShare ? (
                 <Button kind="action" onPress={sender({ type: 'share' })}>

@@ -2,7 +2,15 @@ import type { JSX } from 'preact';
 import { counted } from '../../../../base/index.js';
 import { metricText } from '../../../../features/report/metric-text.js';
 import type { FaultTrial, Growth, HeldBack, Scorecard, ScoreLine } from '../../../../features/scorecard/card.js';
-import { countOfWrites, faultRemarks, gradeOf, lossOf, servedText, withoutText } from '../../../../features/scorecard/wording.js';
+import {
+  budgetNotes,
+  countOfWrites,
+  faultRemarks,
+  gradeOf,
+  lossOf,
+  servedText,
+  withoutText,
+} from '../../../../features/scorecard/wording.js';
 import { type Grade } from '../../../../features/report/verdict.js';
 import { Anomalies } from '../anomalies.js';
 import { Button } from '../button.js';
@@ -42,7 +50,12 @@ export function ScorecardView({ card }: { readonly card: Scorecard }): JSX.Eleme
           <Quality key={line.aspect} line={line} card={card} />
         ))}
       </ul>
-      <WeaknessesView {...card} />
+      {budgetNotes(card).map((note) => (
+        <p key={note} class="note">
+          <Sentence text={note} />
+        </p>
+      ))}
+      {state.value?.source?.measured === null ? null : <WeaknessesView {...card} />}
       {card.systems ? <SystemsView systems={card.systems} owners={card.owners ?? []} /> : null}
       {card.documentation ? <DocumentationView {...card.documentation} /> : null}
       {card.notes.length === 0 ? null : (

@@ -1,0 +1,80 @@
+// The ways to simulate a trial, with their expected events.
+import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
+import type { Architecture, Scenario } from '../../model/index.js';
+import { FILL_EVENTS, initialEntries, planOf, shortcutsOf, type Plan } from '../../queueing/simulator/index.js';
+import { compiledOf, type Compiled } from '../compile.js';
+import { contendedStores } from '../records/contention.js';
+import { experimentOf } from '../scenarios/experiment.js';
+import { FEWEST_OF_PLAN } from '../within-budget.js';
+
+export interface Effort {
+  /** True for one replication, with the verdicts of `simulate`. Otherwise they are those of `solve`, with shortcuts when it needs them. */
+  readonly isSingle: boolean;
+  /** The events without which it cannot finish, and those that it can use. */
+  readonly least: number;
+  readonly most: number;
+}
+
+/** Events up to which a trial adds replications for an open verdict, and up to which it doubles them. A design has dozens of trials. */
+const MORE = { added: 3_000_000, doubled: 30_000_000 };
+/** Three replications, with room for more events than planned, and too little for another one. */
+const FEWEST = 3 * 1.15;
+/** A scaled system runs three times, after a coarser one for comparison. The next finer one adds three times as much. */
+const SCALED = [4.5, 14];
+/** Share of the events of one full replication above which a scaled system is not worth a try. */
+const WORTHWHILE = 0.7;
+
+const OPTIONS = { seed: 0, replications: 1, shortcut: { scale: 1, sampleEvents: 0 } };
+
+/** The plan of one replication of any size. */
+function planFor(compiled: Compiled, scenario: Scenario | null, duration = durationOf(scenario)): Plan | null {
+  const plan = planOf(compiled.network, experimentOf(scenario, compiled).experiment, { ...OPTIONS, duration });
+  return typeof plan === 'string' ? null : plan;
+}
+
+/** The expected events of one replication. */
+export function replicationEvents(compiled: Compiled, scenario: Scenario | null, duration?: number): number {
+  return planFor(compiled, scenario, duration)?.events ?? 0;
+}
+
+/** The work of filling the caches of a design. Runs at the same load and scale share it. */
+export function fillEvents(architecture: Architecture): number {
+  const compiled = compiledOf(architecture);
+  return FILL_EVENTS.drawn * initialEntries(compiled.network.stores, planFor(compiled, null)?.lookups ?? []);
+}
+
+/** A search for weaknesses fills the caches for two seeds before it has judged a fault. */
+export function leastOfSearch(architecture: Architecture): number {
+  return 3 * fillEvents(architecture);
+}
+
+/** Several replications. One alone follows when retries make them much larger than planned. */
+export function fullEfforts(compiled: Compiled, scenario: Scenario): [replicated: Effort, single: Effort] {
+  const events = replicationEvents(compiled, scenario);
+  const least = FEWEST * events;
+  return [
+    // The percentile of a rare flow has no confidence interval, and needs twice the fewest replications.
+    { isSingle: false, least, most: Math.max(MORE.added, least, Math.min(2 * least, MORE.doubled)) },
+    { isSingle: true, least: FEWEST_OF_PLAN * events, most: Infinity },
+  ];
+}
+
+/** Scaled systems, then one replication. */
+export function scaledEfforts(compiled: Compiled, scenario: Scenario): Effort[] {
+  const [, single] = fullEfforts(compiled, scenario);
+  const plan = planFor(compiled, scenario);
+  if (!plan || contendedStores(compiled.design).length > 0) return [single];
+  const options = { ...OPTIONS, duration: plan.duration };
+  const [, judged] = shortcutsOf(compiled.network, experimentOf(scenario, compiled).experiment, options, plan);
+  const filling =
+    FILL_EVENTS.drawn *
+    initialEntries(
+      compiled.network.stores.map((store) => ({ ...store, entries: store.entries / (judged?.scale ?? 1) })),
+      plan.lookups,
+    );
+  const scaled = SCALED.map((runs): Effort => {
+    const most = (runs * plan.events) / (judged?.scale ?? 1);
+    return { isSingle: false, least: most + 2 * filling, most };
+  });
+  return [...scaled.filter(({ least }) => least <= WORTHWHILE * plan.events), single];
+}

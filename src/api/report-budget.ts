@@ -1,0 +1,20 @@
+// The budget of a report. The scorecard spends first, and the search for weaknesses and its remedies get the rest.
+import { fillEvents } from '../analysis/trials/efforts.js';
+import type { Architecture } from '../model/index.js';
+import type { Runtime } from './runtime.js';
+import { Scheduler } from './scheduler.js';
+
+/** Events for each component: 30 to 50 seconds of one core for a design of up to 20. */
+const EVENTS = 6_000_000;
+const COMPONENTS = { least: 20, most: 80 };
+/** Caches of 2 million entries take the memory of two threads. Such a design gets half of the threads, and a share of the events. */
+const LARGE_CACHES = { fill: 8_000_000, share: 2 / 3 };
+
+/** `spent` are the events that an earlier part of the report has taken. */
+export function reportScheduler(design: Architecture, runtime: Runtime, spent = 0): Scheduler {
+  const isLarge = fillEvents(design) > LARGE_CACHES.fill;
+  const components = Math.min(COMPONENTS.most, Math.max(COMPONENTS.least, design.components.length));
+  const { budget = EVENTS * components * (isLarge ? LARGE_CACHES.share : 1), threadsFor, ...host } = runtime;
+  const threads = Math.ceil((threadsFor?.(design) ?? 1) / (isLarge ? 2 : 1));
+  return new Scheduler({ ...host, threadsFor: () => threads }, design, Math.max(0, budget - spent));
+}

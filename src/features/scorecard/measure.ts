@@ -1,0 +1,161 @@
+// Runs the simulations of a scorecard within one budget.
+import { loadLimitInSteps, loadLimitOf, type LoadLimit } from '../../analysis/capacity/load-limit.js';
+import { compiledOf } from '../../analysis/compile.js';
+import { fillEvents, leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
+import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
+import { singleFaults } from '../../analysis/trials/single-faults.js';
+import { lengthOf } from '../../analysis/trials/timing.js';
+import { scenarioOf, withScenario, type Baseline } from '../../analysis/trials/trial.js';
+import { answeredLater } from '../../base/answered.js';
+import { OVER_BUDGET, type Budget, type Task } from '../../base/budget.js';
+import { inTurns } from '../../base/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { NOT_YET, notRun } from '../../catalogue/contracts/metrics/run-gap.js';
+import { partitionRuns } from './partitions.js';
+import { withVerdicts, type Run, type Simulate } from './runs.js';
+import { attackOn, attackSeconds } from './security.js';
+import { trialTasks } from './trials.js';
+
+/** What is known about a design. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
+export interface Measured {
+  readonly baseline: Baseline;
+  readonly limit: LoadLimit;
+  /** False when the limit rests on formulas that a simulation could overrule. */
+  readonly isLimitConfirmed: boolean;
+  /** The run without faults. */
+  readonly healthy: Results;
+  /** Null for a design without users. */
+  readonly attack: Results | null;
+  readonly trials: readonly TrialOutcome[];
+  readonly partitioned: readonly Results[];
+  /** The names of the runs that the budget has left out. */
+  readonly leftOut: readonly string[];
+}
+
+interface Measuring {
+  /** The solved values at the load of the simulations. */
+  readonly solved: Results;
+  readonly simulate: Simulate;
+  readonly budget: Budget;
+  /** Called after each run, with the progress from 0 to 1. */
+  readonly onMeasured: (measured: Measured, ratio: number) => void;
+}
+
+/** Number of replications without faults. */
+const REPLICATIONS = 3;
+/** Minimum number of responses of the rarest flow in each replication, which percentiles need. */
+const PERCENTILES = 2000;
+/** The most that a run can take of the budget. The trials get their share of what is left then, and the rest is for the search. */
+const SHARES = { healthy: 0.2, attack: 0.1, limit: 0.2, trials: 0.7 };
+
+/** What formulas know. */
+export function unmeasured(baseline: Baseline): Measured {
+  const { architecture, results } = baseline;
+  const missing = notRun(results, NOT_YET);
+  return {
+    baseline,
+    limit: loadLimitOf(architecture, { ...limitOptions(baseline), simulates: false }),
+    isLimitConfirmed: false,
+    healthy: missing,
+    attack: attackOn(architecture).length > 0 ? missing : null,
+    trials: singleFaults(architecture).map((fault) => untried(baseline, fault, NOT_YET)),
+    partitioned: [],
+    leftOut: [],
+  };
+}
+
+export async function measure(written: Baseline, measuring: Measuring): Promise<Measured> {
+  const { simulate, budget, onMeasured } = measuring;
+  const faultless = await withoutFaults(written, measuring);
+  const { baseline } = faultless;
+  const faults = singleFaults(baseline.architecture);
+  const hasSearch = (1 - SHARES.trials) * budget.left >= leastOfSearch(baseline.architecture);
+  const share = budget.part((hasSearch ? SHARES.trials : 1) * budget.left);
+  const cuts = partitionRuns(baseline).map(({ name, ...run }): Task<Results> => ({
+    name,
+    least: replicationEvents(compiledOf(baseline.architecture), run.architecture.scenarios[0] ?? null),
+    run: (own) => simulate(run, own),
+    needs: ({ error }, { events }) => (error === OVER_BUDGET ? 2 * events : null),
+  }));
+  let trials = faults.map((fault) => untried(baseline, fault, NOT_YET));
+  const report = (): void => {
+    const done = trials.filter(({ run }) => run.error !== NOT_YET).length;
+    const ratio = Math.max((1 + done) / (2 + trials.length), share.spent / Math.max(1, share.events));
+    onMeasured({ ...faultless, trials, partitioned: [] }, Math.min(1, ratio));
+  };
+  report();
+  const outcomes = await share.share(trialTasks(baseline, faults, share.events, simulate), (outcome, index) => {
+    if (outcome.run.error !== OVER_BUDGET) trials = trials.with(index, outcome);
+    report();
+  });
+  // The protocol of a store gives its class in a partition. The runs only add counts, so they come last.
+  const partitioned = await share.share(cuts);
+  return {
+    ...faultless,
+    trials: faults.map((fault, index) => outcomes[index] ?? untried(baseline, fault)),
+    partitioned: partitioned.flatMap((each) => each ?? []),
+    leftOut: [...faultless.leftOut, ...share.leftOut],
+  };
+}
+
+async function withoutFaults(
+  written: Baseline,
+  { solved, simulate, budget }: Measuring,
+): Promise<Omit<Measured, 'trials' | 'partitioned'>> {
+  const { architecture } = written;
+  const partOf = (name: keyof typeof SHARES): Budget => budget.part(SHARES[name] * budget.events);
+  const [forHealthy, forAttack, forLimit] = [partOf('healthy'), partOf('attack'), partOf('limit')];
+  const duration = lengthOf(solved, PERCENTILES);
+  // The pilot run and the warm-ups can take as many events again.
+  const replications =
+    2 * REPLICATIONS * replicationEvents(compiledOf(architecture), null, duration) <= forHealthy.events ? REPLICATIONS : 1;
+  const flood = attackRun(written, solved);
+  const judge = once(async () => {
+    const baseline = await withVerdicts(written, simulate, budget);
+    return { baseline, ...(await limitOf(baseline, simulate, forLimit)) };
+  });
+  const runHealthy = once(() => simulate({ architecture, scenario: null, replications, duration, records: true }, forHealthy));
+  const runAttack = once(async () => flood && (await simulate(flood, forAttack)));
+  await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
+  const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
+  const leftOut = [
+    ...(healthy.error === OVER_BUDGET ? ['the run without faults'] : []),
+    ...(attack?.error === OVER_BUDGET ? ['the attack'] : []),
+    ...(judged.isLimitConfirmed ? [] : ['runs near the load limit']),
+  ];
+  return { ...judged, healthy, attack, leftOut };
+}
+
+function once<T>(start: () => Promise<T>): () => Promise<T> {
+  let started: Promise<T> | undefined;
+  return () => (started ??= start());
+}
+
+function attackRun({ architecture }: Baseline, solved: Results): Run | null {
+  const [first, ...others] = attackOn(architecture);
+  if (!first) return null;
+  const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
+  return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
+}
+
+/** An expectation that fails already sets no limit. */
+function limitOptions({ results, verdicts }: Baseline): { stated: Results; ignored: string[] } {
+  return {
+    stated: { ...results, expectations: verdicts },
+    ignored: verdicts.flatMap(({ text, passed }) => (passed === false ? text : [])),
+  };
+}
+
+async function limitOf(baseline: Baseline, simulate: Simulate, share: Budget): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed'>> {
+  let isLimitConfirmed = true;
+  // Each load has caches of its own, and a pilot run can fill them again.
+  const filling = 3 * fillEvents(baseline.architecture);
+  const steps = loadLimitInSteps(baseline.architecture, { ...limitOptions(baseline), simulates: true });
+  const limit = await answeredLater(steps, async ({ architecture, events }) => {
+    if (share.left >= events + filling)
+      return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;
+    isLimitConfirmed = false;
+    return null;
+  });
+  return { limit, isLimitConfirmed };
+}
