@@ -8,7 +8,6 @@ import { gapOf } from '../../features/review/gaps.js';
 import { isDesign, reviewOf, type Review, type ReviewOptions, type Version } from '../../features/review/review.js';
 import type { Simulations } from '../../features/review/simulation.js';
 import type { Architecture } from '../../model/index.js';
-import { probeRunner } from '../probe-runner.js';
 import type { Runtime } from '../runtime.js';
 import { isOverBudget, Scheduler } from '../scheduler.js';
 import type { SimulationJob } from '../simulation-job.js';
@@ -68,12 +67,16 @@ export async function simulatedReview(before: Version, after: Version, settings:
       return (await scheduler.all('simulating scenarios', jobs)).map((each) => each && noted(each));
     },
   };
-  const search: Simulations['search'] = (architecture) => ({
-    ...probeRunner(architecture, seed, runtime),
+  const search: Simulations['search'] = async (architecture) => ({
+    ...(await import('../probe-runner.js')).probeRunner(architecture, seed, runtime, budget.events < Infinity ? budget.spent : 0),
     onProgress: (_, ratio) => runtime.onProgress?.('searching for weaknesses', ratio),
   });
   const review = await reviewOf(before, after, { ...names, verdicts: { mode, of }, ...(scenarios && runs), ...(weaknesses && { search }) });
   // An open run of the old design counts too: without it, an expectation that the change breaks is not known to have held.
   const gaps = [...leftOut].map((scenario) => gapOf('budget', OVER_BUDGET, { scenario, blocks: ['objective', 'metric'] }));
-  return { review: { ...review, gaps: [...review.gaps, ...gaps] }, judged: judged.get(after) ?? null, spent: budget.spent };
+  return {
+    review: { ...review, gaps: [...review.gaps, ...gaps] },
+    judged: judged.get(after) ?? null,
+    spent: budget.spent + (review.comparison?.search?.events ?? 0),
+  };
 }

@@ -32,7 +32,7 @@ export interface Simulations {
   /** Runs scenarios side by side, and returns their results in order. Default: `simulate` for one after the other. */
   readonly simulateAll?: (runs: readonly ScenarioRun[]) => Promise<readonly (Results | null)[]>;
   /** The means of the search for weaknesses in a design. */
-  readonly search?: (architecture: Architecture) => SearchOptions;
+  readonly search?: (architecture: Architecture) => Promise<SearchOptions>;
 }
 
 /** Adds the simulated verdicts to a comparison. Runs that no edit affects are left out: their differences would be random. */

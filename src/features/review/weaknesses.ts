@@ -1,12 +1,12 @@
 // The search for weaknesses in a comparison.
 import { counted } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
-import type { SearchOptions } from '../weaknesses/search.js';
 import type { WeaknessChange } from '../weaknesses/weakness.js';
 import { coverageText, loadText, weaknessSentences } from '../weaknesses/wording.js';
 import type { Solved } from './design.js';
 import { changesSystem, type Sides } from './edits.js';
 import { gapOf, type Compared } from './gaps.js';
+import type { Simulations } from './simulation.js';
 
 /** The reasons of faults that more events could judge. */
 const FOR_BUDGET = /budget|too many events/;
@@ -17,7 +17,7 @@ export async function withWeaknesses(
   before: Solved,
   after: Solved,
   { matching, label }: Sides,
-  options: SearchOptions,
+  optionsFor: NonNullable<Simulations['search']>,
 ): Promise<Compared> {
   const edits = comparison.edits.filter(changesSystem);
   if (
@@ -30,7 +30,10 @@ export async function withWeaknesses(
   if (!triggers) return comparison;
   const { weaknessChanges } = await import('../weaknesses/changes.js');
   const oldNames = new Map([...matching.components].map(([old, current]) => [current, old]));
-  const { changes, search } = await weaknessChanges(before, after, (id) => oldNames.get(id) ?? id, { ...options, triggers });
+  const { changes, search } = await weaknessChanges(before, after, (id) => oldNames.get(id) ?? id, {
+    ...(await optionsFor(after.architecture)),
+    triggers,
+  });
   const notes = search.leftOut.length > 0 ? [`The search for weaknesses is incomplete. ${coverageText(search)}`] : [];
   const weaknesses = changes.map((each) => ({ ...each, file: label(each.file) }));
   const untried = search.leftOut.filter(({ reason }) => FOR_BUDGET.test(reason)).length;

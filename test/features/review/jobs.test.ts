@@ -112,7 +112,10 @@ describe('action.yml', () => {
     symlinkSync(path.join(cwd, 'bin'), path.join(runner, 'link'));
     const search = [path.join(cwd, 'bin'), path.join(runner, 'link'), 'bin', '', PATH].join(':');
 
-    const { exit } = await runAction({ cwd, env: { ...env, PATH: search } }, { token: TOKEN, files: 'shop.arch\nother.arch\n' });
+    const { exit } = await runAction(
+      { cwd, env: { ...env, PATH: search } },
+      { token: TOKEN, search: 'false', files: 'shop.arch\nother.arch\n' },
+    );
     expect(existsSync(trace) && readFileSync(trace, 'utf8')).toBe(false);
     expect(exit).toBe(2);
     expect(api.state.comments[0]?.body.split('\n')[2]).toContain('`failover_time(db) <= 10s` in scenario `crash` now fails');
