@@ -19,7 +19,7 @@ export const COMMANDS = {
   format: { args: ['format', 'main.arch'], files: { 'main.arch': `cache    c {ttl:5m}\n${BULK}` } },
   fix: { args: ['check', '--fix', 'main.arch'], files: { 'main.arch': `sql_database d { public: on  backup: on }\n${BULK}` } },
   export: {
-    args: ['export', 'terraform', 'shop.arch', '-o', 'tf'],
+    args: ['export', 'terraform', 'shop.arch', '-o', 'tf', '--no-simulate'],
     files: { 'shop.arch': SHOP },
     change: { 'shop.arch': SHOP.replace('replicas: 20', 'replicas: 24') },
     watched: 'tf',

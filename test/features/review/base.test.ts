@@ -36,7 +36,7 @@ describe('a base that cannot be read', () => {
     expect(await spandrel(`diff --base ${base}`)).toMatchObject(refusal('the submodule lib is not checked out'));
     git(cwd, 'submodule', 'update', '--quiet', '--init', '--depth=1');
     expect(await spandrel(`diff --base ${base} main.arch`)).toMatchObject(refusal(`the submodule lib lacks a commit.*${library.first}`));
-    const { exit, log } = await ci({ cwd, env: {} }, {}, '--base', base, '--no-search');
+    const { exit, log } = await ci({ cwd, env: {} }, {}, '--base', base);
     expect(exit).toBe(2);
     expect(log).toMatch(/^✗ main\.arch: .*the data of db/m);
     expect(log).toMatch(/^✗ lib.shop\.arch.* deleted/m);

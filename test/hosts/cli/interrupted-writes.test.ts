@@ -29,7 +29,7 @@ describe('a write to a full disk', () => {
   test.each([
     ['format old.arch', 'old.arch'],
     ['check old.arch --fix-all', 'old.arch'],
-    ['diagram shop.arch -o old.svg', 'old.svg'],
+    ['diagram old.arch -o old.svg', 'old.svg'],
     ['check shop.arch --baseline old.json --update-baseline', 'old.json'],
   ])('%s keeps the old file', (args, file) => {
     const { cwd } = workspace({ 'shop.arch': SHOP, 'old.arch': 'cache    c\n', 'old.svg': 'old', 'old.json': 'old' });
@@ -48,9 +48,9 @@ describe('a write to a full disk', () => {
 
   test('a second export completes an interrupted one, also after a change of the design', async () => {
     const { cwd, spandrel } = workspace({ 'shop.arch': SHOP });
-    expect(limited(8, cwd, 'export terraform shop.arch -o tf').exit).toBe(64);
+    expect(limited(8, cwd, 'export terraform shop.arch -o tf --no-simulate').exit).toBe(64);
     writeFileSync(path.join(cwd, 'shop.arch'), SHOP.replace('replicas: 20', 'replicas: 24'));
-    expect(limited(12, cwd, 'export terraform shop.arch -o tf').exit).toBe(64);
-    expect(await spandrel('export terraform shop.arch -o tf')).toMatchObject({ exit: 0 });
+    expect(limited(12, cwd, 'export terraform shop.arch -o tf --no-simulate').exit).toBe(64);
+    expect(await spandrel('export terraform shop.arch -o tf --no-simulate')).toMatchObject({ exit: 0 });
   });
 });

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -7,6 +7,8 @@ import { ROOT } from '../../support/bundle.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
 import { FULL_DEVICE, needs, POSIX } from '../../support/platform.js';
+import { withStore } from '../../support/store.js';
+import { nodeStore } from '../../../src/platform/store/node-store.js';
 
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
 const LOST = `${QUEUE}scenario lost "It dies" {\n  at 20s: fail a for 10s\n  duration: 60s\n  expect availability(default) >= 99%\n}\nexpect utilisation(a) < 90%\n`;
@@ -81,6 +83,9 @@ describe('recovery strategies', () => {
 });
 
 describe('report', () => {
+  const store = nodeStore(null, 'test');
+  const report = (options: string) => withStore(() => inProcess(`report queue.arch ${options}`), store);
+
   test('has metrics for every aspect, with the limiting components and their places in the text', async () => {
     const { exit, out: text, err } = spandrel('report queue.arch --format json');
     expect([exit, err]).toEqual([0, '']);
@@ -96,13 +101,13 @@ describe('report', () => {
     expect(card.lines[0]?.heldBackBy[0]).toMatchObject({ component: 'a', file: 'queue.arch', line: 2 });
     expect(card.faults.map(({ fault }) => fault)).toEqual(['fail a.replica(1)']);
     // The same seed gives exactly the same report, also without threads.
-    expect((await inProcess('report queue.arch --format json')).out).toBe(text);
+    expect((await report('--format json')).out).toBe(text);
   });
 
   test('is written as text, Markdown and HTML', async () => {
-    expect((await inProcess('report queue.arch --details')).out).toContain('What holds it back');
-    expect((await inProcess('report queue.arch --format markdown')).out).toContain('| fault tolerance |');
-    expect((await inProcess('report queue.arch --format html')).out).toMatch(/^<!DOCTYPE html>/);
+    expect((await report('--details')).out).toContain('What holds it back');
+    expect((await report('--format markdown')).out).toContain('| fault tolerance |');
+    expect((await report('--format html')).out).toMatch(/^<!DOCTYPE html>/);
   });
 });
 
