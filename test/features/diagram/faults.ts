@@ -1,4 +1,5 @@
 // Finds faults in a layout and describes them.
+import { groupBy } from '../../../src/base/index.js';
 import { overlap } from '../../../src/features/diagram/layout/geometry.js';
 import type { Box, LaidOut, Point } from '../../../src/features/diagram/index.js';
 import { sure } from './random.js';
@@ -16,14 +17,16 @@ export function misplaced(laidOut: LaidOut): string[] {
   const all = boxes(laidOut);
   const faults: string[] = [];
   const { nodes } = laidOut.graph;
-  nodes.forEach((node, i) => {
+  const children = groupBy(nodes, ({ parent }) => parent);
+  for (const node of nodes) {
+    const siblings = sure(children.get(node.parent));
     const box = sure(all.get(node.id));
     const place = node.parent === null ? undefined : all.get(node.parent);
     if (place && !inside(box, place)) faults.push(`${node.id} is not inside ${node.parent ?? ''}`);
-    for (const other of nodes.slice(i + 1)) {
-      if (other.parent === node.parent && overlap(box, sure(all.get(other.id)))) faults.push(`${node.id} overlaps ${other.id}`);
+    for (const other of siblings.slice(siblings.indexOf(node) + 1)) {
+      if (overlap(box, sure(all.get(other.id)))) faults.push(`${node.id} overlaps ${other.id}`);
     }
-  });
+  }
   return faults;
 }
 

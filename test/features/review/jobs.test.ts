@@ -46,9 +46,14 @@ const PATH = process.env.PATH ?? '';
 function bash(script: string, { cwd, env }: Job): Promise<{ exit: number; log: string }> {
   needs(POSIX);
   return new Promise((resolve) => {
-    execFile('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script], { cwd, env: { PATH, ...env } }, (error, out, err) => {
-      resolve({ exit: Number(error?.code ?? 0), log: out + err });
-    });
+    execFile(
+      'bash',
+      ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script],
+      { cwd, env: { PATH, SPANDREL_STORE: 'off', ...env } },
+      (error, out, err) => {
+        resolve({ exit: Number(error?.code ?? 0), log: out + err });
+      },
+    );
   });
 }
 

@@ -43,7 +43,7 @@ test.each([
 test.each([
   ['shares a database', '~> ledger', '~> ledger -> db: write', 'api db events ledger'],
   ['calls it at its start', '5ms }\nflow edit', '5ms  startup: 5s  startup_calls: [db] }\nflow edit', 'api db events wiki'],
-  ['can fill the queue', 'sqs', 'rabbitmq  storage: 1MB', 'api db events ledger mailer'],
+  ['can fill the queue', 'sqs', 'redis', 'api db events ledger mailer'],
 ])('a change reaches a component that %s', async (_, find, replace, components) => {
   expect(await reached(edited(ORDERS, find, replace), 'replicas: 3', 'replicas: 4')).toBe(components);
 });

@@ -20,11 +20,13 @@ import { runs } from '../../../support/campaign.js';
 
 const elk = elkInProcess();
 const shop = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
+/** Two tests lay out the shop in each direction. */
+const directions: LevelCache = new Map();
 
 describe('the layout', () => {
   for (const direction of ['right', 'down', 'left', 'up'] as const) {
     test(`of the shop with the direction ${direction} has no overlaps`, async () => {
-      const laidOut = await layout({ ...shop, direction }, elk);
+      const laidOut = await layout({ ...shop, direction }, elk, directions);
       expect(laidOut.notice).toBeNull();
       expect(misplaced(laidOut)).toEqual([]);
       expect(crossing(laidOut)).toEqual([]);
@@ -34,7 +36,7 @@ describe('the layout', () => {
 
   test('draws calls in the requested direction', async () => {
     const at = async (direction: DiagramGraph['direction']): Promise<[Box, Box]> => {
-      const all = boxes(await layout({ ...shop, direction }, elk));
+      const all = boxes(await layout({ ...shop, direction }, elk, directions));
       return [sure(all.get('shoppers')), sure(all.get('orders'))];
     };
     const [[a, b], [c, d], [e, f]] = await Promise.all([at('right'), at('down'), at('left')]);
