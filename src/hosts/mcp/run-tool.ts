@@ -1,6 +1,6 @@
 import { NotSimulated, Refusal } from '../../api/refusal.js';
 import { setWriteGuard } from '../../platform/files/uninterrupted.js';
-import { guardOf } from '../../platform/workers/between-writes.js';
+import { guardOf } from '../../platform/files/between-writes.js';
 import type { ToolJob, ToolResult } from './jobs.js';
 import type { Output, ToolName } from './schemas.js';
 import { check } from './tools/check.js';

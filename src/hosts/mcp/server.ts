@@ -6,7 +6,7 @@ import type { WorkerPool } from '../../platform/workers/worker-pool.js';
 import { VERSION } from '../cli/version.js';
 import { RESOURCE_SCHEME, type ToolJob, type ToolResult } from './jobs.js';
 import { INPUTS, OUTPUTS, type ToolName } from './schemas.js';
-import { betweenWrites } from '../../platform/workers/between-writes.js';
+import { betweenWrites } from '../../platform/files/between-writes.js';
 
 /** Threads that run tools. They report progress from 0 to 1. */
 export type ToolPool = WorkerPool<ToolJob, number, ToolResult>;

@@ -1,5 +1,5 @@
 // Cancels a thread that writes files: at once while it computes, and otherwise after the write.
-import type { WriteGuard } from '../files/uninterrupted.js';
+import type { WriteGuard } from './uninterrupted.js';
 
 const STATE = { computing: 0, writing: 1, lastWrite: 2, cancelled: 3 };
 /** Milliseconds between two looks at a thread that writes. */

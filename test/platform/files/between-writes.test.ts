@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { setWriteGuard, uninterrupted } from '../../../src/platform/files/uninterrupted.js';
-import { betweenWrites, guardOf } from '../../../src/platform/workers/between-writes.js';
+import { betweenWrites, guardOf } from '../../../src/platform/files/between-writes.js';
 
 afterEach(() => setWriteGuard(undefined));
 
