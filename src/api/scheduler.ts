@@ -28,8 +28,9 @@ export class Scheduler {
   async run(job: SimulationJob, share = this.budget, step?: string): Promise<Results> {
     const events = Math.min(job.events ?? Infinity, share.left);
     await this.runtime.pause?.();
-    const { spent, ...results } = await runJob(this.runtime, events < Infinity ? { ...job, events } : job, step);
+    const { spent, setups = [], ...results } = await runJob(this.runtime, events < Infinity ? { ...job, events } : job, step);
     share.spend(spent ?? results.run?.events ?? 0);
+    for (const [key, shared] of setups) share.spendOnce(key, shared);
     return results;
   }
 
@@ -57,6 +58,6 @@ export class Scheduler {
 }
 
 /** True when more events could give a result or a verdict that is missing. */
-function isOverBudget({ error, expectations }: Results): boolean {
+export function isOverBudget({ error, expectations }: Results): boolean {
   return error === OVER_BUDGET || expectations.some(({ overBudget }) => overBudget);
 }

@@ -224,7 +224,8 @@ const ENVIRONMENT = `## Terminal and environment
 - **Results** go to standard output, messages to standard error. Results that cannot be written completely, as on a full disk, give exit code 64. A reader that closes its pipe early changes no exit code.
 - **Tables** fit the width of the terminal. Standard output that is not a terminal gets one line per row.
 - **Colours** follow, in this order, \`--no-color\`, \`NO_COLOR\`, \`FORCE_COLOR\` (\`0\` disables them, \`1\` to \`3\` enable them) and whether standard output is a terminal.
-- **\`--watch\`** runs the verb again when the file, an import, a CSV file or \`.archrc.json\` changes. Ctrl-C ends it with exit code 130.
+- **\`--watch\`** runs the verb again when the file, an import, a CSV file or \`.archrc.json\` changes.
+- **Ctrl-C** ends every verb within a second, and a shell shows the status 130. A file or an export that is being written is completed first. A parent program may see the signal \`SIGINT\` in place of an exit code, and on Windows another code that is not 0.
 - **Runs** are [stored in your cache folder](runs.md). \`SPANDREL_STORE=off\` disables that.
 - **Compiled code** is cached beside them: at most 16 files of 1 to 4 MB. \`NODE_DISABLE_COMPILE_CACHE=1\` disables it.
 - **\`SPANDREL_TRACE=1\`** prints the stack trace of an internal error.

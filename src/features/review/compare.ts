@@ -43,7 +43,7 @@ export async function compareSimulated(
 ): Promise<Compared> {
   const sides = sidesOf(before.architecture, after.architecture, label);
   const simulated = await simulateBoth(solvedComparison(before, after, sides), before, after, sides, simulations);
-  const search = simulations.search?.(after.architecture);
+  const { search } = simulations;
   return withConsequences(search ? await withWeaknesses(simulated, before, after, sides, search) : simulated, sides);
 }
 

@@ -16,6 +16,7 @@ import { withoutThreads } from '../optimize/threads.js';
 import { fanOut, shortRun, UNSOLVABLE } from '../../support/gaps.js';
 import { design, edited, review } from './designs.js';
 import { repository, SHOP, SMALLER_SHOP } from './repository.js';
+import { withStore } from '../../support/store.js';
 
 const CONDITIONS = 'breaking,objective,error,data-loss,fault,requirement,cost=1000%,never';
 
@@ -83,16 +84,17 @@ scenario day { duration: 24h  at 1h: fail web for ${outage}  expect availability
 `;
   const { spandrel } = workspace({ 'old.arch': day('1m'), 'new.arch': day('12h') });
 
-  it('is in the first line and in the JSON, and does not pass', async () => {
-    const diff = (options: string): ReturnType<typeof spandrel> => withoutThreads(() => spandrel(`diff old.arch new.arch ${options}`));
-    const { out, exit } = await diff('--simulate --fail-on breaking');
-    expect([out, exit]).toEqual([expect.stringMatching(/^✗ new\.arch is not fully judged: scenario day could not be simulated/), 2]);
-    expect(out).not.toContain('Simulated: day');
-    expect(await diff('--simulate --format json')).toMatchObject({
-      exit: 0,
-      json: { files: [{ gaps: [{ cause: 'not-simulated', scenario: 'day', blocks: ['objective', 'metric'] }] }] },
-    });
-  });
+  it('is in the first line and in the JSON, and does not pass', () =>
+    withStore(async () => {
+      const diff = (options: string): ReturnType<typeof spandrel> => withoutThreads(() => spandrel(`diff old.arch new.arch ${options}`));
+      const { out, exit } = await diff('--simulate --fail-on breaking');
+      expect([out, exit]).toEqual([expect.stringMatching(/^✗ new\.arch is not fully judged: scenario day could not be simulated/), 2]);
+      expect(out).not.toContain('Simulated: day');
+      expect(await diff('--simulate --format json')).toMatchObject({
+        exit: 0,
+        json: { files: [{ gaps: [{ cause: 'not-simulated', scenario: 'day', blocks: ['objective', 'metric'] }] }] },
+      });
+    }));
 
   it('is named without --simulate, and passes then', async () => {
     const { out, exit } = await spandrel('diff old.arch new.arch --fail-on breaking');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { workspace } from '../../hosts/cli/run.js';
-import { build, CLI } from '../../support/built.js';
+import { build, SHORT_CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { isCampaign } from '../../support/campaign.js';
 import { needs, POSIX } from '../../support/platform.js';
@@ -31,7 +31,7 @@ expect p99(browse) < 200ms
 `;
 
 const FILES = {
-  'node_modules/.bin/spandrel': `#!/bin/sh\nexec "${process.execPath}" "${CLI}" "$@"\n`,
+  'node_modules/.bin/spandrel': `#!/bin/sh\nexec "${process.execPath}" "${SHORT_CLI.join('" "')}" "$@"\n`,
   // Kills its process when the first thread has finished a simulation, which is in the middle of the work.
   'kill.cjs':
     "process.on('worker', (worker) => worker.on('message', (reply) => 'result' in reply && process.kill(process.pid, 'SIGKILL')));",
@@ -49,7 +49,8 @@ function machine(files: Readonly<Record<string, string>>) {
     const options = {
       cwd,
       encoding: 'utf8',
-      env: { ...process.env, PATH: `${cwd}/node_modules/.bin:${process.env.PATH ?? ''}`, ...env },
+      // Machines share no runs.
+      env: { ...process.env, SPANDREL_STORE: 'off', PATH: `${cwd}/node_modules/.bin:${process.env.PATH ?? ''}`, ...env },
     } as const;
     const { status, signal, stdout, stderr } = spawnSync('sh', ['-c', script], options);
     return { exit: signal ?? status, out: stdout, err: stderr };
