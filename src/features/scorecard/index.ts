@@ -22,11 +22,12 @@ import { consistency, storesOf } from './consistency.js';
 import { efficiency } from './efficiency.js';
 import { rowOf } from './fault-outcome.js';
 import { faultTolerance } from './faults.js';
-import { scalability } from './scalability.js';
+import { beforeLoadLimit, scalability, type Scalability } from './scalability.js';
 import { attackSeconds, security } from './security.js';
 import { firstStepsOf } from './first-steps.js';
 import { measure, unmeasured, type Measured } from './measure.js';
 import { baselineOf, type Simulate } from './runs.js';
+import type { Objective } from './objectives.js';
 import { survives } from './wording.js';
 import { systemSummaryOf } from '../report/systems.js';
 import { unlessAssumed, withOrigins, withoutAssumedVerdicts } from './assumed.js';
@@ -60,18 +61,21 @@ export interface ScorecardInput extends SolvedInput {
 export async function scorecardOf(input: ScorecardInput): Promise<Scorecard> {
   const { architecture, solved: written, simulate, budget, onProgress, onPartial } = input;
   const solved = atSimulatedLoad(input);
+  let solutions: Solutions | undefined;
   const onMeasured = (measured: Measured, ratio: number): void => {
-    onPartial?.(cardOf(input, solved, measured, budget, 'partial'), ratio);
+    // This thread solves while the others simulate.
+    if (measured.trials.some(({ run }) => !isMissing(run))) solutions ??= solutionsOf(measured);
+    onPartial?.(cardOf(input, solved, measured, budget, solutions), ratio);
     onProgress?.(ratio);
   };
   const measured = await measure(baselineOf(architecture, written), { solved, simulate, budget, onMeasured });
   onProgress?.(1);
-  return cardOf(input, solved, measured, budget, 'final');
+  return cardOf(input, solved, measured, budget, solutions ?? solutionsOf(measured));
 }
 
 /** The scorecard before any simulation. */
 export function solvedScorecardOf(input: SolvedInput): Scorecard {
-  return cardOf(input, atSimulatedLoad(input), unmeasured(baselineOf(input.architecture, input.solved)), new Budget(0), 'partial');
+  return cardOf(input, atSimulatedLoad(input), unmeasured(baselineOf(input.architecture, input.solved)), new Budget(0));
 }
 
 /** The simulations stay at the peak of a daily curve, and are compared with the solved values at that load. */
@@ -87,23 +91,36 @@ function isMissing({ error }: Results): boolean {
   return error === OVER_BUDGET || error === NOT_YET;
 }
 
-/** Only the final card has the parts that take many solutions: the remarks on verdicts, and the effect of more replicas. */
+/** The parts of a card that take many solutions. */
+interface Solutions {
+  readonly expectations: Scorecard['expectations'];
+  readonly scaling: Scalability | null;
+}
+
+function solutionsOf({ baseline: { architecture, results, verdicts }, limit }: Measured): Solutions {
+  const { expectations } = withRemarks(architecture, { ...results, expectations: verdicts }, { solved: results });
+  return { expectations, scaling: limit && scalability(architecture, results, objectivesOf(architecture, results, expectations), limit) };
+}
+
+function objectivesOf(architecture: Architecture, written: Results, verdicts: Scorecard['expectations']): Objective[] {
+  return architecture.expectations.flatMap((expectation, index) => {
+    const result = verdicts[index];
+    return result ? { expectation, result, solved: written.expectations[index] ?? result } : [];
+  });
+}
+
 function cardOf(
   { architecture, solved: written, findings }: SolvedInput,
   solved: Results,
   measured: Measured,
   budget: Budget,
-  state: 'partial' | 'final',
+  solutions?: Solutions,
 ): Scorecard {
-  const { baseline, limit, healthy, attack, trials, partitioned } = measured;
-  const judged = { ...written, expectations: baseline.verdicts };
-  const { expectations } = state === 'final' ? withRemarks(architecture, judged, { solved: written }) : judged;
+  const { baseline, healthy, attack, trials, partitioned } = measured;
+  const expectations = solutions?.expectations ?? baseline.verdicts;
   const run = isMissing(healthy) ? solved : healthy;
   const runs = [healthy, ...(attack ? [attack] : []), ...trials.map((each) => each.run)].filter((each) => !isMissing(each));
-  const objectives = architecture.expectations.flatMap((expectation, index) => {
-    const result = expectations[index];
-    return result ? { expectation, result, solved: written.expectations[index] ?? result } : [];
-  });
+  const objectives = objectivesOf(architecture, written, expectations);
   const leftOut = expectations.filter((each) => each.passed === false && appliesToFaults(each)).map(({ text }) => text);
   const failed = trials.map((outcome) => {
     const { component, part } = outcome.event.target;
@@ -112,7 +129,7 @@ function cardOf(
     const chosen = strategies.filter((each) => plans.some(({ id, strategy }) => id === each.plan && strategy === each.strategy));
     return { ...outcome, strategies, plans: chosen };
   });
-  const { line, growth, isOverloaded } = scalability(architecture, written, objectives, limit, state === 'final');
+  const { line, growth, isOverloaded } = solutions?.scaling ?? beforeLoadLimit(solved);
   const details = {
     faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture)),
     stores: storesOf(architecture, run, failed),

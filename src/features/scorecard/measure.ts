@@ -1,5 +1,5 @@
 // Runs the simulations of a scorecard within one budget.
-import { loadLimitInSteps, loadLimitOf, type LoadLimit } from '../../analysis/capacity/load-limit.js';
+import { loadLimitInSteps, type LoadLimit } from '../../analysis/capacity/load-limit.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { fillEvents, leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
@@ -19,7 +19,8 @@ import { trialTasks } from './trials.js';
 /** What is known about a design. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
 export interface Measured {
   readonly baseline: Baseline;
-  readonly limit: LoadLimit;
+  /** Null before its search, which takes many solutions. */
+  readonly limit: LoadLimit | null;
   /** False when the limit rests on formulas that a simulation could overrule. */
   readonly isLimitConfirmed: boolean;
   /** The run without faults. */
@@ -54,7 +55,7 @@ export function unmeasured(baseline: Baseline): Measured {
   const missing = notRun(results, NOT_YET);
   return {
     baseline,
-    limit: loadLimitOf(architecture, { ...limitOptions(baseline), simulates: false }),
+    limit: null,
     isLimitConfirmed: false,
     healthy: missing,
     attack: attackOn(architecture).length > 0 ? missing : null,
@@ -138,19 +139,14 @@ function attackRun({ architecture }: Baseline, solved: Results): Run | null {
   return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
 }
 
-/** An expectation that fails already sets no limit. */
-function limitOptions({ results, verdicts }: Baseline): { stated: Results; ignored: string[] } {
-  return {
-    stated: { ...results, expectations: verdicts },
-    ignored: verdicts.flatMap(({ text, passed }) => (passed === false ? text : [])),
-  };
-}
-
 async function limitOf(baseline: Baseline, simulate: Simulate, share: Budget): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed'>> {
   let isLimitConfirmed = true;
   // Each load has caches of its own, and a pilot run can fill them again.
   const filling = 3 * fillEvents(baseline.architecture);
-  const steps = loadLimitInSteps(baseline.architecture, { ...limitOptions(baseline), simulates: true });
+  const { results, verdicts } = baseline;
+  // An expectation that fails already sets no limit.
+  const ignored = verdicts.flatMap(({ text, passed }) => (passed === false ? text : []));
+  const steps = loadLimitInSteps(baseline.architecture, { stated: { ...results, expectations: verdicts }, ignored, simulates: true });
   const limit = await answeredLater(steps, async ({ architecture, events }) => {
     if (share.left >= events + filling)
       return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;

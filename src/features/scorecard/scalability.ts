@@ -32,20 +32,14 @@ const HEADROOM = 1.5;
 /** Expectations that fail because of load. A hit ratio or a recovery time that fails says nothing about the headroom. */
 const LOAD_OBJECTIVE = /^(?:mean|p\d+|apdex|\w*utilisation|saturation|queue_length|lag|lag_time|end_to_end)$/;
 
-interface Scalability {
+export interface Scalability {
   readonly line: ScoreLine;
   readonly growth: Growth | null;
   readonly isOverloaded: boolean;
 }
 
-/** Rates the load limit, which ignores the expectations that already fail. `grows` adds the effect of more replicas. */
-export function scalability(
-  architecture: Architecture,
-  written: Results,
-  objectives: readonly Objective[],
-  limit: LoadLimit,
-  grows: boolean,
-): Scalability {
+/** Rates the load limit, which ignores the expectations that already fail. It adds the effect of more replicas. */
+export function scalability(architecture: Architecture, written: Results, objectives: readonly Objective[], limit: LoadLimit): Scalability {
   const [solved, stated] = hasLastingPeak(architecture) ? [solveAtPeak(architecture), 'the peak load'] : [written, 'the stated load'];
   const expectations = objectives.map(({ result }) => result);
   const ignored = expectations.flatMap(({ text, passed }) => (passed === false ? text : []));
@@ -58,7 +52,7 @@ export function scalability(
   const leftOut = unmet.map(({ result }) => result.text);
   const bottleneck = breach?.bottleneck;
   const component = bottleneck && componentAt(architecture, bottleneck.component);
-  const grown = component && grows ? grownLimits(architecture, component, limit, ignored) : [];
+  const grown = component ? grownLimits(architecture, component, limit, ignored) : [];
   const isOverloaded = failure !== null && failure.load <= 1 && failure.by !== 'expectation';
   const failing = unmet.find(({ result }) => result.passed === false);
   const causes = failing && !isOverloaded ? causesOf(architecture, failing.expectation, written) : [];
@@ -92,6 +86,19 @@ export function scalability(
     line,
     growth: component && grown.length > 0 ? { component: component.id, leftOut, steps: grown.map(stepOf) } : null,
     isOverloaded,
+  };
+}
+
+/** The bottleneck, which one solution shows. */
+export function beforeLoadLimit(solved: Results): Scalability {
+  const bottleneck = bottleneckOf(resourcesOf(solved));
+  const busiest = bottleneck ? `The bottleneck is ${resourceText(bottleneck)}. ` : '';
+  const headline = bottleneck ? `bottleneck ${busyText(bottleneck)}` : 'not known';
+  const verdict = verdictOf('unrated', headline, `${busiest}The load limit is not known yet.`);
+  return {
+    line: { aspect: 'scalability', verdict, figures: [scored('throughput', goodput(solved))], heldBackBy: [] },
+    growth: null,
+    isOverloaded: false,
   };
 }
 
