@@ -68,7 +68,7 @@ async function inOldDesign(harm: Harm, trigger: Trigger | null, { smallest }: En
   const { found, problem } = await confirm(stage, trigger, prober);
   const same = found.find((each) => isSameHarm(each.harm, harm));
   if (!same) return problem ?? { change: 'added', before: null };
-  if (!smallest) return null;
+  if (!smallest) return BUDGET_ENDED;
   const before = await smallestOf(stage, trigger, same.harm, prober);
   if ((before.seconds ?? 0) <= (smallest.seconds ?? 0) && before.load <= smallest.load) return null;
   const larger = smallest.seconds === null ? trigger : withSeconds(trigger, MARGIN.seconds * smallest.seconds);

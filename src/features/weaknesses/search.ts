@@ -34,6 +34,8 @@ export interface Search {
 }
 
 export interface SearchOptions extends Runner {
+  /** The faults to try. Default: all. */
+  readonly triggers?: readonly Trigger[];
   /** Called with each new state, and with the progress from 0 to 1. */
   readonly onProgress?: ((search: Search, ratio: number) => void) | undefined;
 }
@@ -72,7 +74,7 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
   const events = budget.left;
   const prober = new Prober(options);
   const first = prober.part(events < leastOfSearch(design.architecture) ? 0 : 1);
-  const triggers = triggersOf(design);
+  const triggers = options.triggers ?? triggersOf(design);
   const { stage, found, problem } = await stageOf(design, first);
   const entries = new Map<string, Entry>(found.map((each) => [idOf(each.harm), { ...each, others: [] }]));
   const screened: Screened[] = [];

@@ -11,6 +11,7 @@ import { jsonText } from '../output/json.js';
 import { didYouMean } from '../../../api/did-you-mean.js';
 import { TEMPLATES } from '../templates.js';
 import type { Terminal } from '../output/terminal.js';
+import { uninterrupted } from '../../../platform/files/uninterrupted.js';
 
 export interface NewOptions {
   readonly format: string;
@@ -32,7 +33,7 @@ export async function newFile(name: string | undefined, options: NewOptions, hos
     return EXIT.fine;
   }
   try {
-    await create(template, path.resolve(host.cwd, target));
+    await uninterrupted(() => create(template, path.resolve(host.cwd, target)));
   } catch (error) {
     const exists = error instanceof Error && 'code' in error && error.code === 'EEXIST';
     throw new CommandError(
