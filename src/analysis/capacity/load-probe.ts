@@ -41,7 +41,8 @@ export interface ProbeOptions {
 }
 
 /** The expectations that formulas do not settle at a load, as a design for `solve`. */
-export interface OpenLoad {
+interface OpenLoad {
+  readonly load: number;
   readonly architecture: Architecture;
   readonly events: number;
 }
@@ -117,6 +118,7 @@ export class LoadProbe {
     const { design, results } = this.solutionAt(load);
     const asked = results.expectations.flatMap((each, index) => (this.counts(each, index, load) ? index : []));
     const verdicts = yield {
+      load,
       architecture: { ...design, expectations: design.expectations.filter((_, index) => asked.includes(index)) },
       events,
     };

@@ -1,5 +1,5 @@
 // Runs the simulations of a scorecard within one budget.
-import { loadLimitInSteps, type LoadLimit } from '../../analysis/capacity/load-limit.js';
+import { loadLimitInSteps, MOST_LOAD, type LoadLimit } from '../../analysis/capacity/load-limit.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { fillEvents, leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
@@ -122,7 +122,7 @@ async function withoutFaults(
   const leftOut = [
     ...(healthy.error === OVER_BUDGET ? ['the run without faults'] : []),
     ...(attack?.error === OVER_BUDGET ? ['the attack'] : []),
-    ...(judged.isLimitConfirmed ? [] : ['runs near the load limit']),
+    ...judged.leftOut,
   ];
   return { ...judged, healthy, attack, leftOut };
 }
@@ -139,19 +139,27 @@ function attackRun({ architecture }: Baseline, solved: Results): Run | null {
   return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
 }
 
-async function limitOf(baseline: Baseline, simulate: Simulate, share: Budget): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed'>> {
-  let isLimitConfirmed = true;
+async function limitOf(
+  baseline: Baseline,
+  simulate: Simulate,
+  share: Budget,
+): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed' | 'leftOut'>> {
+  const skipped: number[] = [];
   // Each load has caches of its own, and a pilot run can fill them again.
   const filling = 3 * fillEvents(baseline.architecture);
   const { results, verdicts } = baseline;
   // An expectation that fails already sets no limit.
   const ignored = verdicts.flatMap(({ text, passed }) => (passed === false ? text : []));
   const steps = loadLimitInSteps(baseline.architecture, { stated: { ...results, expectations: verdicts }, ignored, simulates: true });
-  const limit = await answeredLater(steps, async ({ architecture, events }) => {
+  const limit = await answeredLater(steps, async ({ architecture, load, events }) => {
     if (share.left >= events + filling)
       return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;
-    isLimitConfirmed = false;
+    skipped.push(load);
     return null;
   });
-  return { limit, isLimitConfirmed };
+  return {
+    limit,
+    isLimitConfirmed: !skipped.includes(limit.load ?? MOST_LOAD),
+    leftOut: skipped.length > 0 ? ['runs near the load limit'] : [],
+  };
 }

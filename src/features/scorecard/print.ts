@@ -45,7 +45,7 @@ export function scorecardSummary(card: Scorecard, label: Label, format?: TextFor
       title: titleOf(card),
       provenance: `${counts}--details adds the metrics and each fault.`,
       sections: [verdicts(card, undefined), expected(open), firstSteps(card, label, undefined), ...weaknessList(card, 'short')],
-      notes: [...budgetNotes(card), ...new Set(card.gaps.map(({ reason }) => reason))],
+      notes: [...budgetNotes(card).map((note) => sentenceText(undefined, note)), ...new Set(card.gaps.map(({ reason }) => reason))],
     },
     format,
   );
@@ -98,7 +98,7 @@ function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
       strategySection(card.strategies),
       ...(card.documentation ? documentationSections(card.documentation, name) : []),
     ],
-    notes: [...budgetNotes(card), ...card.notes],
+    notes: [...budgetNotes(card).map((note) => sentenceText(undefined, note)), ...card.notes],
   };
 }
 

@@ -65,7 +65,7 @@ test('a collapse that only a scaled system shows is listed, and not confirmed', 
   const large = solve(await design(RETRY_STORM.replace('12/s', '30k/s').replace('replicas: 4', 'replicas: 1000  concurrency: 10')));
   const prober = new Prober(probeRunner(large.architecture, 1, {}));
   const { stage } = await stageOf(large, prober);
-  const runs = await prober.all(triggersOf(large).slice(0, 1), (pause) => confirm(stage, pause, prober));
+  const runs = await prober.all(triggersOf(large).slice(0, 1), (pause, own) => confirm(stage, pause, own));
   expect(runs).toMatchObject([{ found: [{ harm: { mechanism: 'retry-storm' }, isConfirmed: false }] }]);
 });
 
@@ -77,11 +77,11 @@ test('a remedy that breaks a scenario of the design is not offered', async () =>
 });
 
 test('a small budget names the faults that it leaves out, with any number of threads', async () => {
-  const alone = await searched(RETRY_STORM, 100_000);
+  const alone = await searched(RETRY_STORM, 400_000);
   expect(alone.search.leftOut).toContainEqual({ fault: 'slow api by 10x for 60s', reason: 'the budget of events has ended' });
   expect(alone.weaknesses).toMatchObject([{ id: 'retry-storm/api' }]);
   let started = 0;
-  const shuffled = await searched(RETRY_STORM, 100_000, {
+  const shuffled = await searched(RETRY_STORM, 400_000, {
     threadsFor: () => 3,
     simulate: (job) => sleep(30 - 10 * (started++ % 4)).then(() => simulateJob(job, () => undefined)),
   });

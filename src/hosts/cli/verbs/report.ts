@@ -26,7 +26,7 @@ import { isDocument, portableLabel } from '../portable-names.js';
 /** `spandrel report FILE`: prints a scorecard. It has the verdicts and the exit code of `spandrel solve`, on which the trials have no effect. */
 export async function report(file: string, options: ReportOptions, host: Host, terminal: Terminal): Promise<number> {
   const design = await loadSolved(file, host, terminal);
-  const { architecture, results, label, input } = design;
+  const { results, label, input } = design;
   const { seed, format, output = '-' } = options;
   const isLive = format === 'text' && output === '-';
   if (isLive) terminal.line(solvedRowsText(await solvedScorecard(design), terminal));
@@ -35,7 +35,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
     const runtime = options.budget === undefined ? own : { ...own, budget: 1e6 * options.budget };
     const rated = await scorecard(design, { seed, onPartial }, runtime);
     if (!options.search) return rated;
-    const search = { architecture, seed, spent: rated.budget.spent, ...(onFound && { onFound }) };
+    const search = { seed, spent: rated.budget.spent, ...(onFound && { onFound }) };
     return withWeaknesses(rated, await weaknesses(sourceOf(input, host.variant), diskFor(input.path, host), search, runtime));
   });
   const notes = [...card.notes, ...oldPriceNotes(results, host.today)];

@@ -27,7 +27,7 @@ export function WeaknessesView({ weaknesses = [], search }: Partial<WeaknessRepo
         </details>
       ) : null}
       {ratio === null && items.length === 0 ? (
-        <p>{search ? 'None found among the tried faults.' : 'The design was not searched.'}</p>
+        <p>{search?.tried.length ? 'None found among the tried faults.' : 'The design was not searched.'}</p>
       ) : null}
       {ratio === null && search ? <Extent {...search} /> : null}
     </section>
