@@ -18,6 +18,9 @@ import { FACTORS } from '../../src/features/what-if/values.js';
 import { runs } from '../support/campaign.js';
 import { withResolvedDeployment } from '../support/resolved-deployment.js';
 import { CORES, LOADS, planted } from './planted-designs.js';
+import { shareRuns } from '../support/shared-runs.js';
+
+shareRuns();
 
 const HOURS_PER_MONTH = 730;
 const uri = 'file:///planted.arch';
@@ -57,7 +60,7 @@ describe.each(cases)('$name at a load of $load, seed $seed', ({ name, load, seed
   beforeAll(async () => {
     design = await solved(text);
     card = await scorecard(design, { seed });
-    run = simulateInProcess(design.architecture, { seed });
+    run = simulateInProcess(design.architecture, { seed, duration: 600 });
     cheapest = await optimize({ uri, text }, disk, { headroom: 1, seed });
     swept = await sweep({ uri, text }, disk, { vary: ['eu.zones=3'], metric: ['cost()'] });
     const versions = [await atLoad(text, 0.1), design].map(({ architecture }) => versionOf({ architecture, findings: [] }));

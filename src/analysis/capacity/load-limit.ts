@@ -36,6 +36,8 @@ interface LimitOptions extends ProbeOptions {
   readonly simulates: boolean;
   /** Loads that must not lie within the precision of `failure`, such as the positions of a slider. */
   readonly marks?: readonly number[];
+  /** The load at which a smaller design fails. Starting there saves solutions under overload, which are slow. */
+  readonly from?: number | undefined;
 }
 
 /** The load at which an expectation starts to fail, a resource is overloaded, or a flow loses requests. */
@@ -51,7 +53,8 @@ export function* loadLimitInSteps(design: Architecture, options: LimitOptions): 
   const probe = new LoadProbe(design, options);
   const events = options.simulates ? PROBE_EVENTS : 0;
   const mayCarry = (load: number): boolean => probe.at(load).isCarried !== false;
-  const [below, above] = answered(boundaryOf(firstGuess(probe), SOLVED), mayCarry);
+  const guess = Math.max(firstGuess(probe), (options.from ?? 0) / SOLVED);
+  const [below, above] = answered(boundaryOf(guess, SOLVED), mayCarry);
   const ceiling = options.marks?.find((mark) => mark > below && mark < above && !mayCarry(mark)) ?? above;
   const isOpen = options.simulates && [below, above].some((load) => load <= MOST_LOAD && probe.at(load).isOpen);
   const [low, high] =

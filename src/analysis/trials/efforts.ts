@@ -66,15 +66,17 @@ export function scaledEfforts(compiled: Compiled, scenario: Scenario): Effort[] 
   if (!plan || contendedStores(compiled.design).length > 0) return [single];
   const options = { ...OPTIONS, duration: plan.duration };
   const [, judged] = shortcutsOf(compiled.network, experimentOf(scenario, compiled).experiment, options, plan);
-  const filling =
-    FILL_EVENTS.drawn *
-    initialEntries(
-      compiled.network.stores.map((store) => ({ ...store, entries: store.entries / (judged?.scale ?? 1) })),
-      plan.lookups,
-    );
+  const scale = judged?.scale ?? 1;
+  const stores = compiled.network.stores.map((store) => ({
+    ...store,
+    keys: Math.ceil(store.keys / scale),
+    entries: Math.ceil(store.entries / scale),
+  }));
+  // Each of up to three scales fills its own caches.
+  const filling = 3 * FILL_EVENTS.drawn * initialEntries(stores, plan.lookups);
   const scaled = SCALED.map((runs): Effort => {
-    const most = (runs * plan.events) / (judged?.scale ?? 1);
-    return { isSingle: false, least: most + 2 * filling, most };
+    const most = (runs * plan.events) / scale;
+    return { isSingle: false, least: most + filling, most };
   });
   return [...scaled.filter(({ least }) => least <= WORTHWHILE * plan.events), single];
 }

@@ -34,7 +34,6 @@ import { unlessAssumed, withOrigins, withoutAssumedVerdicts } from './assumed.js
 import { withRemarks } from '../../analysis/verdict/remarks.js';
 
 export type { Scorecard } from './card.js';
-export type { Run } from './runs.js';
 export { scorecardHtml, scorecardMarkdown, scorecardSummary, scorecardText } from './print.js';
 
 interface SolvedInput {

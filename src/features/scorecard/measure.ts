@@ -12,8 +12,8 @@ import { inTurns } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { NOT_YET, notRun } from '../../catalogue/contracts/metrics/run-gap.js';
 import { partitionRuns } from './partitions.js';
-import { withVerdicts, type Run, type Simulate } from './runs.js';
-import { attackOn, attackSeconds } from './security.js';
+import { withVerdicts, type Simulate } from './runs.js';
+import { ATTACK, attackOn, attackSeconds } from './security.js';
 import { trialTasks } from './trials.js';
 
 /** What is known about a design. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
@@ -110,13 +110,12 @@ async function withoutFaults(
   // The pilot run and the warm-ups can take as many events again.
   const replications =
     2 * REPLICATIONS * replicationEvents(compiledOf(architecture), null, duration) <= forHealthy.events ? REPLICATIONS : 1;
-  const flood = attackRun(written, solved);
   const judge = once(async () => {
     const baseline = await withVerdicts(written, simulate, budget);
     return { baseline, ...(await limitOf(baseline, simulate, forLimit)) };
   });
   const runHealthy = once(() => simulate({ architecture, scenario: null, replications, duration, records: true }, forHealthy));
-  const runAttack = once(async () => flood && (await simulate(flood, forAttack)));
+  const runAttack = once(() => underAttack(written, solved, simulate, forAttack));
   await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
   const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
   const leftOut = [
@@ -132,11 +131,13 @@ function once<T>(start: () => Promise<T>): () => Promise<T> {
   return () => (started ??= start());
 }
 
-function attackRun({ architecture }: Baseline, solved: Results): Run | null {
+async function underAttack({ architecture }: Baseline, solved: Results, simulate: Simulate, share: Budget): Promise<Results | null> {
   const [first, ...others] = attackOn(architecture);
   if (!first) return null;
+  // A plan does not count a surge. Most of its requests wait until the end, so this also limits the memory.
+  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, OVER_BUDGET);
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
-  return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
+  return simulate({ architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 }, share);
 }
 
 async function limitOf(

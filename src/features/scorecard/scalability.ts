@@ -186,7 +186,7 @@ function grownLimits(architecture: Architecture, component: Component, plain: Lo
   if (typeof written !== 'number' || written < 1 || hosting === 'serverless') return [];
   const replicas = scaling?.max ?? written;
   const grown = MULTIPLES.map((times) => ({
-    ...loadLimitOf(withReplicas(architecture, component, written * times, times), { ignored, simulates: false }),
+    ...loadLimitOf(withReplicas(architecture, component, written * times, times), { ignored, simulates: false, from: plain.failure?.load }),
     replicas: replicas * times,
   }));
   return [{ ...plain, replicas }, ...grown];

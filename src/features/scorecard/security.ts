@@ -34,7 +34,7 @@ export const CONCERNS: readonly (readonly [concern: string, codes: readonly stri
 ];
 
 /** Factor by which an attack multiplies the load. */
-const ATTACK = 10;
+export const ATTACK = 10;
 /** Share of its throughput that a flow must keep under attack (our estimate). */
 const MIN_KEPT = 0.9;
 

@@ -151,7 +151,6 @@ export interface ExplainOptions {
 export interface ReportOptions {
   /** Millions of events. */
   readonly budget?: number;
-  readonly output?: string;
   readonly search: boolean;
   readonly details?: boolean;
   readonly strict?: boolean;

@@ -6,6 +6,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { explainLatency } from '../../../src/analysis/explain/index.js';
 import { withLines } from '../../../src/analysis/explain/lines.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
+import { scorecard as measure, solvedScorecard } from '../../../src/api/scorecard.js';
+import { solve } from '../../../src/api/solve.js';
 import { reportPage } from '../../support/panel-pages.js';
 import { comparePlans, titlesOf } from '../../../src/features/report/index.js';
 import { systemSummaryOf } from '../../../src/features/report/systems.js';
@@ -118,6 +120,17 @@ test('the scorecard has a verdict for each quality, links to components by title
   await faults.getByRole('button', { name: 'Orders (db)' }).click();
   expect(await lastMessage()).toEqual({ type: 'reveal', component: 'db' });
   expect(await page.locator('img').count()).toBe(0);
+});
+
+test('the solved rows stand below the progress, and the runs that a budget leaves out are named', async () => {
+  if (scorecard.about !== 'scorecard') throw new Error('no scorecard');
+  const solved = solve(await design(TEXT));
+  await show({ ...scorecard, card: await solvedScorecard(solved) }, { ratio: 0.1, source: { uri: '', version: '', measured: null } });
+  expect(await row('Scalability').textContent()).toContain('50% busy');
+  expect(await page.locator('.grade.unrated').count()).toBeGreaterThan(3);
+  expect(await page.locator('main').textContent()).not.toMatch(/Good|Copy as Markdown|Weaknesses/);
+  await show({ ...scorecard, card: await measure(solved, {}, { budget: 1 }) });
+  expect(await page.getByText('The budget of').textContent()).toContain('fail db.primary');
 });
 
 test('the weaknesses arrive below the scorecard, can be stopped, and each offers its scenario', async () => {

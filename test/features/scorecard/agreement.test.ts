@@ -9,6 +9,9 @@ import type { Aspect, ScoreLine } from '../../../src/features/scorecard/card.js'
 import { design } from '../../catalogue/kinds/design.js';
 import { runs } from '../../support/campaign.js';
 import { measureScorecard } from '../../browser/panels/measured-scorecard.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const choices = fc.record({
   strategy: fc.constantFrom('backup_restore', 'pilot_light', 'warm_standby', 'active_active'),

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { compiledOf } from '../../../src/analysis/compile.js';
+import { scaledEfforts } from '../../../src/analysis/trials/efforts.js';
 import { scorecard, solvedScorecard } from '../../../src/api/scorecard.js';
 import { simulateJob } from '../../../src/api/simulate-in-process.js';
 import { solve } from '../../../src/api/solve.js';
@@ -58,7 +60,8 @@ test('stored runs and stored answers give the same scorecard, and each input has
     expect(unchecked).toMatchObject({ events: 0, result: { budget: card.budget, faults: card.faults } });
     expect(unchecked.result.firstSteps).not.toEqual(card.firstSteps);
     expect(await scorecard(solved, { seed: 2 }, { budget })).not.toEqual(card);
-    expect(gradesOf(await scorecard(solved, {}, { budget: 1 }))).not.toContain('good');
+    // Formulas settle the load limit.
+    expect(gradesOf(await scorecard(solved, {}, { budget: 1 })).slice(1)).not.toContain('good');
   }));
 
 test('the command prints the solved rows first and the same bytes again, and its search shares the budget', () =>
@@ -71,6 +74,17 @@ test('the command prints the solved rows first and the same bytes again, and its
     expect([warm.result.out, warm.result.exit, warm.events]).toEqual([cold.result.out, 0, 0]);
     expect((await report(' --seed 2')).events).toBeGreaterThan(0);
   }));
+
+test('no scaled system is tried when its caches take longer to fill than the trial to run', async () => {
+  const effortsWith = async (keys: string) => {
+    const architecture = await design(`users u { rate: 20k/s }  app_server api { replicas: 400  time: 1ms }
+      cache c { keys: ${keys}  entry_size: 100B  capacity: 64GiB  shards: 50 }
+      flow f { u -> api -> c: read }  scenario s { duration: 200s  at 1s: fail api.replica(1) }`);
+    return scaledEfforts(compiledOf(architecture), architecture.scenarios[0]!).map(({ isSingle }) => isSingle);
+  };
+  expect(await effortsWith('100k')).toContain(false);
+  expect(await effortsWith('36500M')).toEqual([true]);
+});
 
 test('a large cache is paid for once', async () => {
   const cached = await design('users u { rate: 100/s }  cache c { keys: 100k  replicas: 2 }  flow f { u -> c: read }');

@@ -11,6 +11,9 @@ import { solve } from '../../../src/api/solve.js';
 import { CONCERNS } from '../../../src/features/scorecard/security.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { measureScorecard } from '../../browser/panels/measured-scorecard.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 async function card(text: string): Promise<Scorecard> {
   return measureScorecard(await design(text));

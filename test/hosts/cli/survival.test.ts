@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const { spandrel: command } = workspace({
   // 20 requests are in flight, and each replica has 8 threads.
@@ -38,12 +41,12 @@ test('report has the verdicts and the exit code of solve', async () => {
   const { exit, json } = await spandrel('solve spike.arch --format json');
   const { expectations } = json as { expectations: unknown };
   expect(exit).toBe(2);
-  expect(await spandrel('report spike.arch --format json')).toMatchObject({ exit, json: { expectations } });
+  expect(await spandrel('report spike.arch --format json --budget 1')).toMatchObject({ exit, json: { expectations } });
 });
 
 test('report fits on a screen, and --details has the rest', async () => {
-  const { out } = await spandrel('report spike.arch');
+  const { out } = await spandrel('report spike.arch --budget 6');
   expect(out).toMatch(/scalability +Fails.*Do first.*1 +spike\.arch:3 +p99\(f\)/s);
   expect(out.split('\n').length).toBeLessThanOrEqual(40);
-  expect((await spandrel('report spike.arch --details --no-search')).out).toContain('Single faults');
+  expect((await spandrel('report spike.arch --details --budget 1')).out).toContain('Single faults');
 });

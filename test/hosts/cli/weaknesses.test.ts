@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { RETRY_STORM } from '../../features/weaknesses/designs.js';
 import { workspace } from './run.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const { spandrel: command } = workspace({
   'storm.arch': RETRY_STORM,

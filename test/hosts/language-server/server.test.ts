@@ -309,6 +309,7 @@ describe('a scorecard', () => {
     const recovery = await client.ask<protocol.ReportResult>(protocol.REPORT, { ...params, about: 'recovery' });
     expect(recovery).toMatchObject({ ok: true, report: expect.stringContaining('no recovery plan') as string });
     expect(client.progress.filter(({ run }) => run === 'card').at(-1)?.ratio).toBe(1);
+    expect(client.progress.find(({ run }) => run === 'card')).toMatchObject({ content: { card: { budget: { spent: 0 } } } });
 
     await client.change(file, 'cache {');
     expect(await client.ask(protocol.REPORT, params)).toMatchObject({ ok: false, error: expect.stringContaining('error') as string });

@@ -47,3 +47,30 @@ test('a stopped search keeps its weaknesses, whose scenarios can be added', asyn
   expect(editor.apply.mock.calls).toMatchObject([[{ changes: { [uri]: [{ newText: '\nscenario first' }] } }]]);
   expect(host.showLine).toHaveBeenCalledWith(uri, 5);
 });
+
+test('the rows of a running scorecard are shown, stay after Stop, and do not replace a complete one', async () => {
+  const subscription = { dispose: vi.fn() };
+  let progress = (_: object): void => undefined;
+  let run = '';
+  const connection = {
+    request: (_: string, params: { run?: string }) => new Promise(() => (run = params.run ?? run)),
+    onChanged: () => subscription,
+    onProgress: (listener: typeof progress) => {
+      progress = listener;
+      return subscription;
+    },
+  };
+  const post = vi.fn();
+  const host = { post, seed: () => 1, openDocument: vi.fn(), trackLines: () => subscription };
+  const client = new ReportClient('file:///a.arch', 'scorecard', { connection } as unknown as Services, host as unknown as ReportHost);
+  const shownAfter = async (type: string, name: string): Promise<unknown> => {
+    client.receive({ type });
+    await settled();
+    progress({ run, ratio: 0, content: { name } });
+    return post.mock.lastCall?.[0];
+  };
+  expect(await shownAfter('again', 'solved')).toMatchObject({ content: { name: 'solved' }, ratio: 0, source: { measured: null } });
+  expect(await shownAfter('stop', 'late')).toMatchObject({ content: { name: 'solved' } });
+  client.show({ name: 'complete' } as never, '', { hash: 'h', markdown: '' });
+  expect(await shownAfter('again', 'solved')).toMatchObject({ content: { name: 'complete' } });
+});

@@ -212,7 +212,7 @@ test('the status bar shows a running simulation and stops it on a click', async 
 test('the scorecard opens beside the source with its measurements', async () => {
   await code.openBeside('first.arch');
   await code.command('Spandrel: Show Scorecard');
-  const page = await code.pageWith('#report .row');
+  const page = await code.pageWith('#report .weaknesses');
   await expect.poll(() => page.getByRole('heading', { level: 2 }).count()).toBe(8);
   await page.locator('.summary .link').first().click();
   await expect.poll(() => code.cursor.textContent()).toMatch(/selected/);

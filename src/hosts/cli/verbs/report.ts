@@ -27,8 +27,8 @@ import { isDocument, portableLabel } from '../portable-names.js';
 export async function report(file: string, options: ReportOptions, host: Host, terminal: Terminal): Promise<number> {
   const design = await loadSolved(file, host, terminal);
   const { results, label, input } = design;
-  const { seed, format, output = '-' } = options;
-  const isLive = format === 'text' && output === '-';
+  const { seed, format } = options;
+  const isLive = format === 'text';
   if (isLive) terminal.line(solvedRowsText(await solvedScorecard(design), terminal));
   const { onPartial, onFound } = isLive && host.terminal.err ? arrivals(terminal) : {};
   const card = await withRuntime(host, terminal, async (own): Promise<Scorecard> => {

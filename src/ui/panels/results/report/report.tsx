@@ -33,7 +33,7 @@ function hasRows(content: ReportState['content']): boolean {
 
 function Page(): JSX.Element | null {
   if (!state.value) return null;
-  const { about, content, ratio, error, isOutdated, choice } = state.value;
+  const { about, content, ratio, error, isOutdated, choice, source } = state.value;
   return (
     <main aria-busy={ratio !== null}>
       <Heading {...state.value} />
@@ -49,7 +49,7 @@ function Page(): JSX.Element | null {
       {content?.about === 'scorecard' ? <ScorecardView card={content.card} /> : null}
       {content?.about === 'recovery' ? <RecoveryView plans={content.plans} /> : null}
       {content?.about === 'latency' ? <LatencyView content={content} choice={choice} /> : null}
-      {hasRows(content) ? <p class="note">{TEXTS[about].method}</p> : null}
+      {hasRows(content) && source?.measured !== null ? <p class="note">{TEXTS[about].method}</p> : null}
     </main>
   );
 }
