@@ -1,5 +1,5 @@
 // Runs the simulations of a scorecard within one budget.
-import { loadLimitInSteps, loadLimitOf, type LoadLimit } from '../../analysis/capacity/load-limit.js';
+import { loadLimitInSteps, MOST_LOAD, type LoadLimit } from '../../analysis/capacity/load-limit.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { fillEvents, leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
@@ -12,14 +12,15 @@ import { inTurns } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { NOT_YET, notRun } from '../../catalogue/contracts/metrics/run-gap.js';
 import { partitionRuns } from './partitions.js';
-import { withVerdicts, type Run, type Simulate } from './runs.js';
-import { attackOn, attackSeconds } from './security.js';
+import { withVerdicts, type Simulate } from './runs.js';
+import { ATTACK, attackOn, attackSeconds } from './security.js';
 import { trialTasks } from './trials.js';
 
 /** What is known about a design. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
 export interface Measured {
   readonly baseline: Baseline;
-  readonly limit: LoadLimit;
+  /** Null before its search, which takes many solutions. */
+  readonly limit: LoadLimit | null;
   /** False when the limit rests on formulas that a simulation could overrule. */
   readonly isLimitConfirmed: boolean;
   /** The run without faults. */
@@ -54,7 +55,7 @@ export function unmeasured(baseline: Baseline): Measured {
   const missing = notRun(results, NOT_YET);
   return {
     baseline,
-    limit: loadLimitOf(architecture, { ...limitOptions(baseline), simulates: false }),
+    limit: null,
     isLimitConfirmed: false,
     healthy: missing,
     attack: attackOn(architecture).length > 0 ? missing : null,
@@ -109,19 +110,18 @@ async function withoutFaults(
   // The pilot run and the warm-ups can take as many events again.
   const replications =
     2 * REPLICATIONS * replicationEvents(compiledOf(architecture), null, duration) <= forHealthy.events ? REPLICATIONS : 1;
-  const flood = attackRun(written, solved);
   const judge = once(async () => {
     const baseline = await withVerdicts(written, simulate, budget);
     return { baseline, ...(await limitOf(baseline, simulate, forLimit)) };
   });
   const runHealthy = once(() => simulate({ architecture, scenario: null, replications, duration, records: true }, forHealthy));
-  const runAttack = once(async () => flood && (await simulate(flood, forAttack)));
+  const runAttack = once(() => underAttack(written, solved, simulate, forAttack));
   await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
   const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
   const leftOut = [
     ...(healthy.error === OVER_BUDGET ? ['the run without faults'] : []),
     ...(attack?.error === OVER_BUDGET ? ['the attack'] : []),
-    ...(judged.isLimitConfirmed ? [] : ['runs near the load limit']),
+    ...judged.leftOut,
   ];
   return { ...judged, healthy, attack, leftOut };
 }
@@ -131,31 +131,36 @@ function once<T>(start: () => Promise<T>): () => Promise<T> {
   return () => (started ??= start());
 }
 
-function attackRun({ architecture }: Baseline, solved: Results): Run | null {
+async function underAttack({ architecture }: Baseline, solved: Results, simulate: Simulate, share: Budget): Promise<Results | null> {
   const [first, ...others] = attackOn(architecture);
   if (!first) return null;
+  // A plan does not count a surge. Most of its requests wait until the end, so this also limits the memory.
+  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, OVER_BUDGET);
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
-  return { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
+  return simulate({ architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 }, share);
 }
 
-/** An expectation that fails already sets no limit. */
-function limitOptions({ results, verdicts }: Baseline): { stated: Results; ignored: string[] } {
-  return {
-    stated: { ...results, expectations: verdicts },
-    ignored: verdicts.flatMap(({ text, passed }) => (passed === false ? text : [])),
-  };
-}
-
-async function limitOf(baseline: Baseline, simulate: Simulate, share: Budget): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed'>> {
-  let isLimitConfirmed = true;
+async function limitOf(
+  baseline: Baseline,
+  simulate: Simulate,
+  share: Budget,
+): Promise<Pick<Measured, 'limit' | 'isLimitConfirmed' | 'leftOut'>> {
+  const skipped: number[] = [];
   // Each load has caches of its own, and a pilot run can fill them again.
   const filling = 3 * fillEvents(baseline.architecture);
-  const steps = loadLimitInSteps(baseline.architecture, { ...limitOptions(baseline), simulates: true });
-  const limit = await answeredLater(steps, async ({ architecture, events }) => {
+  const { results, verdicts } = baseline;
+  // An expectation that fails already sets no limit.
+  const ignored = verdicts.flatMap(({ text, passed }) => (passed === false ? text : []));
+  const steps = loadLimitInSteps(baseline.architecture, { stated: { ...results, expectations: verdicts }, ignored, simulates: true });
+  const limit = await answeredLater(steps, async ({ architecture, load, events }) => {
     if (share.left >= events + filling)
       return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;
-    isLimitConfirmed = false;
+    skipped.push(load);
     return null;
   });
-  return { limit, isLimitConfirmed };
+  return {
+    limit,
+    isLimitConfirmed: !skipped.includes(limit.load ?? MOST_LOAD),
+    leftOut: skipped.length > 0 ? ['runs near the load limit'] : [],
+  };
 }
