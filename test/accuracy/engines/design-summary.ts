@@ -2,7 +2,7 @@ import { groupBy } from '../../../src/base/index.js';
 import type { Accuracy } from '../../../src/queueing/network/index.js';
 import { isWithinLabel, type DesignDifference, type MetricDifference } from './design-difference.js';
 
-const LABELS: readonly Accuracy[] = ['exact', 'close', 'fair', 'rough'];
+export const LABELS: readonly Accuracy[] = ['exact', 'close', 'fair', 'rough'];
 
 /** Totals over many random designs. */
 export interface DesignSummary {
@@ -87,10 +87,13 @@ export function describeDesigns(designs: readonly DesignDifference[], examples: 
     .sort((a, b) => a.design.text.length - b.design.text.length);
   for (const { design, found } of wrong.slice(0, examples)) {
     lines.push('', `Design ${design.id}`, design.text.trimEnd());
-    for (const { subject, name, metric, accuracy, solved, simulated, half } of found)
-      lines.push(`  // ${subject} ${name} ${metric}: solved ${show(solved)} (${accuracy}), simulated ${show(simulated)} ± ${show(half)}`);
+    lines.push(...found.map((each) => `  // ${describeMiss(each)}`));
   }
   return `${lines.join('\n')}\n`;
+}
+
+export function describeMiss({ subject, name, metric, accuracy, solved, simulated, half }: MetricDifference): string {
+  return `${subject} ${name} ${metric}: solved ${show(solved)} (${accuracy}), simulated ${show(simulated)} ± ${show(half)}`;
 }
 
 const show = (value: number | null): string => (value === null ? 'unbounded' : String(Number(value.toPrecision(4))));

@@ -35,7 +35,7 @@ describe(`${DESIGNS} random designs with all features: the solver matches the si
     expect(summary.falsePasses).toEqual([]);
   });
 
-  // The designs combine rare features on purpose. Their doubts go to a simulation; `stored.test.ts` pins the exact counts.
+  // The designs combine rare features on purpose. Their doubts go to a simulation; `stored/random.txt` lists those of other seeds.
   test('formulas give most verdicts', () => {
     expect(summary.roughRatio).toBeLessThan(isCampaign ? 0.6 : 0.7);
     expect(summary.unknown / summary.expectations).toBeLessThan(0.5);
