@@ -6,15 +6,11 @@ const tuned = (...options: string[]): string[] => (process.version.startsWith('v
 /** Options of Node that optimise a function 15 times later. Most functions are not used again, or the next test deoptimises them. */
 export const LATE_OPTIMISATION = tuned('--interrupt-budget=1000000');
 
-/**
- * Options of Node for a process that serves many tests. V8's defaults buy short pauses and little memory with work on other cores. The tests
- * keep all cores busy, so only the sum of processor time counts.
- */
-export const LEAST_PROCESSOR_TIME = [
-  '--max-semi-space-size=64',
-  ...tuned('--min-semi-space-size=64', '--initial-old-space-size=500', '--single-threaded-gc', '--no-flush-bytecode'),
-  ...LATE_OPTIMISATION,
-];
+/** Options of Node for a process that serves many tests. A larger heap is collected less often. */
+export const LEAST_PROCESSOR_TIME = ['--max-semi-space-size=64', ...tuned('--initial-old-space-size=500'), ...LATE_OPTIMISATION];
+
+/** Options of Node that run TypeScript sources. All processes share the compiled modules. */
+export const TYPESCRIPT = ['--import', new URL('typescript/register.mjs', import.meta.url).href];
 
 /**
  * Options of Vitest for tests that run the sources in Node. Node loads the modules once for all test files of a worker. That takes half the
@@ -22,7 +18,7 @@ export const LEAST_PROCESSOR_TIME = [
  */
 export const TEST_WORKERS = {
   isolate: false,
-  execArgv: ['--import', new URL('typescript/register.mjs', import.meta.url).href, ...LEAST_PROCESSOR_TIME],
+  execArgv: [...TYPESCRIPT, ...LEAST_PROCESSOR_TIME],
   experimental: { viteModuleRunner: false, nodeLoader: false },
   globalSetup: ['.config/scripts/test/temporary-folder.mjs'],
 } satisfies TestUserConfig;
