@@ -24,7 +24,7 @@ const MOST = { shop: 1000, estate: 5000 };
 
 const services = createArchServices({ library: LIBRARY });
 const texts = {
-  shop: readFileSync(new URL('../../examples/shop.arch', import.meta.url), 'utf8'),
+  shop: readFileSync(new URL(sized('../../examples/shop.arch', '../../examples/first.arch'), import.meta.url), 'utf8'),
   estate: estate(Number(options.size)),
 };
 let slow = false;

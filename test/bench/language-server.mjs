@@ -138,7 +138,7 @@ async function measureConstants() {
 }
 
 async function measureBackground() {
-  const file = 'shop.arch';
+  const file = sized('shop.arch', 'first.arch');
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'language-server-bench-'));
   fs.copyFileSync(path.join(root, 'examples', file), path.join(folder, file));
   const sides = [];
@@ -151,7 +151,7 @@ async function measureBackground() {
       await client.change(file, 0, 0, '}');
     }
     // Each edit gives a design that the server has not seen.
-    let rate = 12_000;
+    let rate = sized(12_000, 100);
     const edit = (client) => {
       const { index, 0: written } = /(?<=rate: )\w+/.exec(client.text(file));
       return client.change(file, index, written.length, String(--rate));

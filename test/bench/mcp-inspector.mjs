@@ -68,7 +68,7 @@ async function startInspector() {
 /** Sends the same requests with the client of the SDK, which needs no installation. */
 async function startClient() {
   const client = new Client({ name: 'bench', version: '1.0.0' });
-  await client.connect(new StdioClientTransport({ command: process.execPath, args: ['dist/cli.js', 'mcp'], cwd: root }));
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: ['dist/cli.js', 'mcp'], cwd: root, env: process.env }));
   return {
     list: async () => JSON.stringify(await client.listTools()),
     call: async (name, input) => JSON.stringify(await client.callTool({ name, arguments: input })),

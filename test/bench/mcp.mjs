@@ -18,7 +18,12 @@ const DESIGNS = {
 };
 
 const client = new Client({ name: 'bench', version: '1.0.0' });
-const transport = new StdioClientTransport({ command: process.execPath, args: [path.join(root, 'dist/cli.js'), 'mcp'], cwd: root });
+const transport = new StdioClientTransport({
+  command: process.execPath,
+  args: [path.join(root, 'dist/cli.js'), 'mcp'],
+  cwd: root,
+  env: process.env,
+});
 await client.connect(transport);
 const encoding = getEncoding('o200k_base');
 
@@ -31,7 +36,7 @@ function processorTime() {
 }
 
 const rows = {};
-for (const [name, design] of Object.entries(DESIGNS)) {
+for (const [name, design] of Object.entries(sized(DESIGNS, { 'first.arch': example('first.arch') }))) {
   const times = [];
   let [before, answer] = [0, null];
   for (let round = 0; round < WARM_UP + ROUNDS; round++) {

@@ -139,7 +139,7 @@ function simulated(model: Model, compiled: boolean): number {
     const began = process.cpuUsage();
     let spent = 0;
     while (spent < seconds) {
-      engine.run(Infinity, 500_000);
+      engine.run(Infinity, Math.ceil(500_000 * Math.min(1, seconds)));
       const { user, system } = process.cpuUsage(began);
       spent = (user + system) / 1e6;
     }

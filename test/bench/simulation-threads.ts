@@ -16,12 +16,18 @@ if (isMainThread) await compare();
 else serveSimulations();
 
 async function compare(): Promise<void> {
-  const { values } = parseArgs({ options: { rounds: { type: 'string', default: '3' }, duration: { type: 'string' } } });
+  const { values } = parseArgs({
+    options: {
+      design: { type: 'string', default: 'examples/shop.arch' },
+      rounds: { type: 'string', default: '3' },
+      duration: { type: 'string' },
+    },
+  });
   const { architecture } = await loadArchitecture(createArchServices({ library: LIBRARY }), {
     uri: 'file:///shop.arch',
-    text: readFileSync('examples/shop.arch', 'utf8'),
+    text: readFileSync(values.design, 'utf8'),
   });
-  if (!architecture) throw new Error('the shop has errors');
+  if (!architecture) throw new Error(`${values.design} has errors`);
   const duration = values.duration === undefined ? null : Number(values.duration);
   const pool = simulationPool();
   const alone: Times[] = [];

@@ -4,7 +4,7 @@
 // statistics.
 //   node test/bench/simulator.mjs --runs [--design FILE] [--rounds 3] [--duration SECONDS]
 // Measures the processor time of whole simulations of the shop or another design, and of each of its scenarios.
-//   node test/bench/simulator.mjs --threads [--rounds 3] [--duration SECONDS]
+//   node test/bench/simulator.mjs --threads [--design FILE] [--rounds 3] [--duration SECONDS]
 // Measures the speed-up of two threads for the shop (on Linux). The wall time is meaningful only on an idle machine.
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
@@ -23,6 +23,6 @@ buildSync({
   format: 'esm',
   logLevel: 'error',
 });
-const smallest = ['--rounds', '1', ...(mode ? ['--duration', '1'] : ['--seconds', '0.01'])];
+const smallest = ['--rounds', '1', ...(mode ? ['--design', 'examples/failover.arch', '--duration', '1'] : ['--seconds', '0.01'])];
 const options = [...sized([], smallest), ...args.filter((option) => option !== mode)];
 process.exitCode = spawnSync(process.execPath, [outfile, ...options], { stdio: 'inherit' }).status ?? 1;

@@ -133,7 +133,7 @@ function formsOf(schema) {
 export async function mcpSurface(program, cwd) {
   const patient = { timeout: 600_000 };
   const client = new Client({ name: 'compatibility', version: '1.0.0' });
-  await client.connect(new StdioClientTransport({ command: process.execPath, args: [...program, 'mcp'], cwd }), patient);
+  await client.connect(new StdioClientTransport({ command: process.execPath, args: [...program, 'mcp'], cwd, env: process.env }), patient);
   try {
     const { tools } = await client.listTools(undefined, patient);
     const { resources } = await client.listResources(undefined, patient);

@@ -18,7 +18,7 @@ export default defineConfig({
     fileParallelism: false,
     maxConcurrency: 2,
     ...TEST_WORKERS,
-    reporters: ['default', 'json'],
+    reporters: ['default', 'json', './.config/scripts/test/test-times.mjs'],
     outputFile: { json: 'out/test/proof.json' },
   },
 });

@@ -9,6 +9,7 @@ import * as esbuild from 'esbuild';
 import { QUIET_SETTINGS } from '../../.config/scripts/vscode/server.mjs';
 import { TEST_SETTINGS } from '../../.config/scripts/vscode/test-profile.mjs';
 import { root, run } from '../../.config/scripts/say.mjs';
+import { useFreshCache } from '../../.config/scripts/test/temporary-folder.mjs';
 
 const out = path.join(root, 'out', 'host');
 await esbuild.build({
@@ -36,6 +37,9 @@ const launchArgs = [workspace, '--disable-extensions', `--user-data-dir=${path.j
 process.env.SPANDREL_REPORT ??= path.join(out, 'report.json');
 process.env.SPANDREL_FLAKY ??= path.join(out, 'flaky.json');
 process.env.SPANDREL_GREP = process.argv[2] ?? '';
+useFreshCache();
+// The suite compares repeated simulations and exports.
+process.env.SPANDREL_STORE = 'off';
 const { VSCODE_DOWNLOAD, VSCODE_EXECUTABLE } = process.env;
 try {
   if (VSCODE_DOWNLOAD === '1' || VSCODE_EXECUTABLE)

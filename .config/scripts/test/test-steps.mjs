@@ -6,10 +6,12 @@ import { countVitest } from './test-counts.mjs';
 export const REPORTS = path.join(root, 'out', 'test');
 export const reportOf = (name) => path.join(REPORTS, `${name}.json`);
 
+const TIMES = './.config/scripts/test/test-times.mjs';
+
 const script = (name) => ({ name, command: ['npm', 'run', '--silent', name] });
 
 function vitest(name, config = '.config/vitest.config.ts') {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(name)}`];
+  const reporters = ['--reporter=default', '--reporter=json', `--reporter=${TIMES}`, `--outputFile.json=${reportOf(name)}`];
   return { name, command: [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '-c', config, ...reporters], count: countVitest };
 }
 

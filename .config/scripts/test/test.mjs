@@ -10,8 +10,10 @@ import { ensureBrowser } from '../vscode/browser.mjs';
 import { ensureHost, hostIsAvailable } from '../vscode/install.mjs';
 import { main, root, run, say, seconds, step as runSetUp, Stop } from '../say.mjs';
 import { ensureFirefox } from './firefox.mjs';
+import { useFreshCache } from './temporary-folder.mjs';
 import { countsText, summaryOf } from './test-counts.mjs';
 import { reportOf, REPORTS, STAGES } from './test-steps.mjs';
+import { writeProfile } from './test-times.mjs';
 
 /** Steps that run at the same time. Each can use two cores, so the second one only fills the time in which the first one waits. */
 const AT_ONCE = 2;
@@ -43,7 +45,7 @@ async function runStep({ name, title, command, count, secondRun }, tier, lacks) 
     say(`skipped ${title} (${name}): needs ${lacks}`);
     return { name, passed: 0, failed: 0, skipped: [lacks], flaky: [], time: '' };
   }
-  for (const file of [reportOf(name), reportOf(`${name}.flaky`), reportOf(`${name}.reused`)]) fs.rmSync(file, { force: true });
+  for (const part of ['', '.flaky', '.reused', '.times']) fs.rmSync(reportOf(name + part), { force: true });
   const since = Date.now();
   const [program, ...args] = command;
   const env = {
@@ -53,6 +55,7 @@ async function runStep({ name, title, command, count, secondRun }, tier, lacks) 
     SPANDREL_STEP: name,
     SPANDREL_REPORT: reportOf(name),
     SPANDREL_FLAKY: reportOf(`${name}.flaky`),
+    SPANDREL_TIMES: reportOf(`${name}.times`),
     NO_COLOR: '1',
     FORCE_COLOR: '0',
     // The TypeScript compiler, the linter and esbuild are Go programs. They then collect garbage less often.
@@ -61,6 +64,7 @@ async function runStep({ name, title, command, count, secondRun }, tier, lacks) 
   const runFiles = (files) => run(program, [...args, ...files], { env, timeout: PATIENCE });
   const { code, output } = await runFiles([]);
   const written = readReport(name);
+  const times = readReport(`${name}.times`);
   const counted = written && count(written);
   const skipped = counted?.skipped ?? [];
   let { passed, failed } = counted ?? { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1 };
@@ -74,7 +78,7 @@ async function runStep({ name, title, command, count, secondRun }, tier, lacks) 
   );
   const flaky = recovered ?? readReport(`${name}.flaky`) ?? [];
   const reused = Object.values(readReport(`${name}.reused`) ?? {}).flat().length;
-  return { name, passed, failed, skipped, flaky, reused, time: seconds(since) };
+  return { name, passed, failed, skipped, flaky, reused, times, time: seconds(since) };
 }
 
 /** Runs the stages in turn, and the steps of each side by side. */
@@ -128,6 +132,7 @@ await main(async () => {
   // Both finish before an error is reported, so that no installation is left running.
   for (const { status, reason } of await Promise.allSettled([project(), install(needs)])) if (status === 'rejected') throw reason;
   fs.mkdirSync(REPORTS, { recursive: true });
+  useFreshCache();
   const installed = Date.now();
 
   const done = await runStages(stages, (step) => runStep(step, tier, step.needs?.map((need) => lacking.get(need)).find(Boolean)));
@@ -138,6 +143,7 @@ await main(async () => {
   }
   for (const { name } of steps.slice(done.length)) say(`not run ${name}`);
   say(`\nIn all ${seconds(since)}; ${seconds(installed)} after the installation and the build.`);
+  for (const line of writeProfile(done, path.join(REPORTS, `times-${tier}.txt`))) say(line);
   const { lines, code } = summaryOf(done, { strict: process.argv.includes('--strict') });
   say(lines.join('\n'));
   return code;

@@ -190,6 +190,8 @@ describe('the site in a folder of a web server', () => {
     expect(texts.filter((text, index) => texts.indexOf(text) !== index || /^$|\.arch$|\w\/\w+-/.test(text))).toEqual([]);
     expect(await violations()).toEqual([]);
     const textDocument = (file: string) => ({ uri: uriOf(`all/${file}`), languageId: 'arch', version: 1, text: read(`examples/${file}`) });
+    // The server would simulate every open example, and only solved metrics are compared.
+    await ask([{ method: 'workspace/didChangeConfiguration', params: { settings: { arch: { simulation: { background: false } } } } }]);
     await ask(EXAMPLES.map((file) => ({ method: 'textDocument/didOpen', params: { textDocument: textDocument(file) } })));
     for (const file of DESIGNS) {
       const solved = (await spandrel(['solve', path.join(ROOT, 'examples', file), '--no-simulate', '--format', 'json'])).json as Results;

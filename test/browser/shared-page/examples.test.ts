@@ -75,7 +75,7 @@ test('a page in the sandbox of a wiki has the metrics of the command for every e
   const uris = Object.keys(designIn(html).files);
   expect(DESIGNS.length).toBeGreaterThan(20);
   for (const name of DESIGNS) {
-    const results = (await wiki.spandrel(['solve', path.join(FOLDER, name), '--format', 'json'])).json as Results;
+    const results = (await wiki.spandrel(['solve', path.join(FOLDER, name), '--no-simulate', '--format', 'json'])).json as Results;
     const subjects = [...Object.keys(results.components), ...Object.keys(results.flows)];
     const expected = subjects.map((subject) => metricList(results, subject));
     expect(expected.flat().length, name).toBeGreaterThan(10);

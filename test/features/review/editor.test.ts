@@ -6,6 +6,9 @@ import { connect } from '../../hosts/language-server/client.js';
 import { serverBundles } from '../../hosts/language-server/process.js';
 import { GIT, has } from '../../support/platform.js';
 import { git, repository, SHOP } from './repository.js';
+import { independentRuns } from '../../support/shared-runs.js';
+
+independentRuns();
 
 const { server } = serverBundles();
 const MAIN = `import "kinds.arch"\n${SHOP.replace('app_server', 'service')}view store { include: [db] }\n`;

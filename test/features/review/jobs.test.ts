@@ -41,14 +41,19 @@ afterEach(() => api.close());
 
 const yaml = (file: string): unknown => parse(readFileSync(path.join(ROOT, file), 'utf8'));
 const action = yaml('action.yml') as Action;
-const PATH = process.env.PATH ?? '';
+const { PATH = '', XDG_CACHE_HOME } = process.env;
 
 function bash(script: string, { cwd, env }: Job): Promise<{ exit: number; log: string }> {
   needs(POSIX);
   return new Promise((resolve) => {
-    execFile('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script], { cwd, env: { PATH, ...env } }, (error, out, err) => {
-      resolve({ exit: Number(error?.code ?? 0), log: out + err });
-    });
+    execFile(
+      'bash',
+      ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script],
+      { cwd, env: { PATH, XDG_CACHE_HOME, ...env } },
+      (error, out, err) => {
+        resolve({ exit: Number(error?.code ?? 0), log: out + err });
+      },
+    );
   });
 }
 

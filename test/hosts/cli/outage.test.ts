@@ -5,6 +5,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { workspace } from './run.js';
+import { independentRuns } from '../../support/shared-runs.js';
+
+independentRuns();
 
 /** A tenth of the load is enough for these three runs. The README's command has all of it. */
 const shop = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace('duration: 90s', '$&  load: shoppers * 0.1');

@@ -8,6 +8,9 @@ import { RETRY_STORM } from '../../features/weaknesses/designs.js';
 import type { Client } from './client.js';
 import { QUEUE, serverBundles, SHOP } from './process.js';
 import { sharedServer } from './shared-server.js';
+import { independentRuns } from '../../support/shared-runs.js';
+
+independentRuns();
 
 const { server } = serverBundles();
 const { shared, own, newFile } = sharedServer(server);
@@ -282,7 +285,7 @@ describe('a language server process', () => {
 
   test('exports a design, and rejects unknown targets', async () => {
     client = await shared();
-    await client.open(file, SHOP.replace(/^scenario .+?^\}/gms, ''));
+    await client.open(file, QUEUE);
     const exported = await client.ask<protocol.ExportResult>(protocol.EXPORT, { uri: file, target: 'terraform', previous: null });
     expect(exported.ok && exported.files.map((each) => each.path)).toContain('compute.tf');
     expect(await client.ask(protocol.EXPORT, { uri: file, target: 'cobol', previous: null })).toMatchObject({ ok: false });

@@ -9,6 +9,16 @@ import type { Client } from './client.js';
 import { QUEUE, serverBundles, SHOP } from './process.js';
 import { sharedServer } from './shared-server.js';
 import { runs } from '../../support/campaign.js';
+import { independentRuns } from '../../support/shared-runs.js';
+
+independentRuns();
+
+/** Many events, and no cache to fill before the first one. */
+const BUSY = `users u { rate: 10k/s }
+web_server web { replicas: 200 }
+flow browse { share: 90%  u -> web }
+flow checkout { share: 10%  u -> web }
+`;
 
 const { server, folder } = serverBundles();
 const { shared, own, newFile } = sharedServer(server);
@@ -46,9 +56,9 @@ describe('a simulation', () => {
 
   test('reports its progress, and ends at once when it is cancelled while others continue', async () => {
     client = await shared();
-    await client.open(file, SHOP);
+    await client.open(file, BUSY);
     const cancel = new CancellationTokenSource();
-    const long = run(job({ run: 'long', duration: 300, replications: 10 }), cancel.token);
+    const long = run(job({ run: 'long', duration: 1000, replications: 10 }), cancel.token);
     await client.until(() => client.progress.filter(({ run: name }) => name === 'long').length >= 3, 'progress');
     const ratios = client.progress.map(({ ratio }) => ratio);
     expect(ratios.every((ratio) => ratio >= 0 && ratio <= 1)).toBe(true);
@@ -71,7 +81,7 @@ describe('a simulation', () => {
       const answer = await pending.catch((error: unknown) => error);
       expect(answer).not.toMatchObject({ ok: true });
       token = new CancellationTokenSource();
-      pending = run(job({ run: `again ${attempt}`, duration: 300, replications: 10 }), token.token);
+      pending = run(job({ run: `again ${attempt}`, duration: 1000, replications: 10 }), token.token);
       await client.until(() => client.progress.some(({ run: name }) => name === `again ${attempt}`), 'another run');
     }
     token.cancel();

@@ -12,9 +12,10 @@ export interface Session {
   readonly refusal: (name: ToolName, input: Record<string, unknown>) => Promise<string>;
 }
 
-export async function connect(cwd: string, options: ConstructorParameters<typeof Client>[1] = {}): Promise<Session> {
+export async function connect(cwd: string, options: ConstructorParameters<typeof Client>[1] = {}, env = process.env): Promise<Session> {
   const client = new Client({ name: 'test', version: '1.0.0' }, options);
-  const transport = new StdioClientTransport({ command: process.execPath, args: [...SHORT_CLI, 'mcp'], cwd });
+  // Without `env`, the SDK passes only a few variables, and the server would use the user's cache folder.
+  const transport = new StdioClientTransport({ command: process.execPath, args: [...SHORT_CLI, 'mcp'], cwd, env });
   await client.connect(transport, PATIENT);
   // The client learns the output schemas from the list.
   await client.listTools(undefined, PATIENT);

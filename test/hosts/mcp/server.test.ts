@@ -18,6 +18,7 @@ import { applied, connect, PATIENT, type Session } from './client.js';
 /** An M/M/1 queue at 80%: the mean is 1 / (100 − 80) s, and p99 is ln(100) times that. */
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: 10ms }\nu -> a\nexpect mean(default) < 40ms\n';
 const ENDLESS = 'users u { rate: 10k/s }\nweb_server w { replicas: 200 }\nu -> w\nscenario day { duration: 24h }\n';
+const WITHOUT_STORE = { ...process.env, SPANDREL_STORE: 'off' };
 const FIRST = readFileSync(path.join(ROOT, 'examples/first.arch'), 'utf8');
 
 let temporary: string;
@@ -225,6 +226,8 @@ describe('simulate', () => {
   });
 
   test('reports progress, and cancelled calls free their threads', async () => {
+    const own = await connect(workspace, {}, WITHOUT_STORE);
+    onTestFinished(() => own.client.close());
     // Both threads are taken, so the next call is answered only if a cancellation ends one.
     const calls = [1, 2].map(async () => {
       const cancel = new AbortController();
@@ -232,10 +235,10 @@ describe('simulate', () => {
         cancel.abort('enough');
       };
       const call = { name: 'simulate', arguments: { text: ENDLESS, scenario: 'day', replications: 1 } };
-      await expect(mcp.client.callTool(call, { ...PATIENT, signal: cancel.signal, onprogress })).rejects.toThrow('enough');
+      await expect(own.client.callTool(call, { ...PATIENT, signal: cancel.signal, onprogress })).rejects.toThrow('enough');
     });
     await Promise.all(calls);
-    expect((await mcp.call('check', { text: QUEUE })).valid).toBe(true);
+    expect((await own.call('check', { text: QUEUE })).valid).toBe(true);
   });
 });
 
@@ -401,7 +404,7 @@ test.each([
 });
 
 test('the server ends with its input, also during a simulation', async () => {
-  const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, stdio: ['pipe', 'pipe', 'inherit'] });
+  const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, env: WITHOUT_STORE, stdio: ['pipe', 'pipe', 'inherit'] });
   onTestFinished(() => void server.kill());
   const params = { name: 'simulate', arguments: { text: ENDLESS, scenario: 'day' }, _meta: { progressToken: 1 } };
   server.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params })}\n`);

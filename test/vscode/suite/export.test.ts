@@ -34,7 +34,7 @@ describe('exports', function () {
     ['arch.exportK6', file('to-k6'), '.js'],
   ] as const) {
     it(`${command} writes a folder and opens its README; a second export changes nothing`, async () => {
-      await open('shop.arch');
+      await open('first.arch');
       await vscode.commands.executeCommand(command, { folder });
       const files = await names(folder);
       assert.ok(
@@ -48,7 +48,7 @@ describe('exports', function () {
         (label) => label.includes('README'),
       );
       const before = new Map(await Promise.all(files.map(async (name) => [name, await read(vscode.Uri.joinPath(folder, name))] as const)));
-      await open('shop.arch');
+      await open('first.arch');
       await vscode.commands.executeCommand(command, { folder });
       assert.deepEqual(await names(folder), files);
       for (const [name, text] of before) assert.equal(await read(vscode.Uri.joinPath(folder, name)), text, name);
@@ -60,7 +60,7 @@ describe('exports', function () {
       const uri = vscode.Uri.joinPath(folder, mine);
       const changed = `${await read(uri)}\n// mine\n`;
       await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(changed));
-      await open('shop.arch');
+      await open('first.arch');
       await vscode.commands.executeCommand(command, { folder });
       assert.equal(await read(uri), changed);
     });

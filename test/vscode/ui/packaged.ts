@@ -6,6 +6,7 @@ import type { TestProject } from 'vitest/node';
 import { ensureBuilt } from '../../../.config/scripts/fresh.mjs';
 import { hostNode, serverMain } from '../../../.config/scripts/vscode/install.mjs';
 import { ensureVsix, vsix } from '../../../.config/scripts/release/package.mjs';
+import { useFreshCache } from '../../../.config/scripts/test/temporary-folder.mjs';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -16,6 +17,7 @@ declare module 'vitest' {
 
 /** Creates the package and installs it for all windows, before the first test. */
 export async function setup(project: TestProject): Promise<() => void> {
+  useFreshCache();
   await ensureBuilt();
   await ensureVsix();
   const temporary = mkdtempSync(path.join(os.tmpdir(), 'spandrel-extensions-'));

@@ -1,12 +1,13 @@
 // Opens the address that `npm start` prints, and follows the opening page. Keys, commands and values are read from that page.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { endTree, invocation, OWN_GROUP } from '../../../.config/scripts/processes.mjs';
 import { root } from '../../../.config/scripts/say.mjs';
+import { TEST_SETTINGS } from '../../../.config/scripts/vscode/test-profile.mjs';
 import { Workbench } from './workbench.js';
 
 const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, part]) => part);
@@ -36,6 +37,9 @@ beforeAll(async () => {
     endTree(child, 'SIGINT');
     await closed;
   };
+  // No step needs the background simulation of the shop, or an animation.
+  const settings = path.join(copy, 'user-data/User/settings.json');
+  writeFileSync(settings, JSON.stringify({ ...TEST_SETTINGS, ...JSON.parse(readFileSync(settings, 'utf8')) }));
   code = await Workbench.on({ stop }, path.join(copy, 'examples'), copy);
   await code.page.goto(address);
 });

@@ -2,6 +2,9 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
+import { independentRuns } from '../../support/shared-runs.js';
+
+independentRuns();
 
 const JUDGED = `users u { rate: 50/s }
 app_server a { time: 1ms }
