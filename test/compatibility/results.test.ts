@@ -8,9 +8,6 @@ import { workspace, type Outcome } from '../hosts/cli/run.js';
 import { CHANGED_RESULTS } from './changed-results.js';
 import { recordedResults, RELEASES } from './releases.js';
 import { fieldsOf, OUTPUTS, resultOf } from './surface.mjs';
-import { shareRuns } from '../support/shared-runs.js';
-
-shareRuns();
 
 /** These verbs read only the files in their arguments and their imports, so releases with equal designs share one run. */
 const SHARED = /^(?:solve|simulate|report|diff|optimize|sweep|explain) /;

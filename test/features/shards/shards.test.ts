@@ -8,9 +8,6 @@ import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { isCampaign } from '../../support/campaign.js';
 import { needs, POSIX } from '../../support/platform.js';
-import { independentRuns } from '../../support/shared-runs.js';
-
-independentRuns();
 
 // The commands of examples/shards run on a small design with the names of the shop.
 
