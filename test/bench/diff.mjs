@@ -12,13 +12,14 @@ import { args, sized } from './size.mjs';
 const { values: options } = parseArgs({
   args,
   options: {
-    components: { type: 'string', default: sized('600', '30') },
+    components: { type: 'string', default: sized('600', '23') },
     runs: { type: 'string', default: sized('5', '1') },
     cli: { type: 'string', default: path.resolve(import.meta.dirname, '../../dist/cli.js') },
   },
 });
 
-const plain = estate(Number(options.components));
+const RATE = sized(40_000, 40);
+const plain = estate(Number(options.components)).replace('rate: 40k/s', `rate: ${RATE}/s`);
 const withObjective = `${plain}expect p99(use_catalogue) < 100ms\n`;
 const ENTRY = 'people -> entry -> catalogue: use';
 const slower = (text) => text.replace('work: 2ms', 'work: 3ms');
@@ -31,7 +32,7 @@ const EDITS = {
     `${plain.replace(ENTRY, `${ENTRY}\n  catalogue.planner -> audit`)}app_server audit { in: west  replicas: 8  time: 1ms }\n`,
   ],
   'a property, with an objective': [withObjective, slower(withObjective)],
-  'a property that halves the load limit': [plain, plain.replace('rate: 40k/s', 'rate: 80k/s')],
+  'a property that halves the load limit': [plain, plain.replace(`rate: ${RATE}/s`, `rate: ${2 * RATE}/s`)],
 };
 
 const folder = mkdtempSync(path.join(tmpdir(), 'spandrel-diff-'));

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { median } from './server-client.mjs';
+import { sized } from './size.mjs';
 
 /** Each process reports its own processor time when it exits. */
 const REPORTER = "process.on('exit',()=>{const{user,system}=process.cpuUsage();require('node:fs').writeSync(3,String((user+system)/1e6))})";
@@ -15,7 +16,7 @@ export async function medianTimes(commands, runs, folder) {
   const reporter = path.join(folder, 'reporter.cjs');
   writeFileSync(reporter, REPORTER);
   const times = new Map(Object.keys(commands).map((name) => [name, []]));
-  for (let run = 0; run <= runs; run++) {
+  for (let run = sized(0, 1); run <= runs; run++) {
     for (const [name, command] of Object.entries(commands)) {
       const took = await processorTime(['-r', reporter, ...command]);
       if (run > 0) times.get(name).push(took);

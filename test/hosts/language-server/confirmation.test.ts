@@ -28,6 +28,9 @@ scenario brief {
 scenario unjudged { duration: 1s }
 `;
 
+/** A tenth of the real one, which the test of a plain client has. */
+const BUDGET = { events: 6_000_000, firstTurn: 1_000_000 };
+
 let server: Awaited<ReturnType<typeof serverInProcess>>;
 let uri = '';
 let files = 0;
@@ -76,10 +79,13 @@ describe('in an editor that reports its visible designs', () => {
 
   beforeAll(async () => {
     const refreshes = { refreshSupport: true };
-    server = await serverInProcess({
-      capabilities: { workspace: { configuration: true, inlayHint: refreshes, codeLens: refreshes } },
-      initializationOptions: { reportsVisibility: true },
-    });
+    server = await serverInProcess(
+      {
+        capabilities: { workspace: { configuration: true, inlayHint: refreshes, codeLens: refreshes } },
+        initializationOptions: { reportsVisibility: true },
+      },
+      BUDGET,
+    );
   });
   beforeEach(async () => {
     uri = `file:///design/${++files}.arch`;
@@ -247,7 +253,7 @@ describe('in an editor that reports its visible designs', () => {
 
   test('a scenario that stays undecided lets the next one run first', async () => {
     const scenario = (name: string, limit: string) =>
-      `scenario ${name} { duration: 5000s  at 0s: fail 50% of a  expect availability(default) > ${limit} }\n`;
+      `scenario ${name} { duration: 500s  at 0s: fail 50% of a  expect availability(default) > ${limit} }\n`;
     await server.write(uri, QUEUE.replace('50/s', '100/s') + scenario('close', '50%') + scenario('clear', '10%'));
     expect(await simulated()).toEqual(['close', 'clear', 'close']);
   });

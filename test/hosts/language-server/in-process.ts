@@ -75,12 +75,12 @@ function whatIfThread(): Thread<EvaluationJob, Reply<never, Evaluation>> {
   };
 }
 
-/** `initialize` has the parameters of the client that differ from those of a plain one. */
-export async function serverInProcess(initialize: object) {
+/** `initialize` has the parameters of the client that differ from those of a plain one. `budget` limits the background simulation. */
+export async function serverInProcess(initialize: object, budget?: Parameters<typeof confirmationRunner>[0]) {
   const jobs: HeldJob[] = [];
   const threads = { started: 0, killed: 0 };
   const backgroundThread = (): Thread<ConfirmationJob, Reply<ConfirmationProgress, null>> => {
-    const runner = confirmationRunner();
+    const runner = confirmationRunner(budget);
     let reply: (message: Reply<ConfirmationProgress, null>) => void = noThread;
     let lose: (reason: string) => void = noThread;
     threads.started++;

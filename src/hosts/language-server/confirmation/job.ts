@@ -28,8 +28,14 @@ export type ConfirmationPool = WorkerPool<ConfirmationJob, ConfirmationProgress,
 /** Events after which an undecided scenario lets the others run first. */
 const FIRST_TURN = 10_000_000;
 
+/** Other limits for one simulation and for its first turn, in events. */
+type Limits = Readonly<{ events?: number; firstTurn?: number }>;
+
 /** Creates the function that runs the jobs of one thread: first the design itself, then its scenarios, the shortest first. Turning points come last, so that they delay no verdict. */
-export function confirmationRunner(): (job: ConfirmationJob, onProgress: (progress: ConfirmationProgress) => void) => null {
+export function confirmationRunner(
+  limits: Limits = {},
+): (job: ConfirmationJob, onProgress: (progress: ConfirmationProgress) => void) => null {
+  const { firstTurn = FIRST_TURN, ...budget } = limits;
   const decode = deltaDecoder();
   return ({ delta, scenarios, seed, cancelled }, onProgress) => {
     const architecture = decode(delta);
@@ -43,7 +49,7 @@ export function confirmationRunner(): (job: ConfirmationJob, onProgress: (progre
     const simulate = (scenario: string | null, turn = Infinity): Results | null => {
       if (isCancelled()) return null;
       onProgress({ type: 'started', scenario });
-      const steps = paused.get(scenario) ?? verdictSteps(architecture, { simulate: 'all', scenario, seed, signal });
+      const steps = paused.get(scenario) ?? verdictSteps(architecture, { simulate: 'all', scenario, seed, signal, ...budget });
       let step = steps.next();
       while (!step.done && step.value < turn) step = steps.next();
       if (!step.done) paused.set(scenario, steps);
@@ -62,7 +68,7 @@ export function confirmationRunner(): (job: ConfirmationJob, onProgress: (progre
     const planned = scenarios.flatMap((name) =>
       name === null || isCancelled() ? [] : { name, events: plannedEvents(architecture, name) },
     );
-    for (const { name } of planned.sort((a, b) => a.events - b.events)) simulate(name, FIRST_TURN);
+    for (const { name } of planned.sort((a, b) => a.events - b.events)) simulate(name, firstTurn);
     for (const name of paused.keys()) simulate(name);
     const { expectations = [] } = own ? withRemarks(architecture, own, { signal }) : {};
     if (!isCancelled() && expectations.some(({ turnsWith, exportAdds }) => turnsWith ?? exportAdds))
