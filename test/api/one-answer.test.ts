@@ -18,9 +18,6 @@ import { FACTORS } from '../../src/features/what-if/values.js';
 import { runs } from '../support/campaign.js';
 import { withResolvedDeployment } from '../support/resolved-deployment.js';
 import { CORES, LOADS, planted } from './planted-designs.js';
-import { shareRuns } from '../support/shared-runs.js';
-
-shareRuns();
 
 const HOURS_PER_MONTH = 730;
 const uri = 'file:///planted.arch';

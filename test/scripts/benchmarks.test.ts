@@ -6,7 +6,7 @@ import { LATE_OPTIMISATION, TYPESCRIPT } from '../../.config/scripts/test/test-w
 import { build } from '../support/built.js';
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';
-import { independentRuns } from '../support/shared-runs.js';
+import { independentRuns } from '../support/independent-runs.js';
 
 const FOLDER = path.join(ROOT, 'test/bench');
 

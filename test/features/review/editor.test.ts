@@ -6,7 +6,7 @@ import { connect } from '../../hosts/language-server/client.js';
 import { serverBundles } from '../../hosts/language-server/process.js';
 import { GIT, has } from '../../support/platform.js';
 import { git, repository, SHOP } from './repository.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 

@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { workspace } from './run.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 

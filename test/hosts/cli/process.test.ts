@@ -7,7 +7,6 @@ import { ROOT } from '../../support/bundle.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
 import { FULL_DEVICE, needs, POSIX } from '../../support/platform.js';
-import { independentRuns } from '../../support/shared-runs.js';
 
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
 const LOST = `${QUEUE}scenario lost "It dies" {\n  at 20s: fail a for 10s\n  duration: 60s\n  expect availability(default) >= 99%\n}\nexpect utilisation(a) < 90%\n`;
@@ -108,8 +107,6 @@ describe('report', () => {
 });
 
 describe('simulate', () => {
-  independentRuns();
-
   test('agrees with theory within its confidence intervals, and prints the settings of the run', () => {
     const { exit, out: text, err } = spandrel('simulate queue.arch --duration 20m --seed 7 --format json --quiet');
     expect([exit, err]).toEqual([0, '']);

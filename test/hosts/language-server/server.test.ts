@@ -8,7 +8,7 @@ import { RETRY_STORM } from '../../features/weaknesses/designs.js';
 import type { Client } from './client.js';
 import { QUEUE, serverBundles, SHOP } from './process.js';
 import { sharedServer } from './shared-server.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 

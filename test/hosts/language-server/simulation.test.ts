@@ -9,7 +9,7 @@ import type { Client } from './client.js';
 import { QUEUE, serverBundles, SHOP } from './process.js';
 import { sharedServer } from './shared-server.js';
 import { runs } from '../../support/campaign.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 

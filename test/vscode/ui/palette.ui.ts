@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
 import { needs, POSIX } from '../../support/platform.js';
 import { END_OF_TEXT } from '../../support/keys.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 

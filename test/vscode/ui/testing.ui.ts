@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
-import { independentRuns } from '../../support/shared-runs.js';
+import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 
