@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { explainLatency } from '../../src/analysis/explain/index.js';
 import { simulateArchitecture, simulateArchitectureShare, simulateArchitectureShared, verdictsOf } from '../../src/analysis/index.js';
 import { prepareRun } from '../../src/analysis/simulate.js';
+import { simulateJob } from '../../src/api/simulate-in-process.js';
 import { Entry } from '../../src/base/store.js';
 import { memoryStore } from '../../src/platform/store/memory-store.js';
 import { Simulation, startSimulation } from '../../src/queueing/simulator/index.js';
@@ -141,6 +142,17 @@ describe.each([
       }),
       { seed: 1, numRuns: 8 },
     );
+  });
+});
+
+test('a budget pays the same for stored runs, traces and large caches', async () => {
+  const architecture = await design(TEXT.replace('capacity: 1MB', 'capacity: 200MB'));
+  const run = () =>
+    simulateJob({ architecture, settings: { scenario: null, seed: 1 }, judges: 'design', events: 400_000 }, () => undefined);
+  await withStore(async () => {
+    const cold = run();
+    expect(cold.spent).toBeGreaterThan(0);
+    expect(await counting(run)).toMatchObject({ result: cold, events: 0 });
   });
 });
 

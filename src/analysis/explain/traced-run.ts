@@ -1,5 +1,6 @@
 // A simulation that records its requests. The store keeps their summary, because the requests themselves are too many.
 import { Entry } from '../../base/store.js';
+import { work } from '../../base/work.js';
 import type { CallStep, Span } from '../../model/index.js';
 import type { Call, Experiment, Measurements } from '../../queueing/network/index.js';
 import { cancellable, Simulation, startSimulation, type SimulationOptions } from '../../queueing/simulator/index.js';
@@ -36,7 +37,7 @@ export function* tracedRun<Summary>(
   const { signal, ...options } = run.options;
   const { flows, components } = compiled.architecture;
   const places = [...sites.map(({ source }) => source), ...flows.map(({ nameSource }) => nameSource)];
-  const entry = Entry.of<Traced<Summary> & { readonly places: readonly Span[] }>('traces', () => {
+  const entry = Entry.of<Traced<Summary> & { readonly places: readonly Span[]; readonly events: number }>('traces', () => {
     const numbers = new Map(places.map((place, index) => [place, index]));
     return [
       [compiled.network, experiment, options, question],
@@ -49,16 +50,25 @@ export function* tracedRun<Summary>(
   if (stored) {
     // A copy keeps the identity of its parts, so this moves the positions in the summary to today's text.
     for (const [index, place] of stored.places.entries()) Object.assign(place, places[index]);
+    work.charged += stored.events;
     return stored;
   }
+  // A budget pays for the events alone, as it does for a stored run.
+  const step = <T>(action: () => T): T | null => {
+    const { setups } = work;
+    work.setups = null;
+    const result = cancellable(signal, action);
+    work.setups = setups;
+    return result;
+  };
   let collector: Collector<Summary> | undefined;
   const engines = tracingEngines((flow, request, calls) => {
     (collector ??= collect(calls)).add(flow, request);
   });
-  const simulation = cancellable(signal, () => startSimulation(compiled.network, experiment, { ...options, engines }));
+  const simulation = step(() => startSimulation(compiled.network, experiment, { ...options, engines }));
   if (!(simulation instanceof Simulation)) return simulation && { measurements: simulation };
   for (;;) {
-    const isDone = cancellable(signal, () => simulation.advance(simulation.batch));
+    const isDone = step(() => simulation.advance(simulation.batch));
     if (isDone === true) break;
     if (isDone === null) {
       simulation.abandon();
@@ -67,6 +77,6 @@ export function* tracedRun<Summary>(
     yield simulation.ratio;
   }
   const traced = { measurements: simulation.measurements(0), summary: collector?.summary() };
-  entry?.write({ ...traced, places });
+  entry?.write({ ...traced, places, events: simulation.eventCount });
   return traced;
 }
