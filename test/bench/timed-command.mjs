@@ -1,0 +1,40 @@
+// Runs a command line, and measures it by the clock.
+import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+const REPORTER = `if (require('node:worker_threads').isMainThread)
+  process.on('exit', () => require('node:fs').writeSync(3, String(process.resourceUsage().maxRSS / 1024)));`;
+/** Milliseconds between two looks at the condition, and after which a command is ended. */
+const POLL = 5;
+const LIMIT = 120_000;
+
+/**
+ * Returns the seconds until the end, and until `until` was first true for the output and the seconds so far. At that moment the command
+ * gets `signal`. `peak` is its memory in MiB.
+ */
+export function timedCommand(command, { cwd, env, until = () => false, signal }) {
+  const reporter = path.join(cwd, 'reporter.cjs');
+  writeFileSync(reporter, REPORTER);
+  const began = performance.now();
+  const now = () => (performance.now() - began) / 1000;
+  const stdio = ['ignore', 'pipe', 'ignore', 'pipe'];
+  const child = spawn(process.execPath, ['-r', reporter, ...command], { cwd, env, stdio, timeout: LIMIT, killSignal: 'SIGKILL' });
+  const seen = { out: '', first: null, peak: null };
+  const look = () => {
+    if (seen.first !== null || !until(seen.out, now())) return;
+    seen.first = now();
+    if (signal) child.kill(signal);
+  };
+  const timer = setInterval(look, POLL);
+  child.stdout.setEncoding('utf8').on('data', (text) => (seen.out += text));
+  child.stdio[3].on('data', (data) => (seen.peak = Number(data)));
+  return new Promise((resolve, reject) => {
+    child.on('error', reject);
+    child.on('close', (code) => {
+      clearInterval(timer);
+      look();
+      resolve({ ...seen, code, seconds: now() });
+    });
+  });
+}
