@@ -192,3 +192,8 @@ export interface ExportOptions {
   readonly acceptLoss?: readonly string[];
   readonly notDeployed?: readonly string[];
 }
+
+/** `usual` describes the default. */
+export function budgetOption(usual: string): Option {
+  return new Option('--budget <millions>', `simulate about this many million events (default: ${usual})`).argParser(integer(1, 1_000_000));
+}

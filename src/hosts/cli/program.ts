@@ -3,6 +3,7 @@ import { DEFAULT_REPLICATIONS } from '../../api/defaults.js';
 import { Refusal } from '../../api/refusal.js';
 import { EXIT, exitOf, withInputs, refusalLine, CommandError, type Host } from './host.js';
 import {
+  budgetOption,
   common,
   exits,
   integer,
@@ -212,11 +213,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .addOption(strictOption())
     .option('--details', 'also print the metrics, each fault and the stores; the other formats always have them')
     .option('--no-search', 'do not search for weaknesses')
-    .addOption(
-      new Option('--budget <millions>', 'simulate about this many million events (default: 120 for most designs)').argParser(
-        integer(1, 1_000_000),
-      ),
-    )
+    .addOption(budgetOption('120 for most designs'))
     .addOption(outputOption())
     .addOption(watchOption())
     .action((file: string, options: CommonOptions & ReportOptions) =>

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { common, exits, outputOption, replicationsOption, seedOption, themeOption, type CommonOptions } from '../options.js';
+import { budgetOption, common, exits, outputOption, replicationsOption, seedOption, themeOption, type CommonOptions } from '../options.js';
 import type { Work } from '../output/terminal.js';
 import { toFile } from '../output/to-file.js';
 import { variantOptions } from '../variant-options.js';
@@ -26,6 +26,7 @@ export function addReviews(program: Command, runVerb: (options: CommonOptions, w
     .option('--base <commit>', 'compare with this Git commit, branch or tag; main... is the commit at which the branch left main')
     .option('--simulate', 'also simulate the scenarios of both designs, and search for new weaknesses')
     .option('--no-search', 'do not search for weaknesses')
+    .addOption(budgetOption('each run and each search has its own limit'))
     .option('--no-simulate', 'use formulas only; expectations that need a simulation are undecided')
     .option('--confirm', 'simulate every expectation outside of scenarios, also those that formulas settle')
     .option('--picture <file>', 'draw the change into this file: .svg, .png or .mmd (Mermaid)')
@@ -54,6 +55,7 @@ export function addReviews(program: Command, runVerb: (options: CommonOptions, w
     .option('--baseline <file>', 'check only for findings that are not in this baseline')
     .option('--no-simulate', 'use formulas only: no scenarios, and no confirmation of the expectations')
     .option('--no-search', 'do not search for weaknesses')
+    .addOption(budgetOption('each run and each search has its own limit'))
     .option('--no-confirm', 'outside of scenarios, simulate only the expectations that formulas do not settle')
     .option('--no-comment', 'do not write a comment')
     .option('--name <name>', 'name of the comment; jobs with different names keep separate comments', 'review')

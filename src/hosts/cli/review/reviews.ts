@@ -13,6 +13,8 @@ export interface ReviewSettings {
   readonly simulate?: boolean;
   /** False leaves out the search for weaknesses that comes with the scenarios. */
   readonly search?: boolean;
+  /** Millions of events for all files together. */
+  readonly budget?: number;
   readonly confirm?: boolean;
   readonly seed: number;
   /** Absent: as many as the verdicts need. */
@@ -32,8 +34,9 @@ export function reviewAll(changes: readonly FileChange[], settings: ReviewSettin
   const options = { simulate: simulationMode(settings), scenarios, weaknesses: scenarios && settings.search, seed, replications };
   return withRuntime(host, terminal, async (runtime) => {
     const all: Reviewed[] = [];
+    const events = settings.budget === undefined ? runtime.budget : 1e6 * settings.budget;
     for (const { before, after, ...names } of changes) {
-      const budget = runtime.budget && Math.max(0, runtime.budget - sumBy(all, ({ spent }) => spent));
+      const budget = events && Math.max(0, events - sumBy(all, ({ spent }) => spent));
       all.push(await compare(before, after, { ...names, ...options }, { ...runtime, budget }));
     }
     return withoutRepetitions(all);
