@@ -4,11 +4,11 @@ import type { Architecture } from '../model/index.js';
 import type { Runtime } from './runtime.js';
 import { Scheduler } from './scheduler.js';
 
-/** Events for each component: 30 to 50 seconds of one core for a design of up to 20. */
-const EVENTS = 6_000_000;
+/** Events for each component: about 40 seconds of one core for a design of up to 20. */
+const EVENTS = 4_500_000;
 const COMPONENTS = { least: 20, most: 80 };
 /** Caches of 2 million entries take the memory of two threads. Such a design gets half of the threads, and a share of the events. */
-const LARGE_CACHES = { fill: 8_000_000, share: 2 / 3 };
+const LARGE_CACHES = { fill: 8_000_000, share: 0.8 };
 
 /** `spent` are the events that an earlier part of the report has taken. */
 export function reportScheduler(design: Architecture, runtime: Runtime, spent = 0): Scheduler {

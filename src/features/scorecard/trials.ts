@@ -21,7 +21,7 @@ interface Attempts {
 }
 
 /** A scaled system decides no close limit. It is tried when one replication of each trial takes this multiple of the budget. */
-const FAR_BEYOND = 2;
+const FAR_BEYOND = 2.5;
 
 /** The smallest trials get several replications, as long as `events` leave one for each of the others. */
 export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], events: number, simulate: Simulate): Task<TrialOutcome>[] {

@@ -26,7 +26,7 @@ export const EFFORT = { screen: 1, confirm: 3 } as const;
 export type Effort = keyof typeof EFFORT;
 
 /** The work around a run for each component, in events of the same processor time. */
-const OVERHEAD = 6000;
+const OVERHEAD = 12_000;
 /** Events after which a probe ends without a result, or the share of a budget that is large enough for more. */
 const LARGEST = { events: 16_000_000, share: 0.1 };
 

@@ -95,7 +95,9 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
 
   const used = (): number => (budget.spent - before) / events / (entries.size > 0 ? SCREENING.withEntries : SCREENING.without);
   while (screened.length < triggers.length && (used() < 1 || screened.length === 0)) {
-    const next = triggers.slice(screened.length, screened.length + BATCH);
+    // At a high load, one screening shows how many fit.
+    const count = costs.length === 0 && expected === FIRST_PROBE.events ? 1 : BATCH;
+    const next = triggers.slice(screened.length, screened.length + count);
     const outcomes = await prober.all(
       next,
       (trigger, own) => screen(stage, trigger, own).finally(() => costs.push(own.budget.spent)),

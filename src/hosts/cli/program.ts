@@ -213,7 +213,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .option('--details', 'also print the metrics, each fault and the stores; the other formats always have them')
     .option('--no-search', 'do not search for weaknesses')
     .addOption(
-      new Option('--budget <millions>', 'simulate about this many million events (default: 120 for most designs)').argParser(
+      new Option('--budget <millions>', 'simulate about this many million events (default: 90 for most designs)').argParser(
         integer(1, 1_000_000),
       ),
     )

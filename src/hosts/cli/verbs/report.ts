@@ -30,7 +30,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
   const { seed, format } = options;
   const isLive = format === 'text';
   if (isLive) terminal.line(solvedRowsText(await solvedScorecard(design), terminal));
-  const { onPartial, onFound } = isLive && host.terminal.err ? arrivals(terminal) : {};
+  const { onPartial, onFound, end } = isLive && host.terminal.err ? arrivals(terminal) : {};
   const card = await withRuntime(host, terminal, async (own): Promise<Scorecard> => {
     const runtime = options.budget === undefined ? own : { ...own, budget: 1e6 * options.budget };
     const rated = await scorecard(design, { seed, onPartial }, runtime);
@@ -38,6 +38,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
     const search = { seed, spent: rated.budget.spent, ...(onFound && { onFound }) };
     return withWeaknesses(rated, await weaknesses(sourceOf(input, host.variant), diskFor(input.path, host), search, runtime));
   });
+  end?.();
   const notes = [...card.notes, ...oldPriceNotes(results, host.today)];
   write({ ...card, notes }, options, isDocument(options.format) ? portableLabel(label, host) : label, terminal);
   if (results.error !== undefined) return EXIT.usage;
@@ -46,7 +47,11 @@ export async function report(file: string, options: ReportOptions, host: Host, t
 }
 
 /** Notes each outcome of a fault and each weakness once. Their order depends on the threads, so they are no part of the result. */
-function arrivals(terminal: Terminal): { onPartial?: (card: Scorecard) => void; onFound?: (found: WeaknessReport) => void } {
+function arrivals(terminal: Terminal): {
+  onPartial?: (card: Scorecard) => void;
+  onFound?: (found: WeaknessReport) => void;
+  end?: () => void;
+} {
   const shown = new Set<string>();
   const show = (lines: readonly string[]): void => {
     for (const line of lines) {
@@ -55,6 +60,9 @@ function arrivals(terminal: Terminal): { onPartial?: (card: Scorecard) => void; 
     }
   };
   return {
+    end: () => {
+      if (shown.size > 0) terminal.note('');
+    },
     onPartial: (card) => {
       show(trialLines(card));
     },
