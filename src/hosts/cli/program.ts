@@ -213,7 +213,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
     .addOption(strictOption())
     .option('--details', 'also print the metrics, each fault and the stores; the other formats always have them')
     .option('--no-search', 'do not search for weaknesses')
-    .addOption(budgetOption('120 for most designs'))
+    .addOption(budgetOption('90 for most designs'))
     .addOption(outputOption())
     .addOption(watchOption())
     .action((file: string, options: CommonOptions & ReportOptions) =>

@@ -41,6 +41,7 @@ test.each([
   ['--output', 'check solve simulate report explain optimize sweep merge calibrate diff diagram export new import kinds rules'],
   ['--environment', READERS],
   ['--set', READERS],
+  ['--budget', 'report diff ci'],
   ['--seed', 'solve simulate report explain optimize sweep diff ci diagram'],
   ['--scenario', 'solve simulate explain sweep'],
   ['--all', 'solve simulate'],
@@ -147,4 +148,13 @@ test.each([`${SWEEP} --format svg -o`, 'diff a.arch b.arch --picture'])('--theme
 test.each([`${SWEEP} --simulate --format csv`, 'explain a.arch'])('--warmup changes the sample of `%s`', async (line) => {
   const { spandrel } = project();
   expect((await spandrel(`${line} ${SHORT} --warmup 0`)).out).not.toBe((await spandrel(`${line} ${SHORT} --warmup 10s`)).out);
+});
+
+test('`--budget` limits the runs of a comparison', async () => {
+  const large = DESIGN.replace('5/s', '50k/s').replace('10ms', '10us');
+  const { spandrel } = workspace({ 'a.arch': large, 'b.arch': large.replace('10us', '11us') });
+  const { exit, out } = await withoutThreads(() =>
+    spandrel('diff a.arch b.arch --simulate --no-search --replications 2 --budget 1 --fail-on breaking'),
+  );
+  expect([exit, out]).toEqual([2, expect.stringContaining('needs a larger budget')]);
 });
