@@ -1,23 +1,11 @@
-// Call these functions in a file or a `describe`, before its other hooks.
-import os from 'node:os';
-import path from 'node:path';
 import { beforeAll } from 'vitest';
 import { setStore } from '../../src/base/store.js';
 import { nodeStore } from '../../src/platform/store/node-store.js';
 
-/** Simulations in this thread use a store that all workers of the run share. Built programs never see its entries. */
+/** The tests of a file or a `describe` share a store in memory. Call it before their other hooks. */
 export function shareRuns(): void {
   beforeAll(() => {
-    const before = setStore(nodeStore(path.join(os.tmpdir(), 'runs'), 'sources'));
+    const before = setStore(nodeStore(null, 'test'));
     return () => void setStore(before);
-  });
-}
-
-/** The programs and threads that the tests start have no store. A stored run equals itself, has no progress, and ends before a cancellation. */
-export function independentRuns(): void {
-  beforeAll(() => {
-    const before = process.env.SPANDREL_STORE ?? '';
-    process.env.SPANDREL_STORE = 'off';
-    return () => void (process.env.SPANDREL_STORE = before);
   });
 }

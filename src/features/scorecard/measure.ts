@@ -153,7 +153,8 @@ async function limitOf(
   const ignored = verdicts.flatMap(({ text, passed }) => (passed === false ? text : []));
   const steps = loadLimitInSteps(baseline.architecture, { stated: { ...results, expectations: verdicts }, ignored, simulates: true });
   const limit = await answeredLater(steps, async ({ architecture, load, events }) => {
-    if (share.left >= events + filling)
+    // One run alone finds no boundary.
+    if (Math.min(share.left, share.events / 2) >= events + filling)
       return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;
     skipped.push(load);
     return null;
