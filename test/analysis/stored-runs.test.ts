@@ -7,7 +7,7 @@ import { prepareRun } from '../../src/analysis/simulate.js';
 import { simulateJob } from '../../src/api/simulate-in-process.js';
 import { Entry } from '../../src/base/store.js';
 import { memoryStore } from '../../src/platform/store/memory-store.js';
-import { Simulation, startSimulation } from '../../src/queueing/simulator/index.js';
+import { startSimulation, type Simulation } from '../../src/queueing/simulator/index.js';
 import { design } from '../catalogue/kinds/design.js';
 import { counting, withStore } from '../support/store.js';
 

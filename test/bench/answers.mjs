@@ -147,7 +147,7 @@ try {
       write('a.arch', design);
       write(
         'fewer.arch',
-        design.replace(/replicas: ([2-9]|\d\d+)/, (_, count) => `replicas: ${count - 1}`),
+        design.replace(/replicas: ([2-9]|\d{2,})/, (_, count) => `replicas: ${count - 1}`),
       );
       for await (const row of { first, again, interrupt }[part](design)) rows.push({ design: path.basename(file, '.arch'), ...row });
     }

@@ -1,4 +1,4 @@
-// Call these functions in a file or a `describe`, before its other hooks.
+// Call this function in a file or a `describe`, before its other hooks.
 import os from 'node:os';
 import path from 'node:path';
 import { beforeAll } from 'vitest';
@@ -10,14 +10,5 @@ export function shareRuns(): void {
   beforeAll(() => {
     const before = setStore(nodeStore(path.join(os.tmpdir(), 'runs'), 'sources'));
     return () => void setStore(before);
-  });
-}
-
-/** The programs and threads that the tests start have no store. A stored run equals itself, has no progress, and ends before a cancellation. */
-export function independentRuns(): void {
-  beforeAll(() => {
-    const before = process.env.SPANDREL_STORE ?? '';
-    process.env.SPANDREL_STORE = 'off';
-    return () => void (process.env.SPANDREL_STORE = before);
   });
 }

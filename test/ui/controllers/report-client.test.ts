@@ -50,7 +50,7 @@ test('a stopped search keeps its weaknesses, whose scenarios can be added', asyn
 
 test('the rows of a running scorecard are shown, stay after Stop, and do not replace a complete one', async () => {
   const subscription = { dispose: vi.fn() };
-  let progress = (_: object): void => undefined;
+  let progress: (event: object) => void = () => undefined;
   let run = '';
   const connection = {
     request: (_: string, params: { run?: string }) => new Promise(() => (run = params.run ?? run)),
