@@ -11,6 +11,7 @@ import { deliveriesOf } from '../scenarios/consumer-lag.js';
 import { dailyPeakOf } from '../solve.js';
 import { isStoppedBy } from './estimate.js';
 import { longestReaction, reactionOf, scalingDelay, SETTLING } from './reaction.js';
+import { isWithinChance } from './sampling-error.js';
 import { trialOf, type Baseline, type Trial } from './trial.js';
 
 /** Simulates the scenario of a trial, or that of its second, longer run. */
@@ -88,7 +89,7 @@ const BACKLOG = 5;
 
 function verdictsIn(
   run: Results,
-  { scenario, recoveries }: Trial,
+  { scenario, recoveries, from, duration }: Trial,
   baseline: Baseline,
 ): Pick<TrialOutcome, 'verdicts' | 'outage' | 'problem'> {
   const problem = problemOf(run);
@@ -97,6 +98,11 @@ function verdictsIn(
     problem === null && recovered.every(({ passed }) => passed) ? Math.max(0, ...recovered.map(({ value }) => value ?? 0)) : null;
   const stated = scenario.expectations.map((expectation, index): TrialVerdict => {
     const passed = run.expectations[index]?.passed ?? null;
+    const isLucky =
+      passed === true &&
+      run.run?.replications === 1 &&
+      (mayFailAnyway(expectation, baseline) || isWithinChance(expectation, run, duration - from));
+    if (isLucky) return { text: expectation.text, holds: null };
     return { text: expectation.text, holds: passed === false && outage !== null && mayFailAnyway(expectation, baseline) ? null : passed };
   });
   const served = recovered.flatMap(({ subject: flow, passed }) =>

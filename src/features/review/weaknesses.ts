@@ -2,14 +2,11 @@
 import { counted } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import type { WeaknessChange } from '../weaknesses/weakness.js';
-import { coverageText, loadText, weaknessSentences } from '../weaknesses/wording.js';
+import { coverageText, unsearchedIn, loadText, weaknessSentences } from '../weaknesses/wording.js';
 import type { Solved } from './design.js';
 import { changesSystem, type Sides } from './edits.js';
 import { gapOf, type Compared } from './gaps.js';
 import type { Simulations } from './simulation.js';
-
-/** The reasons of faults that more events could judge. */
-const FOR_BUDGET = /budget|too many events/;
 
 /** Adds the weaknesses that the edits bring or make easier to trigger. A new design has nothing to be compared with. */
 export async function withWeaknesses(
@@ -36,7 +33,7 @@ export async function withWeaknesses(
   });
   const notes = search.leftOut.length > 0 ? [`The search for weaknesses is incomplete. ${coverageText(search)}`] : [];
   const weaknesses = changes.map((each) => ({ ...each, file: label(each.file) }));
-  const untried = search.leftOut.filter(({ reason }) => FOR_BUDGET.test(reason)).length;
+  const untried = unsearchedIn(search);
   const gaps =
     untried > 0 ? [gapOf('unsearched', `the budget of events has left out ${counted(untried, 'fault')}`, { blocks: ['weakness'] })] : [];
   return { ...comparison, weaknesses, search, gaps: [...comparison.gaps, ...gaps], notes: [...comparison.notes, ...notes] };

@@ -78,6 +78,7 @@ export function consistency(
   );
   const named = first ?? (rated.grade === 'warning' ? undefined : wrong[0]);
   const nowhere = 'no store has such requests';
+  const unfinished = faults.find(({ problem }) => problem !== undefined)?.problem;
   return {
     aspect: 'consistency',
     verdict: named ? verdictOf('warning', `${ANOMALY_WORDS[named.metric][0]}s`, anomalyText(named)) : rated,
@@ -91,7 +92,11 @@ export function consistency(
         worst && totalLoss(worst) === Infinity
           ? (worst.losses[0]?.lostWrites ?? measured(null, '1', nowhere))
           : (openLoss ??
-              measured(worst?.lostWrites ?? null, '1', worst ? 'counted over all stores, with one thing failing at a time' : nowhere)),
+              measured(
+                worst?.lostWrites ?? null,
+                '1',
+                worst ? 'counted over all stores, with one thing failing at a time' : (unfinished ?? nowhere),
+              )),
       ),
       scored(
         'stores that are consistent in a partition (CP)',

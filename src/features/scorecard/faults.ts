@@ -25,7 +25,7 @@ export function faultTolerance(architecture: Architecture, trials: readonly Faul
       scored(
         `single faults that every ${baseline.leftOut.length > 0 ? 'other ' : ''}expectation survives`,
         measured(
-          trials.length > 0 ? survived.length / trials.length : null,
+          trials.length > open ? survived.length / trials.length : null,
           'ratio',
           `${survived.length} of ${trials.length}${open > 0 ? `, and ${open} not known` : ''}: every machine, zone${trials.some(({ component }) => viewAt(architecture, component, 'external_service')) ? ', external service' : ''} and region lost alone, each in a run of its own`,
         ),

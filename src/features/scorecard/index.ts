@@ -172,19 +172,18 @@ function cardOf(
 
 /** Takes a good grade away when the run behind it did not end. */
 function unlessComplete(line: ScoreLine, run: Results): ScoreLine {
-  if (isMissing(run)) return unconfirmed(line);
   const problem = problemOf(run);
+  if (isMissing(run)) return unconfirmed(line, `not confirmed without faults: ${problem ?? ''}`);
   if (problem === null || line.verdict.grade !== 'good') return line;
   return { ...line, verdict: verdictOf('unrated', 'not known', `The simulation without faults has no result: ${problem}.`) };
 }
 
 /** A line with solved values in place of simulated ones. */
-function unconfirmed(line: ScoreLine): ScoreLine {
+function unconfirmed(line: ScoreLine, method = 'not confirmed by a run'): ScoreLine {
   const { grade, headline, sentence } = line.verdict;
   const figures = line.figures.map(({ name, figure }) => ({
     name,
-    figure:
-      figure.accuracy === 'simulated' ? computed(figure.value, figure.unit, 'not confirmed by a run without faults', 'rough') : figure,
+    figure: figure.accuracy === 'simulated' ? computed(figure.value, figure.unit, method, 'rough') : figure,
   }));
   return {
     ...line,

@@ -1,3 +1,4 @@
+import { unsearchedIn } from '../weaknesses/wording.js';
 import { expectationCountText, outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { withVariant } from '../../model/index.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
@@ -106,9 +107,10 @@ function titleOf(card: Scorecard): string {
   return `${withVariant(card.architecture, card)}: scorecard${incompleteText(card)}`;
 }
 
-function incompleteText({ gaps, budget }: Scorecard): string {
+function incompleteText({ gaps, budget, search }: Scorecard): string {
   if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
-  if (gaps.length === 0) return budget.leftOut.length === 0 ? '' : ', incomplete because the budget has left out runs';
+  if (gaps.length === 0)
+    return budget.leftOut.length + (search ? unsearchedIn(search) : 0) === 0 ? '' : ', incomplete because the budget has left out runs';
   return `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
 }
 

@@ -16,7 +16,7 @@ export function weaknessList({ weaknesses = [], search }: Partial<WeaknessReport
       .map((line) => ['', sentenceText(titles, line)]),
   ];
   const more = weaknesses.length > shown.length ? `--details has ${weaknesses.length - shown.length} more. ` : '';
-  const extent = `${weaknesses.length === 0 && search.tried.length > 0 ? 'None found. ' : more}${coverageText(search)}`;
+  const extent = `${weaknesses.length === 0 && search.tried.length > 0 ? 'None found among the tried faults. ' : more}${coverageText(search)}`;
   const rows = [...shown.flatMap(rowsOf), ['', { text: extent, tone: 'detail' as const }]];
   return [{ title: 'Weaknesses', head: ['', 'Smallest trigger, cause and remedy'], align: ['right', 'left'], rows }];
 }

@@ -1,3 +1,4 @@
+import { unsearchedIn } from '../weaknesses/wording.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { metricText, withInterval } from '../report/metric-text.js';
 import type { Grade } from '../report/verdict.js';
@@ -7,9 +8,11 @@ import type { FaultTrial, Growth, Scorecard } from './card.js';
 export const SCORECARD_METHOD = 'Solved at growing load. Simulated without faults, with each single fault, and under attack.';
 
 /** The runs that the budget has left out or shortened, and how to get them. */
-export function budgetNotes({ budget: { events, leftOut }, faults }: Scorecard): string[] {
+export function budgetNotes({ budget: { events, leftOut }, faults, search }: Scorecard): string[] {
   const millions = Number((events / 1e6).toPrecision(3));
   const names = leftOut.map((name) => (faults.some(({ fault }) => fault === name) ? `\`${name}\`` : name));
+  const unsearched = search ? unsearchedIn(search) : 0;
+  if (unsearched > 0) names.push(`${unsearched} of the faults of the search`);
   const single = faults.filter((trial) => trial.replications === 1 && trial.problem === undefined).length;
   const notes = [
     ...(names.length > 0 ? [`The budget of ${millions} million events has left out ${new Intl.ListFormat('en-GB').format(names)}.`] : []),

@@ -29,7 +29,7 @@ export const MECHANISM_LABELS: Readonly<Record<Mechanism, string>> = {
 };
 
 export function weaknessSentences({ text, why, isConfirmed }: Weakness): string {
-  return `${text} ${why}${isConfirmed ? '' : ' The load is too high for a run that confirms it.'}`;
+  return `${text} ${why}${isConfirmed ? '' : ' No longer run has confirmed it within the budget.'}`;
 }
 
 export function remedyText({ title, price, remarks }: Remedy): string {
@@ -53,4 +53,9 @@ export function loadText(load: number): string {
 export function coverageText({ tried, leftOut, load }: Coverage): string {
   const omissions = [...groupBy(leftOut, ({ reason }) => reason)].map(([reason, faults]) => ` Left out ${faults.length}: ${reason}.`);
   return `Tried ${counted(tried.length, 'fault')} ${loadText(load)}.${omissions.join('')}`;
+}
+
+/** The number of faults that more events could judge. */
+export function unsearchedIn({ leftOut }: Coverage): number {
+  return leftOut.filter(({ reason }) => /budget|too many events/.test(reason)).length;
 }

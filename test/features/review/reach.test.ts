@@ -72,5 +72,6 @@ test.each([
 ])('a budget that leaves out %s fails the gates that need it', async (_, more, cause, failed) => {
   const { review } = await compare(await design(STORM + more), await design(CALM + more), { scenarios: true }, { budget: 100 });
   expect(review.gaps.map((gap) => gap.cause)).toContain(cause);
+  expect(review.gaps.map((gap) => gap.cause)).not.toContain('not-simulated');
   expect(violations(readPolicy('breaking,worse,cost=10%') as Condition[], [{ ...review, comparison: null }])).toEqual(failed);
 });

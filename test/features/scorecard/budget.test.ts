@@ -2,6 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { compiledOf } from '../../../src/analysis/compile.js';
 import { scaledEfforts } from '../../../src/analysis/trials/efforts.js';
+import { simulateArchitecture } from '../../../src/analysis/simulate.js';
+import { tryFault } from '../../../src/analysis/trials/outcome.js';
+import { singleFaults } from '../../../src/analysis/trials/single-faults.js';
+import { baselineOf } from '../../../src/features/scorecard/runs.js';
+import { withWeaknesses } from '../../../src/features/scorecard/with-weaknesses.js';
 import { scorecard, solvedScorecard } from '../../../src/api/scorecard.js';
 import { simulateJob } from '../../../src/api/simulate-in-process.js';
 import { solve } from '../../../src/api/solve.js';
@@ -32,6 +37,43 @@ test('a trial that does not fit is not started, passes nothing, and is named in 
 
 test('the proposed budget decides it', async () => {
   expect((await scorecard(solved, {}, { budget: 3e6 })).budget).toMatchObject({ trials: 3, decided: 3 });
+});
+
+test('a search that the budget has ended makes the scorecard incomplete', () => {
+  const complete = { ...card, budget: { ...card.budget, leftOut: [] } };
+  const search = { load: 1, tried: [], events: 0, leftOut: [{ fault: 'pause db', reason: 'the budget of events has ended' }] };
+  expect(scorecardSummary(complete, String)).not.toContain('incomplete');
+  expect(scorecardSummary(withWeaknesses(complete, { weaknesses: [], search }), String)).toMatch(
+    /incomplete.*1 of the faults of the search.*--budget/s,
+  );
+});
+
+test('figures of trials that have not run have no value, and name the budget', async () => {
+  const figures = (await scorecard(solved, {}, { budget: 1 })).lines.flatMap((line) => line.figures);
+  const figure = (words: string) => figures.find(({ name }) => name.includes(words))?.figure;
+  expect(figure('survives')?.value).toBeNull();
+  expect(figure('writes lost')).toMatchObject({ value: null, method: expect.stringContaining('budget') });
+});
+
+// Nothing waits, so the p99 is ln 100 × 10 ms = 46.05 ms, and half of all runs are below it.
+test.each([
+  ['46.1ms', 0],
+  ['70ms', 8],
+])('single replications pass a limit of %s in %i of 8 trials', async (limit, count) => {
+  const { architecture, results } = solve(
+    await design(`users u { rate: 100/s }  app_server api { concurrency: 50  time: exponential(10ms) }  app_server other { replicas: 2 }
+      users v { rate: 100/s }  flow f { u -> api }  flow g { v -> other }  expect p99(f) < ${limit}`),
+  );
+  const fault = singleFaults(architecture).find(({ target }) => target.component === 'other')!;
+  const verdicts = [];
+  for (let seed = 1; seed <= 8; seed++) {
+    const run = async (scenario) =>
+      simulateArchitecture({ ...architecture, scenarios: [scenario] }, { scenario: scenario.name, seed, replications: 1, explains: false });
+    const outcome = await tryFault(baselineOf(architecture, results), fault, run);
+    verdicts.push({ ...outcome.verdicts[0], estimate: outcome.run.expectations[0]?.passed });
+  }
+  expect(verdicts).toContainEqual(expect.objectContaining({ text: `p99(f) < ${limit}`, estimate: true }));
+  expect(verdicts.filter(({ holds }) => holds)).toHaveLength(count);
 });
 
 test('the threads change no result, and each trial arrives alone', async () => {
