@@ -46,7 +46,7 @@ interface SolvedInput {
 export interface ScorecardInput extends SolvedInput {
   /** Runs a simulation. When it rejects, for example after a cancellation, the scorecard rejects as well. */
   readonly simulate: Simulate;
-  /** That of the whole report. The scorecard leaves a part for the search. */
+  /** The budget of the whole report. The scorecard leaves a part for the search. */
   readonly budget: Budget;
   readonly onPartial?: ((card: Scorecard, ratio: number) => void) | undefined;
   /** Called with the progress from 0 to 1. */

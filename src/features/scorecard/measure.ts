@@ -16,7 +16,7 @@ import { withVerdicts, type Simulate } from './runs.js';
 import { ATTACK, attackOn, attackSeconds } from './security.js';
 import { trialTasks } from './trials.js';
 
-/** What is known about a design. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
+/** The runs of a design so far. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
 export interface Measured {
   readonly baseline: Baseline;
   /** Null before its search, which takes many solutions. */
@@ -49,7 +49,7 @@ const PERCENTILES = 2000;
 /** The most that a run can take of the budget. The trials get their share of what is left then, and the rest is for the search. */
 const SHARES = { healthy: 0.2, attack: 0.1, limit: 0.2, trials: 0.7 };
 
-/** What formulas know. */
+/** The state before any run. */
 export function unmeasured(baseline: Baseline): Measured {
   const { architecture, results } = baseline;
   const missing = notRun(results, NOT_YET);

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { Budget } from '../../../src/base/budget.js';
 import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
 import { measureStrategies } from '../../../src/features/scorecard/strategies.js';
-import type { Run } from '../../../src/features/scorecard/index.js';
+import type { Run } from '../../../src/features/scorecard/runs.js';
 import { comparePlans, strategiesMarkdown, strategiesText, type PlanComparison } from '../../../src/features/report/index.js';
 import { design } from '../../catalogue/kinds/design.js';
 
@@ -22,7 +23,7 @@ test('recovery strategies are measured in a scenario that loses the region, or e
     runs.push(run);
     return Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1 }));
   };
-  const strategies = await measureStrategies(architecture, solved, [], simulate);
+  const strategies = await measureStrategies(architecture, solved, [], simulate, new Budget(1e8));
   expect(runs).toHaveLength(1);
   expect(strategies.map(({ strategy }) => strategy)).toEqual(['backup_restore', 'pilot_light', 'warm_standby', 'active_active']);
   const [restore, pilot, warm, active] = strategies.map(({ rto }) => rto);
@@ -33,7 +34,7 @@ test('recovery strategies are measured in a scenario that loses the region, or e
   expect(restore?.value ?? NaN).toBeGreaterThan(pilot?.value ?? NaN);
 
   const lost = simulateArchitecture(architecture, { scenario: 'virginia_lost', seed: 1, replications: 1 });
-  const again = await measureStrategies(architecture, solved, [lost], simulate);
+  const again = await measureStrategies(architecture, solved, [lost], simulate, new Budget(1e8));
   expect(runs).toHaveLength(1);
   // The costs are those of the bill, without the fault.
   expect(again).toEqual(lost.strategies?.map((each, index) => ({ ...each, cost: solved.strategies?.[index]?.cost })));

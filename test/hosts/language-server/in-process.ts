@@ -132,7 +132,9 @@ export async function serverInProcess(initialize: object, budget?: Parameters<ty
     return {
       post: (job) =>
         void setImmediate(() => {
-          reply({ result: runExport(job) });
+          void runExport(job, () => undefined).then((result) => {
+            reply({ result });
+          });
         }),
       onReply: (listener) => (reply = listener),
       onLost: () => undefined,

@@ -71,6 +71,7 @@ describe('the manifest', () => {
     const code = [
       'src/hosts/vscode/connection/server.ts',
       'src/hosts/vscode/results/runs.ts',
+      'src/hosts/vscode/store-setting.ts',
       'src/hosts/vscode/diagram/diagram-tab.ts',
       'src/hosts/vscode/panels/design-panels.ts',
       'src/hosts/vscode/review/change-lens.ts',
