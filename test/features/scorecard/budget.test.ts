@@ -55,7 +55,7 @@ test('figures of trials that have not run have no value, and name the budget', a
   expect(figure('writes lost')).toMatchObject({ value: null, method: expect.stringContaining('budget') });
 });
 
-// Nothing waits, so the p99 is ln 100 × 10 ms = 46.05 ms, and half of all runs are below it.
+// The p99 without a queue is ln 100 × 10 ms = 46.05 ms, and half of all runs are below it.
 test.each([
   ['46.1ms', 0],
   ['70ms', 8],
