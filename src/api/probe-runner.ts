@@ -4,9 +4,9 @@ import { DEFAULT_SEED } from './defaults.js';
 import { reportScheduler } from './report-budget.js';
 import type { Runtime } from './runtime.js';
 
-/** Runs the probes of a search for weaknesses in the threads of a host. `spent` are the events that the request has taken before. */
-export function probeRunner(design: Architecture, seed: number | undefined, runtime: Runtime, spent = 0): Runner {
-  const scheduler = reportScheduler(design, runtime, spent);
+/** Runs the probes of a search for weaknesses in the threads of a host. `spent` and `times` are those of `reportScheduler`. */
+export function probeRunner(design: Architecture, seed: number | undefined, runtime: Runtime, spent = 0, times = 1): Runner {
+  const scheduler = reportScheduler(design, runtime, spent, times);
   return {
     budget: scheduler.budget,
     simulate: ({ architecture, scenario, events, probe }, share) => {

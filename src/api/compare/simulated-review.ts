@@ -12,10 +12,14 @@ import type { Runtime } from '../runtime.js';
 import { isOverBudget, Scheduler } from '../scheduler.js';
 import type { SimulationJob } from '../simulation-job.js';
 
+/** The budget of a search that a gate needs, in budgets of a report. */
+const FOR_GATE = 4;
+
 interface Settings extends Omit<ReviewOptions, keyof Simulations> {
   readonly mode: SimulationMode;
   readonly scenarios: boolean;
   readonly weaknesses: boolean;
+  readonly isSearchGate?: boolean;
   readonly seed: number;
   readonly replications: number | undefined;
 }
@@ -30,7 +34,7 @@ export interface SimulatedReview {
 
 /** Expectations come first, and the search gets the rest. By default, only each run and the search have a limit, so that a gate gets its verdicts. */
 export async function simulatedReview(before: Version, after: Version, settings: Settings, runtime: Runtime): Promise<SimulatedReview> {
-  const { mode, scenarios, weaknesses, seed, replications, ...names } = settings;
+  const { mode, scenarios, weaknesses, isSearchGate, seed, replications, ...names } = settings;
   const design = [after, before].find(isDesign);
   if (!design) return { review: await reviewOf(before, after, names), judged: null, spent: 0 };
   const scheduler = new Scheduler(runtime, design.architecture, Infinity);
@@ -68,7 +72,13 @@ export async function simulatedReview(before: Version, after: Version, settings:
     },
   };
   const search: Simulations['search'] = async (architecture) => ({
-    ...(await import('../probe-runner.js')).probeRunner(architecture, seed, runtime, budget.events < Infinity ? budget.spent : 0),
+    ...(await import('../probe-runner.js')).probeRunner(
+      architecture,
+      seed,
+      runtime,
+      budget.events < Infinity ? budget.spent : 0,
+      isSearchGate ? FOR_GATE : 1,
+    ),
     onProgress: (_, ratio) => runtime.onProgress?.('searching for weaknesses', ratio),
   });
   const review = await reviewOf(before, after, { ...names, verdicts: { mode, of }, ...(scenarios && runs), ...(weaknesses && { search }) });

@@ -31,7 +31,15 @@ export function policyOf({ failOn }: ReviewSettings): readonly Condition[] {
 /** Reviews the changes, with their scenarios on request. */
 export function reviewAll(changes: readonly FileChange[], settings: ReviewSettings, host: Host, terminal: Terminal): Promise<Reviewed[]> {
   const { simulate: scenarios, seed, replications } = settings;
-  const options = { simulate: simulationMode(settings), scenarios, weaknesses: scenarios && settings.search, seed, replications };
+  const isSearchGate = policyOf(settings).some(({ topics }) => topics.includes('weakness'));
+  const options = {
+    isSearchGate,
+    simulate: simulationMode(settings),
+    scenarios,
+    weaknesses: scenarios && settings.search,
+    seed,
+    replications,
+  };
   return withRuntime(host, terminal, async (runtime) => {
     const all: Reviewed[] = [];
     const events = settings.budget === undefined ? runtime.budget : 1e6 * settings.budget;
