@@ -9,4 +9,3 @@ export function signalOf(token: CancellationToken): AbortSignal {
   if (token.isCancellationRequested) abort.abort();
   return abort.signal;
 }
-
