@@ -44,13 +44,14 @@ function valuesOf(
   runtime: Runtime,
 ): Promise<UnusedValues> {
   const { target, plan, outputOf } = draft;
-  const inEmptyFolder = previous === null ? outputOf : firstOutputOf(design, target, system);
+  const { choices } = draft.exported;
+  const inEmptyFolder = previous === null ? outputOf : firstOutputOf(design, target, system, choices);
   // A folder counts only when its history changes the resources or the notes.
   const hasHistory = previous !== null && inEmptyFolder(design) !== outputOf(design);
   const history = hasHistory ? [previous, decisions?.notDeployed, decisions?.acceptLoss] : null;
   const notes = namingNotes(design, draft);
   const unbuilt = new Set(plan?.unbuilt?.map(({ component }) => component));
-  return storedAnswer('unused values', [design], { target, system, history, notes, unbuilt }, async () => {
+  return storedAnswer('unused values', [design], { target, system, choices, history, notes, unbuilt }, async () => {
     const trials = unusedValues(design, hasHistory ? outputOf : inEmptyFolder, notes, unbuilt);
     let step = trials.next();
     for (; !step.done; step = trials.next()) await advance(runtime, 'trying other values', step.value);

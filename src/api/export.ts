@@ -1,4 +1,5 @@
 import { isNotation, NOTATIONS, type Notation } from '../features/diagram/index.js';
+import { isShrinkFactor, SHRINK_RANGE, SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../features/export/choices.js';
 import { EXPORT_TARGETS, draftOf, isExportTarget, type Exported, type ExportTarget } from '../features/export/index.js';
 import { variantOf } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
@@ -44,6 +45,7 @@ export async function startExport(design: Design, options: ExportOptions): Promi
     const known = architecture.systems?.map(({ id }) => id) ?? [];
     if (!known.includes(system)) throw new UnknownName(THE_DESIGN, 'system', system, known);
   }
+  requireChoices(target, decisions);
   if (sequence && (flow === undefined || target !== 'mermaid')) throw new Refusal('`sequence` needs `flow` and the target `mermaid`.');
   if (flow !== undefined && !isNotation(target))
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
@@ -66,6 +68,14 @@ export async function startExport(design: Design, options: ExportOptions): Promi
     losses: [],
     kept: null,
   });
+}
+
+function requireChoices(target: string, { standIns, shrink }: Choices = {}): void {
+  if (standIns !== undefined && !STAND_IN_TARGETS.includes(target))
+    throw new Refusal('stand-ins are an option of kubernetes, terraform and cdk; compose runs one for each program without an `image`');
+  if (shrink === undefined) return;
+  if (!SHRINK_TARGETS.includes(target)) throw new Refusal('only compose and k6 can shrink a design');
+  if (!isShrinkFactor(shrink)) throw new Refusal(`\`shrink\` is ${SHRINK_RANGE}`);
 }
 
 function finished(draft: Exported): StartedExport {

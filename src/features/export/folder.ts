@@ -1,5 +1,6 @@
 import { isDeepEqual } from '../../base/index.js';
 import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import type { Choices } from './choices.js';
 import { README, type ExportFile, type ExportFolder } from './files.js';
 import { ownerOf, type DesignFile } from './folder-owner.js';
 import { completed, digest, MANIFEST, newerManifest, otherEnvironment, pathsIn, withTexts, writtenFilesIn } from './manifest.js';
@@ -10,6 +11,7 @@ import { ExportRefused, inTurn, isLocked, type Holder } from './export-lock.js';
 /** The files of an export, and the names to store in its manifest. */
 export interface Exportable {
   readonly environment?: string;
+  readonly choices?: Choices;
   readonly files: readonly ExportFile[];
   readonly kept: PreviousExport | null;
 }
@@ -33,7 +35,7 @@ export interface Comparison extends Reconciliation {
   readonly current: ReadonlyMap<string, string>;
 }
 
-export interface Options<E = never> extends Omit<ReconcileOptions, 'kept' | 'environment' | 'design'> {
+export interface Options<E = never> extends Omit<ReconcileOptions, 'kept' | 'environment' | 'choices' | 'design'> {
   /** Undefined for a text without a file, which can be that of any design. */
   readonly design?: DesignFile | undefined;
   /** Writes nothing. An export whose draft would be written first stays a draft. */
@@ -138,11 +140,11 @@ async function compare(folder: ExportFolder, exported: Exportable, previous: str
 
 function comparedWith(
   current: Comparison['current'],
-  { files, kept, environment }: Exportable,
+  { files, kept, environment, choices }: Exportable,
   previous: string | null,
   options: Options,
 ): Comparison {
-  return { ...reconcile(files, previous, current, { ...options, design: options.design?.path, kept, environment }), current };
+  return { ...reconcile(files, previous, current, { ...options, design: options.design?.path, kept, environment, choices }), current };
 }
 
 async function textsOf(folder: ExportFolder, paths: readonly string[]): Promise<Map<string, string>> {

@@ -1,7 +1,8 @@
 /** Exports of a design to other tools: files made from the AWS plan, or from the design itself. */
 import { variantOf, withoutStandbys, type Architecture, type Variant } from '../../model/index.js';
 import { ExportRefused } from './export-lock.js';
-import { keptIn, otherSystem } from './manifest.js';
+import { choicesFor, type Choices } from './choices.js';
+import { choicesIn, keptIn, otherSystem } from './manifest.js';
 import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
 import { composeFiles } from './compose/index.js';
 import type { ExportFile } from './files.js';
@@ -49,6 +50,8 @@ export interface Exported extends Variant {
   readonly consequences?: readonly Consequence[];
   /** Names of resources, for the manifest. The next export uses them again. */
   readonly kept: PreviousExport | null;
+  /** For the manifest. Absent when all have their defaults. */
+  readonly choices?: Choices;
 }
 
 /**
@@ -81,11 +84,13 @@ export function draftOf(
   architecture: Architecture,
   target: ExportTarget,
   previous: string | null,
-  decisions: Decisions = {},
+  given: Decisions = {},
   system?: string,
 ): Draft {
   const refusal = otherSystem(previous, system);
   if (refusal !== null) throw new ExportRefused(refusal);
+  const choices = choicesFor(target, given, choicesIn(previous));
+  const decisions: Decisions = { notDeployed: given.notDeployed, acceptLoss: given.acceptLoss, ...choices };
   const {
     files,
     notes,
@@ -100,14 +105,19 @@ export function draftOf(
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
   const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : filesFor(other, target, previous, decisions));
-  const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept };
+  const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept, ...(choices && { choices }) };
   const hasContainers = target === 'kubernetes' || target === 'compose';
   return { target, protects, exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built, plan, outputOf };
 }
 
 /** `outputOf` of an export into an empty folder. */
-export function firstOutputOf(architecture: Architecture, target: ExportTarget, system: string | undefined): Draft['outputOf'] {
-  if (target !== 'terraform' && target !== 'cdk') return draftOf(architecture, target, null).outputOf;
+export function firstOutputOf(
+  architecture: Architecture,
+  target: ExportTarget,
+  system: string | undefined,
+  choices?: Choices,
+): Draft['outputOf'] {
+  if (target !== 'terraform' && target !== 'cdk') return draftOf(architecture, target, null, choices).outputOf;
   const planOf = firstPlanOf(target, system);
   return (other) => JSON.stringify(planOf(other));
 }

@@ -1,6 +1,7 @@
 import { memoise } from '../../base/index.js';
 import { readPreviousExport, type PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
 import { newerFormat } from '../../model/index.js';
+import { readChoices, type Choices } from './choices.js';
 import { isSafePath } from './paths.js';
 import { sha256 } from './sha256.js';
 
@@ -30,6 +31,7 @@ export interface Written {
   readonly design: string | undefined;
   /** The environment of the design. Undefined for the base design. */
   readonly environment: string | undefined;
+  readonly choices?: Choices | undefined;
   /** Names that the next export uses again. */
   readonly kept: PreviousExport | null;
   readonly files: ReadonlyMap<string, WrittenFile>;
@@ -41,12 +43,13 @@ export function manifestText(written: Written, next: Written | null = null): str
 }
 
 /** Texts are stored as lines, so that version control shows and merges their changes. */
-function valueOf({ source, design, environment, kept, files }: Written, isNext: boolean): object {
+function valueOf({ source, design, environment, choices, kept, files }: Written, isNext: boolean): object {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   return {
     source,
     design,
     environment,
+    choices,
     ...(kept ? { kept } : {}),
     files: entries.map(([path, { sha256: hash, text, merged }]) => ({
       path,
@@ -114,7 +117,7 @@ export function writtenBy(manifest: string | null, current: ReadonlyMap<string, 
     if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
   // A text that was changed in the manifest would be a wrong base for a merge.
   for (const [path, file] of files) if (file.text !== null && digest(file.text) !== file.sha256) files.set(path, { ...file, text: null });
-  return { ...sourceIn(value), environment: environmentIn(value), kept: keptOf(value), files };
+  return { ...headOf(value), files };
 }
 
 function isWritten({ sha256: hash, merged }: WrittenFile, present: string | undefined): boolean {
@@ -155,12 +158,22 @@ export function completed(manifest: string | null, current: ReadonlyMap<string, 
   if (next === undefined) return manifest;
   const [before, after] = [filesIn(value), filesIn(next)];
   const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
-  return isComplete ? manifestText({ ...sourceIn(next), environment: environmentIn(next), kept: keptOf(next), files: after }) : manifest;
+  return isComplete ? manifestText({ ...headOf(next), files: after }) : manifest;
 }
 
 /** The files of the last complete export. */
 export function writtenFilesIn(manifest: string | null): ReadonlyMap<string, WrittenFile> {
   return filesIn(parsed(manifest));
+}
+
+/** The choices of the last export, also of an interrupted one. */
+export function choicesIn(manifest: string | null): Choices | undefined {
+  const value = parsed(manifest);
+  return readChoices(field(field(value, 'next') ?? value, 'choices'));
+}
+
+function headOf(value: unknown): Omit<Written, 'files'> {
+  return { ...sourceIn(value), environment: environmentIn(value), choices: readChoices(field(value, 'choices')), kept: keptOf(value) };
 }
 
 function keptOf(value: unknown): PreviousExport | null {

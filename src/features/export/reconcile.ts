@@ -53,6 +53,7 @@ export interface ReconcileOptions {
   /** The path of that file from the folder. Without it, the folder keeps its owner. */
   readonly design?: string | undefined;
   readonly environment?: string | undefined;
+  readonly choices?: Written['choices'];
   readonly kept?: PreviousExport | null;
 }
 
@@ -69,7 +70,7 @@ export function reconcile(
   files: readonly ExportFile[],
   previous: string | null,
   current: ReadonlyMap<string, string>,
-  { force = false, markers = false, source = '', design, environment, kept = null }: ReconcileOptions = {},
+  { force = false, markers = false, source = '', design, environment, choices, kept = null }: ReconcileOptions = {},
 ): Reconciliation {
   const last = writtenBy(previous, current);
   const stranger = isDamaged(previous) ? 'unknown' : 'foreign';
@@ -100,7 +101,7 @@ export function reconcile(
   const stale = [...entries]
     .filter(([path]) => !wanted.has(path))
     .map(([path, { sha256 }]) => ({ path, edited: digest(current.get(path) ?? '') !== sha256 }));
-  const next: Written = { source, design: design ?? last.design, environment, kept, files: entries };
+  const next: Written = { source, design: design ?? last.design, environment, choices, kept, files: entries };
   const text = manifestText(next);
   return {
     write,

@@ -2,6 +2,7 @@ import type { SimulationMode } from '../../analysis/index.js';
 import { DEFAULT_SEED, MAX_REPLICATIONS } from '../../api/defaults.js';
 import type { DiagramLevel } from '../../features/diagram/graph/levels.js';
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { isShrinkFactor, SHRINK_RANGE } from '../../features/export/choices.js';
 import type { Heat, Routing } from '../../features/diagram/index.js';
 import { parseQuantity } from '../../model/index.js';
 import type { FileOptions } from './output/to-file.js';
@@ -188,9 +189,19 @@ export interface ExportOptions {
   readonly system?: string;
   /** False with `--no-simulate`. */
   readonly simulate?: boolean;
+  readonly standIns?: boolean;
+  readonly shrink?: number;
   readonly keepData?: boolean;
   readonly acceptLoss?: readonly string[];
   readonly notDeployed?: readonly string[];
+}
+
+export function shrinkOption(description: string): Option {
+  return new Option('--shrink <factor>', description).argParser((text) => {
+    const factor = /^\d+(?:\.\d+)?x?$/.test(text) ? Number.parseFloat(text) : NaN;
+    if (!isShrinkFactor(factor)) throw new InvalidArgumentError(`It is ${SHRINK_RANGE}.`);
+    return factor;
+  });
 }
 
 /** `usual` describes the default. */

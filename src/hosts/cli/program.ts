@@ -12,6 +12,7 @@ import {
   outputOption,
   replicationsOption,
   seedOption,
+  shrinkOption,
   themeOption,
   warmupOption,
   watchOption,
@@ -320,6 +321,9 @@ function addWriters(program: Command, runVerb: RunVerb): void {
     .argument('<file>', 'architecture file')
     .requiredOption('-o, --output <folder>', 'folder to write to')
     .option('--system <name>', 'export one system, as a Terraform module or a CDK construct')
+    .option('--stand-ins', 'kubernetes, terraform, cdk: run a stand-in for each program without an image; the folder remembers it')
+    .option('--no-stand-ins', 'remove the stand-ins of an earlier export')
+    .addOption(shrinkOption('compose, k6: divide the load and the machines by this factor; the folder remembers it, and 1 resets it'))
     .option('--force', 'discard your edits, and overwrite files of other programs or designs')
     .addOption(new Option('--conflict-markers', 'write both versions of lines that you and the export have changed').conflicts('force'))
     .option('--strict', 'write nothing if the deployment lacks a protection, changes a verdict, breaks a flow or adds cost')

@@ -92,6 +92,8 @@ export const INPUTS = {
     ...source,
     target: v.picklist(EXPORTS),
     system: v.optional(about(v.string(), 'With terraform or cdk: only this system.')),
+    stand_ins: v.optional(about(v.boolean(), 'With kubernetes, terraform or cdk: programs without `image` run a stand-in.')),
+    shrink: v.optional(about(v.number(), 'With compose or k6: divides load and machines.')),
     flow: v.optional(about(v.string(), 'Draws only this flow.')),
     sequence: v.optional(about(v.boolean(), 'With `flow` and `mermaid`: a sequence diagram with times.')),
     folder: v.optional(about(v.string(), 'Folder of the workspace to write to. Without it, nothing is written.')),

@@ -74,11 +74,11 @@ export async function exportDesign(
 
 async function exportOf(
   design: Solved,
-  { target, flow, sequence, system, simulate }: Input<'export'>,
+  { target, flow, sequence, system, simulate, stand_ins: standIns, shrink }: Input<'export'>,
   previous: string | null,
 ): Promise<StartedExport> {
   try {
-    return await startExport(design, { target, previous, flow, sequence, system, simulate });
+    return await startExport(design, { target, previous, flow, sequence, system, simulate, decisions: { standIns, shrink } });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }

@@ -6,6 +6,7 @@ import { addedTo } from '../../../features/export/differences/consequence.js';
 import type { Comparison, Unfinished } from '../../../features/export/folder.js';
 import { EXPORT } from '../../../protocol/designs.js';
 import { fileName } from '../documents/documents.js';
+import { configuredChoices } from './export-choices.js';
 import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
 import { designFile, exportFolder } from './export-folder.js';
 import { judgeExport, warnAboutJudgement } from './export-judgement.js';
@@ -88,7 +89,7 @@ export async function exportArchitecture(
   const run: Run = async (into, { decisions, isDraft, onDraft, ...options }) => {
     const title = TITLES[target];
     const make = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
-      const params = { ...request, previous, decisions, system };
+      const params = { ...request, previous, decisions: { ...configuredChoices(document.uri, target), ...decisions }, system };
       const draft = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
         server.request(EXPORT, { ...params, isDraft: true }),
       );
