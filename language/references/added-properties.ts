@@ -107,6 +107,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'read_from',
     'lock',
     'conditional',
+    'atomic',
     'outbox',
   ],
   load_balancer: ['engine', 'retry', 'passive_check', 'burst_delay'],

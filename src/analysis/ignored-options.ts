@@ -34,7 +34,7 @@ export const ignoredValuesAt = selectorByComponent((architecture, component): re
       response: call.options.response !== undefined && call.isPush === true && notApplicable('a push has only a `size`', 'cost'),
       ...batchOptions(call, architecture),
       'on miss': call.onMiss !== null && !canMiss(component, call) && NO_MISSES,
-      ...(call.options.conditional === true && isChange(call) && isKind(component, 'wide_column_database') && { conditional: PAXOS }),
+      ...(Boolean(call.options.conditional) && isChange(call) && isKind(component, 'wide_column_database') && { conditional: PAXOS }),
     }).flatMap(([property, ignoring]) => (ignoring ? { ...ignoring, call, property } : [])),
     ...unspreadConnections(call, component, architecture),
   ]);

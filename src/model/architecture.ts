@@ -256,8 +256,11 @@ export interface CallOptions {
   readonly insert?: boolean;
   readonly idempotency_key?: boolean;
   readonly read_from?: 'primary';
-  readonly lock?: boolean;
-  readonly conditional?: boolean;
+  /** A number is the duration of a lease. */
+  readonly lock?: boolean | number;
+  /** True is compare-and-set. */
+  readonly conditional?: boolean | 'newer' | 'fenced';
+  readonly atomic?: boolean;
   /** The id of a data store. */
   readonly outbox?: string;
 }

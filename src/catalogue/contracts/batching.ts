@@ -65,7 +65,7 @@ export function deliveryOf(row: CallRow, architecture: Architecture): CallStep |
   return pathTo(row).every(({ call, index }) => index <= delivery.index || call.mode === 'sync') ? delivery.call : null;
 }
 
-const OF_ONE_RECORD = ['lock', 'conditional', 'outbox'] as const;
+const OF_ONE_RECORD = ['lock', 'conditional', 'atomic', 'outbox'] as const;
 
 /** The reason why the model cannot collect the items of a row. Null when it can. */
 export function obstacleToBatch(row: CallRow, architecture: Architecture): string | null {

@@ -210,8 +210,9 @@ const CALL_SETTINGS: Readonly<Record<keyof CallSettings, Dimension>> = {
   insert: 'number',
   idempotency_key: 'number',
   read_from: 'number',
-  lock: 'number',
+  lock: 'duration',
   conditional: 'number',
+  atomic: 'number',
   outbox: 'number',
 };
 

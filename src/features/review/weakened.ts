@@ -88,6 +88,7 @@ const WITHOUT_OPTION: ReadonlyMap<string, string> = new Map([
   ['read_from', 'no longer asks for the primary, and a replica can return stale data'],
   ['lock', 'lets other requests change the record before it is written'],
   ['conditional', 'can overwrite the update of another request'],
+  ['atomic', 'can overwrite the update of another request'],
   ['outbox', 'can be lost after the write that it belongs to'],
 ]);
 
