@@ -4,7 +4,7 @@ const layers = [
   ['src/base'],
   ['src/model'],
   ...within('queueing', ['network'], ['solver', 'simulator']),
-  ...within('catalogue', ['providers'], ['contracts'], ['aws-resources'], ['kinds'], ['aws-plan'], ['pricing']),
+  ...within('catalogue', ['providers'], ['contracts'], ['plan-parts'], ['aws-resources'], ['kinds'], ['plan'], ['aws-plan'], ['pricing']),
   ['src/analysis'],
   ...within('features', ['repairs'], ['checks', 'report', 'diagram', 'export', 'import'], ['weaknesses'], ['scorecard']),
   ['language'],

@@ -1,6 +1,6 @@
 // The costly part of an export. Its stored answers do not depend on the manifest, which the export itself changes.
 import type { Plan } from '../catalogue/aws-resources/plan.js';
-import { NO_PREVIOUS_EXPORT } from '../catalogue/aws-resources/previous-export.js';
+import { NO_PREVIOUS_EXPORT } from '../catalogue/plan-parts/previous-export.js';
 import type { AsDeployed } from '../features/export/differences/as-deployed.js';
 import { namingNotes, type Judgement } from '../features/export/differences/index.js';
 import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';

@@ -1,7 +1,7 @@
 import type { AccessRule, BalancerPlan, CachePlan, DatabasePlan, Party, ServicePlan } from '../aws-resources/plan.js';
 import type { ManagedPlan } from '../aws-resources/managed-services.js';
-import { descriptionText } from '../aws-resources/names.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
+import { descriptionText } from '../aws-resources/texts.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 import { polledBrokers } from './event-sources.js';
 
 interface RegionComponents {

@@ -3,7 +3,7 @@ import { copyTable, isKind, providerOf, type Architecture, type Component, type 
 import { callsOf } from '../contracts/call-graph.js';
 import { declarationOf } from '../contracts/metrics/units.js';
 import { entries } from '../contracts/view.js';
-import type { PlanNote } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 
 /** The part of a design that runs on AWS, with notes on the rest. */
 export interface AwsPart {

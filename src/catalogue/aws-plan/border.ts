@@ -1,7 +1,8 @@
 import { isKind, systemAt, systemsOf, type Architecture, type Component } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
-import type { Origin, Plan, PlanNote, Unbuilt } from '../aws-resources/plan.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
+import type { Origin, Plan, Unbuilt } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 import { isExisting } from '../contracts/existing.js';
 import { componentAt } from '../contracts/view.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';

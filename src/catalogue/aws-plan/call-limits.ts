@@ -2,10 +2,11 @@
 import { groupBy } from '../../base/index.js';
 import { formatQuantity, isKind, type Architecture, type CallStep, type Component } from '../../model/index.js';
 import { withConnected } from '../aws-resources/connected.js';
-import type { Plan, PlanNote } from '../aws-resources/plan.js';
-import { flowsOf } from '../aws-resources/proxy-calls.js';
+import type { Plan } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
+import { flowsOf } from '../plan-parts/proxy-calls.js';
 import { SIZE_LIMITS } from '../aws-resources/size-limits.js';
-import type { EdgeCall } from '../aws-resources/traffic-edge.js';
+import type { EdgeCall } from '../plan-parts/traffic-edge.js';
 import { isProxy } from '../contracts/protocol.js';
 import { componentAt, viewOf } from '../contracts/view.js';
 import { invokesAsynchronously } from '../contracts/async-invocation.js';
@@ -15,7 +16,7 @@ import { keyspaces } from '../kinds/data/wide_column_database/engines/keyspaces.
 import { engineOf } from '../kinds/messaging/message_queue/engines/index.js';
 import { maxMessageSize, storedSize } from '../kinds/messaging/message_queue/messages.js';
 import { resourcesIn, type Resource } from './deployed/resources.js';
-import { edgeCalls } from './edge-calls.js';
+import { edgeCalls } from '../plan/edge-calls.js';
 import { unsupportedProperties } from './unsupported-properties.js';
 import { recordSize } from '../contracts/record-size.js';
 

@@ -1,8 +1,8 @@
 import { isKind, type Component } from '../../model/index.js';
 import type { AccessRule, DatabasePlan, PeeringPlan, RegionPlan } from '../aws-resources/plan.js';
 import type { PlannedResource } from '../aws-resources/cloud-kind.js';
-import { descriptionText } from '../aws-resources/names.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
+import { descriptionText } from '../aws-resources/texts.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 
 /** A call from a service or function to a database in another region. */
 export interface CrossRegionCall {

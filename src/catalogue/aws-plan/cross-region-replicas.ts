@@ -22,7 +22,7 @@ import {
   type ServicePlan,
 } from '../aws-resources/plan.js';
 import { canHaveGlobalReplica, canHaveRegionalReplica } from '../aws-resources/database-cluster.js';
-import type { Keys } from '../aws-resources/names.js';
+import type { Keys } from '../plan-parts/names.js';
 import { describedAs } from '../aws-resources/plan-parts.js';
 
 /** The replicas of one region’s components in another region. */

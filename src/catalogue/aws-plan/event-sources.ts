@@ -6,7 +6,7 @@ import { entries, viewOf } from '../contracts/view.js';
 import { deliveriesOnAws } from '../kinds/messaging/message_queue/aws-usage.js';
 import type { Queue } from '../kinds/messaging/message_queue/engine.js';
 import { engineOf } from '../kinds/messaging/message_queue/engines/index.js';
-import { kebab } from '../aws-resources/names.js';
+import { kebab } from '../plan-parts/names.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
 import type { Component } from '../../model/index.js';
 

@@ -1,10 +1,11 @@
 import { addressOf } from '../kinds/external/external_service/address.js';
 import type { Architecture } from '../../model/index.js';
 import { viewAt } from '../contracts/view.js';
-import { descriptionText, type Keys } from '../aws-resources/names.js';
+import { descriptionText } from '../aws-resources/texts.js';
+import type { Keys } from '../plan-parts/names.js';
 import type { ExternalCall } from '../aws-resources/plan-parts.js';
 import type { AccessRule, Origin, RegionPlan } from '../aws-resources/plan.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 
 interface Design {
   readonly architecture: Architecture;

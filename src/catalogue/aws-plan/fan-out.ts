@@ -2,7 +2,7 @@
 import type { Architecture } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
 import type { FanOutPlan, ManagedPlan, QueuePlan, UsePlan } from '../aws-resources/managed-services.js';
-import { alarmText } from '../aws-resources/names.js';
+import { alarmText } from '../aws-resources/texts.js';
 import { permissionsFor } from '../aws-resources/permissions.js';
 import type { AlarmPlan, Origin, Placement, Plan, RegionPlan, ServicePlan } from '../aws-resources/plan.js';
 import { subscribersOf } from '../kinds/messaging/message_queue/subscribers.js';

@@ -1,6 +1,6 @@
 import { isKind, type Component } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
-import type { Traffic } from './traffic.js';
+import type { Traffic } from '../plan/traffic.js';
 
 /**
  * Moves each `waf` to the components that can have a web ACL. One in front of an API gateway goes to the load balancers behind that, and one behind

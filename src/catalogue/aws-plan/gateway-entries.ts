@@ -1,8 +1,8 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { regionsIn } from '../aws-resources/regions.js';
 import { isService } from '../aws-resources/container-service.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
-import type { Traffic } from './traffic.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
+import type { Traffic } from '../plan/traffic.js';
 
 /** The properties of an added internal load balancer. */
 const INTERNAL_BALANCER = {

@@ -1,4 +1,4 @@
-import type { Extra, PreviousExport } from '../aws-resources/previous-export.js';
+import type { Extra, PreviousExport } from '../plan-parts/previous-export.js';
 
 const NAMES: Readonly<Record<Extra, string>> = {
   firewall: 'AWS WAF with the managed rules',

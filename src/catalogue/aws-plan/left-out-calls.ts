@@ -2,7 +2,7 @@ import { groupBy } from '../../base/index.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { isService } from '../aws-resources/container-service.js';
 import type { ConnectedPlan, Origin, RegionPlan } from '../aws-resources/plan.js';
-import type { Edge } from '../aws-resources/traffic-edge.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 import { componentAt } from '../contracts/view.js';
 
 /** Callers pass these on their way to another component, or have other inputs for them. */

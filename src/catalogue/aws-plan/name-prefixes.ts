@@ -1,8 +1,8 @@
 import type { Architecture } from '../../model/index.js';
-import { BASE_ENVIRONMENT, environmentKey } from '../aws-resources/environment-names.js';
-import { kebab, PROJECT_LENGTH, shorten, slug } from '../aws-resources/names.js';
-import type { PlanNote } from '../aws-resources/plan.js';
-import type { PreviousExport } from '../aws-resources/previous-export.js';
+import { BASE_ENVIRONMENT, environmentKey } from '../plan-parts/environment-names.js';
+import { kebab, PROJECT_LENGTH, shorten, slug } from '../plan-parts/names.js';
+import type { PlanNote } from '../plan-parts/note.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
 
 type Note = (component: string, message: string, warning?: PlanNote['warning']) => void;
 

@@ -1,7 +1,7 @@
 import { isKind, type Component } from '../../model/index.js';
 import { isInNetwork, type ManagedPlan } from '../aws-resources/managed-services.js';
 import type { AccessRule, Origin, Plan, RegionPlan } from '../aws-resources/plan.js';
-import type { PreviousExport } from '../aws-resources/previous-export.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
 import type { KeptExtras } from './kept-extras.js';
 import { engineOfComponent } from '../kinds/engine-registry.js';
 import { providerOf } from '../../model/index.js';

@@ -1,19 +1,19 @@
 // Cuts the components of an export out of the regions of the whole design. Their neighbours become inputs and outputs.
 import { keysIn, resourcesOf } from '../aws-resources/connected.js';
 import type { ManagedPlan } from '../aws-resources/managed-services.js';
-import type { Keys } from '../aws-resources/names.js';
+import type { Keys } from '../plan-parts/names.js';
 import type {
   AccessRule,
   BalancerPlan,
   ConnectedPlan,
   OfferedPlan,
   Origin,
-  PlanNote,
   RegionPlan,
   RegionResource,
   ServicePlan,
   Unbuilt,
 } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 import { detachedText, reasonText, type Border } from './border.js';
 
 type Note = (component: string, message: string, warning?: PlanNote['warning']) => void;

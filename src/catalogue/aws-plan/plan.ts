@@ -9,9 +9,9 @@ import {
   type PeeringPlan,
   type Placement,
   type Plan,
-  type PlanNote,
   type RegionPlan,
 } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 import { viewOf, viewsOf } from '../contracts/view.js';
 import { accessRules } from './access-rules.js';
 import { alarmsOf } from './alarms.js';
@@ -23,31 +23,32 @@ import { withPlacedFirewalls } from './firewall-places.js';
 import { fanOutPlacements, withFanOut } from './fan-out.js';
 import { unlessScheduled } from '../aws-resources/scheduled-task.js';
 import { FunctionOrder } from './function-order.js';
-import { withoutUnusedHealthChecks } from '../aws-resources/health-path.js';
+import { withoutUnusedHealthChecks } from './unused-health-checks.js';
 import { cloudKindOf, phaseOf } from '../kinds/registry.js';
 import { withEntries } from './gateway-entries.js';
 import { KeptExtras } from './kept-extras.js';
 import { NetworkNeeds, inGivenNetwork } from './network-needs.js';
 import type { PlannedResource, PlanContext } from '../aws-resources/cloud-kind.js';
-import { firstIdOf, namesToKeep, zonesToKeep, matchPreviousExport, type MatchedComponents } from './stable-names.js';
-import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../aws-resources/previous-export.js';
+import { firstIdOf, namesToKeep, matchPreviousExport, type MatchedComponents } from '../plan/stable-names.js';
+import { zonesToKeep } from './kept-zones.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../plan-parts/previous-export.js';
 import { withTelemetry } from './telemetry.js';
 import type { FunctionPlan, ManagedPlan, UsePlan } from '../aws-resources/managed-services.js';
-import { BASE_ENVIRONMENT } from '../aws-resources/environment-names.js';
-import { kebab, Keys, PROJECT_LENGTH, shorten } from '../aws-resources/names.js';
+import { BASE_ENVIRONMENT } from '../plan-parts/environment-names.js';
+import { kebab, Keys, PROJECT_LENGTH, shorten, fileName } from '../plan-parts/names.js';
 import { FUNCTION_QUOTA } from '../providers/aws/function-quota.js';
-import { fileName, originOf } from '../aws-resources/origin.js';
+import { originOf } from '../aws-resources/origin.js';
 import { unsupportedProperties } from './unsupported-properties.js';
 import { addStandbyRegions, manualRecoveries } from './recovery.js';
 import { sitesOf, type Sites } from '../aws-resources/regions.js';
-import { trafficOf, type Traffic } from './traffic.js';
+import { trafficOf, type Traffic } from '../plan/traffic.js';
 import { addEventSources, deadLetterAfter } from './event-sources.js';
 import { accessOf, mergePermissions, permissionsFor } from '../aws-resources/permissions.js';
 import { noteService } from './service-notes.js';
 import { withSharedGroups } from './shared-groups.js';
-import { isSameStore } from '../aws-resources/exported-stores.js';
+import { isSameStore } from '../plan-parts/exported-stores.js';
 import { RegionalTypes } from './regional-types.js';
-import { isEarlierSize, KeptSizes } from './kept-sizes.js';
+import { isEarlierSize, KeptSizes } from '../plan/kept-sizes.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { isSet } from '../contracts/stated.js';
 import { KeptBehaviour } from '../aws-resources/kept-behaviour.js';

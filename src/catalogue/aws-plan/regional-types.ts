@@ -1,8 +1,9 @@
 import type { ManagedPlan } from '../aws-resources/managed-services.js';
 import { SMALL_TYPES } from '../aws-resources/offerings.js';
-import type { CachePlan, DatabasePlan, Origin, PlanNote } from '../aws-resources/plan.js';
+import type { CachePlan, DatabasePlan, Origin } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 import type { PlannedResource } from '../aws-resources/cloud-kind.js';
-import type { PreviousExport } from '../aws-resources/previous-export.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
 import type { Architecture } from '../../model/index.js';
 import { fullVersion } from '../providers/aws/engine-versions.js';
 import { classListing, equalTypes, isListedIn, THE_TABLE } from '../providers/aws/instance-classes.js';

@@ -1,4 +1,5 @@
-import type { PlanNote, RegionPlan, ServicePlan } from '../aws-resources/plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
+import type { RegionPlan, ServicePlan } from '../aws-resources/plan.js';
 import { missingSignals } from '../aws-resources/scaling-policies.js';
 import { deployedProcess } from './deployed/process.js';
 

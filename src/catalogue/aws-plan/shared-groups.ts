@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/index.js';
-import type { Keys } from '../aws-resources/names.js';
+import type { Keys } from '../plan-parts/names.js';
 import { RULES_PER_GROUP, type AccessRule, type Party, type RegionPlan, type SharedGroup } from '../aws-resources/plan.js';
 
 /**

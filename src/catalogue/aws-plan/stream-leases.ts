@@ -1,7 +1,7 @@
 // The resources that the Kinesis Client Library needs beside its stream (docs.aws.amazon.com/streams/latest/dev/kcl-iam-permissions.html).
 import { withConnected } from '../aws-resources/connected.js';
 import type { StreamPlan } from '../aws-resources/managed-services.js';
-import { kebab, shorten } from '../aws-resources/names.js';
+import { kebab, shorten } from '../plan-parts/names.js';
 import type { RegionPlan, ServicePlan } from '../aws-resources/plan.js';
 
 export interface StreamReader {

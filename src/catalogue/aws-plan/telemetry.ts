@@ -1,11 +1,11 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { withConnected } from '../aws-resources/connected.js';
-import { descriptionText } from '../aws-resources/names.js';
+import { descriptionText } from '../aws-resources/texts.js';
 import type { Origin, RegionPlan, ServicePlan } from '../aws-resources/plan.js';
 import type { ScrapePlan, TelemetryPlan, TelemetryStore, TracesPlan } from '../aws-resources/telemetry.js';
 import { componentAt, viewAt, viewOf } from '../contracts/view.js';
 import { exportsOf, receiversOf, scrapedBy } from '../kinds/observability/telemetry.js';
-import { samplerVariables } from './sampler.js';
+import { samplerVariables } from '../plan/sampler.js';
 
 interface Design {
   readonly architecture: Architecture;

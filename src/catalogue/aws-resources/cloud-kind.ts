@@ -2,10 +2,11 @@ import type { Architecture, Component } from '../../model/index.js';
 import type { View } from '../contracts/behaviour.js';
 import type { KindName, Properties } from '../contracts/generated/kinds.js';
 import type { ManagedPlan } from './managed-services.js';
-import type { BalancerPlan, DomainPlan, Origin, RegionResource, PlanNote } from './plan.js';
-import { type EarlierSize, type Extra } from './previous-export.js';
-import type { Edge } from './traffic-edge.js';
-import type { StoreSettings, StoreType } from './exported-stores.js';
+import type { BalancerPlan, DomainPlan, Origin, RegionResource } from './plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
+import { type EarlierSize, type Extra } from '../plan-parts/previous-export.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
+import type { StoreSettings, StoreType } from '../plan-parts/exported-stores.js';
 import type { KeptBehaviour } from './kept-behaviour.js';
 
 /** The AWS resources of a component. Null when it has none. */

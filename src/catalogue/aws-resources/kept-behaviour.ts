@@ -1,5 +1,5 @@
 import type { Component } from '../../model/index.js';
-import type { PlanNote } from './plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 
 /** The settings that a folder keeps while the design does not write them, with the values that a manifest may have. */
 const VALUES = {

@@ -1,8 +1,8 @@
 import { listed } from '../../base/index.js';
 import type { Component } from '../../model/index.js';
 import type { PlanContext } from './cloud-kind.js';
-import { kebab } from './names.js';
-import { routed, type Destination, type Matching, type Routed } from './routing.js';
+import { kebab } from '../plan-parts/names.js';
+import { routed, type Destination, type Matching, type Routed } from '../plan-parts/routing.js';
 
 /**
  * The routes of a proxy on AWS. Versions up to 0.2 sent `/NAME/*` to each target except the first, which got all other requests. Clients may use

@@ -2,7 +2,7 @@
  * Plans of managed services, except ECS, load balancers, ElastiCache and RDS. Each service has its own type, with `is` as the discriminant. As in the
  * rest of the plan, the data is plain: names give the unit of a duration, and storage is in GiB.
  */
-import type { RequestMatch } from './request-match.js';
+import type { RequestMatch } from '../plan-parts/request-match.js';
 import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
 import type { Program } from '../contracts/program.js';
 

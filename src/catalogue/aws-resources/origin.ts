@@ -1,7 +1,8 @@
 import { ownerOfSystem, systemsOf, type Architecture, type Component } from '../../model/index.js';
 import type { Origin, Tag } from './plan.js';
 import { entries } from '../contracts/view.js';
-import { tagText } from './names.js';
+import { fileName } from '../plan-parts/names.js';
+import { tagText } from './texts.js';
 
 /** Tag keys that the exporters set. */
 const RESERVED = new Set(['name', 'project', 'environment', 'managedby', 'component', 'owner', 'dataclassification']);
@@ -63,17 +64,4 @@ export function originOf(
     file: fileName(file),
     tags,
   };
-}
-
-/** The file name of a URI or path, without characters that would break a line or leave a folder. */
-export function fileName(uri: string): string {
-  const last = uri.split(/[/\\]/).pop() ?? '';
-  let plain = last;
-  try {
-    plain = decodeURIComponent(last);
-  } catch {
-    // The name contains a `%` that starts no escape.
-  }
-  const safe = plain.replace(/[^\p{L}\p{N} ._@()+-]+/gu, '_').slice(0, 100);
-  return safe === '' ? 'design.arch' : safe;
 }

@@ -1,5 +1,5 @@
 import type { ManagedPlan, UsePlan } from './managed-services.js';
-import type { Edge } from './traffic-edge.js';
+import type { Edge } from '../plan-parts/traffic-edge.js';
 
 /** The type of access of a call. `default` is for calls without an operation. */
 type Access = 'read' | 'write' | 'consume' | 'invalidate' | 'default';

@@ -1,11 +1,12 @@
 import type { ManagedPlan, UsePlan } from './managed-services.js';
-import type { PreviousExport } from './previous-export.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
 import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, Process } from './plan-parts.js';
 import type { ConnectPlan } from './service-connect.js';
 import type { TelemetryPlan } from './telemetry.js';
 import type { Program } from '../contracts/program.js';
-import type { RequestMatch } from './request-match.js';
-import type { DatabaseLayout } from './exported-stores.js';
+import type { RequestMatch } from '../plan-parts/request-match.js';
+import type { DatabaseLayout } from '../plan-parts/exported-stores.js';
+import type { PlanNote } from '../plan-parts/note.js';
 
 export type { Dependency, FirewallPlan, RemoteResource as Followed, Origin, Parameter, Tag } from './plan-parts.js';
 
@@ -66,23 +67,6 @@ export function homeOf({ home, regions }: Pick<Plan, 'home' | 'regions'>): Regio
 
 /** The number of zones that a network has addresses for: more than any region has. */
 export const MAX_ZONES = 6;
-
-/** The worst result of a difference between a design and its deployment. */
-export type Harm = 'exposure' | 'data' | 'outage' | 'cost';
-
-export interface PlanNote {
-  readonly component: string;
-  readonly message: string;
-  /**
-   * Set if the user must know it before the export is written: a store keeps a setting of an earlier export, a deployment needs an action, or the
-   * export cannot carry a flow.
-   */
-  readonly warning?: 'kept' | 'action' | 'broken';
-  /** Ranks a warning. Without it, a warning ranks as an outage. */
-  readonly harm?: Harm;
-  /** Set for the settings that an upgrade changes. The README lists them. */
-  readonly isUpgrade?: true;
-}
 
 export interface Placement {
   readonly origin: Origin;

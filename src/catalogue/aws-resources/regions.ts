@@ -1,10 +1,11 @@
 import { DEFAULT_REGION, isRegionCode } from '../providers/aws/regions.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import type { PreviousComponent } from './previous-export.js';
-import type { NetworkPlan, PlanNote } from './plan.js';
+import type { PreviousComponent } from '../plan-parts/previous-export.js';
+import type { NetworkPlan } from './plan.js';
+import type { PlanNote } from '../plan-parts/note.js';
 import { viewOf } from '../contracts/view.js';
 import { zoneNames } from './offerings.js';
-import type { Keys } from './names.js';
+import type { Keys } from '../plan-parts/names.js';
 
 /** A region with components, before its resources are planned. */
 export interface Site {

@@ -1,5 +1,5 @@
 import { isSocket } from '../contracts/protocol.js';
-import type { Edge, EdgeCall } from './traffic-edge.js';
+import type { Edge, EdgeCall } from '../plan-parts/traffic-edge.js';
 
 /** The Service Connect proxy in front of a service that others call by name. Requests from load balancers pass through it too. */
 export interface ConnectPlan {

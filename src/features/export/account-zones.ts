@@ -1,4 +1,5 @@
-import type { Plan, PlanNote, RegionPlan } from '../../catalogue/aws-resources/plan.js';
+import type { Plan, RegionPlan } from '../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { camel } from './cdk/scope.js';
 import type { Tool } from './edits/stores.js';
 

@@ -1,4 +1,5 @@
-import type { DatabasePlan, Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
+import type { DatabasePlan, Plan } from '../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { extendedSupportOf, fullVersion, versionListing, versionsOf } from '../../catalogue/providers/aws/engine-versions.js';
 import { THE_TABLE } from '../../catalogue/providers/aws/instance-classes.js';
 import { versionLine } from '../../catalogue/providers/aws/offer-format.js';

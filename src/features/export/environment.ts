@@ -1,5 +1,5 @@
 /** Names and folders of the export of an environment. */
-import { hash, kebab, shorten, slug } from '../../catalogue/aws-resources/names.js';
+import { hash, kebab, shorten, slug } from '../../catalogue/plan-parts/names.js';
 import { withVariant, type Architecture } from '../../model/index.js';
 import { plain } from './markdown.js';
 

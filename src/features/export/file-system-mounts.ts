@@ -1,4 +1,4 @@
-import { kebab } from '../../catalogue/aws-resources/names.js';
+import { kebab } from '../../catalogue/plan-parts/names.js';
 import { withConnected } from '../../catalogue/aws-resources/connected.js';
 import type { FileSystemPlan, UsePlan } from '../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../catalogue/aws-resources/plan.js';

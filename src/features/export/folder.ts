@@ -1,5 +1,5 @@
 import { isDeepEqual } from '../../base/index.js';
-import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import type { PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
 import type { Choices } from './choices.js';
 import { README, type ExportFile, type ExportFolder } from './files.js';
 import { ownerOf, type DesignFile } from './folder-owner.js';

@@ -1,10 +1,10 @@
 // The names of components in Compose and Kubernetes. A renamed component keeps its name, because another one would have an empty volume.
 import { groupBy } from '../../base/index.js';
 import { isKind, type Architecture } from '../../model/index.js';
-import { matchPreviousExport, namesToKeep } from '../../catalogue/aws-plan/stable-names.js';
-import { kebab, Keys, slug } from '../../catalogue/aws-resources/names.js';
-import type { PlanNote } from '../../catalogue/aws-resources/plan.js';
-import { NO_PREVIOUS_EXPORT, type PreviousComponent } from '../../catalogue/aws-resources/previous-export.js';
+import { matchPreviousExport, namesToKeep } from '../../catalogue/plan/stable-names.js';
+import { kebab, Keys, slug } from '../../catalogue/plan-parts/names.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
+import { NO_PREVIOUS_EXPORT, type PreviousComponent } from '../../catalogue/plan-parts/previous-export.js';
 
 export interface HostNames {
   /** By the ID of the component. */

@@ -3,7 +3,7 @@ import { variantOf, withoutStandbys, type Architecture, type Variant } from '../
 import { ExportRefused } from './export-lock.js';
 import { choicesFor, type Choices } from './choices.js';
 import { choicesIn, keptIn, otherSystem } from './manifest.js';
-import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import type { PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
 import { composeFiles } from './compose/index.js';
 import type { ExportFile } from './files.js';
 import { k6Files } from './k6/index.js';
@@ -11,7 +11,8 @@ import { kubernetesFiles } from './kubernetes/index.js';
 import { monitoringFiles } from './monitoring/index.js';
 import { collisions, isSafePath } from './paths.js';
 import { awsExport, firstPlanOf, type AwsExport } from './aws.js';
-import type { Plan, PlanNote } from '../../catalogue/aws-resources/plan.js';
+import type { Plan } from '../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import type { Decisions } from './edits/assessment.js';
 import { withChanges } from './edits/upgrade.js';
 import type { DataLoss } from './edits/losses.js';
@@ -28,7 +29,7 @@ export { MANIFEST } from './manifest.js';
 export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
 export type { Decisions } from './edits/assessment.js';
 export { ExportRefused, type Holder } from './export-lock.js';
-export type { PreviousExport as Kept } from '../../catalogue/aws-resources/previous-export.js';
+export type { PreviousExport as Kept } from '../../catalogue/plan-parts/previous-export.js';
 
 export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'] as const;
 export type ExportTarget = (typeof EXPORT_TARGETS)[number];

@@ -1,7 +1,7 @@
 import type { GatewayPlan, RoutePlan } from '../../catalogue/aws-resources/managed-services.js';
-import { hash } from '../../catalogue/aws-resources/names.js';
+import { hash } from '../../catalogue/plan-parts/names.js';
 import type { BalancerPlan, TargetPlan } from '../../catalogue/aws-resources/plan.js';
-import { rankOf, rulesOf, wildcardPath, type RequestMatch } from '../../catalogue/aws-resources/request-match.js';
+import { rankOf, rulesOf, wildcardPath, type RequestMatch } from '../../catalogue/plan-parts/request-match.js';
 
 /** The priorities in use. ELB has 1 to 50,000, and version 0.1 used those up to 1,000. */
 const PRIORITIES = { first: 1001, count: 49_000, perRank: 120 };

@@ -1,5 +1,5 @@
 import { memoise } from '../../base/index.js';
-import { readPreviousExport, type PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import { readPreviousExport, type PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
 import { newerFormat } from '../../model/index.js';
 import { readChoices, type Choices } from './choices.js';
 import { isSafePath } from './paths.js';

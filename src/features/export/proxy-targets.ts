@@ -6,8 +6,8 @@ import {
   versionOf,
   type HttpVersion,
   type OwnTimeouts,
-} from '../../catalogue/aws-resources/proxy-calls.js';
-import { routed, type Destination, type Note, type Routed } from '../../catalogue/aws-resources/routing.js';
+} from '../../catalogue/plan-parts/proxy-calls.js';
+import { routed, type Destination, type Note, type Routed } from '../../catalogue/plan-parts/routing.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
 import { engineOf } from '../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { layerOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';

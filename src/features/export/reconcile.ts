@@ -1,4 +1,4 @@
-import type { PreviousExport } from '../../catalogue/aws-resources/previous-export.js';
+import type { PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
 import type { ExportFile } from './files.js';
 import { digest, isDamaged, MANIFEST, manifestText, pathsIn, writtenBy, type Written, type WrittenFile } from './manifest.js';
 import { hasMarkers, merge, recoverBase, type Overlap } from './merge.js';

@@ -10,7 +10,8 @@
  */
 import { groupBy } from '../../base/index.js';
 import type { UsePlan } from '../../catalogue/aws-resources/managed-services.js';
-import { RULES_PER_GROUP, type Plan, type PlanNote, type RegionPlan } from '../../catalogue/aws-resources/plan.js';
+import { RULES_PER_GROUP, type Plan, type RegionPlan } from '../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import type { Tool } from './edits/stores.js';
 import { securityGroupMembers } from './security-group-members.js';
 

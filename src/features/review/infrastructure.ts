@@ -1,4 +1,4 @@
-import type { ExportedStore } from '../../catalogue/aws-resources/exported-stores.js';
+import type { ExportedStore } from '../../catalogue/plan-parts/exported-stores.js';
 import { lossesBetween } from '../export/edits/losses.js';
 import { manualSteps } from '../export/edits/manual-steps.js';
 import { storesIn } from '../export/edits/stores.js';

@@ -12,7 +12,7 @@ import { textContext } from '../../../src/features/export/cdk/text-settings.js';
 import { programContext } from '../../../src/features/export/cdk/program.js';
 import { domainsOf } from '../../../src/features/export/cdk/project.js';
 import { camel } from '../../../src/features/export/cdk/scope.js';
-import { kebab } from '../../../src/catalogue/aws-resources/names.js';
+import { kebab } from '../../../src/catalogue/plan-parts/names.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { ALERT_EMAIL } from '../terraform/check.js';
 import { run, type Ran } from '../terraform/run.js';

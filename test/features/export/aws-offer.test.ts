@@ -4,7 +4,7 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { isListedIn } from '../../../src/catalogue/providers/aws/instance-classes.js';
 import { plainType } from '../../../src/catalogue/providers/aws/instance-types.js';
 import { REGIONS } from '../../../src/catalogue/providers/aws/regions.js';
-import { readPreviousExport, type PreviousExport } from '../../../src/catalogue/aws-resources/previous-export.js';
+import { readPreviousExport, type PreviousExport } from '../../../src/catalogue/plan-parts/previous-export.js';
 import { versionWarnings } from '../../../src/features/export/engine-version.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { smallClass, smallNode } from '../../../src/features/export/small-environment.js';

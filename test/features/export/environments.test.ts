@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { ENVIRONMENT_KEY, environmentKey } from '../../../src/catalogue/aws-resources/environment-names.js';
+import { ENVIRONMENT_KEY, environmentKey } from '../../../src/catalogue/plan-parts/environment-names.js';
 import { deploymentName } from '../../../src/features/export/environment.js';
 import {
   EXPORT_TARGETS,

@@ -3,7 +3,7 @@ import { isKind, type Architecture, type CallStep, type Component } from '../../
 import type { Plan } from '../../aws-resources/plan.js';
 import { callsIn } from '../../contracts/call-graph.js';
 import { componentAt } from '../../contracts/view.js';
-import { trafficOf } from '../traffic.js';
+import { trafficOf } from '../../plan/traffic.js';
 import { resourcesIn, type Resource } from './resources.js';
 import { keysWithFanOut } from '../fan-out.js';
 

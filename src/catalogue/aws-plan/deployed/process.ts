@@ -1,5 +1,6 @@
 // The probe and the rollout that a service has on ECS, with a note for each difference from the design.
-import type { PlanNote, RegionPlan, ServicePlan } from '../../aws-resources/plan.js';
+import type { PlanNote } from '../../plan-parts/note.js';
+import type { RegionPlan, ServicePlan } from '../../aws-resources/plan.js';
 import { batchOf, lifecycleOf, targetsOf, UNCHECKED_START } from '../../aws-resources/task-lifecycle.js';
 import type { Process } from '../../aws-resources/plan-parts.js';
 

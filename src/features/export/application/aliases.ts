@@ -1,5 +1,5 @@
 // Variables start with the key of a callee. It differs from the callee's name when that is reserved or long.
-import { slug } from '../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
 import { variableName } from './contract.js';
 
 interface Callee {

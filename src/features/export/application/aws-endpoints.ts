@@ -1,6 +1,6 @@
 // The common names of addresses on AWS. Their values come from the variables that each service of AWS has under names of its own.
 import type { FunctionPlan, ManagedPlan } from '../../../catalogue/aws-resources/managed-services.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { DatabasePlan, Origin, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { endpointVariables, variableName, type Endpoint } from './contract.js';
 import { telemetryVariables } from './sidecars.js';

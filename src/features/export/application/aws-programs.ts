@@ -1,7 +1,8 @@
 // Fits the programs of a plan to what AWS accepts beside the generated variables. Terraform and the CDK generate the same names.
 import { sum } from '../../../base/index.js';
 import type { FunctionPlan } from '../../../catalogue/aws-resources/managed-services.js';
-import type { Plan, PlanNote, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { LAMBDA_VARIABLE_BYTES, LINK_LENGTH } from '../resource-quotas.js';
 import { generatedVariables, takenNames } from '../terraform/program.js';
 import type { ProgramPlan } from './aws-endpoints.js';

@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { appOffers } from './offers.js';
 import { connectionModules, connectionStatements, given, hasConnections, joinStatements, secretKeys } from './connections.js';
 import { connectedAt } from '../../../catalogue/aws-resources/connected.js';

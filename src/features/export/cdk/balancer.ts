@@ -1,5 +1,5 @@
 import { listenerRules } from '../listener-rules.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { BalancerPlan, RegionPlan, TargetPlan } from '../../../catalogue/aws-resources/plan.js';
 import { domainCertificate } from './certificate.js';
 import { call, constant, inline, create, object, path, perform, type Code, type Given, type Statement } from './code.js';

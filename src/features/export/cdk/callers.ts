@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { LOGINS } from '../connections/ways.js';
 import { connectedName, connectedSecrets, connectedVariables, given } from './connections.js';
 import { connectedAt, withConnected } from '../../../catalogue/aws-resources/connected.js';

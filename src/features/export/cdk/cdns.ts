@@ -1,7 +1,7 @@
 import type { CdnOriginPlan, CdnPlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { needsAdditionalMetrics } from '../../../catalogue/aws-resources/edge-alarms.js';
-import { rulesOf, wildcardPath } from '../../../catalogue/aws-resources/request-match.js';
+import { rulesOf, wildcardPath } from '../../../catalogue/plan-parts/request-match.js';
 import { constant, inline, create, object, path, sum, type Code, type Statement } from './code.js';
 import { cdnsOf, gatewaysOf, managedName } from './managed.js';
 import { replicaName } from './recovery.js';

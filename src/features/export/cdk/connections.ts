@@ -1,7 +1,7 @@
 // The inputs for the components that the stacks only connect to. Only the stack `app` reads them, so networks and data depend on no other system.
 import { connectedAt, crossesBorder, keysIn } from '../../../catalogue/aws-resources/connected.js';
 import { programsOf } from '../application/aws-endpoints.js';
-import { descriptionText } from '../../../catalogue/aws-resources/names.js';
+import { descriptionText } from '../../../catalogue/aws-resources/texts.js';
 import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../application/contract.js';
 import { connectedCallees, connectionsOf, leftOutCalls } from '../connections/inputs.js';

@@ -1,7 +1,8 @@
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import { sum } from '../../../base/index.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
-import type { AlarmPlan, DatabasePlan, Plan, PlanNote, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import type { AlarmPlan, DatabasePlan, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { functionsOf, isReader, storesOf } from './managed.js';
 import type { Division } from './scope.js';

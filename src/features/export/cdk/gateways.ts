@@ -1,6 +1,7 @@
 import { isInNetwork, type GatewayPlan } from '../../../catalogue/aws-resources/managed-services.js';
 import { authorizerProps } from './authentication.js';
-import { domainsTo, type Origin, type Plan, type PlanNote, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import { domainsTo, type Origin, type Plan, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { gatewayRoutes } from '../listener-rules.js';
 import { domainCertificate } from './certificate.js';
 import { constant, fields, inline, create, method, object, path, perform, type Statement } from './code.js';

@@ -1,4 +1,5 @@
-import type { Plan, PlanNote, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { connectionsSection } from '../connections/readme.js';
 import { systemFiles, useSection } from './system.js';
 import { connectionsFiles } from './connections.js';

@@ -1,7 +1,7 @@
 import { SEARCH_MASTER } from '../../../catalogue/aws-resources/offerings.js';
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import { deadLetterTopics } from '../../../catalogue/aws-resources/dead-letter-topic.js';
-import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/aws-resources/names.js';
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/plan-parts/names.js';
 import type {
   CdnPlan,
   DocumentsPlan,

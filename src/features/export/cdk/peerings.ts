@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { DatabasePlan, PeeringPlan, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { quote } from './print.js';
 import { camel, pascal } from './scope.js';

@@ -1,5 +1,5 @@
 import { connectionsContext } from './connections.js';
-import { ENVIRONMENT_LENGTH, PROJECT_LENGTH } from '../../../catalogue/aws-resources/names.js';
+import { ENVIRONMENT_LENGTH, PROJECT_LENGTH } from '../../../catalogue/plan-parts/names.js';
 import type { Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { healthCommandsOf } from '../health-commands.js';

@@ -1,4 +1,4 @@
-import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/aws-resources/names.js';
+import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/plan-parts/names.js';
 import {
   isCluster,
   type BucketPlan,

@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { DomainPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import type { ExportFile } from '../files.js';
 import { call, comment, constant, create, method, object, path, perform, unpack, type Code, type Statement } from './code.js';

@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { BalancerPlan, Plan } from '../../../catalogue/aws-resources/plan.js';
 import { signInDomains } from '../sign-in.js';
 import { call, constant, create, object, path, sum, type Code, type Statement } from './code.js';

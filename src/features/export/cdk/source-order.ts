@@ -5,7 +5,7 @@
 import type { FunctionPlan, SourcePlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import { functionsOf } from './managed.js';
-import { slug } from '../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
 
 function entryOf({ origin }: FunctionPlan, { key, topic, queue }: SourcePlan): string {
   return `${origin.key}=${queue === undefined ? (topic ?? key) : slug(queue)}`;

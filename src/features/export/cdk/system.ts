@@ -1,5 +1,5 @@
 // The construct of one system, which adds its stacks to any app.
-import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
+import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
 import { homeOf, type Plan, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { connectionsOf } from '../connections/inputs.js';
 import type { ExportFile } from '../files.js';

@@ -1,6 +1,6 @@
 import { isKind } from '../../../model/index.js';
 import { componentsOf } from '../../../catalogue/contracts/view.js';
-import { slug } from '../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
 import { keptIn, pathsIn, textsIn } from '../manifest.js';
 import { PROJECT_FILE, volumesIn } from './kept-names.js';
 import type { Project } from './project.js';

@@ -1,4 +1,4 @@
-import { trafficOf } from '../../../catalogue/aws-plan/traffic.js';
+import { trafficOf } from '../../../catalogue/plan/traffic.js';
 import { addressOf, EXTERNAL_VARIABLES } from '../../../catalogue/kinds/external/external_service/address.js';
 import { table, type Architecture } from '../../../model/index.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';

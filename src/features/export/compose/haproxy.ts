@@ -2,8 +2,8 @@ import type { View } from '../../../catalogue/contracts/behaviour.js';
 import type { CheckSettings } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
 import type { RouterRetry, TryFailure } from '../../../queueing/network/index.js';
 import { sum } from '../../../base/index.js';
-import { SOCKET_TIMEOUT, USUAL_TIMEOUT } from '../../../catalogue/aws-resources/proxy-calls.js';
-import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../catalogue/aws-resources/request-match.js';
+import { SOCKET_TIMEOUT, USUAL_TIMEOUT } from '../../../catalogue/plan-parts/proxy-calls.js';
+import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../catalogue/plan-parts/request-match.js';
 import { sharing, type ProxyTarget } from '../proxy-targets.js';
 
 export interface Backend extends ProxyTarget {

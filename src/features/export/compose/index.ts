@@ -1,7 +1,7 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
-import { trafficOf } from '../../../catalogue/aws-plan/traffic.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
+import { trafficOf } from '../../../catalogue/plan/traffic.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
 import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../../catalogue/kinds/registry.js';

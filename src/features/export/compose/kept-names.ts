@@ -1,8 +1,8 @@
 // Compose names a volume after its project and its service, so both keep their names.
 import type { Architecture } from '../../../model/index.js';
-import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Decisions } from '../edits/assessment.js';
 import type { DataLoss } from '../edits/losses.js';
 import { deploymentName } from '../environment.js';

@@ -1,5 +1,5 @@
 import type { Architecture } from '../../../model/index.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { ComponentContainer, ComposeService } from './services.js';
 
 /** A Compose project after each component has its own service. Later steps add and connect services. */

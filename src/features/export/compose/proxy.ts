@@ -1,7 +1,7 @@
 import { isKind, type Component } from '../../../model/index.js';
-import { healthPath } from '../../../catalogue/aws-resources/health-path.js';
-import type { Note } from '../../../catalogue/aws-resources/routing.js';
-import type { Edge, EdgeCall } from '../../../catalogue/aws-resources/traffic-edge.js';
+import { healthPath } from '../../../catalogue/plan-parts/health-path.js';
+import type { Note } from '../../../catalogue/plan-parts/routing.js';
+import type { Edge, EdgeCall } from '../../../catalogue/plan-parts/traffic-edge.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';

@@ -1,7 +1,7 @@
 // The inputs for the components that an export only connects to. Each is an object of texts.
 import { groupBy } from '../../../base/index.js';
 import { reasonText } from '../../../catalogue/aws-plan/border.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
 import { securityGroupMembers } from '../security-group-members.js';

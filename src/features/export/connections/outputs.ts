@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { RegionPlan, RegionResource, TargetPlan } from '../../../catalogue/aws-resources/plan.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { fieldsOf, GROUP, secretField, targetField, targetsOf, wayTo } from './ways.js';

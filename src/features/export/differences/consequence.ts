@@ -1,4 +1,4 @@
-import type { Harm } from '../../../catalogue/aws-resources/plan.js';
+import type { Harm } from '../../../catalogue/plan-parts/note.js';
 
 /** A difference between the design and its deployment that the user must see first. */
 export interface Consequence {

@@ -1,5 +1,5 @@
 // The order in which every host shows the differences of an export.
-import type { Harm, PlanNote } from '../../../catalogue/aws-resources/plan.js';
+import type { Harm, PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { DataLoss } from '../edits/losses.js';
 import type { Consequence } from './consequence.js';
 

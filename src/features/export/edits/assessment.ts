@@ -1,8 +1,9 @@
 import type { Architecture } from '../../../model/index.js';
 import { handOverNotes, withHandOver } from './handed-over.js';
-import type { ExportedStore } from '../../../catalogue/aws-resources/exported-stores.js';
-import type { Plan, PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { plan } from '../../../catalogue/aws-plan/plan.js';
 import { versionWarnings } from '../engine-version.js';
 import { ExportRefused } from '../export-lock.js';

@@ -1,7 +1,8 @@
 /** Settings of resources without data that one deployment cannot change, or only with an outage. The manifest lists them as `KEY=SETTING_VALUE`. */
 import type { ManagedPlan } from '../../../catalogue/aws-resources/managed-services.js';
-import type { BalancerPlan, Origin, Plan, PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { BalancerPlan, Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Tool } from './stores.js';
 
 /** The warning for a change, by the setting. */

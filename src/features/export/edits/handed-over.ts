@@ -1,7 +1,8 @@
 // Edits after which a component stays in the design, and leaves the export.
 import { reasonText } from '../../../catalogue/aws-plan/border.js';
-import type { Plan, PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { DataLoss } from './losses.js';
 import type { Tool } from './stores.js';
 

@@ -2,8 +2,8 @@
  * Spandrel cannot see what is deployed, so each export counts as deployed until the user says otherwise. The history in the manifest makes that
  * possible: it has the state of each store before each of its changes.
  */
-import type { ExportedStore } from '../../../catalogue/aws-resources/exported-stores.js';
-import type { EarlierState, PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
+import type { EarlierState, PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 
 /** Number of exports in the history. Older ones stay only while they have an open loss. */
 const MAX_REVISIONS = 30;

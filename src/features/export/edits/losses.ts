@@ -1,4 +1,4 @@
-import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../../catalogue/aws-resources/exported-stores.js';
+import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../../catalogue/plan-parts/exported-stores.js';
 import type { Tool } from './stores.js';
 
 /** Data that the deployment of an export would destroy, or leave behind. */

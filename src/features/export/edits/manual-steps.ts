@@ -1,6 +1,6 @@
-import { isSameStore, type ExportedStore } from '../../../catalogue/aws-resources/exported-stores.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { shardOrder } from '../../../catalogue/aws-resources/shard-order.js';
+import { isSameStore, type ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { shardOrder } from '../../../catalogue/plan-parts/shard-order.js';
 
 /** Notes on edits that lose no data, but need more than one deployment. */
 export function manualSteps(previous: readonly ExportedStore[], current: readonly ExportedStore[]): PlanNote[] {

@@ -1,8 +1,8 @@
 import type { Architecture } from '../../../model/index.js';
 import { plan } from '../../../catalogue/aws-plan/plan.js';
-import type { ExportedStore } from '../../../catalogue/aws-resources/exported-stores.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
-import { TWO_DIGITS } from '../../../catalogue/aws-resources/shard-order.js';
+import type { ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import { TWO_DIGITS } from '../../../catalogue/plan-parts/shard-order.js';
 import { storesIn, type Tool } from './stores.js';
 
 /** Adds the order of shards to a manifest of version 0.2 or earlier. Terraform sorted them as text, and the CDK by number. */

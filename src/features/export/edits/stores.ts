@@ -1,8 +1,8 @@
-import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../../catalogue/aws-resources/exported-stores.js';
+import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../../catalogue/plan-parts/exported-stores.js';
 import { DEFAULT_KEY, type ManagedPlan, type TablePlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { CachePlan, DatabasePlan, Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
-import { TWO_DIGITS } from '../../../catalogue/aws-resources/shard-order.js';
-import { hash } from '../../../catalogue/aws-resources/names.js';
+import { TWO_DIGITS } from '../../../catalogue/plan-parts/shard-order.js';
+import { hash } from '../../../catalogue/plan-parts/names.js';
 
 export type Tool = 'terraform' | 'cdk';
 

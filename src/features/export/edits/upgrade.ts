@@ -1,7 +1,7 @@
 /** An export over the folder of another version: the behaviour that stays, and the settings that change. */
 import { counted, groupBy } from '../../../base/index.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Architecture } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
 import { digest, keptIn, MANIFEST, writtenFilesIn } from '../manifest.js';

@@ -1,5 +1,5 @@
-import { slug } from '../../../catalogue/aws-resources/names.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { keptIn, pathsIn, textsIn } from '../manifest.js';
 import type { Software } from '../software.js';
 import { clustersIn, inventoryOf, replicasOf, type AppliedText } from './inventory.js';

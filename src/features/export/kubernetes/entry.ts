@@ -1,8 +1,8 @@
 import { groupBy } from '../../../base/index.js';
 import type { Component } from '../../../model/index.js';
-import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../catalogue/aws-resources/request-match.js';
-import type { Note } from '../../../catalogue/aws-resources/routing.js';
-import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
+import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../catalogue/plan-parts/request-match.js';
+import type { Note } from '../../../catalogue/plan-parts/routing.js';
+import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
 import { proxyTargets, sharing, type ProxyTarget } from '../proxy-targets.js';
 import { metadata, selector, type KubernetesObject, type Named } from './objects.js';
 import { securityPolicies, type Authentication } from './authentication.js';

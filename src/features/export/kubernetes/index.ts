@@ -1,10 +1,9 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { existingService } from './existing.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';
-import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
-import { fileName } from '../../../catalogue/aws-resources/origin.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import { trafficOf, type Traffic } from '../../../catalogue/aws-plan/traffic.js';
+import { kebab, slug, fileName } from '../../../catalogue/plan-parts/names.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { trafficOf, type Traffic } from '../../../catalogue/plan/traffic.js';
 import { isDomain } from '../../../catalogue/kinds/edge/dns/domain-name.js';
 import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
@@ -32,9 +31,9 @@ import type { Workload } from './workload.js';
 import { application, cache, type WorkloadContext } from './workloads.js';
 import { layerOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
 import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
-import { KeptSizes } from '../../../catalogue/aws-plan/kept-sizes.js';
+import { KeptSizes } from '../../../catalogue/plan/kept-sizes.js';
 import { afterLastExport, type KubernetesExport } from './second-apply.js';
-import { NO_PREVIOUS_EXPORT } from '../../../catalogue/aws-resources/previous-export.js';
+import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
 import { authenticationOf, authenticationSteps } from './authentication.js';
 import { encryptsVolumes } from './storage-class.js';
 

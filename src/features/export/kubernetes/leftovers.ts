@@ -1,8 +1,8 @@
 // The objects that leave an export. `kubectl apply` deletes nothing: workloads keep running, and stores keep data that no program reaches.
 import { groupBy } from '../../../base/index.js';
-import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousComponent, PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousComponent, PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Decisions } from '../edits/assessment.js';
 import type { DataLoss } from '../edits/losses.js';
 import { ExportRefused } from '../export-lock.js';

@@ -1,6 +1,6 @@
 // The start, the probes and the rolling update of pods.
 import { isKind, type Component } from '../../../model/index.js';
-import { healthPath } from '../../../catalogue/aws-resources/health-path.js';
+import { healthPath } from '../../../catalogue/plan-parts/health-path.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { healthCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';

@@ -2,7 +2,7 @@ import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { metadata, selector, type KubernetesObject, type Named } from './objects.js';
 import { OWN_USER, type Workload } from './workload.js';
 import { cronFields, intervalOf } from '../../../catalogue/contracts/cron.js';
-import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
+import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;

@@ -1,7 +1,7 @@
 // An export into the folder of an earlier one, which counts as applied.
 import type { Architecture } from '../../../model/index.js';
-import type { PlanNote } from '../../../catalogue/aws-resources/plan.js';
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';
 import type { Decisions } from '../edits/assessment.js';
 import type { DataLoss } from '../edits/losses.js';

@@ -1,6 +1,6 @@
 // One Secret for each key of `secrets.env`. Kustomize adds the hash of a value to the name, so a change restarts only the pods that read it.
 import { groupBy } from '../../../base/index.js';
-import { kebab, shorten, slug } from '../../../catalogue/aws-resources/names.js';
+import { kebab, shorten, slug } from '../../../catalogue/plan-parts/names.js';
 import { PASSWORDS } from './workload.js';
 
 /** The file with the replacements. */

@@ -1,5 +1,5 @@
 import type { Component } from '../../../model/index.js';
-import { kebab, shorten } from '../../../catalogue/aws-resources/names.js';
+import { kebab, shorten } from '../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { nodeSizeOf } from '../../../catalogue/contracts/deployment/machine.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';

@@ -1,5 +1,5 @@
 import type { Architecture, Component } from '../../../model/index.js';
-import type { Traffic } from '../../../catalogue/aws-plan/traffic.js';
+import type { Traffic } from '../../../catalogue/plan/traffic.js';
 import type { Running } from './objects.js';
 import type { Context } from './stores/store.js';
 

@@ -6,7 +6,7 @@ import { viewOf } from '../../../catalogue/contracts/view.js';
 import { METRICS_PORT, MIB, type Software } from '../software.js';
 import { selector, variableName, variablesOf } from './objects.js';
 import { programOf } from '../../../catalogue/contracts/program.js';
-import type { Edge } from '../../../catalogue/aws-resources/traffic-edge.js';
+import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
 import { streamExportNotes } from '../../../catalogue/kinds/compute/stream_processor/export-note.js';
 import { unexpanded } from '../application/containers.js';
 import { scalingMetrics } from './scaling-metrics.js';

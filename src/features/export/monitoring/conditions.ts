@@ -1,5 +1,5 @@
 import type { Architecture, Comparison, Expectation } from '../../../model/index.js';
-import { slug } from '../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';
 import { DEFAULT_WINDOW, isRateMetric, windowOf } from '../../../catalogue/kinds/observability/alert-window.js';
 

@@ -1,6 +1,6 @@
 // The configuration files of each tool of a design.
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { componentAt, componentsOf, viewOf } from '../../../catalogue/contracts/view.js';
 import type { ExportFile } from '../files.js';
 import { bucketName, softwareOf } from '../software.js';

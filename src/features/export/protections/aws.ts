@@ -3,7 +3,7 @@ import { runsElsewhere } from '../../../catalogue/aws-plan/aws-part.js';
 import { resourcesIn, type Resource } from '../../../catalogue/aws-plan/deployed/resources.js';
 import { withPlacedFirewalls } from '../../../catalogue/aws-plan/firewall-places.js';
 import { withEntries } from '../../../catalogue/aws-plan/gateway-entries.js';
-import { trafficOf, type Traffic } from '../../../catalogue/aws-plan/traffic.js';
+import { trafficOf, type Traffic } from '../../../catalogue/plan/traffic.js';
 import type { GatewayPlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { BalancerPlan, FirewallPlan, Plan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';

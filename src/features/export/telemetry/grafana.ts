@@ -1,4 +1,4 @@
-import { hash } from '../../../catalogue/aws-resources/names.js';
+import { hash } from '../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { viewAt, viewsOf } from '../../../catalogue/contracts/view.js';
 import { connections } from './routes.js';

@@ -1,5 +1,5 @@
 import type { Component } from '../../../model/index.js';
-import { samplerVariables } from '../../../catalogue/aws-plan/sampler.js';
+import { samplerVariables } from '../../../catalogue/plan/sampler.js';
 import { componentsOf, viewOf, viewsOf } from '../../../catalogue/contracts/view.js';
 import { collectedSamples, isMetricStore } from '../../../catalogue/kinds/observability/samples.js';
 import { exportsOf, scrapedBy } from '../../../catalogue/kinds/observability/telemetry.js';

@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { isCreated, printShared, shared, unlessGiven } from './existing.js';
 import { choice, list, nested, type Expression } from './hcl.js';

@@ -2,7 +2,7 @@ import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { targetField } from '../connections/ways.js';
 import { given, givenOr, keysOf } from './connections.js';
 import { connectedAt, withConnected } from '../../../catalogue/aws-resources/connected.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { Origin, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
 import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf } from '../../../catalogue/aws-resources/task-lifecycle.js';

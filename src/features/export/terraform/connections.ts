@@ -1,6 +1,6 @@
 // The inputs for the components that the module only connects to, and the values that callers take from them.
 import { connectedAt } from '../../../catalogue/aws-resources/connected.js';
-import { descriptionText } from '../../../catalogue/aws-resources/names.js';
+import { descriptionText } from '../../../catalogue/aws-resources/texts.js';
 import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../application/contract.js';
 import { connectedCallees, connectionsOf, leftOutCalls } from '../connections/inputs.js';

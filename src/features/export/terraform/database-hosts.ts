@@ -1,7 +1,7 @@
 /** The host names of a database for its callers, separated by commas, in the order of its shards. */
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import type { DatabasePlan } from '../../../catalogue/aws-resources/plan.js';
-import { shardOrder } from '../../../catalogue/aws-resources/shard-order.js';
+import { shardOrder } from '../../../catalogue/plan-parts/shard-order.js';
 import { shardsAddress } from './database-addresses.js';
 import { access, call, forEach, list, ref, template, type Expression } from './hcl.js';
 import { replicaNumbers } from './small.js';

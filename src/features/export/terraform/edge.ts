@@ -1,5 +1,5 @@
 import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { BalancerPlan, RegionPlan, TargetPlan } from '../../../catalogue/aws-resources/plan.js';
 import { listenerRules } from '../listener-rules.js';
 import { printCertificate } from './certificate.js';

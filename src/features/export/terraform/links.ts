@@ -1,10 +1,10 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { connectedArns, connectedSecrets, connectedVariables, givenOr, keysOf } from './connections.js';
 import { withConnected } from '../../../catalogue/aws-resources/connected.js';
 import type { UsePlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { CachePlan, DatabasePlan, Dependency, Origin, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import type { ExternalCall } from '../../../catalogue/aws-resources/plan-parts.js';
-import { shardOrder } from '../../../catalogue/aws-resources/shard-order.js';
+import { shardOrder } from '../../../catalogue/plan-parts/shard-order.js';
 import { externalVariable } from '../external-services.js';
 import { fromStep } from './cluster-migration.js';
 import { externalInputNames } from './external-services.js';

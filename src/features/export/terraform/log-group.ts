@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { Origin, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { ref, template } from './hcl.js';
 import { keyArn } from './security.js';

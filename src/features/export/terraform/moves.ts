@@ -1,4 +1,4 @@
-import type { PreviousExport } from '../../../catalogue/aws-resources/previous-export.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { block, comment, ref, type Block, type Item } from './hcl.js';
 import { withReferences } from './references.js';
 import type { Declared } from './scope.js';

@@ -1,4 +1,4 @@
-import { ENVIRONMENT_LENGTH, kebab } from '../../../catalogue/aws-resources/names.js';
+import { ENVIRONMENT_LENGTH, kebab } from '../../../catalogue/plan-parts/names.js';
 import { connectionInputs } from './connections.js';
 import { BASELINE } from '../../../catalogue/aws-plan/security-defaults.js';
 import { homeOf, type Plan } from '../../../catalogue/aws-resources/plan.js';

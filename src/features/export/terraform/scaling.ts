@@ -1,4 +1,4 @@
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { BACKLOG_METRICS, scalingPolicies } from '../../../catalogue/aws-resources/scaling-policies.js';
 import { nested, ref, template, type Expression, type Item } from './hcl.js';

@@ -1,4 +1,4 @@
-import { ENVIRONMENT_LENGTH, kebab, PROJECT_LENGTH, shorten } from '../../../catalogue/aws-resources/names.js';
+import { ENVIRONMENT_LENGTH, kebab, PROJECT_LENGTH, shorten } from '../../../catalogue/plan-parts/names.js';
 import { homeOf, type Origin, type Plan, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { block, comment, nested, object, ref, template, type Block, type Body, type Expression, type Given, type Item } from './hcl.js';
 import { isRegional } from './relocation.js';

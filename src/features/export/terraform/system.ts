@@ -1,5 +1,5 @@
 // The parts in which the module of one system differs from a root module.
-import { kebab, slug } from '../../../catalogue/aws-resources/names.js';
+import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
 import { homeOf } from '../../../catalogue/aws-resources/plan.js';
 import { connectionsOf } from '../connections/inputs.js';
 import { connectionName } from './connections.js';

@@ -1,5 +1,5 @@
 // The log driver of a service, and its sidecars for telemetry.
-import { kebab } from '../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { given } from './connections.js';
 import { connectedAt } from '../../../catalogue/aws-resources/connected.js';
 import type { Plan, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';

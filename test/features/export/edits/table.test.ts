@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STORE_NAMES } from '../../../../src/catalogue/aws-resources/exported-stores.js';
+import { STORE_NAMES } from '../../../../src/catalogue/plan-parts/exported-stores.js';
 import { storesIn } from '../../../../src/features/export/edits/stores.js';
 import { plan } from '../../../../src/catalogue/aws-plan/plan.js';
 import { design } from '../design.js';

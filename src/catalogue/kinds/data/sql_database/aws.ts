@@ -6,7 +6,7 @@ import {
   type PlannedResource,
   type PlanContext,
 } from '../../../aws-resources/cloud-kind.js';
-import { shorten } from '../../../aws-resources/names.js';
+import { shorten } from '../../../plan-parts/names.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { canHaveRegionalReplica, isAurora } from '../../../aws-resources/database-cluster.js';
 import { isKind } from '../../../../model/index.js';

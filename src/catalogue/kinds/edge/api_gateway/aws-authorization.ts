@@ -1,6 +1,6 @@
 import { isWritten, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { GatewayPlan } from '../../../aws-resources/managed-services.js';
-import type { Note } from '../../../aws-resources/routing.js';
+import type { Note } from '../../../plan-parts/routing.js';
 import type { View } from '../../../contracts/behaviour.js';
 
 /** The authorizer of all routes. Only a public gateway without `authentication` has none. */

@@ -1,6 +1,6 @@
 import { parsePath } from '../../../../model/index.js';
-import { isPortable, matchOf, type RequestMatch } from '../../../aws-resources/request-match.js';
-import type { Destination, Note, Routed } from '../../../aws-resources/routing.js';
+import { isPortable, matchOf, type RequestMatch } from '../../../plan-parts/request-match.js';
+import type { Destination, Note, Routed } from '../../../plan-parts/routing.js';
 
 /** `proxy` is the rest of a path, and `p2` a parameter without a name. */
 const USABLE = /^(?!proxy$|p\d+$)[\w-]+$/;

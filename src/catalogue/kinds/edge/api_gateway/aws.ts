@@ -1,12 +1,12 @@
 import { isKind } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
-import { kebab, slug } from '../../../aws-resources/names.js';
+import { kebab, slug } from '../../../plan-parts/names.js';
 import type { RoutePlan } from '../../../aws-resources/managed-services.js';
 import { GATEWAY_CLIENT_HEADER } from '../../../aws-resources/firewall.js';
-import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/proxy-calls.js';
-import { brokenFor, type Destination, type Note } from '../../../aws-resources/routing.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
+import { brokenFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import { isSocket } from '../../../contracts/protocol.js';
 import { authorizationOf } from './aws-authorization.js';
 import { withParameterNames } from './aws-parameters.js';

@@ -1,9 +1,9 @@
 // The cache key of a service has the credentials of a request, so that no client gets the response of another.
 import { listed } from '../../../../base/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
-import { flowsOf } from '../../../aws-resources/proxy-calls.js';
-import type { Note } from '../../../aws-resources/routing.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+import { flowsOf } from '../../../plan-parts/proxy-calls.js';
+import type { Note } from '../../../plan-parts/routing.js';
+import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import { isProxy } from '../../../contracts/protocol.js';
 
 /** A request through a CDN, and a component that authenticates its client. */

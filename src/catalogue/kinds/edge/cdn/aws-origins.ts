@@ -1,10 +1,10 @@
 import { isKind, type Component } from '../../../../model/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnOriginPlan, CdnPlan } from '../../../aws-resources/managed-services.js';
-import { kebab, slug } from '../../../aws-resources/names.js';
-import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../aws-resources/proxy-calls.js';
-import { brokenFor, type Destination, type Note } from '../../../aws-resources/routing.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+import { kebab, slug } from '../../../plan-parts/names.js';
+import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
+import { brokenFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { keyHeadersOf, loginsAt, privateFlowsOf } from './aws-cache-key.js';

@@ -1,6 +1,6 @@
 import type { Component } from '../../../../model/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
-import { healthPath } from '../../../aws-resources/health-path.js';
+import { healthPath } from '../../../plan-parts/health-path.js';
 
 /** The path that Route 53 requests from a target: the written one, or else that of the load balancer which gets the request. */
 export function checkedPath(dns: Component, path: string, target: Component, context: PlanContext): string {

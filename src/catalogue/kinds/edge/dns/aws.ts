@@ -6,8 +6,8 @@ import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '..
 import type { Continent, DomainPlan, RecordHealth, RecordPlan } from '../../../aws-resources/plan.js';
 import { entries } from '../../../contracts/view.js';
 import { engineOfComponent } from '../../engine-registry.js';
-import { flowsOf } from '../../../aws-resources/proxy-calls.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+import { flowsOf } from '../../../plan-parts/proxy-calls.js';
+import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 
 type Dns = View<'dns'>;
 type Routing = RecordPlan['routing'];

@@ -9,9 +9,9 @@ import {
   USUAL_TIMEOUT,
   versionOf,
   type HttpVersion,
-} from '../../../aws-resources/proxy-calls.js';
-import type { Destination, Note } from '../../../aws-resources/routing.js';
-import type { EdgeCall } from '../../../aws-resources/traffic-edge.js';
+} from '../../../plan-parts/proxy-calls.js';
+import type { Destination, Note } from '../../../plan-parts/routing.js';
+import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { engineOf } from './engines/index.js';
 import { layerOf } from './settings.js';

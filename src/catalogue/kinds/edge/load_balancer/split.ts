@@ -1,4 +1,4 @@
-import type { Destination } from '../../../aws-resources/routing.js';
+import type { Destination } from '../../../plan-parts/routing.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { entries } from '../../../contracts/view.js';
 import { sharesOf } from './behaviour.js';

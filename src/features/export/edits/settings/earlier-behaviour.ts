@@ -1,8 +1,8 @@
 /** Reads the behaviour of a folder whose manifest does not list it. The plan decides which of these values stay. */
 import { groupBy } from '../../../../base/index.js';
 import { behaviourEntry, type KeptSetting } from '../../../../catalogue/aws-resources/kept-behaviour.js';
-import { Keys } from '../../../../catalogue/aws-resources/names.js';
-import type { PreviousComponent, PreviousExport } from '../../../../catalogue/aws-resources/previous-export.js';
+import { Keys } from '../../../../catalogue/plan-parts/names.js';
+import type { PreviousComponent, PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
 import { camel, pascal } from '../../cdk/scope.js';
 import { underKey, type Resource } from './resources.js';
 

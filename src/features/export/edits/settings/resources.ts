@@ -1,5 +1,5 @@
 /** Reads the resources of an export from its texts, which are all that an earlier version has left. */
-import type { PreviousComponent } from '../../../../catalogue/aws-resources/previous-export.js';
+import type { PreviousComponent } from '../../../../catalogue/plan-parts/previous-export.js';
 import type { ExportFile } from '../../files.js';
 import { bracketsOf, textOf, unquoted, type Group, type Node } from './brackets.js';
 import { isYaml, yamlResources } from './yaml-resources.js';

@@ -1,4 +1,4 @@
-import { slug } from '../../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../../catalogue/plan-parts/names.js';
 import { imageParts } from '../../../../catalogue/contracts/program.js';
 import { accountOf, secretsOf, type Software } from '../../software.js';
 import { selector, variablesOf } from '../objects.js';

@@ -1,4 +1,4 @@
-import { kebab, shorten } from '../../../../catalogue/aws-resources/names.js';
+import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject, type Labels, type Variables } from '../objects.js';

@@ -1,7 +1,7 @@
 import { declaredMachine, machineFor } from '../../../../catalogue/providers/infrastructure.js';
 import { providerOf, type Component } from '../../../../model/index.js';
 import { DEFAULT_TASK, taskSizeOfType, type TaskSize } from '../../../../catalogue/aws-resources/offerings.js';
-import type { PlanNote } from '../../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
 import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machine.js';

@@ -1,4 +1,4 @@
-import { kebab, shorten } from '../../../../catalogue/aws-resources/names.js';
+import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import { viewOf, viewsOf } from '../../../../catalogue/contracts/view.js';
 import { connections } from '../../telemetry/routes.js';
 import { PORTS } from '../../telemetry/site.js';

@@ -2,7 +2,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import { EDGE_REGION, type CdnOriginPlan, type CdnPlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { needsAdditionalMetrics } from '../../../../catalogue/aws-resources/edge-alarms.js';
-import { rulesOf, wildcardPath } from '../../../../catalogue/aws-resources/request-match.js';
+import { rulesOf, wildcardPath } from '../../../../catalogue/plan-parts/request-match.js';
 import { printCertificate } from '../certificate.js';
 import { printAcl } from '../firewall.js';
 import { call, comment, list, nested, ref, template, type Body, type Expression, type Item } from '../hcl.js';

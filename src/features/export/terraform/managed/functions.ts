@@ -13,7 +13,7 @@ import { subnetIds } from '../network.js';
 import { assumedBy, policy, statement } from '../policy.js';
 import { groupIds, keyArn } from '../security.js';
 import type { Scope } from '../scope.js';
-import { slug } from '../../../../catalogue/aws-resources/names.js';
+import { slug } from '../../../../catalogue/plan-parts/names.js';
 
 const FILE = 'compute.tf';
 

@@ -1,7 +1,7 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import type { BucketPlan, FileSystemPlan, VolumePlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { kebab } from '../../../../catalogue/aws-resources/names.js';
+import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import { cdnReadersOf } from '../../security-group-members.js';
 import { access, forEach, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
 import { realZone, subnetsOf, zonesOf } from '../network.js';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../../base/index.js';
 import type { Plan } from '../../../../catalogue/aws-resources/plan.js';
-import type { PreviousComponent } from '../../../../catalogue/aws-resources/previous-export.js';
+import type { PreviousComponent } from '../../../../catalogue/plan-parts/previous-export.js';
 import type { ExportFile } from '../../files.js';
 import type { Block, Item } from '../hcl.js';
 import { movedBlock, movesOf, readdressed, type Moves } from '../moves.js';

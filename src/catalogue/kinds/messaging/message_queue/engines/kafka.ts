@@ -3,7 +3,7 @@ import { isWritten, severalZones, type PlanContext, type PlannedResource } from 
 import { DEAD_LETTER_TOPIC } from '../../../../aws-resources/dead-letter-topic.js';
 import { neverLess, noteKept } from '../../../../aws-resources/kept-settings.js';
 import type { KafkaPlan, TopicPlan } from '../../../../aws-resources/managed-services.js';
-import { kebab } from '../../../../aws-resources/names.js';
+import { kebab } from '../../../../plan-parts/names.js';
 import { isBrokerType } from '../../../../aws-resources/offerings.js';
 import { machineLines, disksOf } from '../../../../aws-resources/machine-bill.js';
 import type { Bill } from '../../../../contracts/bill.js';

@@ -1,5 +1,5 @@
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import type { Edge, EdgeCall } from '../aws-resources/traffic-edge.js';
+import type { Edge, EdgeCall } from '../plan-parts/traffic-edge.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
 import { cloudKindOf } from '../kinds/registry.js';
 import { entries } from '../contracts/view.js';

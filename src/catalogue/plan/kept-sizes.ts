@@ -1,4 +1,4 @@
-import type { EarlierSize, PreviousExport } from '../aws-resources/previous-export.js';
+import type { EarlierSize, PreviousExport } from '../plan-parts/previous-export.js';
 
 const NAMES: Readonly<Record<EarlierSize, string>> = {
   size: 'machine size',

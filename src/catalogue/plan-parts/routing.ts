@@ -1,5 +1,5 @@
 // The target of each request at a proxy, for all exports.
-import type { PlanNote } from './plan.js';
+import type { PlanNote } from './note.js';
 import { isPortable, matchOf, pathExpression, rankOf, wildcardPath, type RequestMatch } from './request-match.js';
 import type { EdgeCall } from './traffic-edge.js';
 

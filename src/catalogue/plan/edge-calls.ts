@@ -1,5 +1,5 @@
 import { isKind, routeOf, type Architecture, type CallStep, type Component, type Flow } from '../../model/index.js';
-import type { EdgeCall } from '../aws-resources/traffic-edge.js';
+import type { EdgeCall } from '../plan-parts/traffic-edge.js';
 import { callsIn } from '../contracts/call-graph.js';
 import { isProxy, isSocket, protocolOf } from '../contracts/protocol.js';
 import { componentAt } from '../contracts/view.js';

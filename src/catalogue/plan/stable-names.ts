@@ -1,7 +1,6 @@
 import { isAboutProperty, type Architecture, type Component } from '../../model/index.js';
-import type { PreviousExport, PreviousComponent } from '../aws-resources/previous-export.js';
-import { hash, type Keys, MAX_KEY_LENGTH, shorten, slug } from '../aws-resources/names.js';
-import type { RegionPlan } from '../aws-resources/plan.js';
+import type { PreviousExport, PreviousComponent } from '../plan-parts/previous-export.js';
+import { hash, type Keys, MAX_KEY_LENGTH, shorten, slug } from '../plan-parts/names.js';
 
 /** The components that the previous export already had. */
 export interface MatchedComponents {
@@ -150,11 +149,6 @@ export function namesToKeep(
 export function firstIdOf(former: PreviousComponent | undefined, id: string): { readonly firstId?: string } {
   const firstId = former?.firstId ?? former?.id ?? id;
   return firstId === id ? {} : { firstId };
-}
-
-/** The zones that a region must keep, because AWS cannot delete a subnet with a store in it; null without such stores. */
-export function zonesToKeep({ caches, databases, managed, network }: RegionPlan): number | null {
-  return [...caches, ...databases, ...managed].some(({ port }) => port !== null) ? network.zones.length : null;
 }
 
 function labelsOf(former: PreviousComponent | undefined, { id }: Component, key: string, keys: Keys): readonly string[] {

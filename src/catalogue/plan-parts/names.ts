@@ -74,24 +74,18 @@ export function kebab(key: string): string {
   return key.replaceAll('_', '-');
 }
 
-const TAG = /[^\p{L}\p{N}\p{Zs}_.:/=+\-@]+/gu;
-
-/** The key or value of a tag. Characters that AWS rejects become dashes. It accepts letters, digits, spaces and `_ . : / = + - @`. */
-export function tagText(text: string, length: number): string {
-  return Array.from(text.replace(TAG, '-').replace(/\s+/g, ' ').trim()).slice(0, length).join('');
-}
-
-/** The description of an alarm: 1024 characters of any kind (docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_PutMetricAlarm.html). */
-export function alarmText(text: string): string {
-  return Array.from(text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim())
-    .slice(0, 1024)
-    .join('');
-}
-
-/** The description of a security group: 255 characters of `a-zA-Z0-9. _-:/()#,@[]+=&;{}!$*`, of which this function uses fewer. */
-export function descriptionText(text: string): string {
-  return text.replace(/[^\w. \-:/()#,@]+/g, '-').slice(0, 255);
-}
-
 /** Length limits of the project prefix and its short form. The name of a load balancer has 32 characters, for prefix, environment and component. */
 export const PROJECT_LENGTH = { full: 24, short: 12 };
+
+/** The file name of a URI or path, without characters that would break a line or leave a folder. */
+export function fileName(uri: string): string {
+  const last = uri.split(/[/\\]/).pop() ?? '';
+  let plain = last;
+  try {
+    plain = decodeURIComponent(last);
+  } catch {
+    // The name contains a `%` that starts no escape.
+  }
+  const safe = plain.replace(/[^\p{L}\p{N} ._@()+-]+/gu, '_').slice(0, 100);
+  return safe === '' ? 'design.arch' : safe;
+}

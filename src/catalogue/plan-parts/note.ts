@@ -1,0 +1,16 @@
+/** The worst result of a difference between a design and its deployment. */
+export type Harm = 'exposure' | 'data' | 'outage' | 'cost';
+
+export interface PlanNote {
+  readonly component: string;
+  readonly message: string;
+  /**
+   * Set if the user must know it before the export is written: a store keeps a setting of an earlier export, a deployment needs an action, or the
+   * export cannot carry a flow.
+   */
+  readonly warning?: 'kept' | 'action' | 'broken';
+  /** Ranks a warning. Without it, a warning ranks as an outage. */
+  readonly harm?: Harm;
+  /** Set for the settings that an upgrade changes. The README lists them. */
+  readonly isUpgrade?: true;
+}
