@@ -1,24 +1,14 @@
 import type { View } from '../../catalogue/contracts/behaviour.js';
-import { hasTrait } from '../../catalogue/contracts/traits.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import { deliveryOf } from './duplicates.js';
+import { deliveryOf } from '../sites/repetitions.js';
+import { canHoldOutbox } from '../sites/stores.js';
 import type { DivergedWrite, SameRecord } from './hazard.js';
-import { groupsOf, pathOf, sameRecordOf, separationOf, sitesOf, type Site } from './sites.js';
+import { groupsOf, pathOf, sameRecordOf, separationOf, sitesOf, type Site } from '../sites/sites.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { maxDeliveries } from '../../catalogue/kinds/messaging/message_queue/engine.js';
 import { engineOf } from '../../catalogue/kinds/messaging/message_queue/engines/index.js';
 import { isShared, partitioningOf } from '../../catalogue/kinds/messaging/message_queue/members.js';
-
-/** True for a store that can commit a message together with a record. */
-export function canHoldOutbox(store: Component): boolean {
-  return (
-    isKind(store, 'data_store') &&
-    !isKind(store, 'storage') &&
-    !isKind(store, 'time_series_database') &&
-    !hasTrait(store, 'no_transactions')
-  );
-}
 
 /** A write, and an earlier one of its request to another system. */
 export interface WritePair {

@@ -2,7 +2,7 @@
 import { selector } from '../../catalogue/contracts/selector.js';
 import type { Architecture } from '../../model/index.js';
 import type { MissedOwnWrite, SameRecord } from './hazard.js';
-import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, sitesOf, transactionOf, type Site } from './sites.js';
+import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, sitesOf, transactionOf, type Site } from '../sites/sites.js';
 
 export interface EarlyRead {
   readonly read: Site;

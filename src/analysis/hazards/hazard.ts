@@ -1,10 +1,8 @@
 import type { CallStep, Flow } from '../../model/index.js';
+import type { Repeater } from '../sites/repetitions.js';
+import type { SameRecord } from '../sites/sites.js';
 
-/**
- * The evidence that two calls concern the same record. `stated`: both have the same `record`. `implied`: it follows from the calls, as for
- * a retry, or a lookup and the read of its miss. `presumed`: the design does not say. Calls with different datasets have no hazard.
- */
-export type SameRecord = 'stated' | 'implied' | 'presumed';
+export type { Repeater, SameRecord };
 
 interface Common {
   /** The id of the component that has the wrong data or the effect. */
@@ -12,12 +10,6 @@ interface Common {
   readonly flow: Flow;
   readonly write: CallStep;
   readonly sameRecord: SameRecord;
-}
-
-/** A mechanism that sends `call` again, and with it all the calls behind it. */
-export interface Repeater {
-  readonly by: 'retry' | 'hedge' | 'proxy' | 'redelivery' | 'relay';
-  readonly call: CallStep;
 }
 
 /** A write without an idempotency key is repeated after it took effect. */

@@ -5,7 +5,7 @@ import type { Hazard } from './hazard.js';
 import { missedOwnWrites, staleFills } from './lagging-reads.js';
 import { lostUpdates } from './lost-updates.js';
 import { lostWrites } from './lost-writes.js';
-import { sitesOf } from './sites.js';
+import { sitesOf } from '../sites/sites.js';
 import { uncommittedReads } from './early-reads.js';
 
 export type { Hazard } from './hazard.js';

@@ -1,28 +1,8 @@
 import { groupBy } from '../../base/index.js';
-import { viewOf } from '../../catalogue/contracts/view.js';
-import { replicationOf } from '../../catalogue/kinds/registry.js';
-import { isKind, property, type Architecture, type Component } from '../../model/index.js';
-import { mayReadStale } from '../metrics/stale-stores.js';
+import type { Architecture } from '../../model/index.js';
+import { lags } from '../sites/stores.js';
 import type { MissedOwnWrite, StaleFill } from './hazard.js';
-import { groupsOf, partnerOf, precedes, transactionOf, type Site } from './sites.js';
-
-const WITH_PRIMARY = ['sql_database', 'document_database', 'graph_database', 'key_value_store'];
-
-/** True for a store in which one machine has every write, and serves the calls with `read_from: primary`. */
-export function hasPrimary(store: Component): boolean {
-  if (!WITH_PRIMARY.some((kind) => isKind(store, kind)) || property(store, 'follows') !== undefined) return false;
-  return replicationOf(store)?.protocol(viewOf(store))?.style !== 'leaderless';
-}
-
-/** True for a read that can miss an acknowledged write. */
-export function lags(site: Site, architecture: Architecture): boolean {
-  const { call, callee } = site;
-  if (site.isWrite || !isKind(callee, 'data_store')) return false;
-  // A document is found by its id at once, and by a query after the next refresh.
-  if (isKind(callee, 'search_engine')) return call.operation !== 'read' && viewOf<'search_engine'>(callee).refresh_interval > 0;
-  const asksPrimary = call.options.read_from === 'primary' || transactionOf(site) !== undefined;
-  return mayReadStale(callee.id, architecture) && !(asksPrimary && hasPrimary(callee));
-}
+import { groupsOf, partnerOf, precedes, type Site } from '../sites/sites.js';
 
 export function missedOwnWrites(sites: readonly Site[], architecture: Architecture): MissedOwnWrite[] {
   return groupsOf(sites, ({ store }) => store).flatMap((group) => {

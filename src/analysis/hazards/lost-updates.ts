@@ -1,9 +1,9 @@
 import { viewOf } from '../../catalogue/contracts/view.js';
 import { updateConflictOf } from '../../catalogue/kinds/data/sql_database/isolation.js';
-import { hasPeers } from '../../catalogue/kinds/data/sql_database/behaviour.js';
-import { isKind, type Component } from '../../model/index.js';
+import { mergesLater } from '../sites/stores.js';
+import { isKind } from '../../model/index.js';
 import type { LostUpdate } from './hazard.js';
-import { groupsOf, partnerOf, precedes, sameRecordOf, transactionOf, type Site } from './sites.js';
+import { groupsOf, partnerOf, precedes, sameRecordOf, transactionOf, type Site } from '../sites/sites.js';
 
 /** `belongTogether` chooses the reads on which a write depends. */
 export function lostUpdates(sites: readonly Site[], belongTogether = isUpdate): LostUpdate[] {
@@ -29,12 +29,6 @@ function isUpdate(read: Site, write: Site): boolean {
   const isStore = isKind(write.callee, 'data_store');
   if (sameRecord === 'stated') return isStore || isKind(write.callee, 'cache');
   return sameRecord !== null && isStore && read.parent === write.parent && read.fills.length === 0;
-}
-
-/** True for several primaries that commit without each other. A lock or a condition holds on only one of them. */
-export function mergesLater(store: Component): boolean {
-  const database = isKind(store, 'sql_database') ? viewOf<'sql_database'>(store) : null;
-  return database !== null && hasPeers(database) && database.replication !== 'sync';
 }
 
 function shareTransaction(read: Site, write: Site): boolean {

@@ -6,7 +6,7 @@ import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
 import { hasOnlyCopy } from '../../catalogue/kinds/data/cache/sources.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import type { LostWrite } from './hazard.js';
-import { sameRecordOf, type Site } from './sites.js';
+import { sameRecordOf, type Site } from '../sites/sites.js';
 
 /** One hazard for each cache or in-memory store. */
 export function lostWrites(sites: readonly Site[], architecture: Architecture): LostWrite[] {

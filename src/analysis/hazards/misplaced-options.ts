@@ -3,9 +3,8 @@ import { needs, notApplicable, type Ignoring } from '../../catalogue/contracts/i
 import { selector } from '../../catalogue/contracts/selector.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type CallStep } from '../../model/index.js';
-import { canHoldOutbox } from './diverged-writes.js';
-import { hasPrimary } from './lagging-reads.js';
-import { groupsOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from './sites.js';
+import { canHoldOutbox, hasPrimary } from '../sites/stores.js';
+import { groupsOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from '../sites/sites.js';
 
 type Misplaced = Readonly<Record<string, Ignoring | false>>;
 

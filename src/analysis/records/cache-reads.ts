@@ -11,8 +11,8 @@ import { changeRate, FAILURES, LOAD, WRITING } from '../../catalogue/kinds/data/
 import { replicationOf } from '../../catalogue/kinds/registry.js';
 import { property, type Architecture } from '../../model/index.js';
 import type { Distribution, Estimate } from '../../queueing/network/index.js';
-import { lags } from '../hazards/lagging-reads.js';
-import { pathOf, precedes, sitesOf, type Site } from '../hazards/sites.js';
+import { lags } from '../sites/stores.js';
+import { pathOf, precedes, sitesOf, type Site } from '../sites/sites.js';
 import { changesCache, sourcesOfCaches } from './same-records.js';
 
 type Cache = View<'cache'>;

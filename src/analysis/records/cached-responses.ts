@@ -2,7 +2,7 @@
 import { isKind, type Architecture } from '../../model/index.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
 import { cachesResponses, unsafeRequestsOf } from '../../catalogue/contracts/unsafe-requests.js';
-import { pathOf, precedes, sameRecordOf, type Site } from '../hazards/sites.js';
+import { pathOf, precedes, sameRecordOf, type Site } from '../sites/sites.js';
 import { sitesByStore } from './cache-reads.js';
 
 /** The cache of responses that can give one of some reads an old value of a record which its flow writes. */

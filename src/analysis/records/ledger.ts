@@ -6,7 +6,7 @@ import { replicationOf } from '../../catalogue/kinds/registry.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import type { Access, Holder, Ledger } from '../../queueing/network/index.js';
 import { hazardsOf } from '../hazards/index.js';
-import { pathOf, precedes, type Site } from '../hazards/sites.js';
+import { pathOf, precedes, type Site } from '../sites/sites.js';
 import { freshnessOf } from './cache-reads.js';
 import { keepsData, recordPlanOf, type FollowedCall } from './plan.js';
 import { changesCache } from './same-records.js';

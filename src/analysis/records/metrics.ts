@@ -8,7 +8,7 @@ import { metricText } from '../../catalogue/contracts/metrics/value-text.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { copyTable, property, type Component } from '../../model/index.js';
 import type { Estimate } from '../../queueing/network/index.js';
-import { lags } from '../hazards/lagging-reads.js';
+import { lags } from '../sites/stores.js';
 import { measuredOf, type Run } from '../metrics/component.js';
 import { solvedStaleReads } from './cache-reads.js';
 import { omittedContention } from './contention.js';

@@ -2,8 +2,8 @@
 import { selector } from '../../catalogue/contracts/selector.js';
 import type { CallStep } from '../../model/index.js';
 import { writePairsOf, type WritePair } from '../hazards/diverged-writes.js';
-import { deliveryOf } from '../hazards/duplicates.js';
-import { pathOf, type Site } from '../hazards/sites.js';
+import { deliveryOf } from '../sites/repetitions.js';
+import { pathOf, type Site } from '../sites/sites.js';
 
 /** By their second write. A pair without a gap counts behind a queue, because a fault can take its message. */
 export const countedPairs = selector((architecture): ReadonlyMap<CallStep, WritePair> => {

@@ -5,7 +5,7 @@ import { selector } from '../../catalogue/contracts/selector.js';
 import { writePairsOf } from '../hazards/diverged-writes.js';
 import { earlyReadsOf } from '../hazards/early-reads.js';
 import { lostUpdates } from '../hazards/lost-updates.js';
-import { sameRecordOf, sitesOf } from '../hazards/sites.js';
+import { sameRecordOf, sitesOf } from '../sites/sites.js';
 import { isStore } from './same-records.js';
 
 /** The values of a component whose calls allow no anomaly. `withAnomalies` replaces them where they do. */

@@ -5,8 +5,8 @@ import { isLookup } from '../../catalogue/kinds/data/cache/calls.js';
 import { contentOf } from '../../catalogue/kinds/data/cache/content.js';
 import { isKind, property, type Architecture } from '../../model/index.js';
 import { hazardsOf } from '../hazards/index.js';
-import { lags } from '../hazards/lagging-reads.js';
-import { groupsOf, partnerOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from '../hazards/sites.js';
+import { lags } from '../sites/stores.js';
+import { groupsOf, partnerOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from '../sites/sites.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 
 export function isCache({ callee }: Site): boolean {

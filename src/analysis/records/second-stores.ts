@@ -1,7 +1,7 @@
 // The stores that get a record after another store has it, such as a search index or a read model.
 import { selector } from '../../catalogue/contracts/selector.js';
 import { property, type Architecture } from '../../model/index.js';
-import { groupsOf, precedes, sitesOf, type Site } from '../hazards/sites.js';
+import { groupsOf, precedes, sitesOf, type Site } from '../sites/sites.js';
 import { isStore } from './same-records.js';
 
 function keyOf({ store, call, callee }: Site): string {

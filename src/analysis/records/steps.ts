@@ -6,8 +6,8 @@ import { LOG } from '../../catalogue/contracts/primitives/log-roles.js';
 import { measuredAs, sequence } from '../../catalogue/contracts/primitives/steps.js';
 import type { CallStep, Flow, FlowStep, TransactionStep } from '../../model/index.js';
 import { mapChildren, type RecordStep, type Step } from '../../queueing/network/index.js';
-import { lags } from '../hazards/lagging-reads.js';
-import { transactionOf } from '../hazards/sites.js';
+import { lags } from '../sites/stores.js';
+import { messageRecordOf, transactionOf } from '../sites/sites.js';
 import { recordPlanOf, takesLock, type FlowPlan, type FollowedCall } from './plan.js';
 import { changesCache } from './same-records.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
@@ -86,6 +86,12 @@ export class Recorder {
     return this.plan.calls.get(originalOf(call));
   }
 
+  private address(message: CallStep): Step | null {
+    const name = messageRecordOf(message);
+    const keyed = name && [...this.plan.calls.values()].find(({ site }) => site.call.options.record === name);
+    return keyed ? record('address', keyed.index) : null;
+  }
+
   private locks(own: FollowedCall): boolean {
     return takesLock(own, recordPlanOf(this.net.architecture));
   }
@@ -108,7 +114,8 @@ export class Recorder {
       return this.locks(own) && !transactionOf(site) ? sequence(record('lock', index), steps, record('unlock', index)) : steps;
     };
     const marked = atLast(body, (step) => {
-      if (step.do === 'publish' && step.log === this.net.lookup(site.call.to, LOG)) return write(sequence(record('once', index), step));
+      if (step.do === 'publish' && step.log === this.net.lookup(site.call.to, LOG))
+        return write(sequence(this.address(site.call), record('once', index), step));
       return step.do === 'commit' && step.set === this.net.lookup(site.call.to, 'set') ? write(step, step.set) : null;
     });
     return marked ?? sequence(body, write(null));

@@ -66,6 +66,7 @@ export const RECORD_ACTIONS = [
   'remove',
   'lock',
   'unlock',
+  'address',
 ] as const;
 
 /** A step that tells the ledger what a request does. Only `lock` can take time or fail. */

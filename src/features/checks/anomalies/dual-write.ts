@@ -1,4 +1,5 @@
-import { canHoldOutbox, writersText } from '../../../analysis/hazards/diverged-writes.js';
+import { canHoldOutbox } from '../../../analysis/sites/stores.js';
+import { writersText } from '../../../analysis/hazards/diverged-writes.js';
 import type { DivergedWrite } from '../../../analysis/hazards/hazard.js';
 import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { isInMemory } from '../../../catalogue/contracts/deployment/in-memory.js';

@@ -1,5 +1,5 @@
 import { hazardsOf } from '../../../analysis/hazards/index.js';
-import { mergesLater } from '../../../analysis/hazards/lost-updates.js';
+import { mergesLater } from '../../../analysis/sites/stores.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { isExpected, noteUnless, optionFix } from './shared.js';

@@ -1,4 +1,4 @@
-import { hasPrimary } from '../../../analysis/hazards/lagging-reads.js';
+import { hasPrimary } from '../../../analysis/sites/stores.js';
 import { setCallOption } from '../../../catalogue/contracts/call-options.js';
 import { expectationsOf } from '../../../catalogue/contracts/design-index.js';
 import { UNPROVEN, type RuleContext, type Unproven } from '../../../catalogue/contracts/rule.js';

@@ -76,6 +76,8 @@ export class Tasks {
   tags: Reals = newReals(16);
   /** The scope of each task in the ledger, or −1. Only with `hasScopes`, which needs `hasOrigins`. */
   scopes: Ints = newInts(1024);
+  /** The key of the record of each task's next message, or −1. Only with `hasScopes`. */
+  messageKeys: Ints = newInts(1024);
   /** Loop counters and keys. Each task has the maximum number that any task needs. */
   private registers: Ints;
   private free: i32 = -1;
@@ -120,7 +122,14 @@ export class Tasks {
   private setOrigin(task: i32, parent: i32): void {
     if (parent < 0) this.origins = (this.origins + 1) | 0;
     this.links[task * LINKS + ORIGIN] = parent < 0 ? this.origins : this.links[parent * LINKS + ORIGIN]!;
-    if (this.hasScopes) this.scopes[task] = parent < 0 ? -1 : this.scopes[parent]!;
+    if (!this.hasScopes) return;
+    this.scopes[task] = parent < 0 ? -1 : this.scopes[parent]!;
+    this.messageKeys[task] = -1;
+  }
+
+  /** The key of the record that a task publishes, or −1. @inline */
+  messageKey(task: i32): i32 {
+    return this.hasScopes ? this.messageKeys[task]! : -1;
   }
 
   /** Gives a task for which nobody waits the scope of the one that starts it. Returns the task. @inline */
@@ -198,6 +207,7 @@ export class Tasks {
     this.times = realsOf(larger);
     this.links = doubledInts(this.links);
     if (this.hasScopes) this.scopes = doubledInts(this.scopes);
+    if (this.hasScopes) this.messageKeys = doubledInts(this.messageKeys);
     this.registers = doubledInts(this.registers);
   }
 }

@@ -73,6 +73,9 @@ export class Ledger extends Anomalies {
       case code.IF_SETTLED:
         if (this.takePending(scope, access, CONFLICTED)) this.tasks.ints[task * STRIDE + PC]! += WIDTH;
         break;
+      case code.ADDRESS:
+        this.tasks.messageKeys[task] = truncated(this.keyOf(scope, access));
+        break;
       case code.LOCK:
         return this.locks.acquire(task, operand, this.recordOf(scope, access));
       case code.UNLOCK:

@@ -17,8 +17,10 @@ export const PUT = 11;
 export const REMOVE = 12;
 export const LOCK = 13;
 export const UNLOCK = 14;
+/** Gives the next message of a task the key of an access. */
+export const ADDRESS = 15;
 /** Skips the next step after a write that has met another version. Only the compiler emits it. */
-export const IF_SETTLED = 15;
+export const IF_SETTLED = 16;
 
 /** The counts of a holder. */
 export const STALE_READS = 0;

@@ -1,5 +1,6 @@
 // The calls of a flow with their order within one request.
 import { groupBy } from '../../base/index.js';
+import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { isChange } from '../../catalogue/contracts/data-calls.js';
 import { primaryOf } from '../../catalogue/contracts/followers.js';
 import { selector } from '../../catalogue/contracts/selector.js';
@@ -14,9 +15,14 @@ import {
   type TransactionStep,
 } from '../../model/index.js';
 import { forwardingOf } from '../forwarding.js';
-import type { SameRecord } from './hazard.js';
 import { retriesOf } from '../../catalogue/contracts/async-invocation.js';
 import { columnOf, type Block, type CallRow } from '../../catalogue/contracts/call-table.js';
+
+/**
+ * The evidence that two calls concern the same record. `stated`: both have the same `record`. `implied`: it follows from the calls, as for
+ * a retry, or a lookup and the read of its miss. `presumed`: the design does not say. Calls with different datasets have no hazard.
+ */
+export type SameRecord = 'stated' | 'implied' | 'presumed';
 
 /** One of several parts of a step. `exclusive` parts do not both succeed in one request; `concurrent` ones have no order. */
 interface Branch {
@@ -138,4 +144,9 @@ export function partnerOf(site: Site, others: readonly Site[]): { readonly site:
 /** The transaction whose connection a call uses. */
 export function transactionOf({ transactions, call }: Site): TransactionStep | undefined {
   return transactions.find(({ database }) => database === call.to);
+}
+
+/** The dataset whose record is the key of a message: its own `record`, or else the first one that its consumers name. */
+export function messageRecordOf(message: CallStep): string | undefined {
+  return [message, ...callsOf(message.then)].find(({ options }) => options.record !== undefined)?.options.record;
 }

@@ -1,0 +1,42 @@
+// The guarantees that a store gives to a call.
+import { hasTrait } from '../../catalogue/contracts/traits.js';
+import { hasPeers } from '../../catalogue/kinds/data/sql_database/behaviour.js';
+import { viewOf } from '../../catalogue/contracts/view.js';
+import { replicationOf } from '../../catalogue/kinds/registry.js';
+import { isKind, property, type Architecture, type Component } from '../../model/index.js';
+import { mayReadStale } from '../metrics/stale-stores.js';
+import { transactionOf, type Site } from './sites.js';
+
+const WITH_PRIMARY = ['sql_database', 'document_database', 'graph_database', 'key_value_store'];
+
+/** True for a store in which one machine has every write, and serves the calls with `read_from: primary`. */
+export function hasPrimary(store: Component): boolean {
+  if (!WITH_PRIMARY.some((kind) => isKind(store, kind)) || property(store, 'follows') !== undefined) return false;
+  return replicationOf(store)?.protocol(viewOf(store))?.style !== 'leaderless';
+}
+
+/** True for a read that can miss an acknowledged write. */
+export function lags(site: Site, architecture: Architecture): boolean {
+  const { call, callee } = site;
+  if (site.isWrite || !isKind(callee, 'data_store')) return false;
+  // A document is found by its id at once, and by a query after the next refresh.
+  if (isKind(callee, 'search_engine')) return call.operation !== 'read' && viewOf<'search_engine'>(callee).refresh_interval > 0;
+  const asksPrimary = call.options.read_from === 'primary' || transactionOf(site) !== undefined;
+  return mayReadStale(callee.id, architecture) && !(asksPrimary && hasPrimary(callee));
+}
+
+/** True for several primaries that commit without each other. A lock or a condition holds on only one of them. */
+export function mergesLater(store: Component): boolean {
+  const database = isKind(store, 'sql_database') ? viewOf<'sql_database'>(store) : null;
+  return database !== null && hasPeers(database) && database.replication !== 'sync';
+}
+
+/** True for a store that can commit a message together with a record. */
+export function canHoldOutbox(store: Component): boolean {
+  return (
+    isKind(store, 'data_store') &&
+    !isKind(store, 'storage') &&
+    !isKind(store, 'time_series_database') &&
+    !hasTrait(store, 'no_transactions')
+  );
+}
