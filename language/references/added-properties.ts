@@ -117,6 +117,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'consumer_timeout',
     'max_poll_interval',
     'static_membership',
+    'partition_threads',
     'max_receives',
     'max_message_size',
     'high_throughput',

@@ -10,6 +10,7 @@ import {
   consumersAt,
   dividedAmong,
   largestShare,
+  recordKeysOf,
   limitedParts,
   replicaShares,
   requestRate,
@@ -138,7 +139,7 @@ function consumers(part: LimitedPart & { group: number }, slot: number, { networ
     const size = consumersAt(group, up) * alive;
     const members = Math.max(1, Math.round(size));
     const type = log.competing !== true && members >= log.partitions ? 'partitions' : 'consumers';
-    return { type, size, capacity: log.competing ? size : Math.min(size, 1 / largestShare(log, members)) };
+    return { type, size, capacity: log.competing && !recordKeysOf(log) ? size : Math.min(size, 1 / largestShare(log, members)) };
   };
   const { rate = 0, work = [] } = offered.logs[part.index] ?? {};
   const name = consumerGroupName(group.name, log.owner);

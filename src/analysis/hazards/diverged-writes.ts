@@ -1,4 +1,3 @@
-import type { View } from '../../catalogue/contracts/behaviour.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { deliveryOf } from '../sites/repetitions.js';
@@ -8,7 +7,7 @@ import { groupsOf, pathOf, sameRecordOf, separationOf, sitesOf, type Site } from
 import { selector } from '../../catalogue/contracts/selector.js';
 import { maxDeliveries } from '../../catalogue/kinds/messaging/message_queue/engine.js';
 import { engineOf } from '../../catalogue/kinds/messaging/message_queue/engines/index.js';
-import { isShared, partitioningOf } from '../../catalogue/kinds/messaging/message_queue/members.js';
+import { keepsRecordOrder } from '../../catalogue/kinds/messaging/message_queue/partitioning.js';
 
 /** A write, and an earlier one of its request to another system. */
 export interface WritePair {
@@ -82,7 +81,7 @@ function linkOf(first: Site, write: Site, architecture: Architecture): Pick<Writ
     each.parent && isQueue(each.parent) ? { site: each, queue: viewOf<'message_queue'>(each.parent.callee) } : [],
   );
   const between = deliveries.filter(({ site }) => !pathOf(first).includes(site));
-  const isOrdered = !isStore(write) || between.every(({ site, queue }) => keepsOrder(queue, site.callee));
+  const isOrdered = !isStore(write) || between.every(({ site, queue }) => keepsRecordOrder(queue, site.callee, architecture));
   if (common < 0) {
     const isOneHandler = first.parent === write.parent && !isProvider(first) && !isProvider(write);
     const apart = between.some(({ queue }) => queue.delivery === 'at_most_once') ? 'dropped' : 'calls';
@@ -106,14 +105,6 @@ function originsOf(site: Site): Site[] {
     if (call.mode === 'async') return call.options.outbox === undefined ? [site] : [site, each];
   }
   return [site];
-}
-
-/** True when the consumers get the messages of a record one after the other. */
-function keepsOrder(queue: View<'message_queue'>, consumer: Component): boolean {
-  if (queue.key !== 'none') return true;
-  if (!isShared(queue)) return queue.partitions === 1;
-  const isFifo = engineOf(queue).acknowledgement === 'managed' && (queue.ordered || queue.delivery === 'exactly_once');
-  return isFifo || partitioningOf(queue, [viewOf<'placed'>(consumer)]).partitions === 1;
 }
 
 function isStore({ callee }: Site): boolean {

@@ -311,6 +311,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       instance: isRegionalApi && NO_MACHINES,
       scaling: isRegionalApi ? NO_MACHINES : FIXED_SIZE,
       partitions: hasCompetingConsumers && otherEngine(view, 'any consumer can get any message', ...TRAFFIC),
+      partition_threads: hasCompetingConsumers && otherEngine(view, 'any consumer can get any message', ...TRAFFIC),
       key_skew: view.key !== 'skewed' && worsens(needs('`key: skewed`', ...TRAFFIC)),
       high_throughput: lacks('high_throughput') && foreign,
       enhanced_fan_out: lacks('enhanced_fan_out') && foreign,

@@ -190,9 +190,10 @@ function forConsumers(lever: Lever, { architecture, solved, loads }: Problem): L
     if (change?.change !== 'set') return [option];
     const consumers = Number(change.value) * perReplica;
     if (consumers > Math.max(MOST_CONSUMERS * group.demand, 2 * group.fullSize)) return [];
-    if (isShared(queue) || !(consumers > queue.partitions)) return [option];
-    const partitions = { ...change, component: queue.id, property: 'partitions', value: String(consumers) };
-    return [{ title: `${option.title} and \`partitions: ${consumers}\` on ${queue.id}`, changes: [...option.changes, partitions] }];
+    const needed = Math.ceil(consumers / (log?.lanes ?? 1));
+    if (isShared(queue) || !(needed > queue.partitions)) return [option];
+    const partitions = { ...change, component: queue.id, property: 'partitions', value: String(needed) };
+    return [{ title: `${option.title} and \`partitions: ${needed}\` on ${queue.id}`, changes: [...option.changes, partitions] }];
   });
   return { ...lever, options };
 }

@@ -1,8 +1,10 @@
-import type { ConsumerGroup, Log } from './log.js';
+import type { ConsumerGroup, HashedKeys, Log } from './log.js';
 import { LIMITS } from './validity.js';
+import { keyGroups } from './popularity.js';
+import { readerShares, recordKeysOf } from './key-shares.js';
 
 /** How a log divides its messages among the consumers of a group. */
-export type Partitioning = Pick<Log, 'partitions' | 'competing' | 'skew'>;
+export type Partitioning = Pick<Log, 'partitions' | 'lanes' | 'competing' | 'skew'> & Partial<Pick<Log, 'keys'>>;
 
 /** Number of consumers of a group when its station has a number of replicas. */
 export function consumersAt({ consumers, perReplica }: Pick<ConsumerGroup, 'consumers' | 'perReplica'>, replicas: number): number {
@@ -10,9 +12,13 @@ export function consumersAt({ consumers, perReplica }: Pick<ConsumerGroup, 'cons
 }
 
 /** The consumers of a group by their share of the messages, the largest share first. The busiest partition goes to a consumer with the most partitions. */
-function consumerShares({ partitions, competing, skew = 1 }: Partitioning, members: number): { count: number; share: number }[] {
-  if (competing) return [{ count: members, share: 1 / members }];
+function consumerShares(partitioning: Partitioning, members: number): { count: number; share: number }[] {
+  const { partitions, lanes = 1, competing, skew = 1, keys } = partitioning;
+  const records = recordKeysOf(partitioning);
+  if (competing) return records ? competingShares(records, members) : [{ count: members, share: 1 / members }];
   const readers = Math.min(members, partitions);
+  if (keys?.type === 'hashed' && (records || (lanes > 1 && skew > 1)) && readers >= 1)
+    return readerShares(keys, partitions, lanes, Math.round(readers)).map((share) => ({ count: 1, share }));
   const most = Math.ceil(partitions / readers);
   const busiest = partitions - readers * (most - 1);
   const hot = Math.min(1, Math.max(1, skew) / partitions);
@@ -22,6 +28,20 @@ function consumerShares({ partitions, competing, skew = 1 }: Partitioning, membe
     { count: busiest - 1, share: most * usual },
     { count: readers - busiest, share: (most - 1) * usual },
   ];
+}
+
+/** A key has one consumer at a time. So each key above an equal share fills a consumer, and the others share the rest. */
+function competingShares({ popularity, count: keys }: HashedKeys, members: number): { count: number; share: number }[] {
+  const hot: { count: number; share: number }[] = [];
+  let rest = 1;
+  let others = members;
+  for (const { count, probability } of keyGroups(popularity, keys)) {
+    if (count >= others || probability * others <= rest) break;
+    hot.push({ count, share: probability });
+    rest -= count * probability;
+    others -= count;
+  }
+  return [...hot, { count: others, share: rest / others }];
 }
 
 /** Share of the messages that the busiest consumer of a group gets. */

@@ -15,6 +15,7 @@ export * from './handling.js';
 export * from './latency.js';
 export * from './instance-choices.js';
 export * from './instances.js';
+export * from './key-shares.js';
 export * from './ledger.js';
 export * from './lfu.js';
 export * from './load-shape.js';

@@ -8,8 +8,13 @@ import type { Distribution, Popularity } from './distribution.js';
 export interface Log {
   readonly owner: string;
   readonly partitions: number;
+  /**
+   * Threads that get the messages of one stored partition in turn. Each has a lane, which counts in `partitions`. The lanes of a stored
+   * partition are neighbours. 1 when absent.
+   */
+  readonly lanes?: number;
   /** Partition of a message: round robin, or by the hash of a key. */
-  readonly keys: { readonly type: 'in_turn' } | { readonly type: 'hashed'; readonly count: number; readonly popularity: Popularity };
+  readonly keys: { readonly type: 'in_turn' } | HashedKeys;
   /** Load of the busiest partition divided by the mean, which `keys` leads to. 1 when absent. */
   readonly skew?: number;
   /** Competing consumers: any idle consumer of a group takes the oldest message. Partitions then only spread the messages over the brokers. */
@@ -43,6 +48,17 @@ export interface Log {
   readonly capacity?: number;
   /** Batching: a batch is sent when it has `size` messages of a partition, or after `linger` seconds. Null sends each message at once. */
   readonly batch: { readonly size: number; readonly linger: number } | null;
+}
+
+export interface HashedKeys {
+  readonly type: 'hashed';
+  readonly count: number;
+  readonly popularity: Popularity;
+  /**
+   * The key is the record of the publisher, or a group of records such as a tenant. Competing consumers then get the next message of a key
+   * only when the one before it has left the queue. When absent, the keys have no relation to records.
+   */
+  readonly of?: 'records' | 'record_groups';
 }
 
 /** The state of a consumer group. Consumers that take over partitions restore it, and the group reads nothing meanwhile. */

@@ -167,6 +167,8 @@ function problemOfLog(log: Log, { stations }: Network): string | null {
   const { keys, batch } = log;
   if (!isWhole(log.partitions) || log.partitions < 1 || log.partitions > LIMITS.partitions)
     return `has ${log.partitions} partitions, but must have 1 to ${LIMITS.partitions}`;
+  const { lanes = 1 } = log;
+  if (!isWhole(lanes) || log.partitions % lanes !== 0) return 'needs the same whole number of lanes in each partition';
   if (!isWhole(log.brokers) || log.brokers < 1) return 'needs a whole number of brokers from 1';
   if (!isWhole(log.replication) || log.replication < 1 || log.replication > log.brokers)
     return `has ${log.replication} replicas on ${log.brokers} brokers`;

@@ -19,6 +19,7 @@ import { ASSIGNED, POLLING, SUBSCRIBED } from './kernel/logs/log.js';
 import * as partitions from './kernel/logs/partitions.js';
 import { WIDTH } from './kernel/opcodes.js';
 import type { Model } from './program/model.js';
+import { RECORD_GROUPS, RECORDS, UNRELATED } from './kernel/logs/partitioner.js';
 
 /** Largest count that a signed 32-bit integer can hold with a margin. */
 const MAX_COUNT = 2 ** 30;
@@ -87,6 +88,8 @@ const ACKS: Readonly<Record<Log['acks'], number>> = {
   all: partitions.ACKS_ALL,
 };
 
+const KEYS_OF = { records: RECORDS, record_groups: RECORD_GROUPS } as const;
+
 const DELIVERIES: Readonly<Record<ConsumerGroup['delivery'], number>> = {
   at_most_once: consumers.AT_MOST_ONCE,
   at_least_once: consumers.AT_LEAST_ONCE,
@@ -129,9 +132,12 @@ function writeLog(writer: Writer, { network, streams, copyingSampler }: Model, l
   writer.int(log.partitions, log.brokers, log.replication, log.minInSync, ACKS[log.acks]);
   // A batch without a size limit of its own is sent at once.
   writer.int(batch === null ? 1 : Math.min(MAX_COUNT, batch.size));
-  writer.int(copyingSampler[index] ?? 0, own?.copying ?? 0, own?.keys ?? 0);
-  writer.int(keys.type === 'hashed' ? Math.max(1, Math.min(2e9, Math.round(keys.count))) : 0);
-  writer.real(batch?.linger ?? 0, log.failover, keys.type === 'hashed' ? exponentOf(keys.popularity) : 0);
+  writer.int(copyingSampler[index] ?? 0, own?.copying ?? 0);
+  writer.real(batch?.linger ?? 0, log.failover);
+  const hashed = keys.type === 'hashed' ? keys : null;
+  writer.int(log.lanes ?? 1, own?.keys ?? 0, hashed?.of ? KEYS_OF[hashed.of] : UNRELATED);
+  writer.int(hashed ? Math.max(1, Math.min(2e9, Math.round(hashed.count))) : 0);
+  writer.real(hashed ? exponentOf(hashed.popularity) : 0);
   writer.int(log.competing ? (log.pushes ? SUBSCRIBED : POLLING) : ASSIGNED);
   writer.real(log.retention ?? Infinity, log.capacity ?? Infinity);
   writer.int(log.groups.length);

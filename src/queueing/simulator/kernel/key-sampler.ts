@@ -42,6 +42,12 @@ export class KeySampler {
     }
   }
 
+  /** The key below which about a ratio of the draws falls. */
+  quantile(ratio: number): i32 {
+    const rank = Math.floor(this.inverse(this.integralFirst + ratio * (this.integralLast - this.integralFirst)) + 0.5);
+    return truncated(Math.max(1, Math.min(this.keys, rank))) - 1;
+  }
+
   /**
    * Fills a list with the next keys. `integrals` and `places` have its length and hold intermediate values. Each loop does one part of the
    * work for all keys, so that the processor can overlap them.

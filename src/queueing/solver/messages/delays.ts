@@ -1,6 +1,6 @@
 // The delays of messages beside their wait for a busy consumer.
 import { sumBy } from '../../../base/index.js';
-import { awaitedBy, consumedIn, wayOfItem, attemptsOf, hasVisibilityTimeout } from '../../network/index.js';
+import { awaitedBy, consumedIn, wayOfItem, attemptsOf, hasVisibilityTimeout, keyGroups, recordKeysOf } from '../../network/index.js';
 import type { SolvedGroup } from '../rates/consumers.js';
 import { batchingOf } from '../rates/linger.js';
 import type { SteadyState } from '../rates/steady-state.js';
@@ -11,6 +11,15 @@ import { errorOf } from '../accuracy/labels.js';
 export function lingerDelay({ log }: SolvedGroup, published: number, service: number): number {
   const { later, wait } = batchingOf(log, published);
   return Math.min(log.batch?.linger ?? 0, wait + (later * service) / 2);
+}
+
+/** Mean seconds for which a message of competing consumers waits for earlier ones of its record. Each record is an M/G/1 queue. */
+export function recordDelay({ log }: SolvedGroup, { rate, service, scv }: Readonly<Record<'rate' | 'service' | 'scv', number>>): number {
+  const keys = log.competing && log.partitions > 1 ? recordKeysOf(log) : null;
+  return sumBy(keys ? keyGroups(keys.popularity, keys.count) : [], ({ count, probability }) => {
+    const load = probability * rate * service;
+    return load < 1 ? (count * probability * load * service * (1 + scv)) / (2 * (1 - load)) : Infinity;
+  });
 }
 
 /** Most seconds that the solved wait can lack on average. `busy` is the utilisation of the consumers. */

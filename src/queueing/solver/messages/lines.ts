@@ -1,6 +1,6 @@
 // The separate queues in which the messages of a group wait.
 import { memoise, sum, sumBy } from '../../../base/index.js';
-import { hash32, type Log } from '../../network/index.js';
+import { hash32, readerShares, type Log } from '../../network/index.js';
 
 /** Equal queues. Each has a share of the messages, and all together have `weight` of them. */
 export interface Line {
@@ -21,6 +21,7 @@ export function sharedLine(servers: number): Line {
 export function partitionLines({ partitions, keys }: Log, consumers: number): readonly Line[] {
   const readers = Math.min(consumers, partitions);
   if (readers === 1) return [sharedLine(1)];
+  if (keys.type === 'hashed' && keys.of === 'records') return classesOf(readerShares(keys, partitions, 1, readers));
   if (keys.type === 'hashed')
     return hashedLines(partitions, readers, keys.count, keys.popularity.type === 'zipf' ? keys.popularity.exponent : 0);
   const line = (owned: number, count: number): Line => ({
@@ -39,14 +40,19 @@ const CLASS_SIZE = 0.5;
 
 const hashedLines = memoise((...numbers: Parameters<typeof linesOfKeys>) => numbers.join(), linesOfKeys, 64);
 
-/** The keys fall on the partitions as in the simulator. The busiest consumers are solved alone, and the others in classes. */
+/** The keys fall on the partitions as in the simulator. */
 function linesOfKeys(partitions: number, readers: number, keys: number, exponent: number): readonly Line[] {
   const loads = new Float64Array(readers);
   for (let key = 0; key < keys; key++) {
     const reader = (hash32(key) % partitions) % readers;
     loads[reader] = (loads[reader] ?? 0) + (exponent === 0 ? 1 : (key + 1) ** -exponent);
   }
-  const busy = [...loads.sort().reverse()].filter((load) => load > 0);
+  return classesOf([...loads.sort().reverse()]);
+}
+
+/** The busiest consumers are solved alone, and the others in classes. The largest load comes first. */
+function classesOf(loads: readonly number[]): readonly Line[] {
+  const busy = loads.filter((load) => load > 0);
   const total = sum(busy);
   const lines: Line[] = [];
   for (let first = 0; first < busy.length;) {

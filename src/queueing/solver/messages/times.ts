@@ -5,6 +5,7 @@ import {
   bothDoubts,
   changesMeans,
   PERCENTILES,
+  recordKeysOf,
   type Doubt,
   type Estimate,
   type GroupMeasure,
@@ -19,7 +20,7 @@ import type { SolvedGroup } from '../rates/consumers.js';
 import { programFacts } from '../rates/program.js';
 import type { SteadyState } from '../rates/steady-state.js';
 import { arrivalsOf } from './arrivals.js';
-import { heldDelay, lingerDelay, unseenDelay } from './delays.js';
+import { heldDelay, lingerDelay, recordDelay, unseenDelay } from './delays.js';
 import { groupWaits, type LineWaits } from './waits.js';
 import { attemptsAt } from './work.js';
 
@@ -51,7 +52,8 @@ export function messageTimes(solution: Solution, group: SolvedGroup, published: 
   if (lacksFormula(state, group)) return UNSOLVED;
   const [likely, worst] = [attemptsAt(state, times, group, false), attemptsAt(state, times, group, true)];
   const arrivals = Number.isFinite(likely.scv) ? arrivalsOf(state, group, likely.service) : null;
-  if (!arrivals) return UNSOLVED;
+  // A failed message holds its record until it returns.
+  if (!arrivals || (log.competing && recordKeysOf(log) && likely.retrying > 0)) return UNSOLVED;
   const handled = Math.min(1, rate / published);
   const held = heldDelay(state, group);
   // The calls of a consumer's batches never wait for each other, as random long services would.
@@ -60,12 +62,15 @@ export function messageTimes(solution: Solution, group: SolvedGroup, published: 
   const longest = groupWaits(group, { ...worst, arrivals: arrivals.worst, handled });
   const linger = lingerDelay(group, published, likely.service);
   const unseen = unseenDelay(state, group, (likely.rate * likely.service) / activeConsumers);
-  const queued = sumBy(lines, ({ weight, meanWait }) => weight * meanWait) + linger;
+  const behindRecord = recordDelay(group, likely);
+  const queued = sumBy(lines, ({ weight, meanWait }) => weight * meanWait) + linger + behindRecord;
   const wait = queued + likely.retrying;
   const total = wait + likely.handling + held.likely;
   if (!(total < SMALL * (log.retention ?? Infinity))) return UNSOLVED;
 
-  const most = sumBy(longest, (line) => line.weight * line.most) + (log.batch?.linger ?? 0) + unseen + worst.retrying;
+  // The waits for a consumer and for a record overlap, so their sum can be wrong by the smaller one.
+  const ofRecord = recordDelay(group, worst) + Math.min(behindRecord, queued - behindRecord);
+  const most = sumBy(longest, (line) => line.weight * line.most) + (log.batch?.linger ?? 0) + unseen + ofRecord + worst.retrying;
   const doubt = bothDoubts(doubtOf(solution, group), most < Infinity ? undefined : { cause: 'critical_pool', owner: group.settings.name });
   const ofMean = doubt && changesMeans(doubt) ? doubt : undefined;
   const method = `${log.competing || activeConsumers === 1 ? '' : 'for each consumer: '}${lines[0]?.method ?? ''}`;
@@ -74,7 +79,11 @@ export function messageTimes(solution: Solution, group: SolvedGroup, published: 
   const between = (value: number, high: number, how = method): Estimate => ranged(value, Math.max(high, value * (1 + least)), how, ofMean);
 
   const hasClumps = linger + unseen + held.likely > 0 || arrivals.worst.ofRequest.length > 0 || arrivals.worst.ofSchedule !== null;
-  const disturbed = hasClumps ? 1 : worst.failures + worst.pausing / Math.max(1e-9, activeConsumers - group.busy);
+  const disturbed = hasClumps
+    ? 1
+    : (behindRecord > 0 ? behindRecord / likely.service : 0) +
+      worst.failures +
+      worst.pausing / Math.max(1e-9, activeConsumers - group.busy);
   const delivery = disturbed < SMALL / 2 ? times.delivery(deliveries, lines) : null;
   const solved = delivery && latencyOf(delivery.summary, delivery, method).latency;
   const percentile = (name: Exclude<keyof LatencyMeasure, 'mean'>): Estimate => {
@@ -107,8 +116,9 @@ export function messageTimes(solution: Solution, group: SolvedGroup, published: 
   };
 }
 
-/** Machines that fail at random leave backlogs, and so does a callee that others overload. */
-function lacksFormula({ network, outcomes }: SteadyState, { deliveries }: SolvedGroup): boolean {
+/** Machines that fail at random leave backlogs, and so does a callee that others overload. Threads behind keyed partitions have no formula. */
+function lacksFormula({ network, outcomes }: SteadyState, { log, deliveries }: SolvedGroup): boolean {
+  if (log.lanes !== undefined && log.keys.type === 'hashed') return true;
   return deliveries.some(({ body, flow }) => {
     const stations = programFacts(network.flows[flow]?.body ?? body).storms.keys();
     return outcomes.of(body).unserved > 0 || [...stations].some((station) => network.stations[station]?.breakdowns);

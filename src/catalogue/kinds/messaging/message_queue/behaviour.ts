@@ -1,7 +1,6 @@
-import { bisect, memoise } from '../../../../base/index.js';
 import type { FlowStep } from '../../../../model/index.js';
 import { isKind } from '../../../../model/index.js';
-import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, Log, LogMeasure, Step } from '../../../../queueing/network/index.js';
+import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, LogMeasure, Step } from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View } from '../../../contracts/behaviour.js';
 import { derive, known, total, unknown } from '../../../contracts/metrics/estimate.js';
 import { callsOf, changedCall } from '../../../contracts/call-graph.js';
@@ -14,7 +13,7 @@ import { delay, sequence } from '../../../contracts/primitives/steps.js';
 import { componentAt, viewOf } from '../../../contracts/view.js';
 import { addBandwidth, BANDWIDTH, transferStep } from './bandwidth.js';
 import { fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
-import { groupSize, isShared, partitioningOf, runsOnReplicas } from './members.js';
+import { groupSize, isShared, runsOnReplicas } from './members.js';
 import { engineOf } from './engines/index.js';
 import { batchSize, maxMessageSize, messageReplicas, messageTime, storedSize } from './messages.js';
 import { addPartitionLimits, partitionLimit, withReadLimit } from './partition-limit.js';
@@ -23,6 +22,7 @@ import { isInMemory } from '../../../contracts/deployment/in-memory.js';
 import { addPrimary, lossesOfPrimary, primaryFault, primaryLog, primaryMetrics, withMessageBytes } from './primary.js';
 import { slowest } from './slowest-group.js';
 import { readers, slopeOf, slopesOn, withMeasuredGrowth } from './lag-slope.js';
+import { partitioningOf } from './partitioning.js';
 
 type Queue = View<'message_queue'>;
 
@@ -58,9 +58,6 @@ function untilReplicated(view: Queue, net: NetworkBuilder): Step | null {
   return delay(new Set(zones).size > 1 ? CROSS_ZONE_RTT : SAME_ZONE_RTT, 'replication');
 }
 
-/** Number of distinct keys, which spread almost evenly over the partitions. Our estimate. */
-const KEYS = 10_000;
-
 /** Mean time until a follower has a message, in seconds: about a round trip within a region and a fetch. Our estimate. */
 const FOLLOWER_DELAY = 0.005;
 
@@ -82,12 +79,11 @@ export const messageQueue: Behaviour<'message_queue'> = {
     const groups = consumersOf(view, net);
     const brokers = Math.max(1, Math.round(host.replicas));
     const replication = messageReplicas(view, brokers);
-    const partitioning = partitioningOf(view, groups);
+    const partitioning = partitioningOf(view, groups, net.architecture);
     const log = net.log({
       owner: view.id,
       ...partitioning,
       ...pushingOf(view),
-      keys: keysOf(view, partitioning.partitions),
       groups: groups.map((consumer) => ({
         name: consumer.id,
         ...groupSize(view, consumer),
@@ -105,7 +101,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
       copying: { type: 'exponential', mean: FOLLOWER_DELAY },
       failover: Math.max(0, host.failover),
       retention: view.retention > 0 ? view.retention : null,
-      batch: view.linger > 0 ? { size: batchSize(view), linger: view.linger } : null,
+      batch: view.linger > 0 ? { size: Math.ceil(batchSize(view) / (partitioning.lanes ?? 1)), linger: view.linger } : null,
       ...(isInMemory(view.component) && primaryLog(view, host)),
     });
     net.register(view.id, LOG, log);
@@ -193,7 +189,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
     if (!log) return {};
     const host = brokersFor(view, (id) => componentAt(measured.architecture, id));
     const groups = log.groups;
-    const partitioning = partitioningOf(view, readers(view, measured));
+    const partitioning = partitioningOf(view, readers(view, measured), measured.architecture);
     const copies = messageReplicas(view, host.replicas);
     return {
       ...brokerMetrics(view, host, measured),
@@ -210,7 +206,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
       partition_throughput: derive(
         'messages per second in the busiest partition',
         [log.published, log.imbalance],
-        (rate, factor) => (rate * factor) / partitioning.partitions,
+        (rate, factor) => (rate * factor * (partitioning.lanes ?? 1)) / partitioning.partitions,
       ),
       under_replicated: log.underReplicated,
       lost_messages: lostMessages(view, log),
@@ -262,31 +258,6 @@ function consumersOf(view: Queue, net: NetworkBuilder): View<'placed'>[] {
 function stationOf(consumer: View<'placed'>, net: NetworkBuilder): { readonly station?: number } {
   const station = runsOnReplicas(consumer) ? net.lookup(consumer.id, MAIN) : null;
   return station === null ? {} : { station };
-}
-
-function keysOf(view: Queue, partitions: number): Log['keys'] {
-  if (view.key === 'none' || partitions === 1) return { type: 'in_turn' };
-  if (view.key === 'hash') return { type: 'hashed', count: KEYS, popularity: { type: 'uniform' } };
-  return { type: 'hashed', count: KEYS, popularity: { type: 'zipf', exponent: exponentFor(view.key_skew, partitions) } };
-}
-
-/**
- * The Zipf exponent with which the hottest key makes its partition `skew` times as busy as the mean. When one key has the share p and the others spread
- * evenly, p + (1 - p) / n = skew / n. The exponent for p is found by bisection.
- */
-function exponentFor(skew: number, partitions: number): number {
-  return knownExponent(Math.min(0.99, Math.max(1 / KEYS, (skew - 1) / (partitions - 1))));
-}
-
-const knownExponent = memoise((share: number) => String(share), exponentOfShare, 256);
-
-function exponentOfShare(share: number): number {
-  const { low, high } = bisect(0, 10, 40, (exponent) => {
-    let all = 0;
-    for (let key = 1; key <= KEYS; key++) all += key ** -exponent;
-    return 1 / all < share;
-  });
-  return (low + high) / 2;
 }
 
 /** A consumer finishes all steps for a message before it takes the next one. So asynchronous calls of the flow count as synchronous. */

@@ -2,7 +2,7 @@ import { formatQuantity, quantityLiteral, property, type Change, type CallStep }
 import { selector } from '../../../contracts/selector.js';
 import { faultsOn } from '../../../contracts/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
-import { viewsOf } from '../../../contracts/view.js';
+import { viewOf, viewsOf } from '../../../contracts/view.js';
 import { ADDING_TOPICS, brokerRules } from './broker-checks.js';
 import { brokersFor } from './brokers.js';
 import { groupLoads, groupsOf } from './consumers.js';
@@ -17,6 +17,7 @@ import { defaultTimeText } from '../../../contracts/stated.js';
 import { callsOf } from '../../../contracts/call-graph.js';
 import { isChange } from '../../../contracts/data-calls.js';
 import { batchFixes } from './batches.js';
+import { lanesOf } from './partitioning.js';
 
 const ON = 'message_queue';
 
@@ -30,7 +31,7 @@ export const messageQueueRules: readonly Rule[] = [
       on: ON,
       severity: 'error',
       title: 'Ordered messages are spread over partitions',
-      doc: 'Order is guaranteed only within a partition. Without a key, related messages (the events of one order, the changes of one account) go to any partition and can overtake one another. A key sends related messages to the same partition.',
+      doc: 'Order is guaranteed only within a partition. Without a key, related messages (the events of one order, the changes of one account) go to any partition and can overtake one another. A key sends related messages to the same partition. `partition_threads` lose the order within it.',
       sources: [
         {
           text: 'Apache Kafka documentation, “Introduction”: main concepts and terminology',
@@ -41,6 +42,12 @@ export const messageQueueRules: readonly Rule[] = [
       safe: false,
     },
     (queue, found) => {
+      if (queue.ordered && !isShared(queue) && (queue.partition_threads ?? 1) > 1)
+        found(
+          at(queue, 'partition_threads'),
+          `${queue.name} is \`ordered\`, and ${queue.partition_threads} threads process the messages of a partition at once`,
+          setProperty(queue.component, 'partition_threads', '1'),
+        );
       if (!queue.ordered || queue.key !== 'none' || queue.partitions === 1 || isInMemory(queue.component)) return;
       found(
         at(queue, 'ordered'),
@@ -63,14 +70,16 @@ export const messageQueueRules: readonly Rule[] = [
     },
     (queue, found, context) => {
       if (isShared(queue)) return;
-      const groups = groupsOf(queue, context).filter(({ members }) => members > queue.partitions);
+      const groups = groupsOf(queue, context)
+        .map((group) => ({ ...group, lanes: lanesOf(queue, viewOf<'placed'>(group.component)) }))
+        .filter(({ members, lanes }) => members > queue.partitions * lanes);
       const [largest] = groups.sort((a, b) => b.members - a.members);
       if (!largest) return;
-      const idle = largest.members - queue.partitions;
+      const idle = largest.members - queue.partitions * largest.lanes;
       found(
         at(queue, 'partitions'),
         `${idle} of the ${largest.members} consumers of ${largest.component.name} ${idle === 1 ? 'is' : 'are'} idle: ${queue.name} has ${queue.partitions} ${queue.partitions === 1 ? 'partition' : 'partitions'}`,
-        { ...setProperty(queue.component, 'partitions', String(largest.members)), interactive: true },
+        { ...setProperty(queue.component, 'partitions', String(Math.ceil(largest.members / largest.lanes))), interactive: true },
         see(largest.component, `${largest.component.name} has the consumers`),
       );
     },

@@ -14,7 +14,8 @@ import type { View } from '../../../contracts/behaviour.js';
 import type { RuleContext } from '../../../contracts/rule.js';
 import { replicaRange } from '../../../contracts/deployment/scaling.js';
 import { viewOf } from '../../../contracts/view.js';
-import { groupSize, partitioningOf } from './members.js';
+import { groupSize } from './members.js';
+import { partitioningOf } from './partitioning.js';
 
 interface Group {
   readonly component: Component;
@@ -48,7 +49,7 @@ const SATURATING = 1e6;
 export function groupLoads(queue: View<'message_queue'>, context: RuleContext): GroupLoad[] {
   const { builder, network } = context.compiled;
   const consumers = groupsOf(queue, context).map(({ component }) => viewOf<'placed'>(component));
-  const partitioning = partitioningOf(queue, consumers);
+  const partitioning = partitioningOf(queue, consumers, context.architecture);
   return consumers.flatMap((consumer): GroupLoad[] => {
     const { component } = consumer;
     const size = groupSize(queue, consumer);

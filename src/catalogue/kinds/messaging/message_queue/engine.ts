@@ -18,6 +18,8 @@ export interface QueueEngine extends Engine<'message_queue'> {
   readonly hasCompetingConsumers: boolean;
   /** True when the broker sends messages to its consumers, up to their `prefetch`. Otherwise they poll. */
   readonly pushes: boolean;
+  /** True when a queue keeps the messages of each record in order also without a `key`. */
+  readonly hasMessageGroups?: (view: Queue) => boolean;
   /** A transaction commits the offsets of a consumer with the messages that it publishes. */
   readonly hasTransactions?: true;
   /** The time of a publisher's batch at a broker, as a multiple of that of each message in it. Absent when batches save no time. */

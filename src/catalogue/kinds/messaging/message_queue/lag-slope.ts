@@ -9,10 +9,11 @@ import { viewAt } from '../../../contracts/view.js';
 import { queuesOnBrokers } from './brokers.js';
 import type { Queue } from './engine.js';
 import { engineOf } from './engines/index.js';
-import { groupSize, partitioningOf } from './members.js';
+import { groupSize } from './members.js';
 import { pushingOf, redeliveryOf } from './redelivery.js';
 import { batchingsOf } from '../../../contracts/batching.js';
 import { sumBy } from '../../../../base/index.js';
+import { partitioningOf } from './partitioning.js';
 
 export const NO_CONSUMERS = unknown('it has no consumers');
 
@@ -91,7 +92,7 @@ function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured
   // The latency covers answered attempts only. Little's law covers all.
   const seconds = failures > 0 && arrivalRate?.value ? (inFlight?.value ?? 0) / arrivalRate.value : (latency?.mean.value ?? 0);
   const ofCall = timeWithAttempts(
-    { ...partitioningOf(view, []), ...pushingOf(view) },
+    { ...partitioningOf(view, [], measured.architecture), ...pushingOf(view) },
     redeliveryOf(view, consumer.component, measured.architecture),
     seconds,
     failures,
@@ -102,6 +103,6 @@ function simulatedTime(view: Queue, consumer: View<'placed'>, measured: Measured
 /** The growth of the lag of each queue with consumers on the brokers of `host`. */
 export function slopesOn(host: Queue, measured: Measured): (readonly [Queue, Estimate])[] {
   return (queuesOnBrokers(measured.architecture).get(host.id) ?? [])
-    .map((queue) => [queue, slopeOf(queue, measured, partitioningOf(queue, readers(queue, measured)))] as const)
+    .map((queue) => [queue, slopeOf(queue, measured, partitioningOf(queue, readers(queue, measured), measured.architecture))] as const)
     .filter(([, slope]) => slope !== NO_CONSUMERS);
 }

@@ -2,7 +2,9 @@
 import { formatQuantity, isKind, property, quantityLiteral, type Change, type Component, type Fix } from '../../../../model/index.js';
 import {
   backlogShare,
+  hottestKey,
   largestShare,
+  recordKeysOf,
   settledReplicas,
   targetReplicas,
   type Partitioning,
@@ -49,6 +51,10 @@ export function memoryText({ id, name, component }: Queue, { results }: RuleCont
 /** The reason why consumers fall behind, unless they are simply too few. */
 function causeText(queue: Queue, { members, partitioning, perReplica, scaler, demand }: GroupLoad): string {
   const { partitions, competing, skew = 1 } = partitioning;
+  const hottest = hottestShare(partitioning);
+  if (members > 1 && demand.work * hottest >= 1)
+    return `, because its most popular record gives one consumer ${formatQuantity(hottest, 'percent')} of the messages`;
+  if (partitioning.lanes !== undefined && members >= partitions) return `, because a partition has at most ${partitioning.lanes} threads`;
   if (!competing && demand.work < Math.min(members, partitions))
     return skew > 1
       ? `, because its busiest partition gets ${formatQuantity(Math.min(skew, partitions), 'number')} times the mean`
@@ -62,6 +68,15 @@ function causeText(queue: Queue, { members, partitioning, perReplica, scaler, de
   if (scaler.target === undefined) return `, because autoscaling stops at ${reached} for its \`requests\``;
   return `, because autoscaling stops at ${reached}, whose servers are idle while they wait for calls`;
 }
+
+/** The share of the messages that one consumer gets from a single record, with any number of partitions. */
+function hottestShare(partitioning: Partitioning): number {
+  const records = recordKeysOf(partitioning);
+  return records ? hottestKey(records) / (partitioning.lanes ?? 1) : 0;
+}
+
+/** Growth of the tried sizes when records are the keys. Each try places them again. */
+const KEYED_GROWTH = 1.05;
 
 /** The most threads that a fix gives a replica. Our estimate: the metrics ignore their memory. */
 const MOST_THREADS = 1000;
@@ -88,11 +103,13 @@ export function lagFixes(
   // A function starts an instance for each partition.
   const isFunction = isKind(component, 'function');
   const perReplica = isFunction ? 1 : group.perReplica;
-  if (perReplica === null) return [];
+  if (perReplica === null || demand.work * hottestShare(partitioning) > target) return [];
+  const { lanes = 1 } = partitioning;
+  const after = (count: number): number => 1 + (recordKeysOf(partitioning) ? Math.floor(count * KEYED_GROWTH) : count);
   const zones = hasReserve && !isFunction ? zonesOf(context.architecture, component).length : 1;
   const partitioningFor = (consumers: number): Partitioning => ({
     ...partitioning,
-    partitions: Math.max(isShared(queue) ? 1 : partitioning.partitions, consumers),
+    partitions: Math.max(isShared(queue) ? 1 : partitioning.partitions, lanes * Math.ceil(consumers / lanes)),
   });
   /** The partitions with which some consumers reach the goal. */
   const partitionsFor = (replicas: number, each: number): number | undefined => {
@@ -117,23 +134,23 @@ export function lagFixes(
     if (scaling?.text !== undefined) set(component.id, 'scaling', scaling.text);
     if (!scaler && !isFunction && count * perReplica > members) set(component.id, 'replicas', count);
     if (each > perReplica) set(component.id, 'threads', each / processes);
-    if (partitions > partitioning.partitions && !isShared(queue)) set(queue.id, 'partitions', partitions);
+    if (partitions > partitioning.partitions && !isShared(queue)) set(queue.id, 'partitions', Math.ceil(partitions / lanes));
     if (changes.length === 0 || partitions > MAX_COUNT) return [];
     const threads = each > perReplica ? ` as ${each} threads of ${count === 1 ? 'one replica' : `each of ${count} replicas`}` : '';
-    const place = isShared(queue) ? '' : ` on ${partitions} partitions`;
+    const place = isShared(queue) ? '' : ` on ${Math.ceil(partitions / lanes)} partitions`;
     return [repair(`${scaling?.isAutomatic ? 'Scale up to' : 'Run'} ${wanted} consumers${threads}${place}`, ...changes)];
   };
   const processes = Number(property(component, 'workers') ?? 1);
   const busy = isFunction ? 0 : factor * busyReplicas(component, context);
   const forProcessors = machinesFor(busy, target, zones) + Math.round(lost / perReplica);
   let replicas = Math.max(forProcessors, machinesFor(demand.work / perReplica, target, zones));
-  while (replicas * perReplica <= MAX_COUNT && partitionsFor(replicas, perReplica) === undefined) replicas += 1;
+  while (replicas * perReplica <= MAX_COUNT && partitionsFor(replicas, perReplica) === undefined) replicas = after(replicas);
   const fewest = Math.max(members / perReplica, forProcessors, machinesFor(demand.work / MOST_THREADS, target, zones));
   const hasThreads = scaler ? property(component, 'threads') !== undefined && fewest === members / perReplica : isKind(component, 'worker');
   if (!hasThreads || fewest >= replicas || demand.work <= WAITING * busy * perReplica) return fixOf(replicas, perReplica);
   const most = Math.min(MOST_THREADS, prefetchOf(queue, component) ?? Infinity);
   let threads = processes * Math.ceil((perReplica + 1) / processes);
-  while (threads <= most && partitionsFor(fewest, threads) === undefined) threads += processes;
+  while (threads <= most && partitionsFor(fewest, threads) === undefined) threads = processes * after(threads / processes);
   return [...(threads <= most ? fixOf(fewest, threads) : []), ...fixOf(replicas, perReplica)];
 }
 

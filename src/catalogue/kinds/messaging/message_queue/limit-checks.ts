@@ -13,6 +13,8 @@ import { isShared } from './members.js';
 import { maxMessageSize, storedSize } from './messages.js';
 import { limitedGroups, partitionRate, sharedReadRate, skewOf } from './partition-limit.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
+import { keyRecordsOf } from './keys.js';
+import { hottestKey } from '../../../../queueing/network/index.js';
 
 const ON = 'message_queue';
 const MIB = 2 ** 20;
@@ -145,7 +147,7 @@ function publishedTo({ id }: Queue, context: RuleContext): number {
 
 function checkPublishers(queue: Queue, found: Found, context: RuleContext): void {
   const limit = partitionRate(queue, context.architecture);
-  const [busiest] = limitedGroups(queue);
+  const [busiest] = limitedGroups(queue, context.architecture);
   if (limit === null || !busiest) return;
   const asked = context.offered().limiters[context.compiled.builder.lookup(queue.id, busiest.role) ?? -1] ?? 0;
   const each = asked / busiest.partitions;
@@ -161,7 +163,12 @@ function checkPublishers(queue: Queue, found: Found, context: RuleContext): void
     found(at(queue, 'high_throughput'), `the FIFO queue ${queue.name} ${effect}`, ...fixes);
     return;
   }
-  const needed = Math.ceil(((asked / busiest.share) * skewOf(queue)) / (limit * TARGET_UTILISATION));
+  const records = keyRecordsOf(queue, context.architecture);
+  if (records && (asked / busiest.share) * hottestKey(records) > limit) {
+    found(at(queue, 'key'), `a shard of ${queue.name} ${effect}. Its most popular record alone exceeds a shard`);
+    return;
+  }
+  const needed = Math.ceil(((asked / busiest.share) * skewOf(queue, context.architecture)) / (limit * TARGET_UTILISATION));
   found(
     at(queue, 'partitions'),
     `a shard of ${queue.name} ${effect}`,

@@ -1,5 +1,5 @@
 import { isKind, property } from '../../../../model/index.js';
-import { consumersAt, type ConsumerGroup, type Partitioning } from '../../../../queueing/network/index.js';
+import type { ConsumerGroup } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { threadsOf } from '../../../contracts/primitives/machine-cores.js';
 import { entries, viewOf } from '../../../contracts/view.js';
@@ -40,15 +40,4 @@ export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerG
   if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * slotsOf(consumer) };
   const perReplica = Math.min(slotsOf(consumer), prefetchOf(view, component) ?? Infinity);
   return { consumers: replicaRange(consumer).initial * perReplica, perReplica };
-}
-
-/**
- * The partitions of a queue. SQS and RabbitMQ deliver any message to any consumer. With skewed keys, they keep the messages of a key
- * with one consumer, which corresponds to a partition for each consumer.
- */
-export function partitioningOf(view: Queue, consumers: readonly View<'placed'>[]): Partitioning {
-  const skew = view.key === 'skewed' ? { skew: view.key_skew } : {};
-  if (!isShared(view)) return { partitions: Math.max(1, Math.round(view.partitions)), ...skew };
-  const partitions = Math.max(1, ...consumers.map((consumer) => consumersAt(groupSize(view, consumer), replicaRange(consumer).most)));
-  return { partitions, competing: view.key !== 'skewed', ...skew };
 }

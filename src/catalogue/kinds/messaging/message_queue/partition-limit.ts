@@ -7,6 +7,7 @@ import type { Queue } from './engine.js';
 import { engineOf } from './engines/index.js';
 import { groupSize, isShared } from './members.js';
 import { storedSize } from './messages.js';
+import { partitioningOf } from './partitioning.js';
 
 /** Partitions with the same load and one limiter. */
 interface Group {
@@ -25,15 +26,16 @@ export function partitionRate(view: Queue, architecture: Architecture): number |
 }
 
 /** The load of the busiest partition divided by the mean load. */
-export function skewOf(view: Queue): number {
-  return view.key === 'skewed' ? Math.max(1, view.key_skew) : 1;
+export function skewOf(view: Queue, architecture: Architecture): number {
+  return Math.max(1, partitioningOf(view, [], architecture).skew ?? 1);
 }
 
 /** All partitions, or with skewed keys the busiest one and the others. */
-export function limitedGroups(view: Queue): readonly Group[] {
+export function limitedGroups(view: Queue, architecture: Architecture): readonly Group[] {
   const partitions = isShared(view) ? 1 : Math.max(1, Math.round(view.partitions));
-  if (skewOf(view) === 1 || partitions === 1) return [{ role: 'limit', partitions, share: 1 }];
-  const share = Math.min(1, skewOf(view) / partitions);
+  const skew = skewOf(view, architecture);
+  if (skew === 1 || partitions === 1) return [{ role: 'limit', partitions, share: 1 }];
+  const share = Math.min(1, skew / partitions);
   return [
     { role: 'limit', partitions: 1, share },
     { role: 'limit of the other partitions', partitions: partitions - 1, share: 1 - share },
@@ -44,7 +46,7 @@ export function limitedGroups(view: Queue): readonly Group[] {
 export function addPartitionLimits(view: Queue, net: NetworkBuilder): void {
   const rate = partitionRate(view, net.architecture);
   if (rate === null) return;
-  for (const { role, partitions } of limitedGroups(view))
+  for (const { role, partitions } of limitedGroups(view, net.architecture))
     net.register(view.id, role, net.limiter({ owner: view.id, rate, burst: Math.max(1, rate), clients: partitions }));
 }
 
@@ -52,7 +54,7 @@ export function addPartitionLimits(view: Queue, net: NetworkBuilder): void {
 export function partitionLimit(view: Queue, net: NetworkBuilder): Step | null {
   if (partitionRate(view, net.architecture) === null) return null;
   return choose(
-    limitedGroups(view).flatMap(({ role, share }) => {
+    limitedGroups(view, net.architecture).flatMap(({ role, share }) => {
       const limiter = net.lookup(view.id, role);
       return limiter === null ? [] : [{ weight: share, step: { do: 'limit', limiter } as const }];
     }),

@@ -11,6 +11,7 @@ import { Fifo } from './fifo.js';
 import type { Partitions } from './partitions.js';
 import { BODY, GROUP, IS_REMOVED, ReceivedMessages, RECEIVER, RECEIVES, SCOPE, STARTS, SUCCESSES } from './received-messages.js';
 import type { Scopes } from '../records/scopes.js';
+import { MessageGroups } from './message-groups.js';
 
 /**
  * Competing consumers: any consumer can get any message, and acknowledges each on its own. A change of the members stops no other consumer.
@@ -18,12 +19,14 @@ import type { Scopes } from '../records/scopes.js';
  */
 export abstract class CompetingConsumers extends Consumers {
   protected readonly messages: ReceivedMessages;
+  /** Null when messages of one key need not wait for each other. */
+  protected readonly lines: MessageGroups | null;
   /** By consumer: its message, or −1. */
   protected readonly message: Ints;
   /** By group and partition: the next message, and the first message that is not in `waiting` yet. */
   private readonly position: Ints;
   private readonly listed: Ints;
-  /** By group: the partition of each new message, and the messages that wait for another delivery. */
+  /** By group: the partition of each new message, and the messages that wait for another delivery or have reached the front of their line. */
   private readonly waiting: Fifo[] = [];
   private readonly returned: Fifo[] = [];
   /** By group: two numbers for each message of a dead consumer. They are the time of its return and the message. */
@@ -32,7 +35,9 @@ export abstract class CompetingConsumers extends Consumers {
   constructor(image: Image, index: i32, clock: Reals, timers: Timers, tasks: Tasks, ready: Ready, partitions: Partitions, tables: Ints) {
     super(image, index, clock, timers, tasks, ready, partitions, tables);
     const count = this.groups.length;
-    this.messages = new ReceivedMessages(count);
+    const messages = new ReceivedMessages(count);
+    this.messages = messages;
+    this.lines = partitions.partitioner.followsRecords ? new MessageGroups(messages) : null;
     this.message = newInts(this.first[count]!);
     this.message.fill(-1);
     this.position = newInts(count * partitions.count);
@@ -148,7 +153,7 @@ export abstract class CompetingConsumers extends Consumers {
   /** Delivers the oldest message to a receiver, which gets a reference to it. Returns −1 when there is none. @inline */
   protected receive(group: i32, receiver: i32): i32 {
     let message: i32 = this.returned[group]!.size > 0 ? this.takeReturned(group) : -1;
-    if (message < 0 && this.waiting[group]!.size > 0) message = this.takeWaiting(group);
+    while (message < 0 && this.waiting[group]!.size > 0) message = this.takeWaiting(group);
     if (message < 0) return -1;
     this.messages.set(message, RECEIVER, receiver);
     this.messages.increment(message, RECEIVES);
@@ -232,6 +237,9 @@ export abstract class CompetingConsumers extends Consumers {
       this.recordOutcome(group, outcome, messages.published(message));
     } else if (outcome === DEAD) this.count(group, DEAD);
     this.withdraw(group, message);
+    const lines = this.lines;
+    const follower: i32 = lines === null ? -1 : lines.leave(message);
+    if (follower >= 0) this.returned[group]!.push(follower);
     this.countRead(group, 1);
     messages.release(message);
   }
@@ -262,6 +270,7 @@ export abstract class CompetingConsumers extends Consumers {
     return Infinity;
   }
 
+  /** Takes the oldest new message. −1 without one, and when it has to wait in its line. */
   private takeWaiting(group: i32): i32 {
     const published = this.skipWaiting(group);
     if (published === Infinity) return -1;
@@ -269,7 +278,8 @@ export abstract class CompetingConsumers extends Consumers {
     const offset = this.position[group * this.partitions.count + partition]!;
     const message = this.messages.add(group, this.bodyAt(group, partition, offset), published, this.partitions.scope(partition, offset));
     this.advance(group);
-    return message;
+    const lines = this.lines;
+    return lines === null || lines.enter(message, this.partitions.key(partition, offset)) ? message : -1;
   }
 
   /** Skips new messages that have expired, or whose flow does not pass this group. Returns the time of publication of the next one, or Infinity. */

@@ -28,7 +28,7 @@ export class Log {
     index: i32,
     clock: Reals,
     timers: Timers,
-    tasks: Tasks,
+    private readonly tasks: Tasks,
     ready: Ready,
     samplers: Samplers,
     streams: Streams,
@@ -46,7 +46,7 @@ export class Log {
   /** Publishes a message of a task. See `Partitions` for the results. */
   publish(task: i32, table: i32): i32 {
     if (this.consumers.isFull()) return BACKLOG_IS_FULL;
-    const partition = this.partitions.choose();
+    const partition = this.partitions.partitioner.choose(this.tasks.messageKey(task));
     this.consumers.integrate();
     const outcome = this.partitions.publish(task, partition, table);
     if (outcome !== NOT_IN_SYNC && outcome !== WAITS_FOR_LEADER) this.arrived(partition);

@@ -1,7 +1,5 @@
-import { hash32 } from '../../../network/hash32.js';
 import { NOW } from '../events.js';
 import type { Image } from '../image.js';
-import { KeySampler } from '../key-sampler.js';
 import { newInts, newReals, truncated } from '../native.js';
 import type { Ints, Reals } from '../native.js';
 import type { Streams } from '../random.js';
@@ -12,6 +10,7 @@ import type { Tasks } from '../tasks.js';
 import { BATCH_IS_DUE, LEADER_IS_READY } from '../timers.js';
 import type { Timers } from '../timers.js';
 import type { Scopes } from '../records/scopes.js';
+import { Partitioner } from './partitioner.js';
 
 /** Acknowledgements that a publisher waits for: none, that of the leader, or those of all replicas. */
 export const ACKS_NONE = 0;
@@ -50,8 +49,7 @@ export class Partitions {
   private readonly failover: number;
   private readonly copying: i32;
   private readonly copyingStream: i32;
-  private readonly keyStream: i32;
-  private readonly keys: KeySampler | null;
+  readonly partitioner: Partitioner;
   /**
    * By partition: number of messages that consumers may read, of appended ones, of deleted ones at the front, and the furthest position of
    * any group.
@@ -64,6 +62,8 @@ export class Partitions {
   private readonly tables: Ints[] = [];
   /** The scopes of the publishers in the ledger. Only when tasks have scopes. */
   private readonly publishers: Ints[] = [];
+  /** The keys of the messages. Only when they follow records. */
+  private readonly keys: Ints[] = [];
   /** By partition: the leading broker, or −1 when no replica is up, and the time from which it accepts messages. */
   private readonly leader: Ints;
   private readonly leads: Reals;
@@ -72,7 +72,6 @@ export class Partitions {
   private readonly sending: Ints;
   private readonly blocked: Ints;
   private readonly opened: Reals;
-  private turn: i32 = 0;
   private missing: number = 0;
   private missingArea: number = 0;
   private until: number = 0;
@@ -101,12 +100,9 @@ export class Partitions {
     this.batch = image.int();
     this.copying = image.int();
     this.copyingStream = image.int();
-    this.keyStream = image.int();
-    const keys = image.int();
     this.linger = image.real();
     this.failover = image.real();
-    const exponent = image.real();
-    this.keys = keys > 0 ? new KeySampler(exponent, keys) : null;
+    this.partitioner = new Partitioner(image, count, streams);
     this.visible = newInts(count);
     this.appended = newInts(count);
     this.base = newInts(count);
@@ -121,20 +117,12 @@ export class Partitions {
     this.opened = newReals(count);
     this.given = newReals(count);
     for (let partition = 0; partition < count; partition++) {
-      this.leader[partition] = partition % this.brokers;
+      this.leader[partition] = this.brokerOf(partition, 0);
       this.times.push(newReals(16));
       this.tables.push(newInts(16));
       if (tasks.hasScopes) this.publishers.push(newInts(16));
+      if (this.partitioner.followsRecords) this.keys.push(newInts(16));
     }
-  }
-
-  /** Selects the partition of the next message. */
-  choose(): i32 {
-    if (this.count === 1) return 0;
-    const keys = this.keys;
-    if (keys !== null) return hash32(keys.draw(this.streams.at(this.keyStream))) % this.count;
-    this.turn = this.turn + 1 < this.count ? this.turn + 1 : 0;
-    return this.turn;
   }
 
   /**
@@ -196,7 +184,7 @@ export class Partitions {
 
   /** Appends a message of some age without a publisher, in the flow of a recent one. Returns its partition, or −1 when that never had one. */
   repeat(age: number): i32 {
-    const partition = this.choose();
+    const partition = this.partitioner.choose(-1);
     const at = this.appended[partition]!;
     if (at === 0) return -1;
     const stored: number = at - this.base[partition]!;
@@ -215,6 +203,10 @@ export class Partitions {
   /** The scope of the publisher of a message, or −1. @inline */
   scope(partition: i32, offset: i32): i32 {
     return this.tasks.hasScopes ? this.publishers[partition]![offset & (this.publishers[partition]!.length - 1)]! : -1;
+  }
+
+  key(partition: i32, offset: i32): i32 {
+    return this.keys[partition]![offset & (this.keys[partition]!.length - 1)]!;
   }
 
   /** Marks the scopes of the stored messages, and returns their number. */
@@ -272,9 +264,12 @@ export class Partitions {
     }
   }
 
-  /** Wakes the publishers that waited for a leader. */
+  /** Wakes the publishers that waited for a leader. Their order matters only for records. */
   leaderReady(partition: i32): void {
-    if (this.leader[partition]! >= 0 && this.leads[partition]! <= this.clock[NOW]!) this.release(this.blocked, partition);
+    if (this.leader[partition]! >= 0 && this.leads[partition]! <= this.clock[NOW]!) {
+      if (this.tasks.hasScopes) this.reverse(this.blocked, partition);
+      this.release(this.blocked, partition);
+    }
   }
 
   restart(): void {
@@ -289,7 +284,7 @@ export class Partitions {
     this.integrate();
     if (column === PUBLISHED) return this.published;
     if (column === LOST_MESSAGES) return this.lost;
-    return column === MISSING_AREA ? this.missingArea : this.imbalance();
+    return column === MISSING_AREA ? this.missingArea / this.partitioner.lanes : this.imbalance();
   }
 
   /** Number of messages of the busiest partition divided by the mean. */
@@ -316,21 +311,17 @@ export class Partitions {
     times[offset & (times.length - 1)] = time;
     const tables = this.tables[partition]!;
     tables[offset & (tables.length - 1)] = table;
+    if (this.partitioner.followsRecords) this.keys[partition]![offset & (tables.length - 1)] = this.partitioner.key;
   }
 
   private grow(partition: i32, end: i32, capacity: i32): void {
     const times = newReals(capacity * 2);
-    const tables = newInts(capacity * 2);
-    for (let at = this.base[partition]!; at < end; at++) {
-      times[at & (capacity * 2 - 1)] = this.time(partition, at);
-      tables[at & (capacity * 2 - 1)] = this.table(partition, at);
-    }
+    const base = this.base[partition]!;
+    for (let at = base; at < end; at++) times[at & (capacity * 2 - 1)] = this.time(partition, at);
     this.times[partition] = times;
-    this.tables[partition] = tables;
-    if (!this.tasks.hasScopes) return;
-    const publishers = newInts(capacity * 2);
-    for (let at = this.base[partition]!; at < end; at++) publishers[at & (capacity * 2 - 1)] = this.scope(partition, at);
-    this.publishers[partition] = publishers;
+    this.tables[partition] = doubledRing(this.tables[partition]!, base, end);
+    if (this.tasks.hasScopes) this.publishers[partition] = doubledRing(this.publishers[partition]!, base, end);
+    if (this.partitioner.followsRecords) this.keys[partition] = doubledRing(this.keys[partition]!, base, end);
   }
 
   private send(partition: i32): void {
@@ -338,10 +329,20 @@ export class Partitions {
     this.release(this.sending, partition);
   }
 
-  /** Adds a task to the front of a list. The order of the waiting tasks has no effect. */
+  /** Adds a task to the front of a list. */
   private link(list: Ints, partition: i32, task: i32): void {
     this.tasks.ints[task * STRIDE + NEXT] = list[partition]!;
     list[partition] = task;
+  }
+
+  private reverse(list: Ints, partition: i32): void {
+    let task: i32 = list[partition]!;
+    list[partition] = -1;
+    while (task >= 0) {
+      const next = this.tasks.ints[task * STRIDE + NEXT]!;
+      this.link(list, partition, task);
+      task = next;
+    }
   }
 
   private release(list: Ints, partition: i32): void {
@@ -355,13 +356,17 @@ export class Partitions {
     }
   }
 
+  private brokerOf(partition: i32, copy: i32): i32 {
+    return (truncated(partition / this.partitioner.lanes) + copy) % this.brokers;
+  }
+
   private keepsCopy(broker: i32, partition: i32): boolean {
-    return (broker - (partition % this.brokers) + this.brokers) % this.brokers < this.replication;
+    return (broker - this.brokerOf(partition, 0) + this.brokers) % this.brokers < this.replication;
   }
 
   private copiesUp(partition: i32): i32 {
     let up: i32 = 0;
-    for (let copy = 0; copy < this.replication; copy++) if (this.down[(partition + copy) % this.brokers]! === 0) up++;
+    for (let copy = 0; copy < this.replication; copy++) if (this.down[this.brokerOf(partition, copy)]! === 0) up++;
     return up;
   }
 
@@ -388,7 +393,7 @@ export class Partitions {
   private elect(partition: i32): void {
     this.leader[partition] = -1;
     for (let copy = 0; copy < this.replication; copy++) {
-      const broker = (partition + copy) % this.brokers;
+      const broker = this.brokerOf(partition, copy);
       if (this.down[broker]! > 0) continue;
       this.leader[partition] = broker;
       const leads = this.clock[NOW]! + this.failover;
@@ -397,4 +402,10 @@ export class Partitions {
       return;
     }
   }
+}
+
+function doubledRing(ring: Ints, first: i32, end: i32): Ints {
+  const larger = newInts(ring.length * 2);
+  for (let at = first; at < end; at++) larger[at & (larger.length - 1)] = ring[at & (ring.length - 1)]!;
+  return larger;
 }

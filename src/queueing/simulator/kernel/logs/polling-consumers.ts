@@ -48,6 +48,7 @@ export class PollingConsumers extends CompetingConsumers {
     if (this.message[consumer]! >= 0) this.begin(group, consumer, this.message[consumer]!);
     else if (batch.size > 0) this.begin(group, consumer, truncated(batch.shift()));
     else if (consumer < this.first[group]! + this.up[group]! && !this.poll(group, consumer)) this.idle[group]!.push(consumer);
+    if (this.lines !== null) this.groupReady(group);
   }
 
   protected pass(group: i32, consumer: i32, outcome: i32): void {

@@ -19,7 +19,11 @@ export const SCOPE = 8;
 /** Its neighbours among the unfinished messages of its group, or −1. */
 const EARLIER = 9;
 const LATER = 10;
-const FIELDS = 11;
+/** For `MessageGroups`: its key, the message that waits for it, and the next one in its bucket. */
+export const KEY = 11;
+export const FOLLOWER = 12;
+export const NEIGHBOUR = 13;
+const FIELDS = 14;
 
 /** The messages that competing consumers have received at least once. Several consumers can hold the same message. */
 export class ReceivedMessages {

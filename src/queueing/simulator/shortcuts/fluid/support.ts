@@ -15,6 +15,7 @@ import {
 } from '../../../network/index.js';
 import { CRASHES } from './process.js';
 import { variationOf } from './step.js';
+import { waitsForRecords } from '../../../network/key-shares.js';
 
 /** Most steps, replicas and partitions. */
 const LARGEST = 30_000;
@@ -91,6 +92,7 @@ const FEATURES: Readonly<Record<string, string>> = {
   isRace: 'the races for the locks',
   delays: 'the leaky bucket',
   isStatic: 'the static membership',
+  lanes: 'the threads of a partition',
   hedgeAfter: 'the hedged calls',
   count: 'the bursts',
   shed: 'the load shedding',
@@ -126,6 +128,7 @@ export function unsupportedIn(network: Network, { disruptions }: Experiment, dur
       NETWORK.split(' ').includes(name) ? [] : ownersIn(list).map((owner) => omission(owner, name)),
     ),
     ...lists.flatMap((list) => (network[list] ?? []).flatMap((item) => unknownFields(item.owner, item, `owner ${PRIMITIVES[list]}`))),
+    ...logs.filter(waitsForRecords).map(({ owner }) => ({ owner, feature: 'the order of the messages of a record' })),
     ...logs.flatMap(({ owner, groups }) =>
       groups.flatMap((group) => unknownFields(stations[group.station ?? -1]?.owner ?? owner, group, GROUP)),
     ),

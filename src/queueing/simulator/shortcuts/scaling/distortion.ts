@@ -17,6 +17,7 @@ import { offeredTo, type ScaledSystem, type System } from './scaled-system.js';
 import { stepsOf } from './steps.js';
 import { isRanked } from '../../program/branches.js';
 import { traceLength } from '../../../network/index.js';
+import { waitsForRecords } from '../../../network/key-shares.js';
 
 /** Fewest waiting users, entries of a store that evicts, and requests of a notable flow or of one start of a schedule. */
 const FEWEST = 30;
@@ -38,6 +39,8 @@ export function largestScale({ network, experiment, hitRatios }: System, duratio
   if (network.processes) return 1;
   // Neither does the share of one static member, nor the wait of a request that overtakes a backlog.
   if (network.logs?.some(({ groups }) => groups.some(({ isStatic }) => isStatic)) === true || network.stations.some(isRanked)) return 1;
+  // The same holds for the messages of one record, and the threads of one partition.
+  if (network.logs?.some((log) => log.lanes !== undefined || waitsForRecords(log))) return 1;
   const rates = sourceRates(network, experiment);
   const counts = [
     ...network.sources.map(({ load }, source) =>

@@ -1,0 +1,55 @@
+// The division of the messages of a queue among its consumers, and the order that it keeps.
+import type { Architecture, Component } from '../../../../model/index.js';
+import { consumersAt, LIMITS, readerShares, recordKeysOf, type Log, type Partitioning } from '../../../../queueing/network/index.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { replicaRange } from '../../../contracts/deployment/scaling.js';
+import { viewOf } from '../../../contracts/view.js';
+import type { Queue } from './engine.js';
+import { keyRecordsOf, keysOf } from './keys.js';
+import { groupSize, isShared, runsOnReplicas, slotsOf } from './members.js';
+
+/**
+ * The partitions of a queue. SQS and RabbitMQ deliver any message to any consumer. With skewed keys, they keep the messages of a key
+ * with one consumer, which corresponds to a partition for each consumer.
+ */
+export function partitioningOf(
+  view: Queue,
+  consumers: readonly View<'placed'>[],
+  architecture: Architecture,
+): Partitioning & Pick<Log, 'keys'> {
+  const stored = isShared(view)
+    ? Math.max(1, ...consumers.map((each) => mostConsumers(view, each)))
+    : Math.max(1, Math.round(view.partitions));
+  const keys = keysOf(view, stored, architecture);
+  if (isShared(view) && view.key !== 'skewed') return { partitions: stored, competing: true, keys };
+  const records = recordKeysOf({ keys });
+  const lanes = Math.max(1, ...consumers.map((each) => lanesOf(view, each)));
+  return {
+    partitions: stored * lanes,
+    ...(isShared(view) && { competing: false }),
+    ...(lanes > 1 && { lanes }),
+    ...(view.key === 'skewed' && { skew: view.key_skew }),
+    ...(records && { skew: stored * (readerShares(records, stored, 1, stored)[0] ?? 1) }),
+    keys,
+  };
+}
+
+/** Number of the messages of one partition that a component processes at once. The threads are those of one replica. */
+export function lanesOf(view: Queue, consumer: View<'placed'>): number {
+  if (view.partition_threads === undefined || isShared(view) || !runsOnReplicas(consumer)) return 1;
+  return Math.max(1, Math.floor(Math.min(view.partition_threads, slotsOf(consumer), LIMITS.partitions / view.partitions)));
+}
+
+/**
+ * True when a component gets the messages of one record in their order, and one at a time. A redelivery can still repeat a message after
+ * a later one: after a crash, a rebalance or a missed deadline.
+ */
+export function keepsRecordOrder(view: Queue, consumer: Component, architecture: Architecture): boolean {
+  if (!isShared(view) && (view.partition_threads ?? 1) > 1) return false;
+  if (keyRecordsOf(view, architecture)) return true;
+  return (isShared(view) ? mostConsumers(view, viewOf<'placed'>(consumer)) : view.partitions) <= 1;
+}
+
+function mostConsumers(view: Queue, consumer: View<'placed'>): number {
+  return consumersAt(groupSize(view, consumer), replicaRange(consumer).most);
+}

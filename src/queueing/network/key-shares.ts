@@ -1,0 +1,47 @@
+// The division of keyed messages among partitions and their consumers. The keys fall on the partitions as in the simulator.
+import { memoise } from '../../base/index.js';
+import { hash32 } from './hash32.js';
+import type { HashedKeys, Log } from './log.js';
+import { keyGroups } from './popularity.js';
+
+/** Number of the most popular keys that are placed one by one. The others spread evenly. */
+const PLACED = 10_000;
+
+/** The keys of a log when they are records, or null. */
+export function recordKeysOf({ keys }: Partial<Pick<Log, 'keys'>>): HashedKeys | null {
+  return keys?.type === 'hashed' && keys.of === 'records' ? keys : null;
+}
+
+/** Share of the messages that have the most popular key. */
+export function hottestKey({ count, popularity }: Pick<HashedKeys, 'count' | 'popularity'>): number {
+  return keyGroups(popularity, count)[0]?.probability ?? 1;
+}
+
+/** Load that the hottest record may give a consumer without a visible wait, when all consumers are busy. */
+const NEGLIGIBLE = 0.01;
+
+/** True when messages of competing consumers often wait for earlier ones of their record. */
+export function waitsForRecords(log: Log): boolean {
+  const keys = log.competing ? recordKeysOf(log) : null;
+  return keys !== null && hottestKey(keys) * (log.partitions - 1) > NEGLIGIBLE;
+}
+
+/** The share of the messages of each reader, the largest first. Partitions go to the readers in turn. */
+export const readerShares = memoise((...inputs: Parameters<typeof sharesOf>) => JSON.stringify(inputs), sharesOf, 64);
+
+function sharesOf(keys: HashedKeys, partitions: number, lanes: number, readers: number): readonly number[] {
+  const stored = new Float64Array(Math.ceil(partitions / lanes));
+  let rest = 1;
+  for (const { first, count, probability } of keyGroups(keys.popularity, keys.count)) {
+    for (let key = first; key < Math.min(PLACED, first + count); key++) {
+      const partition = hash32(key) % stored.length;
+      stored[partition] = (stored[partition] ?? 0) + probability;
+      rest -= probability;
+    }
+  }
+  const even = keys.count > PLACED ? rest / partitions : 0;
+  const shares = new Float64Array(readers);
+  for (let lane = 0; lane < partitions; lane++)
+    shares[lane % readers] = (shares[lane % readers] ?? 0) + (stored[Math.floor(lane / lanes)] ?? 0) / lanes + even;
+  return [...shares.sort().reverse()];
+}

@@ -1,0 +1,59 @@
+import { hash32 } from '../../../network/hash32.js';
+import type { Image } from '../image.js';
+import { KeySampler } from '../key-sampler.js';
+import { newInts, truncated } from '../native.js';
+import type { Ints } from '../native.js';
+import type { Streams } from '../random.js';
+
+/** The relation of the keys of a log to the records of its publishers. */
+export const UNRELATED = 0;
+export const RECORDS = 1;
+export const RECORD_GROUPS = 2;
+
+/** The fractional part of the golden ratio. Its multiples spread evenly over 0 to 1. */
+const GOLDEN: number = 0.6180339887498949;
+
+/** Selects the key and the partition of each message. */
+export class Partitioner {
+  readonly lanes: i32;
+  readonly followsRecords: boolean;
+  /** The key of the last choice. */
+  key: i32 = 0;
+  private readonly stream: i32;
+  private readonly relation: i32;
+  private readonly keys: KeySampler | null;
+  private turn: i32 = 0;
+  /** By stored partition: its last lane. */
+  private readonly lastLanes: Ints;
+
+  constructor(
+    image: Image,
+    private readonly count: i32,
+    private readonly streams: Streams,
+  ) {
+    const lanes = image.int();
+    this.lanes = lanes;
+    this.lastLanes = newInts(truncated(count / lanes));
+    this.stream = image.int();
+    this.relation = image.int();
+    this.followsRecords = this.relation !== UNRELATED;
+    const keys = image.int();
+    const exponent = image.real();
+    this.keys = keys > 0 ? new KeySampler(exponent, keys) : null;
+  }
+
+  /** Returns the partition of a message. `record` is −1 when the run does not follow it. */
+  choose(record: i32): i32 {
+    const keys = this.keys;
+    if (keys === null) {
+      this.turn = this.turn + 1 < this.count ? this.turn + 1 : 0;
+      return this.turn;
+    }
+    if (record < 0 || !this.followsRecords) this.key = keys.draw(this.streams.at(this.stream));
+    else this.key = this.relation === RECORDS ? record : keys.quantile(GOLDEN * record - Math.floor(GOLDEN * record));
+    const stored = hash32(this.key) % this.lastLanes.length;
+    if (this.lanes === 1) return stored;
+    this.lastLanes[stored] = (this.lastLanes[stored]! + 1) % this.lanes;
+    return stored * this.lanes + this.lastLanes[stored]!;
+  }
+}
