@@ -4,6 +4,7 @@ import type { Calibrated, CalibrationSettings } from '../features/calibrate/inde
 import type { Measurements } from '../features/calibrate/measurements.js';
 import type { Scope } from '../features/calibrate/read/index.js';
 import { dayOf } from '../features/calibrate/sources.js';
+import { isShrinkFactor, SHRINK_RANGE } from '../features/export/choices.js';
 import { invalidDesign, storedWithEditable } from './editable.js';
 import { open } from './open.js';
 import { InvalidOption, Refusal } from './refusal.js';
@@ -31,9 +32,10 @@ export async function calibrate(
   { measurements, ...settings }: CalibrateOptions,
   runtime: Runtime = {},
 ): Promise<Calibrated> {
-  const { tolerance, noise, fits, isLoadTest, ignore, keep, today } = settings;
+  const { tolerance, noise, fits, isLoadTest, shrink, ignore, keep, today } = settings;
+  if (shrink !== undefined && !isShrinkFactor(shrink)) throw new Refusal(`\`shrink\` is ${SHRINK_RANGE}`);
   const measured = await measurements({ ...(await scopeOf(source, disk, keep)), ignore });
-  const inputs = { measured, tolerance, noise, fits, isLoadTest, ignore, keep, day: today && dayOf(today), budget: runtime.budget };
+  const inputs = { measured, tolerance, noise, fits, isLoadTest, shrink, ignore, keep, day: today && dayOf(today), budget: runtime.budget };
   return storedWithEditable('calibrate', source, disk, inputs, async (design) => {
     const { calibrate: compareAndFit } = await import('../features/calibrate/index.js');
     const { budget } = new Scheduler(runtime, design.architecture, Infinity);

@@ -25,6 +25,7 @@ import { withMeasuredShares } from './match/designed-load.js';
 import { matchSource, type MatchedSource } from './match/index.js';
 import { anchorOf, levelsOf, type MeasuredLevel } from './match/loads.js';
 import type { Measurements } from './measurements.js';
+import { shrinkOf, shrunkText, SIZES } from './shrunk-run.js';
 import { originText, summaryOf } from './sources.js';
 import { Budget } from '../../base/budget.js';
 
@@ -33,6 +34,8 @@ export interface CalibrationSettings extends Partial<DriftSettings> {
   readonly fits?: boolean;
   /** True when all sources are from a load test, also the logs of servers. */
   readonly isLoadTest?: boolean | undefined;
+  /** The factor by which the measured system was shrunk. The results of an exported k6 test state it themselves. */
+  readonly shrink?: number | undefined;
   /** Routes, measured names and objectives to leave out. */
   readonly ignore?: readonly string[] | undefined;
   /** Components, flows and properties that stay as written: `api`, `api.time` or `*.rate`. */
@@ -61,6 +64,20 @@ export async function calibrate(
   settings: CalibrationSettings = {},
   onStep: OnStep = () => Promise.resolve(),
   budget = new Budget(Infinity),
+): Promise<Calibrated | { readonly error: string }> {
+  const shrink = shrinkOf(measurements, settings.shrink);
+  if (typeof shrink === 'object') return shrink;
+  if (shrink === undefined) return compareAndFit(design, measurements, settings, onStep, budget);
+  const keep = [...(settings.keep ?? []), ...SIZES];
+  return compareAndFit(shrunkText(design, shrink), measurements, { ...settings, shrink, keep, isLoadTest: true }, onStep, budget);
+}
+
+async function compareAndFit(
+  design: DesignText,
+  measurements: readonly Measurements[],
+  settings: CalibrationSettings,
+  onStep: OnStep,
+  budget: Budget,
 ): Promise<Calibrated | { readonly error: string }> {
   const { architecture } = design;
   const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
@@ -175,6 +192,9 @@ export async function calibrate(
     edits: edited.edits.filter(({ property }) => property !== 'fitted'),
     notes: [
       ...new Set([
+        ...(settings.shrink === undefined
+          ? []
+          : [`The measurements are compared with the design shrunk by ${settings.shrink}. Its load and its sizes stay as written.`]),
         ...sources.flatMap((each) => sourceNotes(each, design, fits)),
         ...designNotes(design, metrics, objectives, fits),
         ...options.flatMap(({ missing }) => missing),

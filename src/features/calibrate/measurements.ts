@@ -137,6 +137,8 @@ export interface Measurements {
   readonly load?: 'test' | 'production';
   /** True when the source has an unknown share of the requests. Only the ratios of its rates have a meaning. */
   readonly sampled?: true;
+  /** The factor by which an export has shrunk the system and its load. */
+  readonly shrink?: number;
   readonly series: readonly Series[];
   readonly attempts?: readonly TracedCall[];
   readonly notes: readonly SourceNote[];

@@ -150,7 +150,7 @@ function filesFor(
     case 'monitoring':
       return { ...monitoringFiles(withoutStandbys(architecture)), protects: protectsTools };
     case 'k6':
-      return k6Files(withoutStandbys(architecture));
+      return k6Files(withoutStandbys(architecture), decisions.shrink);
     case 'terraform':
     case 'cdk':
       return awsExport(architecture, target, previous, decisions, system);

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { common, exits, collect, themeOption, type CommonOptions } from './options.js';
+import { common, exits, collect, shrinkOption, themeOption, type CommonOptions } from './options.js';
 import type { Work } from './output/terminal.js';
 import { variantOptions } from './variant-options.js';
 import type { CalibrateOptions } from './verbs/calibrate.js';
@@ -25,6 +25,7 @@ export function addCalibrate(program: Command, runVerb: (options: CommonOptions,
     .option('--tolerance <percent>', 'difference beyond the noise that is no drift (default: 5%)', percentage)
     .option('--noise <percent>', 'noise of the values whose source does not show it', percentage)
     .option('--load-test', 'the logs are from a load test: take no rates, shares or replicas from them')
+    .addOption(shrinkOption('the measured system was exported with this factor; results of the exported k6 test state it themselves'))
     .option('--ignore <name>', "leave out a route, component, label or expectation: '/static/*', env=dev, 'p99(pay)'; repeatable", collect)
     .option('--keep <value>', "leave a value as written: api, api.time or '*.rate'; repeatable", collect)
     .option('--details', 'print all matches and comparisons')

@@ -105,6 +105,7 @@ export const INPUTS = {
     ...source,
     from: about(v.pipe(texts, v.minLength(1), v.maxLength(1000)), 'Paths of files with measurements in the workspace.'),
     load_test: v.optional(about(v.boolean(), 'True when the logs are from a load test. Their rates and shares are then not taken.')),
+    shrink: v.optional(about(v.number(), 'The `shrink` of the measured export.')),
     ignore: v.optional(about(texts, 'Routes, components, labels and expectations to leave out: `/static/*`, `env=dev`, `p99(pay)`.')),
     keep: v.optional(about(texts, 'Values that stay as written: `api`, `api.time` or `*.rate`.')),
     ...size,

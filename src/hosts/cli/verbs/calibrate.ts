@@ -28,6 +28,7 @@ export interface CalibrateOptions {
   readonly tolerance?: number;
   readonly noise?: number;
   readonly loadTest?: boolean;
+  readonly shrink?: number;
   readonly ignore?: readonly string[];
   readonly keep?: readonly string[];
   readonly details?: boolean;

@@ -20,7 +20,7 @@ export async function calibrate(
 ): Promise<Output<'calibrate'>> {
   const draft = await workspace.open(input);
   const { architecture } = await solveDraft(draft, workspace);
-  const { keep, ignore, load_test: isLoadTest } = input;
+  const { keep, ignore, shrink, load_test: isLoadTest } = input;
   const measurements = async (scope: Scope): Promise<Measurements[]> => {
     const paths = await Promise.all(input.from.map((name) => sourcePath(name, workspace)));
     const read = await readMeasurementFiles(paths, { scope, onProgress: (share) => onProgress?.(Math.floor(50 * share) / 100) });
@@ -28,7 +28,7 @@ export async function calibrate(
     return read;
   };
   const before = draft.texts.get(draft.uri) ?? '';
-  const options = { measurements, keep, ignore, isLoadTest, today: new Date() };
+  const options = { measurements, keep, ignore, shrink, isLoadTest, today: new Date() };
   const { calibration, text } = await calibrateDesign({ uri: draft.uri, text: before, variant: draft.variant }, workspace.disk, options);
   const obstacles = calibration.edits.flatMap((edit) =>
     edit.obstacle === null || edit.after === '' ? [] : `Set ${edit.subject}.${edit.property} to ${edit.after} yourself: ${edit.obstacle}.`,

@@ -1,4 +1,5 @@
 // The outputs `--out json` and `--out csv` of k6, which have a point for each metric of each request.
+import { isShrinkFactor } from '../../../export/choices.js';
 import { at, text } from '../../../import/data.js';
 import { counted } from '../../../../base/index.js';
 import { numberOf, rowSink, separatorOf } from '../csv.js';
@@ -21,6 +22,7 @@ class Points implements Reader {
   private warmUp = 0;
   private skipped = 0;
   private hasSteps = false;
+  private shrink: number | undefined;
 
   constructor(private readonly tally: Tally) {
     this.timeline = new Timeline({ tally, resolution: 0 });
@@ -55,6 +57,7 @@ class Points implements Reader {
     const warmUp = { code: 'warm-up', message: `${counted(this.warmUp, 'request')} with the tag \`step=warmup\` are left out.` };
     return {
       series,
+      ...(this.shrink !== undefined && { shrink: this.shrink }),
       notes: [
         ...(this.warmUp > 0 ? [warmUp] : []),
         ...notes,
@@ -93,6 +96,7 @@ class Points implements Reader {
     else if (expected !== 'true' && isDenial(status)) this.tally.exclude('refused');
     else {
       const outcome = { latency: value / 1000, failed: expected === '' ? isFailure(status) || status >= 400 : expected === 'false' };
+      if (step !== '' && !this.hasSteps && isShrinkFactor(Number(tag('shrink')))) this.shrink = Number(tag('shrink'));
       this.hasSteps ||= step !== '';
       this.timeline.arrive(instant, outcome.latency, this.users, step);
       this.timeline.record(this.timeline.total, outcome);

@@ -1,4 +1,5 @@
 // The summaries of k6: its text, `--summary-export`, and the data of `handleSummary`.
+import { isShrinkFactor } from '../../../export/choices.js';
 import { at, entries, number } from '../../../import/data.js';
 import type { Series } from '../../measurements.js';
 import { parseJson, ReadError, wholeFile, type Content, type Format } from '../format.js';
@@ -71,7 +72,9 @@ function readSummary(text: string): Content {
     code: 'unsteady',
     message: 'The load changed during the run, and the summary mixes its levels. Run k6 with `--out json=FILE`.',
   };
+  const shrink = Number(/\{ ?shrink:([\d.]+) ?\}/.exec(text)?.[1]);
   return {
+    ...(isShrinkFactor(shrink) && { shrink }),
     series: [{ subject: { type: 'total' }, periods: [{ ...summaryPeriod(total), ...common }] }, ...routes],
     notes: [
       hasSteps ? advice : WHOLE_RUN,

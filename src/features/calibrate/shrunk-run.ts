@@ -1,0 +1,32 @@
+// Measurements of a system that an export has shrunk.
+import { shrunk } from '../../analysis/capacity/shrunk.js';
+import type { DesignText } from '../edits/design-text.js';
+import type { Measurements } from './measurements.js';
+import { summaryOf } from './sources.js';
+
+/** The values that a calibration can write, and that differ between a design and its shrunk form. */
+export const SIZES = ['replicas', 'concurrency', 'workers', 'threads', 'keys', 'objects', 'popularity'].map((name) => `*.${name}`);
+
+/** The factor of all sources; undefined at full size. A source without one has the stated factor, or that of the load test that it was taken in. */
+export function shrinkOf(sources: readonly Measurements[], stated: number | undefined): number | undefined | { readonly error: string } {
+  const tagged = sources.filter(({ shrink }) => shrink !== undefined);
+  const factor = stated ?? tagged[0]?.shrink;
+  const factorOf = (source: Measurements): number | undefined =>
+    source.shrink ?? stated ?? (source.load !== 'test' && summaryOf(source, tagged, false).load === 'test' ? factor : 1);
+  const other = factor === undefined ? undefined : sources.find((each) => factorOf(each) !== factor);
+  if (!other) return factor;
+  const size = other.shrink === undefined ? 'at full size' : `shrunk by ${other.shrink}`;
+  return { error: `${other.source} is from a system ${size}, not from one shrunk by ${factor ?? 1}. Calibrate with one size at a time` };
+}
+
+/** Every text is read as its shrunk design. Edits still go into the text at full size. */
+export function shrunkText(design: DesignText, factor: number): DesignText {
+  return {
+    ...design,
+    architecture: shrunk(design.architecture, factor),
+    load: async (changes, set) => {
+      const loaded = await design.load(changes, set);
+      return loaded.architecture ? { ...loaded, architecture: shrunk(loaded.architecture, factor) } : loaded;
+    },
+  };
+}
