@@ -112,7 +112,11 @@ describe('expectations', () => {
   ])('that the settings %j leave out get a warning', (env, count) => {
     const { setup, warnings } = shop.load(env);
     setup();
-    expect(warnings).toEqual([expect.stringContaining(`${count} expectations are not checked`)]);
+    expect(warnings).toEqual([
+      expect.stringContaining('utilisation(api)'),
+      expect.stringContaining('cost()'),
+      expect.stringContaining(`${count} expectations are not checked`),
+    ]);
   });
 
   test.each([

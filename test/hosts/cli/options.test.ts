@@ -44,6 +44,7 @@ test.each([
   ['--budget', 'report diff ci'],
   ['--seed', 'solve simulate report explain optimize sweep diff ci diagram'],
   ['--scenario', 'solve simulate explain sweep'],
+  ['--shrink', 'calibrate export'],
   ['--all', 'solve simulate'],
   ['--duration', 'simulate explain sweep'],
   ['--warmup', 'simulate explain sweep'],

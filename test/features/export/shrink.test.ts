@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest';
+import { shrunk } from '../../../src/analysis/capacity/shrunk.js';
+import { solveArchitecture } from '../../../src/analysis/solve.js';
+import { startExport } from '../../../src/api/export.js';
+import type { Measurements } from '../../../src/features/calibrate/measurements.js';
+import { readMeasurements } from '../../../src/features/calibrate/read/index.js';
+import { exportArchitecture, reconcile } from '../../../src/features/export/index.js';
+import { calibrated, production, route } from '../calibrate/support.js';
+import { design } from './design.js';
+import { loadScript } from './k6-runtime.js';
+
+const shop = (api: string): string => `users buyers { rate: 200/s }
+app_server api { time: 40ms  ${api} }
+flow look { route: "GET /orders"  buyers -> api }
+expect throughput(look) > 150/s
+expect utilisation(api) < 90%
+`;
+
+describe('a shrunk design', () => {
+  // 200/s × 40 ms keep 8 of 20 cores busy.
+  test.each([
+    ['replicas: 20', 2],
+    ['replicas: 5  concurrency: 4', 1],
+    ['replicas: 2  workers: 10', 1],
+    ['replicas: 5  instance: "m7g.xlarge"', 1],
+    ['scaling: { min: 20, max: 90, target: 10% }', 2],
+  ])('keeps the utilisation of `%s`', async (api, replicas) => {
+    const small = shrunk(await design(shop(api)), 10);
+    expect(small.components[1].properties.replicas).toBe(replicas);
+    expect(solveArchitecture(small).components.api.metrics.utilisation.value).toBeCloseTo(0.4, 3);
+  });
+
+  test('keeps a hit ratio, and the share that a rate limit rejects', async () => {
+    const full = await design(`users u { rate: 2k/s }
+      load_balancer entry { rate_limit: 1k/s  burst: 500 }
+      app_server api { replicas: 20 }
+      cache pages { keys: 10k  popularity: uniform  ttl: 10s }
+      flow f { u -> entry -> api -> pages: read }`);
+    const { flows, components } = solveArchitecture(shrunk(full, 10));
+    expect(flows.f.errors.value).toBeCloseTo(0.5, 2);
+    // Each key is read once in a TTL, after the read that missed.
+    expect(components.pages.metrics.hit_ratio.value).toBeCloseTo(0.5, 2);
+  });
+});
+
+test('k6 sends the smaller load, tags it, and names an expectation that it cannot check', async () => {
+  const { files } = exportArchitecture(await design(shop('replicas: 20')), 'k6', null, { shrink: 10 });
+  const { options, setup, warnings } = loadScript(files[0].text, { BASE_URL: 'http://127.0.0.1:1' });
+  setup();
+  expect(options).toMatchObject({ scenarios: { step_100: { rate: 20 } }, tags: { shrink: '10' } });
+  expect(options.thresholds['throughput{step:100,flow:look}']).toContain('count>15');
+  expect(warnings.join()).toContain('utilisation(api) < 90%');
+});
+
+test.each([
+  ['k6', { shrink: 10 }, { shrink: 1 }],
+  ['kubernetes', { standIns: true }, { standIns: false }],
+] as const)('a folder of %s remembers %j until it is reset', async (target, choices, reset) => {
+  const architecture = await design(shop(''));
+  const first = exportArchitecture(architecture, target, null, choices);
+  const manifest = reconcile(first.files, null, new Map(), first).manifest.text;
+  expect(exportArchitecture(architecture, target, manifest).choices).toEqual(choices);
+  expect(exportArchitecture(architecture, target, manifest, reset).choices).toBeUndefined();
+  await expect(startExport({ architecture }, { target: 'monitoring', previous: null, decisions: choices })).rejects.toThrow('compose');
+});
+
+describe('calibrate', () => {
+  // M/M/1 with 30 ms, where the design has 40 ms.
+  const periods = [10, 15, 20].flatMap(
+    (rate) => route('', rate, { latency: { mean: { value: 0.03 / (1 - 0.03 * rate), noise: 0.001 } } }).periods,
+  );
+  const run: Measurements = { ...production({ subject: { type: 'route', name: 'look' }, periods }), load: 'test', shrink: 10 };
+
+  test('fits the time of a shrunk run, and keeps the sizes', async () => {
+    const { calibration, text } = await calibrated(shop('concurrency: 10'), run);
+    expect(calibration.fit?.values.find(({ name }) => name === 'time')?.value).toBeCloseTo(0.03, 3);
+    expect(text).toMatch(/rate: 200\/s[^]*concurrency: 10\b/);
+  });
+
+  test('refuses runs of two sizes', async () => {
+    await expect(calibrated(shop(''), [run, { ...production(...run.series), load: 'test' }])).rejects.toThrow('at full size');
+  });
+
+  test('reads the factor from the tags of k6', async () => {
+    const rows = Array.from({ length: 200 }, (_, index) => `http_req_duration,${1_772_000_000 + index},5,flow=look&shrink=2.5&step=100\n`);
+    const chunks = [new TextEncoder().encode(`metric_name,timestamp,metric_value,extra_tags\n${rows.join('')}`)];
+    expect(await readMeasurements([{ name: 'results.csv', chunks }])).toMatchObject([{ shrink: 2.5 }]);
+  });
+});
