@@ -90,6 +90,18 @@ module.exports = {
       to: { path: '^src/catalogue/(providers/[^/]+|aws-[^/]+)/' },
     },
     {
+      name: 'neutral-export-imports-aws',
+      severity: 'error',
+      comment: 'Code that all targets need belongs in src/catalogue/plan, or in src/catalogue/plan-parts below the kinds.',
+      from: {
+        path: [
+          '^src/(catalogue/plan|features/export/(compose|kubernetes|telemetry|monitoring))/',
+          '^src/features/export/(application/(aliases|containers|contract)|edits/(decisions|losses)|host-names|manifest|proxy-targets|readme-parts|software)\\.ts$',
+        ],
+      },
+      to: { path: ['^src/.*/aws[-./]', '^src/features/export/((terraform|cdk|connections)/|(cost|readme|edits/assessment)\\.ts$)'] },
+    },
+    {
       name: 'language-imports-only-the-model',
       severity: 'error',
       comment: 'The host passes kinds, checks and results to the language.',

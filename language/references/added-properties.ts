@@ -40,6 +40,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'port',
     'env',
     'secrets',
+    'writable',
   ],
   web_server: [
     'spot',
@@ -57,6 +58,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'port',
     'env',
     'secrets',
+    'writable',
   ],
   function: ['line_size', 'workload', 'wait', 'image', 'command', 'env', 'secrets'],
   cache: ['connections', 'entry_overhead', 'key_size', 'max_record_size'],

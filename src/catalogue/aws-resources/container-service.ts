@@ -3,15 +3,17 @@ import type { Dependency, ScalingPlan, ServicePlan } from './plan.js';
 import { isKind, type Component } from '../../model/index.js';
 import { scalingTargets } from '../contracts/scaling-targets.js';
 import { viewOf } from '../contracts/view.js';
-import { DEFAULT_TASK, machineOf, taskSizeFor, taskSizeOnMachine, taskSizeOfType, type TaskSize } from './offerings.js';
+import { taskSizeOnMachine } from './offerings.js';
 import { programOf, type Program } from '../contracts/program.js';
 import { connectNote, planConnect } from './service-connect.js';
-import { isScheduled, scheduledTask } from './scheduled-task.js';
+import { scheduledTask } from './scheduled-task.js';
 import { isAccelerated } from '../providers/aws/instance-types.js';
 import { isWritten, type PlannedResource, type PlanContext } from './cloud-kind.js';
 import { machineSizeOf } from '../contracts/deployment/machine.js';
 import { replicaRange, scalingRangeOf } from '../contracts/deployment/scaling.js';
 import { isInMemory } from '../contracts/deployment/in-memory.js';
+import { DEFAULT_TASK, machineOf, taskSizeOfType, requestedTaskSize, type TaskSize } from '../plan-parts/container-sizes.js';
+import { isScheduled, processOf } from '../plan-parts/process.js';
 import { planSpot } from './spot-capacity.js';
 
 type ServiceView = View<'web_server'> | View<'app_server'>;
@@ -78,22 +80,6 @@ export function planService(view: ServiceView, context: PlanContext): PlannedRes
   return { as: 'service', plan: isScheduled(component, context) ? scheduledTask(plan, component, context) : plan };
 }
 
-function processOf(component: Component, context: PlanContext): Pick<ServicePlan, 'process'> {
-  if (!isKind(component, 'app_server')) return {};
-  const { id, startup, startup_calls, liveness, rollout } = viewOf<'app_server'>(component);
-  const hasService = !isScheduled(component, context);
-  for (const [property, callees = []] of Object.entries({ startup_calls, liveness: hasService ? liveness?.calls : [] }))
-    for (const to of callees.filter((callee) => callee !== id && !context.callsFrom(id).some((edge) => edge.to === callee)))
-      context.note(
-        component,
-        `Its \`${property}\` cannot reach \`${to}\`, so its tasks keep restarting. Add the connection \`${id} -> ${to}\`, which gets an address and permissions.`,
-        'broken',
-      );
-  if (!hasService && (liveness ?? rollout)) context.note(component, 'A scheduled task has neither `liveness` nor `rollout`.');
-  const process = { ...(startup !== undefined && { startup }), ...(liveness && { liveness }), ...(rollout && { rollout }) };
-  return hasService && Object.keys(process).length > 0 ? { process } : {};
-}
-
 export function plannedProgram(component: Component, context: PlanContext): Program {
   return programOf(component, (message) => {
     context.note(component, message, 'action');
@@ -112,14 +98,6 @@ export function describeService(built: PlannedResource): string | null {
 
 export function isService(component: { readonly lineage: readonly string[] }): boolean {
   return component.lineage.includes('web_server') || component.lineage.includes('app_server');
-}
-
-/** The task size from the design: from `instance`, or from the vCPUs and the `memory` of a server. */
-export function requestedTaskSize(component: Component): TaskSize | null {
-  const { instance } = viewOf<'placed'>(component);
-  if (instance !== undefined) return taskSizeOfType(instance);
-  const { cores, memory } = machineSizeOf(component);
-  return taskSizeFor(cores ?? 1, memory ?? DEFAULT_TASK.memory * 2 ** 20);
 }
 
 function sizeOf(view: ServiceView, context: PlanContext): TaskSize {

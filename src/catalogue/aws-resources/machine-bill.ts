@@ -4,15 +4,14 @@ import type { View } from '../contracts/behaviour.js';
 import { derive, known } from '../contracts/metrics/estimate.js';
 import { BillBuilder, metricOrZero, type Usage } from './bill-builder.js';
 import type { Bill } from '../contracts/bill.js';
-import { requestedTaskSize } from './container-service.js';
 import { baselineOfInstance, coresOfInstance } from '../providers/aws/instance-types.js';
-import { DEFAULT_TASK } from './offerings.js';
 import { HOURS_PER_MONTH } from './prices.js';
 import { deploymentOf } from '../contracts/deployment/index.js';
 import { concurrencyOf, machineSizeOf } from '../contracts/deployment/machine.js';
 import { replicaRange } from '../contracts/deployment/scaling.js';
 import { storageOf } from '../contracts/deployment/in-memory.js';
 import { spotShareOf } from '../contracts/deployment/spot.js';
+import { DEFAULT_TASK, requestedTaskSize } from '../plan-parts/container-sizes.js';
 import { byMarket } from './price-rules.js';
 
 /** Instances of the type that the design names. Without one, tasks on Fargate with its processors and memory. */

@@ -5,6 +5,7 @@
 import type { RequestMatch } from '../plan-parts/request-match.js';
 import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
 import type { Program } from '../contracts/program.js';
+import type { TableKey } from '../plan-parts/table-keys.js';
 
 export type ManagedPlan =
   | TablePlan
@@ -53,14 +54,6 @@ export interface TablePlan extends Managed {
   /** Keys of the regions with a replica. */
   readonly replicatesTo: readonly string[];
 }
-
-export interface TableKey {
-  readonly name: string;
-  readonly type: 'S' | 'N' | 'B';
-}
-
-/** The partition key of a table whose design names none. */
-export const DEFAULT_KEY: TableKey = { name: 'id', type: 'S' };
 
 /** An S3 bucket. */
 export interface BucketPlan extends Managed {

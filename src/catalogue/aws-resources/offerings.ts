@@ -1,5 +1,4 @@
-import { FAMILY_MEMORY, coresOfInstance, memoryOfInstance } from '../providers/aws/instance-types.js';
-import type { MachinePlan } from './plan.js';
+import type { MachinePlan, TaskSize } from '../plan-parts/container-sizes.js';
 
 /** Instance types, sizes and versions of AWS services, as far as the plan needs them. Each table names its public source. */
 
@@ -39,61 +38,9 @@ export function isBrokerType(type: string): boolean {
   return /^(?:t3\.small|m5\.(?:large|(?:[248]|12|16|24)?xlarge)|m7g\.(?:large|(?:[248]|12|16)?xlarge))$/.test(type);
 }
 
-/**
- * The task sizes of Fargate: CPU units, then minimum, maximum and step of the memory in MiB
- * (docs.aws.amazon.com/AmazonECS/latest/developerguide/fargate-tasks-services.html).
- */
-const FARGATE: readonly (readonly [cpu: number, min: number, max: number, step: number])[] = [
-  [256, 512, 2048, 1024],
-  [512, 1024, 4096, 1024],
-  [1024, 2048, 8192, 1024],
-  [2048, 4096, 16_384, 1024],
-  [4096, 8192, 30_720, 1024],
-  [8192, 16_384, 61_440, 4096],
-  [16_384, 32_768, 122_880, 8192],
-];
-
-const LARGEST = [16_384, 32_768, 122_880, 8192] as const;
-
-export interface TaskSize {
-  readonly cpu: number;
-  readonly memory: number;
-}
-
-/** The task size without an `instance`: 1 vCPU and 2 GiB, the smallest Fargate size with a whole vCPU. */
-export const DEFAULT_TASK: TaskSize = { cpu: 1024, memory: 2048 };
-
-/** The CPU and memory of an EC2 instance type such as `m7g.large`; null for other families than C, M and R. */
-export function machineOf(type: string): MachinePlan | null {
-  const match = /^([cmr])\d+([a-z]*)\.(medium|large|xlarge|(\d{1,2})xlarge)$/.exec(type);
-  if (!match) return null;
-  const [, family, processor = '', size, times] = match;
-  const cpus = size === 'medium' ? 1 : size === 'large' ? 2 : 4 * Number(times ?? 1);
-  // docs.aws.amazon.com/ec2/latest/instancetypes/instance-type-names.html
-  return { type, cpus, memory: cpus * (FAMILY_MEMORY.get(family ?? 'm') ?? 4) * 1024, arm: processor.startsWith('g') };
-}
-
-/** The Fargate size for an instance type: at least as large, if Fargate has it; null for an unknown type. */
-export function taskSizeOfType(type: string): TaskSize | null {
-  const machine = machineOf(type);
-  if (machine) return fargateSize(FARGATE.find(([units]) => units >= machine.cpus * 1024) ?? LARGEST, machine.memory);
-  const [cpus, memory] = [coresOfInstance(type), memoryOfInstance(type)];
-  return cpus === null || memory === null ? null : taskSizeFor(cpus, memory * 2 ** 30);
-}
-
 /** The task size on its own instance. One eighth of the memory, and at least 512 MiB, is left to the system and the ECS agent. Our estimate. */
 export function taskSizeOnMachine({ cpus, memory }: MachinePlan): TaskSize {
   return { cpu: cpus * 1024, memory: memory - Math.max(512, memory / 8) };
-}
-
-/** The smallest Fargate size with the given vCPUs and bytes of memory, or the largest size. */
-export function taskSizeFor(cpus: number, bytes: number): TaskSize {
-  const memory = bytes / 2 ** 20;
-  return fargateSize(FARGATE.find(([units, , max]) => units >= cpus * 1024 && max >= memory) ?? LARGEST, memory);
-}
-
-function fargateSize([cpu, min, max, step]: (typeof FARGATE)[number], memory: number): TaskSize {
-  return { cpu, memory: memory <= min ? min : Math.min(max, Math.ceil(memory / step) * step) };
 }
 
 /**

@@ -1,5 +1,4 @@
 // Types that the plans of all services share.
-import type { Properties } from '../contracts/generated/kinds.js';
 
 /** The component of a resource, with its place in the design. */
 export interface Origin {
@@ -70,6 +69,3 @@ export interface FirewallPlan {
   /** True to allow bodies of any size, for uploads. */
   readonly uploads: boolean;
 }
-
-/** The start, the probe and the rollout of a server, as the design states them. */
-export type Process = Pick<Properties['app_server'], 'startup' | 'liveness' | 'rollout'>;

@@ -1,12 +1,14 @@
 import type { ManagedPlan, UsePlan } from './managed-services.js';
 import type { PreviousExport } from '../plan-parts/previous-export.js';
-import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, Process } from './plan-parts.js';
+import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
 import type { ConnectPlan } from './service-connect.js';
 import type { TelemetryPlan } from './telemetry.js';
 import type { Program } from '../contracts/program.js';
 import type { RequestMatch } from '../plan-parts/request-match.js';
 import type { DatabaseLayout } from '../plan-parts/exported-stores.js';
 import type { PlanNote } from '../plan-parts/note.js';
+import type { MachinePlan } from '../plan-parts/container-sizes.js';
+import type { Process } from '../plan-parts/process.js';
 
 export type { Dependency, FirewallPlan, RemoteResource as Followed, Origin, Parameter, Tag } from './plan-parts.js';
 
@@ -244,17 +246,6 @@ export interface AccessRule {
   readonly port: number;
   /** The reason, in characters that the description of a security group allows. */
   readonly reason: string;
-}
-
-/** An EC2 instance type for containers. */
-export interface MachinePlan {
-  /** `c7g.xlarge` */
-  readonly type: string;
-  readonly cpus: number;
-  /** MiB */
-  readonly memory: number;
-  /** True for Arm processors, which need their own images. */
-  readonly arm: boolean;
 }
 
 /** An ECS service. */

@@ -1,13 +1,6 @@
-import { isKind, type Component } from '../../model/index.js';
+import type { Component } from '../../model/index.js';
 import type { PlanContext, PlannedResource } from './cloud-kind.js';
 import type { ServicePlan } from './plan.js';
-
-/** True for a component that only schedules call, and that consumes no queue. */
-export function isScheduled({ id }: Component, context: PlanContext): boolean {
-  const callers = context.callsTo(id).map(({ from }) => context.find(from ?? undefined));
-  const consumes = context.callsFrom(id).some(({ operations }) => operations.includes('consume'));
-  return !consumes && callers.length > 0 && callers.every((caller) => caller !== null && isKind(caller, 'schedule'));
-}
 
 /** The plan of a server or worker whose tasks run only when a schedule starts them. */
 export function scheduledTask(plan: ServicePlan, component: Component, context: PlanContext): ServicePlan {

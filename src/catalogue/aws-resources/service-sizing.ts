@@ -4,7 +4,7 @@ import type { View } from '../contracts/behaviour.js';
 import { regionOf } from '../contracts/primitives/network-distance.js';
 import { countRange, instanceRange, type Count, type Size, type SizeRange } from '../contracts/sizing.js';
 import { viewOf } from '../contracts/view.js';
-import { DEFAULT_TASK, machineOf, taskSizeFor } from './offerings.js';
+import { DEFAULT_TASK, machineOf, taskSizeFor } from '../plan-parts/container-sizes.js';
 
 /** The processors and memory that a server states apart from its `concurrency`. */
 export interface ServiceNeeds {

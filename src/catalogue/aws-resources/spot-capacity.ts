@@ -1,8 +1,9 @@
 import type { Component } from '../../model/index.js';
 import { spotShareOf } from '../contracts/deployment/spot.js';
+import type { MachinePlan } from '../plan-parts/container-sizes.js';
+import { isScheduled } from '../plan-parts/process.js';
 import type { PlanContext } from './cloud-kind.js';
-import type { MachinePlan, ServicePlan } from './plan.js';
-import { isScheduled } from './scheduled-task.js';
+import type { ServicePlan } from './plan.js';
 
 export function planSpot(component: Component, machine: MachinePlan | null, context: PlanContext): Pick<ServicePlan, 'spot'> {
   const spot = Math.round(spotShareOf(component) * 100) / 100;

@@ -1,5 +1,5 @@
 // The settings of ECS for `startup`, `liveness` and `rollout`.
-import type { Process } from './plan-parts.js';
+import type { Process } from '../plan-parts/process.js';
 import { withConnected } from './connected.js';
 import type { RegionPlan, ServicePlan, TargetHealth } from './plan.js';
 

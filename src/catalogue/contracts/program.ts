@@ -11,6 +11,9 @@ export interface Program {
   readonly env: readonly (readonly [name: string, value: string])[];
   /** Names of the variables whose values are secrets. */
   readonly secrets: readonly string[];
+  /** Empty folders that it can write to, besides `/tmp`. */
+  readonly writable: readonly string[];
+  readonly hasWritableRoot: boolean;
 }
 
 const DEFAULT_PORT = 8080;
@@ -43,7 +46,26 @@ export function programOf(component: Component, note: (message: string) => void 
     port: component.lineage.includes('function') ? DEFAULT_PORT : port,
     env: values.filter(([name]) => !names.has(name)),
     secrets: [...names],
+    ...fileSystemOf(component, note),
   };
+}
+
+const FOLDER = /^(?:\/(?!\.\.?(?:\/|$))[\w.-]+)+$/;
+/** The container runtime and the volumes of the design have these. */
+const MOUNTED = /^\/(?:proc|sys|dev|mnt)(?:\/|$)/;
+
+function fileSystemOf(component: Component, note: (message: string) => void): Pick<Program, 'writable' | 'hasWritableRoot'> {
+  const written = component.lineage.includes('function') ? [] : (viewOf<'app_server'>(component).writable ?? []);
+  const folders = written.flatMap((text, index) => {
+    const path = text.replace(/\/$/, '');
+    if (text === '/' || path === '/tmp') return [];
+    if (FOLDER.test(path) && !MOUNTED.test(path)) return path;
+    note(
+      `Entry ${index + 1} of \`writable\` is not exported: it needs an absolute path such as \`/var/run\`, outside \`/proc\`, \`/sys\`, \`/dev\` and \`/mnt\`.`,
+    );
+    return [];
+  });
+  return { writable: [...new Set(folders)], hasWritableRoot: written.includes('/') };
 }
 
 /** An image with either its digest or its tag. Null without both. */

@@ -6,9 +6,9 @@ export interface PlanNote {
   readonly message: string;
   /**
    * Set if the user must know it before the export is written: a store keeps a setting of an earlier export, a deployment needs an action, or the
-   * export cannot carry a flow.
+   * export cannot carry a flow. A `step` is an action without which no flow passes the component.
    */
-  readonly warning?: 'kept' | 'action' | 'broken';
+  readonly warning?: 'kept' | 'action' | 'step' | 'broken';
   /** Ranks a warning. Without it, a warning ranks as an outage. */
   readonly harm?: Harm;
   /** Set for the settings that an upgrade changes. The README lists them. */

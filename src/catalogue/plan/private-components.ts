@@ -1,6 +1,5 @@
 import { groupBy } from '../../base/index.js';
 import { isKind, type Component } from '../../model/index.js';
-import { isWritten } from '../aws-resources/cloud-kind.js';
 
 /** Kinds through which users reach an entry point. */
 const FRONTS = ['dns', 'waf', 'cdn'];
@@ -25,7 +24,7 @@ export function privateComponents(
     ({ to }) => to,
   );
   const found = new Set(components.filter(({ properties }) => properties.public !== true).map(({ id }) => id));
-  const byDefault = components.filter((each) => !found.has(each.id) && !isWritten(each, 'public'));
+  const byDefault = components.filter((each) => !found.has(each.id) && !each.written.some(({ name }) => name === 'public'));
   // The loop also visits the IDs that it adds.
   for (const front of found) {
     if (!fronts.has(front)) continue;

@@ -11,7 +11,7 @@ import { sourceOrder } from './cdk/source-order.js';
 import { costSection } from './cost.js';
 import { documentationSection } from './documentation.js';
 import { withFittedPrograms } from './application/aws-programs.js';
-import { assess, type Decisions } from './edits/assessment.js';
+import { assess } from './edits/assessment.js';
 import type { DataLoss } from './edits/losses.js';
 import type { Tool } from './edits/stores.js';
 import { ExportRefused } from './export-lock.js';
@@ -24,6 +24,7 @@ import { callLimitNotes } from '../../catalogue/aws-plan/call-limits.js';
 import { vpcLinkNotes } from './cdk/gateways.js';
 import { zoneNotes } from './account-zones.js';
 import { lastExportIn, withChanges } from './edits/upgrade.js';
+import type { Decisions } from './edits/decisions.js';
 
 export interface AwsExport {
   readonly plan: Plan;

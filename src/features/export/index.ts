@@ -13,13 +13,13 @@ import { collisions, isSafePath } from './paths.js';
 import { awsExport, firstPlanOf, type AwsExport } from './aws.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
-import type { Decisions } from './edits/assessment.js';
 import { withChanges } from './edits/upgrade.js';
 import type { DataLoss } from './edits/losses.js';
 import { protectsTools } from './monitoring/protections.js';
 import { protectsOnAws } from './protections/aws.js';
 import type { Protects } from './protections/stated.js';
 import type { Consequence } from './differences/consequence.js';
+import type { Decisions } from './edits/decisions.js';
 
 export type { ExportFile, ExportFolder } from './files.js';
 export { isSafePath } from './paths.js';
@@ -27,7 +27,7 @@ export { exportInto, type Comparison } from './folder.js';
 export type { DesignFile } from './folder-owner.js';
 export { MANIFEST } from './manifest.js';
 export { isMergeable, pathsToRead, reconcile, type Conflict } from './reconcile.js';
-export type { Decisions } from './edits/assessment.js';
+export type { Decisions } from './edits/decisions.js';
 export { ExportRefused, type Holder } from './export-lock.js';
 export type { PreviousExport as Kept } from '../../catalogue/plan-parts/previous-export.js';
 

@@ -2,6 +2,7 @@ import type { Origin, Plan, RegionPlan } from '../../catalogue/aws-resources/pla
 import { markdownSentence, plain, table } from './markdown.js';
 import { promotable } from './security-group-members.js';
 import { programsOf } from './application/aws-endpoints.js';
+import { REGENERATE } from './readme-parts.js';
 
 interface ReadmeParts {
   /** "Terraform", "the AWS CDK" */
@@ -11,15 +12,6 @@ interface ReadmeParts {
   resourcesOf(origin: Origin): readonly string[];
   /** Sections on deployment, cost, failover and tests, as Markdown. */
   readonly sections: readonly string[];
-}
-
-/** How to change generated files. */
-export const REGENERATE =
-  'To change these files, edit the design and export it again. The export merges its changes with your edits of these files.';
-
-/** The section of a target that is not judged. Without a note it is left out, because differences can still exist. */
-export function knownDifferences(notes: readonly string[]): string[] {
-  return notes.length === 0 ? [] : ['## Known differences from the design', notes.map((note) => `- ${markdownSentence(note)}`).join('\n')];
 }
 
 /** The README of an export to AWS. */

@@ -2,7 +2,7 @@
 import type { PlanNote } from '../../plan-parts/note.js';
 import type { RegionPlan, ServicePlan } from '../../aws-resources/plan.js';
 import { batchOf, lifecycleOf, targetsOf, UNCHECKED_START } from '../../aws-resources/task-lifecycle.js';
-import type { Process } from '../../aws-resources/plan-parts.js';
+import type { Process } from '../../plan-parts/process.js';
 
 type Note = (message: string, warning?: PlanNote['warning']) => void;
 

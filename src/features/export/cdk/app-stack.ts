@@ -2,7 +2,7 @@ import { kebab } from '../../../catalogue/plan-parts/names.js';
 import { appOffers } from './offers.js';
 import { connectionModules, connectionStatements, given, hasConnections, joinStatements, secretKeys } from './connections.js';
 import { connectedAt } from '../../../catalogue/aws-resources/connected.js';
-import type { MachinePlan, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import type { RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
 import { scalingPolicies } from '../../../catalogue/aws-resources/scaling-policies.js';
 import type { ExportFile } from '../files.js';
 import { alarmStatements } from './alarms.js';
@@ -46,6 +46,7 @@ import { scalingStatements } from './scaling.js';
 import { signInStatements } from './sign-in.js';
 import { leaseStatements } from './leases.js';
 import { fargateWeights, usesFargateSpot } from '../../../catalogue/aws-resources/spot-capacity.js';
+import type { MachinePlan } from '../../../catalogue/plan-parts/container-sizes.js';
 
 /** True if a region has anything for the stack `app`: services, load balancers, functions or alarms. */
 export function hasApp(region: RegionPlan): boolean {

@@ -11,9 +11,9 @@ import type {
   ManagedPlan,
   QueuePlan,
   SchedulePlan,
-  TableKey,
 } from '../../../catalogue/aws-resources/managed-services.js';
 import type { Origin, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { TableKey } from '../../../catalogue/plan-parts/table-keys.js';
 import { cdnReadersOf } from '../security-group-members.js';
 import { mountPath } from '../file-system-mounts.js';
 import { call, fields, inline, create, method, object, path, sum, type Code, type Given } from './code.js';

@@ -6,12 +6,10 @@ import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { noContainerReason } from '../../../catalogue/kinds/registry.js';
 import { documentationSection } from '../documentation.js';
-import type { Decisions } from '../edits/assessment.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { table } from '../markdown.js';
 import { programEnvironment } from './program.js';
-import { knownDifferences, REGENERATE } from '../readme.js';
 import { isVolume, partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
@@ -27,6 +25,8 @@ import { addSpark } from './spark.js';
 import { addStorage } from './storage.js';
 import { addTelemetry } from './telemetry.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import type { Decisions } from '../edits/decisions.js';
+import { knownDifferences, REGENERATE } from '../readme-parts.js';
 
 /** The first published port on the host. */
 const FIRST_PORT = 8080;

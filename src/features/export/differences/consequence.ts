@@ -7,7 +7,7 @@ export interface Consequence {
   readonly harm: Harm;
   /** Whole sentences. */
   readonly message: string;
-  /** False for a cost that is small, or that an expectation allows. */
+  /** False for a manual step, and for a cost that is small, or that an expectation allows. */
   readonly isBlocking: boolean;
 }
 

@@ -12,6 +12,7 @@ import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
 import type { UnusedValues } from './unused-values.js';
+import { requiredSteps } from './manual-steps.js';
 
 /** The costly part of the differences. */
 export interface Judgement {
@@ -44,6 +45,7 @@ export function withDifferences(design: Architecture, { target, exported, plan, 
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
   const consequences = byHarm([
     ...refusalsOf(protections),
+    ...requiredSteps(design, exported.warnings),
     ...broken.map(({ component, message, harm = 'outage' }): Consequence => ({
       about: 'flow',
       harm,

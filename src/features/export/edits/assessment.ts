@@ -12,16 +12,8 @@ import { deployableStores, historyAfter, keysOf, withoutLastChange } from './his
 import { lossesBetween, type DataLoss } from './losses.js';
 import { manualSteps } from './manual-steps.js';
 import { withShardOrder } from './released-shard-order.js';
-import type { Choices } from '../choices.js';
 import { storesIn, withRemoved, type Tool } from './stores.js';
-
-/** Statements of the user about the deployment. */
-export interface Decisions extends Choices {
-  /** Components whose last exports were never deployed. Those exports then cause no kept setting, manual step or loss of data. */
-  readonly notDeployed?: readonly string[] | undefined;
-  /** These components may lose their data. */
-  readonly acceptLoss?: readonly string[] | undefined;
-}
+import type { Decisions } from './decisions.js';
 
 /** The plan of a design, compared with the earlier exports. */
 export interface Assessment {

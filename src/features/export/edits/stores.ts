@@ -1,8 +1,9 @@
 import { isSameStore, type ExportedStore, type StoreSettings, type StoreType } from '../../../catalogue/plan-parts/exported-stores.js';
-import { DEFAULT_KEY, type ManagedPlan, type TablePlan } from '../../../catalogue/aws-resources/managed-services.js';
+import type { ManagedPlan, TablePlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { CachePlan, DatabasePlan, Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
 import { TWO_DIGITS } from '../../../catalogue/plan-parts/shard-order.js';
 import { hash } from '../../../catalogue/plan-parts/names.js';
+import { DEFAULT_KEY } from '../../../catalogue/plan-parts/table-keys.js';
 
 export type Tool = 'terraform' | 'cdk';
 

@@ -7,7 +7,6 @@ import type { ExportFile } from '../files.js';
 import { digest, keptIn, MANIFEST, writtenFilesIn } from '../manifest.js';
 import { markdownSentence } from '../markdown.js';
 import { recoverBase } from '../merge.js';
-import type { Decisions } from './assessment.js';
 import { keysOf } from './history.js';
 import { unquoted } from './settings/brackets.js';
 import { changesBetween, isShared, type Change } from './settings/changes.js';
@@ -15,6 +14,7 @@ import { behaviourIn } from './settings/earlier-behaviour.js';
 import { withCurrentProps } from './settings/earlier-constructs.js';
 import { hasResources, PRESENT, resourcesOf, type Resource } from './settings/resources.js';
 import { isOnlyEdited, stampOf } from './written-values.js';
+import type { Decisions } from './decisions.js';
 
 /** The last export with its behaviour. A component that was never deployed has none to keep. */
 export function lastExportIn(manifest: string | null, { notDeployed = [] }: Decisions): PreviousExport {

@@ -4,7 +4,7 @@ import { documentationSection } from '../documentation.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { markdownSentence, plain, table } from '../markdown.js';
-import { knownDifferences, REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme-parts.js';
 import { usersOf, type Users } from './load.js';
 import { DEFAULTS, script } from './script.js';
 import { thresholdsOf, type Threshold } from './thresholds.js';

@@ -8,7 +8,6 @@ import { isDomain } from '../../../catalogue/kinds/edge/dns/domain-name.js';
 import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
 import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
-import type { Decisions } from '../edits/assessment.js';
 import { emitsMetrics, isApplication, isVolume, softwareOf } from '../software.js';
 import { selector, type KubernetesObject, type Named, type Variables } from './objects.js';
 import { entryTargets, type Entry } from './entry.js';
@@ -34,6 +33,7 @@ import { engineOfComponent } from '../../../catalogue/kinds/engine-registry.js';
 import { KeptSizes } from '../../../catalogue/plan/kept-sizes.js';
 import { afterLastExport, type KubernetesExport } from './second-apply.js';
 import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
+import type { Decisions } from '../edits/decisions.js';
 import { authenticationOf, authenticationSteps } from './authentication.js';
 import { encryptsVolumes } from './storage-class.js';
 

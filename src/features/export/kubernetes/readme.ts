@@ -2,7 +2,7 @@ import type { Architecture } from '../../../model/index.js';
 import { documentationSection } from '../documentation.js';
 import { table } from '../markdown.js';
 import { readmeTitle } from '../environment.js';
-import { knownDifferences, REGENERATE } from '../readme.js';
+import { knownDifferences, REGENERATE } from '../readme-parts.js';
 import { certificateOf } from './entry.js';
 import type { PodSize } from './objects.js';
 import { ACCESS } from './policies.js';

@@ -1,7 +1,7 @@
 import { isKind, type Component } from '../../../model/index.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { componentAt, viewOf } from '../../../catalogue/contracts/view.js';
-import { volumeGibibytes } from '../../../catalogue/kinds/storage/block_storage/aws.js';
+import { volumeGibibytes } from '../../../catalogue/plan-parts/volume-size.js';
 import { isVolume } from '../software.js';
 import { metadata, protectedFromPruning, variablesOf, type KubernetesObject, type Mounts, type Named } from './objects.js';
 import { volumeClaim } from './stores/store.js';

@@ -1,6 +1,4 @@
 import { isKind, type Component } from '../../../model/index.js';
-import { DEFAULT_TASK } from '../../../catalogue/aws-resources/offerings.js';
-import { requestedTaskSize } from '../../../catalogue/aws-resources/container-service.js';
 import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { METRICS_PORT, MIB, type Software } from '../software.js';
@@ -16,6 +14,7 @@ import { lifecycleOf, USUAL_LIFECYCLE } from './lifecycle.js';
 import { replicaRange, rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
+import { DEFAULT_TASK, requestedTaskSize } from '../../../catalogue/plan-parts/container-sizes.js';
 
 /** The parts of the design that a workload depends on. */
 export interface WorkloadContext extends Context {

@@ -1,4 +1,5 @@
-import type { MachinePlan, RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import type { RegionPlan, ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import type { MachinePlan } from '../../../catalogue/plan-parts/container-sizes.js';
 import { list, nested, ref, template, type Expression } from './hcl.js';
 import { subnetIds } from './network.js';
 import { assumedBy } from './policy.js';

@@ -24,6 +24,7 @@ export const SERVER_PROPERTIES = {
     'port',
     'env',
     'secrets',
+    'writable',
     'startup',
     'liveness',
     'rollout',

@@ -2,7 +2,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { SchedulePlan } from '../../../aws-resources/managed-services.js';
 import { cronFields, intervalOf } from '../../../contracts/cron.js';
-import { isScheduled } from '../../../aws-resources/scheduled-task.js';
+import { isScheduled } from '../../../plan-parts/process.js';
 
 export const scheduleOnAws = cloudKind<'schedule'>({
   kind: 'schedule',

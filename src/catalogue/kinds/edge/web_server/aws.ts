@@ -24,6 +24,7 @@ export const webServerOnAws = cloudKind<'web_server'>({
     'port',
     'env',
     'secrets',
+    'writable',
   ],
   external: {
     codel: 'is up to the application in the container',

@@ -3,6 +3,7 @@ import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '..
 import { AWS_DECIDES, APPLICATION_DECIDES, noteStorage } from '../../../aws-resources/storage-notes.js';
 import type { SnapshotHours, VolumePlan } from '../../../aws-resources/managed-services.js';
 import { neverLess, noteKept } from '../../../aws-resources/kept-settings.js';
+import { volumeGibibytes } from '../../../plan-parts/volume-size.js';
 
 export const blockStorageOnAws = cloudKind<'block_storage'>({
   kind: 'block_storage',
@@ -40,7 +41,6 @@ export const blockStorageOnAws = cloudKind<'block_storage'>({
 });
 
 const HOUR = 3600;
-const GIB = 2 ** 30;
 const MIB = 2 ** 20;
 /** Minimum and maximum of gp3, and the maximum IOPS of io2 (docs.aws.amazon.com/ebs/latest/userguide/ebs-volume-types.html). */
 const GP3 = { iops: [3000, 80_000], throughput: [125, 2000] } as const;
@@ -92,16 +92,6 @@ function planVolume(view: View<'block_storage'>, context: PlanContext): PlannedR
     snapshots: view.snapshots ? snapshotsOf(view.snapshots, view, context) : { hours: 24, keep: 14 },
   };
   return { as: 'managed', plan };
-}
-
-/** Size of the volume in GiB: `disk_size`, but at least the size of the dataset. Without `disk_size`, the size of the dataset. */
-export function volumeGibibytes(view: View<'storage'>, context: Pick<PlanContext, 'find' | 'note'>): number {
-  const datasetSize = context.find(view.holds)?.properties.size;
-  if (typeof datasetSize !== 'number') return Math.ceil(view.disk_size / GIB);
-  if (!isWritten(view.component, 'disk_size')) return Math.ceil(datasetSize / GIB);
-  const [disk, data] = [Math.ceil(view.disk_size / GIB), Math.ceil(datasetSize / GIB)];
-  if (data > disk) context.note(view.component, `The volume has ${data} GiB instead of ${disk} GiB, because its dataset has that size.`);
-  return Math.max(disk, data);
 }
 
 /** Interval and number of the snapshots. AWS supports 1 to 1,000 snapshots (docs.aws.amazon.com/ebs/latest/userguide/snapshot-lifecycle.html). */

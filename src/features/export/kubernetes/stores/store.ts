@@ -1,12 +1,11 @@
 import { declaredMachine, machineFor } from '../../../../catalogue/providers/infrastructure.js';
 import { providerOf, type Component } from '../../../../model/index.js';
-import { DEFAULT_TASK, taskSizeOfType, type TaskSize } from '../../../../catalogue/aws-resources/offerings.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
 import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machine.js';
-import { plainType } from '../../../../catalogue/providers/aws/instance-types.js';
 import { isDeepEqual } from '../../../../base/index.js';
+import { DEFAULT_TASK, taskSizeOfClass, type TaskSize } from '../../../../catalogue/plan-parts/container-sizes.js';
 import { classField } from '../storage-class.js';
 
 /** The parts of the design that the objects of a component depend on. */
@@ -66,7 +65,7 @@ export function storeSize(component: Component, context: Context): PodSize {
   const bytes = type === null ? null : memory;
   const wanted = ownMachineSize(component) ?? { cpu: cpus * 1024, memory: bytes === null ? cpus * DEFAULT_TASK.memory : bytes / 2 ** 20 };
   // Up to version 0.2, a pod had the nearest size of a Fargate task, and only `instance` changed it.
-  const earlier = ownMachineSize(component) ?? (origin === 'written' ? taskSizeOfType(plainType(type ?? '')) : null) ?? DEFAULT_TASK;
+  const earlier = ownMachineSize(component) ?? (origin === 'written' ? taskSizeOfClass(type ?? '') : null) ?? DEFAULT_TASK;
   return podSize(!isDeepEqual(earlier, wanted) && context.keepsSize() ? earlier : wanted);
 }
 

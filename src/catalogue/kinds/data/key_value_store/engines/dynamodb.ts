@@ -7,7 +7,7 @@ import type { Operation } from '../../../../contracts/capacity-units.js';
 import { derive, known } from '../../../../contracts/metrics/estimate.js';
 import { unitsOf } from '../capacity-units.js';
 import type { KeyValueEngine, PartitionLimits } from '../engine.js';
-import { DEFAULT_KEY, type TableKey, type TablePlan } from '../../../../aws-resources/managed-services.js';
+import { keysOf } from '../../../../plan-parts/table-keys.js';
 
 /** Quota of read units, and of write units, for a table in a new account (docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html). */
 const UNIT_QUOTA = 40_000;
@@ -86,31 +86,6 @@ function planTable(view: View<'key_value_store'>, context: PlanContext): Planned
       replicatesTo: [],
     },
   };
-}
-
-const KEY_TYPES = { string: 'S', numeric: 'N', binary: 'B' } as const;
-/** The longest name of a key attribute (docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_KeySchemaElement.html). */
-const KEY_LENGTH = 255;
-
-function keysOf(view: View<'key_value_store'>, context: PlanContext): Pick<TablePlan, 'partitionKey' | 'sortKey'> {
-  const nameOf = (property: 'partition_key' | 'sort_key', taken?: string): string | undefined => {
-    const name = view[property];
-    if (name === undefined || (name !== '' && name.length <= KEY_LENGTH && name !== taken)) return name;
-    context.note(
-      view.component,
-      `\`${property}\` is not exported: each key needs its own name, of 1 to ${KEY_LENGTH} characters.`,
-      'action',
-    );
-    return undefined;
-  };
-  const partitionKey: TableKey = {
-    name: nameOf('partition_key') ?? DEFAULT_KEY.name,
-    type: KEY_TYPES[view.partition_key_type ?? 'string'],
-  };
-  const name = nameOf('sort_key', partitionKey.name);
-  if (view.sort_key === undefined && view.sort_key_type !== undefined)
-    context.note(view.component, '`sort_key_type` has no effect without `sort_key`.');
-  return { partitionKey, sortKey: name === undefined ? null : { name, type: KEY_TYPES[view.sort_key_type ?? 'string'] } };
 }
 
 /** The provisioned capacity, or a price for the units of each request. */

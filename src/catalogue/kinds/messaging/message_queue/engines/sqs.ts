@@ -135,7 +135,7 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
   };
 }
 
-function isFifo({ ordered, key, delivery }: Queue): boolean {
+export function isFifo({ ordered, key, delivery }: Queue): boolean {
   return ordered || key !== 'none' || delivery === 'exactly_once';
 }
 

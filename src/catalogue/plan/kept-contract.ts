@@ -1,0 +1,37 @@
+import { slug } from '../plan-parts/names.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
+import type { Part } from './types.js';
+
+/** The terms of the contract in which earlier releases differ, each with the effect of today's. */
+const TERMS = {
+  variables: ['It keeps the variables', 'add the names, endpoints and regions of its stores'],
+  root: ['It keeps the writable file system', 'make it read-only, as in the other targets'],
+  port: ['It keeps the probes and the Service', 'run it without a port'],
+  schedule: ['It stays the permanent service', 'let its schedules start it, as in the other targets'],
+} as const;
+
+/** The contract that a program had in the folder of an earlier release. Its image may depend on it, so it stays. */
+export class KeptContract {
+  private readonly kept = new Set<string>();
+
+  constructor(
+    private readonly previous: PreviousExport['contract'],
+    private readonly wasExported: (program: Part) => boolean,
+    private readonly note: (component: string, message: string) => void,
+  ) {}
+
+  /** Ask only where today's term differs. A kept term gets a note, and an entry in the next manifest. */
+  keeps(program: Part, term: keyof typeof TERMS): boolean {
+    const entry = `${slug(program.name)}=${term}`;
+    if (this.kept.has(entry)) return true;
+    if (this.previous?.includes(entry) === false || !this.wasExported(program)) return false;
+    const [kept, change] = TERMS[term];
+    this.kept.add(entry);
+    this.note(program.id, `${kept} of an earlier export. To ${change}, delete \`${entry}\` from .spandrel.json and export again.`);
+    return true;
+  }
+
+  entries(): string[] {
+    return [...this.kept].sort();
+  }
+}

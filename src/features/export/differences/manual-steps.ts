@@ -1,0 +1,22 @@
+// A step that a flow needs, and that no file can take. It is named before the flows that no step repairs, and blocks no export.
+import { shortList } from '../../../base/index.js';
+import { callsIn } from '../../../catalogue/contracts/call-graph.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { Architecture } from '../../../model/index.js';
+import type { Consequence } from './consequence.js';
+
+export function requiredSteps(design: Architecture, warnings: readonly PlanNote[]): Consequence[] {
+  return warnings
+    .filter(({ warning }) => warning === 'step')
+    .map(({ component, message, harm = 'outage' }) => {
+      const flows = design.flows.filter((flow) => callsIn(flow).some(({ from, to }) => from === component || to === component));
+      const names = shortList(flows.map(({ name }) => `\`${name}\``));
+      const effect = flows.length > 1 ? `the flows ${names} do` : `the flow ${names} does`;
+      return {
+        about: 'flow',
+        harm,
+        message: `\`${component}\` needs a manual step${flows.length > 0 ? `, or ${effect} not run` : ''}: ${message}`,
+        isBlocking: false,
+      };
+    });
+}

@@ -1,0 +1,9 @@
+import type { Choices } from '../choices.js';
+
+/** Statements of the user about the deployment. */
+export interface Decisions extends Choices {
+  /** Components whose last exports were never deployed. Those exports then cause no kept setting, manual step or loss of data. */
+  readonly notDeployed?: readonly string[] | undefined;
+  /** These components may lose their data. */
+  readonly acceptLoss?: readonly string[] | undefined;
+}
