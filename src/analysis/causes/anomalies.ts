@@ -1,3 +1,4 @@
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import type { Architecture } from '../../model/index.js';
 import { ANOMALIES } from '../../queueing/network/index.js';
@@ -25,6 +26,8 @@ function textOf(hazard: Hazard): string {
       return `${hazard.read.from} reads from a copy in ${component} before the write of ${write.from} has reached it`;
     case 'stale_fill':
       return `a miss of ${component} stores the old value of a replica of ${hazard.read.to}`;
+    case 'early_removal':
+      return `${hazard.removal.from} invalidates ${component} before the commit in ${write.to}`;
     case 'diverged_write':
       if (hazard.gap === 'reordered')
         return `${write.from} applies the changes of ${hazard.first.to} to ${write.to} in another order, or misses one`;
@@ -36,9 +39,16 @@ function textOf(hazard: Hazard): string {
   }
 }
 
-/** The calls that allow an anomaly. Undefined for other metrics. */
-export function anomalyCause(component: string, metric: string, architecture: Architecture): VerdictCause | undefined {
+/** The observed case of an anomaly, or else the calls that allow it. Undefined for other metrics. */
+export function anomalyCause(
+  component: string,
+  metric: string,
+  { anomalies }: Results,
+  architecture: Architecture,
+): VerdictCause | undefined {
   const anomaly = metric === 'stale_age' ? 'stale_reads' : ANOMALIES.find((name) => name === metric);
+  const seen = anomalies?.find((each) => each.component === component && each.metric === anomaly)?.cause;
+  if (seen !== undefined) return { type: 'anomaly', component, ways: [`in one case, ${seen.replaceAll('`', '')}`] };
   const hazards = anomaly && anomaly !== 'aborts' ? hazardsAt(component, anomaly, architecture) : [];
   const ways = [...new Set(hazards.flatMap((each) => (each.sameRecord === 'presumed' ? [] : textOf(each))))];
   return ways.length > 0 ? { type: 'anomaly', component, ways } : undefined;

@@ -131,7 +131,7 @@ function mainCause(expectation: Expectation, results: Results, seen: Observation
     const resource = metric === 'throughput' ? queueOn(requestsOf(expectation, seen), seen) : undefined;
     return resource && { type: 'overload', resource };
   }
-  const anomaly = anomalyCause(subject, metric, seen.compiled.architecture);
+  const anomaly = anomalyCause(subject, metric, results, seen.compiled.architecture);
   if (anomaly) return anomaly;
   if (metric === 'replication_lag') return replicationLagCause(subject, results, seen);
   if (metric === 'rpo') return recoveryPointCause(subject, results, seen);

@@ -81,7 +81,9 @@ function linkOf(first: Site, write: Site, architecture: Architecture): Pick<Writ
     each.parent && isQueue(each.parent) ? { site: each, queue: viewOf<'message_queue'>(each.parent.callee) } : [],
   );
   const between = deliveries.filter(({ site }) => !pathOf(first).includes(site));
-  const isOrdered = !isStore(write) || between.every(({ site, queue }) => keepsRecordOrder(queue, site.callee, architecture));
+  const { conditional, atomic } = write.call.options;
+  const needsOrder = isStore(write) && conditional !== 'newer' && !atomic;
+  const isOrdered = !needsOrder || between.every(({ site, queue }) => keepsRecordOrder(queue, site.callee, architecture));
   if (common < 0) {
     const isOneHandler = first.parent === write.parent && !isProvider(first) && !isProvider(write);
     const apart = between.some(({ queue }) => queue.delivery === 'at_most_once') ? 'dropped' : 'calls';

@@ -34,6 +34,12 @@ export interface StaleFill extends Common {
   readonly read: CallStep;
 }
 
+/** A transaction removes a value from a cache before it commits `write`. */
+export interface EarlyRemoval extends Common {
+  readonly anomaly: 'early_removal';
+  readonly removal: CallStep;
+}
+
 /** The write `first` takes effect, and `write` to another store, a queue or a provider does not. */
 export interface DivergedWrite extends Common {
   readonly anomaly: 'diverged_write';
@@ -57,4 +63,4 @@ export interface LostWrite extends Common {
 }
 
 /** An anomaly that the calls of a design allow. It says nothing about the frequency. */
-export type Hazard = DuplicateEffect | MissedOwnWrite | StaleFill | DivergedWrite | LostUpdate | LostWrite;
+export type Hazard = DuplicateEffect | MissedOwnWrite | StaleFill | EarlyRemoval | DivergedWrite | LostUpdate | LostWrite;

@@ -1,6 +1,7 @@
 import { selector } from '../../catalogue/contracts/selector.js';
 import { divergedWrites } from './diverged-writes.js';
 import { duplicateEffects } from './duplicates.js';
+import { earlyRemovals } from './early-removals.js';
 import type { Hazard } from './hazard.js';
 import { missedOwnWrites, staleFills } from './lagging-reads.js';
 import { lostUpdates } from './lost-updates.js';
@@ -18,6 +19,7 @@ export const hazardsOf = selector((architecture): readonly Hazard[] => {
     ...missedOwnWrites(sites, architecture),
     ...uncommittedReads(architecture),
     ...staleFills(sites, architecture),
+    ...earlyRemovals(sites, architecture),
     ...divergedWrites(architecture),
     ...lostUpdates(sites),
     ...lostWrites(sites, architecture),

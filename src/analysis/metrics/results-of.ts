@@ -75,6 +75,7 @@ import { withUnsimulatedFaults } from '../scenarios/unsimulated.js';
 import { batchLoadsOf } from '../capacity/batches.js';
 import { duringBatches, slowedByBatches } from './during-batches.js';
 import { architectureEstimates, totalCost, type Bill } from './total-cost.js';
+import { withDiagnosis } from '../protections/observed.js';
 import { anomaliesOf } from '../records/anomalies.js';
 import { withContention } from '../records/contention.js';
 import { withAnomalies } from '../records/metrics.js';
@@ -284,7 +285,7 @@ function metricsIn(compiled: Compiled, measurements: Measurements, context: RunC
     expectations: [],
     ...leftOutField(architecture, context.scenario?.name ?? null),
     faults: faultsWithDetection(context.scenario, run),
-    ...(measurements.anomalies && { anomalies: anomaliesOf(run) }),
+    ...(measurements.anomalies && { anomalies: anomaliesOf(run).map((each) => withDiagnosis(each, compiled.design)) }),
     timeline: run.timeline,
     run: measurements.run && {
       events: measurements.run.events,

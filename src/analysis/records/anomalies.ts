@@ -69,6 +69,8 @@ function stepsOf(events: readonly RecordEvent[], { architecture, network }: Run[
     const step = {
       at,
       to,
+      call: site.index,
+      event: type,
       text: TEXTS[type](version === null ? null : `version ${version}`) + after,
       version: type === 'removed' ? null : version,
     };

@@ -21,7 +21,7 @@ import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js'
 import { failuresOf } from '../../catalogue/contracts/deployment/spot.js';
 
 const HAZARDS: Readonly<Record<AnomalyMetric, readonly Hazard['anomaly'][]>> = {
-  stale_reads: ['stale_fill', 'missed_own_write'],
+  stale_reads: ['stale_fill', 'early_removal', 'missed_own_write'],
   missed_own_writes: ['missed_own_write'],
   lost_updates: ['lost_update'],
   duplicate_effects: ['duplicate_effect'],

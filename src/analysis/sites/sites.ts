@@ -60,6 +60,8 @@ export interface Site extends Position {
 /** The calls of all flows, in the order of the text. */
 export const sitesOf = selector((architecture): readonly Site[] => architecture.flows.flatMap((flow) => sitesIn(flow, architecture)));
 
+export const sitesByFlow = selector((architecture) => groupBy(sitesOf(architecture), ({ flow }) => flow.name));
+
 const START: Position = { parent: null, branches: [], chances: [], transactions: [], startedIn: [], fills: [] };
 
 /** The position at which a step in a part of a call begins. Null for a call without a callee. */

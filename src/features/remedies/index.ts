@@ -28,7 +28,7 @@ import { dividedPool, missLimit } from '../repairs/limits.js';
 import { isRebuild, rebuildOf } from '../weaknesses/read-replicas.js';
 import { moreReplicas } from '../repairs/processes.js';
 import type { Site } from '../repairs/site.js';
-import { anomalyLevers } from '../suggest/anomaly-levers.js';
+import { unprotectedAt } from '../repairs/unprotected.js';
 import { faultyIn } from '../suggest/diagnosis.js';
 import { MOST_ERRORS, risesBetween, type Rise } from '../suggest/rises.js';
 import { freeBytesOf } from '../weaknesses/full-disk.js';
@@ -140,16 +140,16 @@ function siteOf({ text, stage: { architecture, results }, entry: { harm, probe }
     flows: architecture.flows.filter(({ name }) => harm.flows.includes(name)),
     faulty: faultyIn(events, architecture),
     freeBytes: freeBytesOf(harm.component, architecture, events),
+    ...(harm.anomaly && { unprotected: unprotectedAt(harm.anomaly, [harm.anomaly], architecture) }),
   };
 }
 
 function laddersOf(task: Task): Ladder[] {
-  const { mechanism, witnesses } = task.entry.harm;
+  const { mechanism } = task.entry.harm;
   const cause = mechanism === 'no-reserve' && isRebuild(task.entry.probe.trigger.events) ? 'lost-read-replicas' : mechanism;
-  if (cause !== 'wrong-data') return repairsFor([[cause, siteOf(task)]]).map(({ options }) => options);
-  return witnesses
-    .flatMap((expectation) => anomalyLevers({ architecture: task.stage.architecture, expectation }))
-    .flatMap(({ options }) => options.map((each) => [each]));
+  const ladders = repairsFor([[cause, siteOf(task)]]).map(({ options }) => options);
+  // The protections of a record are alternatives, and not forms of one repair.
+  return cause === 'wrong-data' ? ladders.flat().map((each) => [each]) : ladders;
 }
 
 async function moreCapacity(task: Task): Promise<Ladder> {
@@ -179,7 +179,7 @@ async function moreCapacity(task: Task): Promise<Ladder> {
 
 /** The `excused` flows may still suffer, if their harm is no longer a collapse. */
 async function verified(
-  { title, changes, condition }: Option,
+  { title, changes, condition, tradeOffs = [] }: Option,
   { text, stage: before, entry, prober, unrepaired }: Task,
   excused: readonly string[] = [],
 ): Promise<Remedy | null> {
@@ -228,6 +228,7 @@ async function verified(
     ...unmet.map((each) => `${NOT_ENOUGH} \`${each.text}\`, because it rejects misses until the cache has filled`),
     ...rises.map((each) => `${each.text} in the scenario`),
     ...(condition === undefined ? [] : [`only if ${condition}`]),
+    ...tradeOffs,
     ...(fault === triggerCode(entry.probe.trigger) ? [] : [`one client is then \`${fault}\``]),
     ...(probe.duration > entry.probe.duration ? [`the scenario then needs \`duration: ${probe.duration}s\``] : []),
     ...(open.length > 0 ? [`its effect on ${shortList(open, 3)} is not known`] : []),

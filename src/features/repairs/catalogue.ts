@@ -28,6 +28,7 @@ import type { Lever } from './option.js';
 import { parallelCalls } from './parallel.js';
 import { nearerPlaces } from './places.js';
 import { canary, gentlerHealthCheck, gentlerProbe, gentlerRollout, independentStart, moreMemory, scalingSignal } from './processes.js';
+import { protections } from './records.js';
 import { separation } from './separation.js';
 import { joined, type Site } from './site.js';
 
@@ -80,8 +81,7 @@ const CATALOGUE = {
   'scaling-limit': [fewerConnections, scalingSignal],
   'no-reserve': [],
   'peak-overload': [],
-  // The rules about anomalies know the calls, so their fixes are the repairs.
-  'wrong-data': [],
+  'wrong-data': [protections],
   overload: [fewerRetries, cacheBefore, readsFromReplicas, scalingSignal, separation, queueBefore],
   outage: [staleAnswers, fallback, timeoutWithFallback, queueBefore],
   'lost-replica': [fasterHealthCheck, moreRetries, retryAfterTimeout],

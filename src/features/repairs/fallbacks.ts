@@ -8,7 +8,7 @@ import { isKind, providerOf, quantityLiteral, type CallStep, type Change, type C
 import { BREAKER } from './limits.js';
 import { insertion, onCalls, type Lever, type Option } from './option.js';
 import { choices, hasKind, isService, joined, metricOf, ownCalls, rowsTo, type Site } from './site.js';
-import { copyOf, renamed, statementBeside, textIn } from './statements.js';
+import { copyOf, nextHop, renamed, statementBeside, textIn } from './statements.js';
 
 /** A second way. Its `changes` add the components. */
 interface Way extends Option {
@@ -80,12 +80,6 @@ function isInFaultyRegion(id: string, { architecture, faulty }: Site): boolean {
 /** The calls after `on miss` and `on failure` can have no handlers. */
 function isInHandler({ part, outer, call }: CallRow, site: Site): boolean {
   return part !== 'handler' || (outer !== null && nextHop(outer.call, site) === call && isInHandler(outer, site));
-}
-
-/** The call that continues a written chain. */
-function nextHop({ then: [next], source }: CallStep, site: Site): CallStep | null {
-  if (next?.step !== 'call' || next.source.file !== source.file || next.source.start.line < source.end.line) return null;
-  return /^(?:\s|\/\/.*\n)*$/.test(textIn({ start: source.end, end: next.source.start }, site)) ? next : null;
 }
 
 /** Steps as statements, of which the first continues a chain. Null for blocks and handlers. */

@@ -10,6 +10,8 @@ export interface Option {
   readonly changes: readonly Change[];
   /** A fact outside of the model that must be true for the edit. */
   readonly condition?: string | undefined;
+  /** Its costs besides money, and its own ways to fail. */
+  readonly tradeOffs?: readonly string[];
   /** True when a new component answers in place of the callee. That hides any fault, so it follows the settings. */
   readonly isSubstitute?: true;
   /** True when the request no longer gets a result. That removes any delay and any failure, so it is the last choice. */

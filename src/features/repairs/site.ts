@@ -1,4 +1,5 @@
 // The place of a harm, and the questions that all repairs ask about it.
+import type { Protection } from '../../analysis/protections/protection.js';
 import { listed } from '../../base/index.js';
 import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { pathTo, type CallRow } from '../../catalogue/contracts/call-table.js';
@@ -30,6 +31,8 @@ export interface Site {
   readonly deadline?: number | undefined;
   /** Bytes that are free on the disk of the component. */
   readonly freeBytes?: number;
+  /** For wrong data, the possible protections of each place that causes it. */
+  readonly unprotected?: readonly (readonly Protection[])[];
 }
 
 export function choices(component: string, name: string, options: readonly Option[]): Lever[] {

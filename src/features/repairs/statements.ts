@@ -1,13 +1,19 @@
 // The text of new components, and of the calls to them.
-import { isKind, type Change, type Component, type Range } from '../../model/index.js';
+import { isKind, type CallStep, type Change, type Component, type Range } from '../../model/index.js';
 import type { Values } from './option.js';
 import type { Site } from './site.js';
 
-export function textIn({ start, end }: Range, { text }: Site): string {
+export function textIn({ start, end }: Range, { text }: Pick<Site, 'text'>): string {
   const lines = text.split('\n').slice(start.line, end.line + 1);
   return lines
     .map((line, at) => line.slice(at === 0 ? start.character : 0, at === lines.length - 1 ? end.character : undefined))
     .join('\n');
+}
+
+/** The call that continues a written chain. */
+export function nextHop({ then: [next], source }: CallStep, site: Pick<Site, 'text'>): CallStep | null {
+  if (next?.step !== 'call' || next.source.file !== source.file || next.source.start.line < source.end.line) return null;
+  return /^(?:\s|\/\/.*\n)*$/.test(textIn({ start: source.end, end: next.source.start }, site)) ? next : null;
 }
 
 /** A new component in the place of another one. */

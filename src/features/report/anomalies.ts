@@ -93,6 +93,30 @@ export function anomalyText({
 /** Cases below which a rate can be wrong by a factor of two, and by a tenth. */
 const [FEW, MANY] = [10, 400];
 
+export function caseText({ cause }: AnomalyFigures): string {
+  return cause === undefined ? '' : `In one case, ${cause}.`;
+}
+
+/** The repairs of a counted anomaly, the preferred one first. */
+export function repairLines({ repairs }: AnomalyFigures): string[] {
+  if (repairs?.length === 0) return ['No single edit of these calls prevents it.'];
+  return (repairs ?? []).map(
+    ({ title, condition, cost, risk }, index) =>
+      `${index === 0 ? 'Repair' : 'Or'}: ${title}${condition === undefined ? '' : `, if ${condition}`}. Cost: ${cost}. Risk: ${risk}.`,
+  );
+}
+
+/** An anomaly with its example and its repairs, for a reader without tables. */
+export function anomalyParagraph(anomaly: Anomaly): string {
+  const { example = [] } = anomaly;
+  const steps = example.map((step) => {
+    const { request, from, to, text } = step;
+    return `${stepTime(step, example)} ${request === null ? to : `request ${request}, ${from} -> ${to}`}: ${text}`;
+  });
+  const sequence = steps.length > 0 ? `Steps: ${steps.join('; ')}.` : '';
+  return [anomalyText(anomaly), caseText(anomaly), sequence, ...repairLines(anomaly)].filter(Boolean).join(' ');
+}
+
 export function stepTime({ at }: AnomalyStep, [first]: readonly AnomalyStep[]): string {
   return `+${formatQuantity(at - (first?.at ?? at), 'duration')}`;
 }
@@ -107,25 +131,33 @@ export function requestsOf(example: readonly AnomalyStep[], titles: Titles | und
   });
 }
 
-/** The list, and one example for each kind of anomaly with a column for each request. */
+const SHOWN_REPAIRS = 2;
+
+/** The list, and the example of each anomaly with a column for each request. */
 export function anomalySections(anomalies: readonly Anomaly[], titles?: Titles): Section[] {
   const name = (id: string): string => nameText(titles?.components, id);
-  const firsts = anomalies.filter((each) => each === anomalies.find(({ metric, example }) => example && metric === each.metric));
-  const examples = firsts.map(({ metric, component, example = [] }): Section => {
-    const columns = [
-      ...requestsOf(example, titles),
-      ...(example.some(({ request }) => request === null) ? [[null, 'Outcome'] as const] : []),
-    ];
-    return {
-      title: `A ${ANOMALY_WORDS[metric][0]} at ${name(component)}`,
-      head: ['At', ...columns.map(([, title]) => title)],
-      align: ['right', ...columns.map(() => 'left' as const)],
-      rows: example.map((step) => {
-        const text = `${[...new Set([step.from, step.to])].map(name).join(' → ')}: ${step.text}`;
-        return [stepTime(step, example), ...columns.map(([request]) => (request === step.request ? text : ''))];
-      }),
-    };
-  });
-  const rows = anomalies.map((each) => [sentenceText(titles, anomalyText(each))]);
-  return [{ title: 'Anomalies', head: ['Frequency'], align: ['left'], rows }, ...examples];
+  const examples = anomalies
+    .filter(({ example }) => example)
+    .map(({ metric, component, example = [] }): Section => {
+      const columns = [
+        ...requestsOf(example, titles),
+        ...(example.some(({ request }) => request === null) ? [[null, 'Outcome'] as const] : []),
+      ];
+      return {
+        title: `A ${ANOMALY_WORDS[metric][0]} at ${name(component)}`,
+        head: ['At', ...columns.map(([, title]) => title)],
+        align: ['right', ...columns.map(() => 'left' as const)],
+        rows: example.map((step) => {
+          const text = `${[...new Set([step.from, step.to])].map(name).join(' → ')}: ${step.text}`;
+          return [stepTime(step, example), ...columns.map(([request]) => (request === step.request ? text : ''))];
+        }),
+      };
+    });
+  const rows = anomalies.flatMap((each) => [
+    [sentenceText(titles, anomalyText(each))],
+    ...[caseText(each), ...repairLines(each).slice(0, SHOWN_REPAIRS)]
+      .filter(Boolean)
+      .map((line) => [{ text: sentenceText(titles, line), tone: 'detail' as const }]),
+  ]);
+  return [{ title: 'Anomalies', head: ['Frequency, cause and repair'], align: ['left'], rows }, ...examples];
 }

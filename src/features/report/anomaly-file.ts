@@ -13,9 +13,13 @@ const StepShape = v.object({
   flow: v.nullable(text),
   from: text,
   to: text,
+  call: v.exactOptional(number),
+  event: v.exactOptional(text),
   text,
   version: v.nullable(number),
 });
+
+const RepairShape = v.object({ name: text, title: text, condition: v.exactOptional(text), cost: text, risk: text });
 
 export const AnomaliesShape: v.GenericSchema<unknown, AnomalyFigures[]> = known(
   v.object({
@@ -28,5 +32,7 @@ export const AnomaliesShape: v.GenericSchema<unknown, AnomalyFigures[]> = known(
     uncounted: v.exactOptional(text),
     presumed: v.exactOptional(v.literal(true)),
     example: v.exactOptional(v.pipe(v.array(StepShape), v.maxLength(100))),
+    cause: v.exactOptional(text),
+    repairs: v.exactOptional(v.pipe(v.array(RepairShape), v.maxLength(100))),
   }),
 );

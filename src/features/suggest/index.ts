@@ -8,6 +8,7 @@ import type { ExpectationResult } from '../../catalogue/contracts/metrics/result
 import { contextOf } from '../checks/context.js';
 import type { DesignText } from '../edits/design-text.js';
 import { adviceFor } from './advice.js';
+import { anomalyOf } from './anomaly-levers.js';
 import { firstRepairOf, sizingLever } from './first-repair.js';
 import { flowsOf, hasOverload, involvement, type Problem } from './lever.js';
 import { outageAdvice } from './outages.js';
@@ -149,6 +150,8 @@ export async function suggestionFor(
   publish('explained');
 
   problem = { ...problem, others: trials.failingIn(trials.baseline().run).filter((each) => each !== expectation) };
+  if ([expectation, ...(problem.others ?? [])].some(anomalyOf))
+    problem = { ...problem, anomalies: writtenRun(design, { scenario, seed, events, budget }).anomalies };
   if (first?.trial) {
     const screened = scenario === null ? null : await trials.tried([first.option]);
     if (screened && screened.ratio >= 1) judged.delete(first.option.title);

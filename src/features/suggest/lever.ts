@@ -18,6 +18,8 @@ export interface Problem {
   /** The further expectations of the scenario that fail. One repair should mend all. */
   readonly others?: readonly Expectation[];
   readonly cause: VerdictCause | undefined;
+  /** The anomalies of its run, when a failing expectation limits one. */
+  readonly anomalies?: Results['anomalies'];
   readonly scenario: Scenario | null;
   /** The resources behind the expectation, each at its worst moment. */
   readonly loads: readonly MomentLoad[];

@@ -193,6 +193,7 @@ export function estimateOf(trial: Trial, judge: Judge): Judged {
 /** An edit as the solver sees it. */
 function editOf(trial: Trial, { design, trials }: Judge): SuggestedEdit {
   const changes = trial.options.flatMap((each) => each.changes);
+  const tradeOffs = trial.options.flatMap((each) => each.tradeOffs ?? []);
   return {
     title: titleOf(trial),
     steps: trial.options.flatMap(({ title, steps }) => steps ?? title),
@@ -202,6 +203,7 @@ function editOf(trial: Trial, { design, trials }: Judge): SuggestedEdit {
     notChecked: [],
     sideEffects: sideEffectsOf(trial, trials.written),
     conditions: [...new Set(trial.options.flatMap(({ condition }) => condition ?? []))],
+    ...(tradeOffs.length > 0 && { tradeOffs }),
     changes,
     replacements: design.replacements(changes),
   };

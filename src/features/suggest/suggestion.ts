@@ -33,6 +33,8 @@ export interface SuggestedEdit {
   readonly sideEffects: readonly string[];
   /** Facts outside of the model that must be true for the edit. */
   readonly conditions: readonly string[];
+  /** For a protection of records, its cost besides money, and its own way to fail. */
+  readonly tradeOffs?: readonly string[];
   readonly changes: readonly Change[];
   /** The same as edits of the text of the design's own file. */
   readonly replacements: readonly { readonly range: Range; readonly newText: string }[];

@@ -22,7 +22,7 @@ export function gainText({ after, isEstimate }: SuggestedEdit): string {
 }
 
 /** The broken expectations, the side effects and the conditions. */
-export function remarksOf({ breaks, sideEffects, conditions, notChecked }: SuggestedEdit): string[] {
+export function remarksOf({ breaks, sideEffects, conditions, tradeOffs = [], notChecked }: SuggestedEdit): string[] {
   return [
     ...breaks.map(({ scenario, after }) => {
       const name = `${after.text}${scenario === null ? '' : ` in scenario ${scenario}`}`;
@@ -30,6 +30,7 @@ export function remarksOf({ breaks, sideEffects, conditions, notChecked }: Sugge
     }),
     ...sideEffects,
     ...(conditions.length > 0 ? [`only if ${listed(conditions)}`] : []),
+    ...tradeOffs,
     ...(notChecked.length > 0 ? [`not tried in scenario ${listed(notChecked)}`] : []),
   ];
 }

@@ -16,6 +16,7 @@ const RULES: Readonly<Record<Hazard['anomaly'], readonly [code: string, metric: 
   duplicate_effect: ['data/duplicate-effect', 'duplicate_effects'],
   missed_own_write: ['data/missed-own-write', 'missed_own_writes'],
   stale_fill: ['cache/filled-from-replica', 'stale_reads'],
+  early_removal: ['cache/invalidated-before-commit', 'stale_reads'],
   diverged_write: ['data/dual-write', 'diverged_writes'],
   lost_update: ['data/lost-update', 'lost_updates'],
   lost_write: ['data/only-in-memory', 'lost_writes'],

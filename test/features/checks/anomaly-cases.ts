@@ -22,8 +22,14 @@ const edit = (more: string): string =>
   `${API} dataset rows cache c { ttl: 1m  consistency: invalidate } sql_database db flow show { u -> api -> c: read on miss -> db: read { record: rows } } flow edit { u -> api -> db: write { record: rows }${more} }`;
 const only = (options: string): string => `${API} dataset rows cache c flow save { u -> api -> c: write${options} }`;
 const swap = (kind: string): string => replace(', conditional: on').replace('document_database', kind);
+const removal = (options: string): string =>
+  `${API} dataset rows cache c { ttl: 1m  consistency: invalidate } sql_database db flow show { u -> api -> c: read on miss -> db: read } flow edit { u -> api  transaction db { api -> db: write  api -> c: write${options} } }`;
+const copy = (options: string): string =>
+  `${API} dataset rows sql_database db sql_database copy message_queue q { engine: sqs } worker w { replicas: 2  idempotent: on } flow edit { u -> api -> db: write { record: rows }  api -> q: publish { record: rows, outbox: db }  q ~> w -> copy: write { record: rows${options} } }`;
 
 export const ANOMALY_CASES: readonly Case[] = [
+  fixed('cache/invalidated-before-commit', 'invalidate through an outbox', removal(''), removal(' { outbox: db }')),
+  fixed('data/reordered-writes', 'apply only a newer version', copy(''), copy(', conditional: newer')),
   fixed('data/duplicate-effect', 'add a key to a retried charge', charge(''), charge(', idempotency_key: on')),
   fixed('data/duplicate-effect', 'add a key behind an outer retry', outer(''), outer(' { idempotency_key: on }')),
   fixed('data/missed-own-write', 'read from the primary', readBack(''), readBack(' { read_from: primary }')),

@@ -18,6 +18,20 @@ export interface AnomalyFigures {
   readonly presumed?: true;
   /** One case of the run, in the order of time. Absent when none was seen. */
   readonly example?: readonly AnomalyStep[];
+  /** The events of the example as one clause, with names between backticks. */
+  readonly cause?: string;
+  /** The alternatives for the calls of the example, the preferred one first. */
+  readonly repairs?: readonly AnomalyRepair[];
+}
+
+export interface AnomalyRepair {
+  readonly name: string;
+  readonly title: string;
+  /** A fact outside of the model that must be true for it. */
+  readonly condition?: string;
+  readonly cost: string;
+  /** The way in which the data still goes wrong with it. */
+  readonly risk: string;
 }
 
 export interface AnomalyStep {
@@ -28,6 +42,9 @@ export interface AnomalyStep {
   readonly flow: string | null;
   readonly from: string;
   readonly to: string;
+  /** The position of the call in its flow, from 0, and the type of the event. Older files have neither. */
+  readonly call?: number;
+  readonly event?: string;
   /** The event, as the label of an arrow: `reads version 3 from a replica`. */
   readonly text: string;
   /** The version of the record, which counts its writes in the run. Null for a step without one. */

@@ -1,11 +1,7 @@
-import { canHoldOutbox } from '../../../analysis/sites/stores.js';
 import { writersText } from '../../../analysis/hazards/diverged-writes.js';
-import type { DivergedWrite } from '../../../analysis/hazards/hazard.js';
 import { hazardsOf } from '../../../analysis/hazards/index.js';
-import { isInMemory } from '../../../catalogue/contracts/deployment/in-memory.js';
-import { see, wholeRule, type RuleContext } from '../../../catalogue/contracts/rule.js';
-import { encloses, type CallStep, type Fix } from '../../../model/index.js';
-import { datasetOf, isExpected, isOneOf, isPayment, noteUnless, optionFix } from './shared.js';
+import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
+import { datasetOf, fixesFor, isExpected, isOneOf, isPayment, noteUnless } from './shared.js';
 
 export const dualWrite = wholeRule(
   'data/dual-write',
@@ -38,7 +34,7 @@ export const dualWrite = wholeRule(
       const mustAgree =
         (one !== undefined && one === other) ||
         calls.some((call) => (copies.length > 0 && isPayment(call, context)) || isExpected('diverged_writes', call.to, context));
-      const fixes = hazard.gap === 'handler' ? outboxFix(hazard, context) : [];
+      const fixes = fixesFor(hazard, context);
       if (!mustAgree && (fixes.length === 0 || !copies.some(({ mode }) => mode === 'sync'))) continue;
       found(
         write.source,
@@ -50,17 +46,3 @@ export const dualWrite = wholeRule(
     }
   },
 );
-
-/** Puts one call into an outbox in the store of the other. */
-function outboxFix({ flow, first, write }: DivergedWrite, context: RuleContext): Fix[] {
-  const holdsOutbox = ({ to, mode }: CallStep): boolean => {
-    const store = context.component(to);
-    return store !== null && mode === 'sync' && canHoldOutbox(store) && !isInMemory(store);
-  };
-  const [stored, relayed] = holdsOutbox(first) ? [first, write] : [write, first];
-  if (!holdsOutbox(stored)) return [];
-  // The flow of a composite names its parts without its own name.
-  const composite = context.component(stored.to)?.parent ?? null;
-  const isInside = composite !== null && !encloses(flow.source, relayed.source);
-  return [optionFix(relayed, 'outbox', isInside ? stored.to.slice(composite.length + 1) : stored.to)];
-}

@@ -1,7 +1,7 @@
 import type { Repeater } from '../../../analysis/hazards/hazard.js';
 import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
-import { isExpected, isOneOf, isPayment, noteUnless, optionFix } from './shared.js';
+import { fixesFor, isExpected, isOneOf, isPayment, noteUnless } from './shared.js';
 
 /** Their writes mostly replace a value, or their consumers must expect duplicates anyway. */
 const MOSTLY_HARMLESS = ['key_value_store', 'wide_column_database', 'message_queue'];
@@ -12,7 +12,7 @@ export const duplicateEffect = wholeRule(
     severity: 'warning',
     title: 'A repeated write takes effect twice',
     standard: 'AWS Well-Architected REL04-BP04 (Make mutating operations idempotent)',
-    doc: 'A caller without an answer cannot know whether its write took effect. A retry, a hedged request or a redelivery then makes it again, also from further up the flow. An idempotency key lets the callee recognise the repetition.\n\nThe finding is a warning for an `external_service`, for payments, and with an expectation on `duplicate_effects`. Otherwise it is a note, because the write may be idempotent by itself. Redeliveries to a `worker` have their own rule, `queue/not-idempotent`.',
+    doc: 'A caller without an answer cannot know whether its write took effect. A retry, a hedged request or a redelivery then makes it again, also from further up the flow. An idempotency key lets the callee recognise the repetition.\n\nThe finding is a warning for an `external_service`, for payments, for an `atomic` update, and with an expectation on `duplicate_effects`. Otherwise it is a note, because the write may be idempotent by itself. Redeliveries to a `worker` have their own rule, `queue/not-idempotent`.',
     fixable: true,
     safe: false,
   },
@@ -22,6 +22,7 @@ export const duplicateEffect = wholeRule(
       const { flow, write, component } = hazard;
       const repeater = hazard.repeaters.find(({ by, call }) => by !== 'redelivery' || !isOneOf(call.to, ['worker'], context));
       const matters =
+        write.options.atomic === true ||
         isOneOf(component, ['external_service'], context) ||
         isPayment(write, context) ||
         isExpected('duplicate_effects', component, context);
@@ -29,7 +30,7 @@ export const duplicateEffect = wholeRule(
       found(
         write.source,
         `${flow.name}: ${repetitionText(repeater)}, so the write to ${component} can take effect twice`,
-        optionFix(write, 'idempotency_key', 'on'),
+        ...fixesFor(hazard, context),
         ...(repeater.call === write ? [] : [see(repeater.call.source, 'the repeated call')]),
         ...noteUnless(matters),
       );

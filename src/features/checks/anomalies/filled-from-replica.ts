@@ -2,7 +2,7 @@ import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { formatQuantity } from '../../../model/index.js';
-import { HOT_STANDBY, laggingOf, noteUnless } from './shared.js';
+import { fixesFor, HOT_STANDBY, laggingOf, noteUnless } from './shared.js';
 
 export const filledFromReplica = wholeRule(
   'cache/filled-from-replica',
@@ -25,7 +25,7 @@ export const filledFromReplica = wholeRule(
       found(
         read.source,
         `${flow.name}: after an invalidation, ${component} can load the old value from ${lagging.place} and serve it ${until}${lagging.advice}`,
-        ...lagging.fixes,
+        ...fixesFor(hazard, context),
         see(write.source, 'the write'),
         ...noteUnless(!lagging.isBrief),
       );

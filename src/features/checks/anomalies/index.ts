@@ -2,10 +2,12 @@ import type { Rule } from '../../../catalogue/contracts/rule.js';
 import { dualWrite } from './dual-write.js';
 import { duplicateEffect } from './duplicate-effect.js';
 import { filledFromReplica } from './filled-from-replica.js';
+import { invalidatedBeforeCommit } from './invalidated-before-commit.js';
 import { lostUpdate } from './lost-update.js';
 import { missedOwnWrite } from './missed-own-write.js';
 import { notInvalidated } from './not-invalidated.js';
 import { onlyInMemory } from './only-in-memory.js';
+import { reorderedWrites } from './reordered-writes.js';
 
 /** Rules about the anomalies that the calls of a design allow. */
 export const anomalyRules: readonly Rule[] = [
@@ -13,7 +15,9 @@ export const anomalyRules: readonly Rule[] = [
   missedOwnWrite,
   filledFromReplica,
   notInvalidated,
+  invalidatedBeforeCommit,
   dualWrite,
+  reorderedWrites,
   lostUpdate,
   onlyInMemory,
 ];

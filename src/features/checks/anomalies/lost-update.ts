@@ -2,7 +2,7 @@ import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { mergesLater } from '../../../analysis/sites/stores.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
-import { isExpected, noteUnless, optionFix } from './shared.js';
+import { fixesFor, isExpected, noteUnless } from './shared.js';
 
 export const lostUpdate = wholeRule(
   'data/lost-update',
@@ -34,8 +34,7 @@ export const lostUpdate = wholeRule(
       found(
         write.source,
         `${flow.name}: ${condition} it can overwrite the update of another request${level}`,
-        ...(isInTransaction ? [optionFix(read, 'lock', 'on')] : []),
-        optionFix(write, 'conditional', 'on'),
+        ...fixesFor(hazard, context),
         see(read.source, 'the read'),
         ...noteUnless(isUpdate),
       );

@@ -1,6 +1,6 @@
 import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
-import { HOT_STANDBY, laggingOf, noteUnless } from './shared.js';
+import { fixesFor, HOT_STANDBY, laggingOf, noteUnless } from './shared.js';
 
 export const missedOwnWrite = wholeRule(
   'data/missed-own-write',
@@ -21,6 +21,7 @@ export const missedOwnWrite = wholeRule(
         found(
           read.source,
           `${flow.name}: the read of ${read.from} can reach ${read.to} before ${write.from} commits; ${advice}`,
+          ...fixesFor(hazard, context),
           see(write.source, 'the write'),
         );
         continue;
@@ -30,7 +31,7 @@ export const missedOwnWrite = wholeRule(
       found(
         read.source,
         `${flow.name}: ${read.from} reads from ${lagging.place}, which may not show the write of the same request yet${lagging.advice}`,
-        ...lagging.fixes,
+        ...fixesFor(hazard, context),
         see(write.source, 'the write'),
         ...noteUnless(!lagging.isBrief && (sameRecord === 'stated' || (read.operation ?? 'read') === 'read')),
       );

@@ -1,11 +1,10 @@
 import { hazardsOf } from '../../../analysis/hazards/index.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { REPLICATION } from '../../../catalogue/contracts/redis.js';
-import { see, setProperty, wholeRule } from '../../../catalogue/contracts/rule.js';
+import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
-import { engineOf } from '../../../catalogue/kinds/data/cache/engines/index.js';
 import { storesRecords } from '../../../catalogue/kinds/data/cache/sources.js';
-import { isExpected } from './shared.js';
+import { fixesFor, isExpected } from './shared.js';
 
 /** Seconds of a TTL from which values are meant to last. Our estimate. */
 const LASTING = 86_400;
@@ -35,7 +34,7 @@ export const onlyInMemory = wholeRule(
       found(
         store,
         `${store.name} is the only store for the writes of ${flow.name}: ${loss}`,
-        ...(cache && after === 'crash' && engineOf(cache).persists ? [setProperty(store, 'persistence', 'on')] : []),
+        ...fixesFor(hazard, context),
         see(write.source, 'the write'),
       );
     }

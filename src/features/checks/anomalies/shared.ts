@@ -1,11 +1,12 @@
 import { hasPrimary } from '../../../analysis/sites/stores.js';
-import { setCallOption } from '../../../catalogue/contracts/call-options.js';
+import type { Hazard } from '../../../analysis/hazards/index.js';
+import { protectionsOf } from '../../../analysis/hazards/protections.js';
 import { expectationsOf } from '../../../catalogue/contracts/design-index.js';
 import { UNPROVEN, type RuleContext, type Unproven } from '../../../catalogue/contracts/rule.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
-import { viewAt, viewOf } from '../../../catalogue/contracts/view.js';
-import { quorum } from '../../../catalogue/kinds/data/wide_column_database/checks.js';
-import { isKind, property, calledName, type CallStep, type Fix } from '../../../model/index.js';
+import { viewAt } from '../../../catalogue/contracts/view.js';
+import { isKind, property, type CallStep, type Fix } from '../../../model/index.js';
+import { fixesOf } from '../../repairs/records.js';
 
 export const HOT_STANDBY = {
   text: 'PostgreSQL documentation, “Hot Standby”',
@@ -16,11 +17,8 @@ export function noteUnless(isProven: boolean): Unproven[] {
   return isProven ? [] : [UNPROVEN];
 }
 
-/** These options describe the code of the caller, so only a person writes them. */
-export function optionFix(call: CallStep, name: string, value: string): Fix {
-  const called = calledName(call);
-  const title = `Write \`${name}: ${value}\` on the ${called === null ? '' : `\`${called}\` `}call from ${call.from} to ${call.to}`;
-  return { ...setCallOption(call, name, value), title, interactive: true };
+export function fixesFor(hazard: Hazard, { architecture }: RuleContext): Fix[] {
+  return fixesOf(protectionsOf(hazard, architecture), architecture);
 }
 
 export function isOneOf(id: string, kinds: readonly string[], context: RuleContext): boolean {
@@ -57,7 +55,6 @@ export interface Lagging {
   readonly place: string;
   /** The end of a message, for a repair that has no fix. */
   readonly advice: string;
-  readonly fixes: readonly Fix[];
   /** True when every replica has the write, and only has to apply it. */
   readonly isBrief: boolean;
 }
@@ -67,8 +64,8 @@ export function laggingOf(read: CallStep, context: RuleContext): Lagging | null 
   const store = context.component(read.to);
   if (!store || property(store, 'consistency') === 'strong') return null;
   const isBrief = property(store, 'replication') === 'sync' || property(store, 'write_concern') === 'all';
-  const replica = { place: `a replica of ${store.id}`, advice: '', fixes: [], isBrief };
-  if (hasPrimary(store)) return { ...replica, fixes: [optionFix(read, 'read_from', 'primary')] };
+  const replica = { place: `a replica of ${store.id}`, advice: '', isBrief };
+  if (hasPrimary(store)) return replica;
   if (isKind(store, 'search_engine')) return { ...replica, place: `the index of ${store.id}`, advice: '; a `read` by id needs no refresh' };
   const source = property(store, 'follows');
   if (typeof source === 'string') return { ...replica, place: `the replica ${store.id}`, advice: `; read from ${source} instead` };
@@ -78,5 +75,5 @@ export function laggingOf(read: CallStep, context: RuleContext): Lagging | null 
     expectationsOf(context.architecture, store.id).some(({ metric }) => metric === 'stale_reads')
   )
     return null;
-  return { ...replica, fixes: [quorum(viewOf<'wide_column_database'>(store))] };
+  return replica;
 }

@@ -1,3 +1,4 @@
+import { isChange } from '../../../catalogue/contracts/data-calls.js';
 import { forwardingOf, originsOf } from '../../../analysis/forwarding.js';
 import { behaviourOf } from '../../../catalogue/kinds/registry.js';
 import { isLookup } from '../../../catalogue/kinds/data/cache/calls.js';
@@ -184,7 +185,14 @@ function labelOf(call: CallStep): string {
   return label !== undefined && operation !== null ? `${label} (${operation})` : (label ?? operation ?? '');
 }
 
-function optionsOf({ options }: CallStep): string {
+const CONDITIONS = { on: 'conditional', newer: 'only if newer', fenced: 'fenced' };
+
+function leaseText(lock: true | number): string {
+  return lock === true ? 'lease' : `lease of ${formatQuantity(lock, 'duration')}`;
+}
+
+function optionsOf(call: CallStep): string {
+  const { options } = call;
   const { timeout, retries = 0, hedge_after: hedgeAfter, outbox, batch = 1, linger } = options;
   return [
     ...(batch > 1 ? [`batch ${batch}${linger === undefined ? '' : ` or ${formatQuantity(linger, 'duration')}`}`] : []),
@@ -195,8 +203,9 @@ function optionsOf({ options }: CallStep): string {
     ...(options.read_from ? ['from the primary'] : []),
     ...(options.fan_out === undefined ? [] : [`fan-out ${formatQuantity(options.fan_out, 'number')}`]),
     ...(options.insert ? ['insert'] : []),
-    ...(options.lock ? ['locking'] : []),
-    ...(options.conditional ? ['conditional'] : []),
+    ...(options.lock ? [isChange(call) ? leaseText(options.lock) : 'locking'] : []),
+    ...(options.conditional ? [CONDITIONS[options.conditional === true ? 'on' : options.conditional]] : []),
+    ...(options.atomic ? ['atomic'] : []),
     ...(outbox === undefined ? [] : [`outbox in ${outbox}`]),
   ].join(', ');
 }

@@ -4,7 +4,7 @@ import { withStatements } from '../../../api/what-if/draft.js';
 import { formatQuantity, parseQuantity } from '../../../model/index.js';
 import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { provenanceOf } from '../../../features/report/run.js';
-import { anomaliesOf, anomalyText } from '../../../features/report/anomalies.js';
+import { anomaliesOf, anomalyParagraph } from '../../../features/report/anomalies.js';
 import { storyLines, type StoryLine } from '../../../features/report/story.js';
 import type { SimulationJob } from '../../../platform/workers/simulation.js';
 import { CommandError } from '../../cli/host.js';
@@ -37,7 +37,7 @@ export async function simulate(input: Input<'simulate'>, workspace: Workspace, r
           results.stories.flatMap((story) => storyLines(story, results).map(eventText)),
         ),
       }),
-      ...(results.anomalies && { anomalies: section(1, anomaliesOf(results), anomalyText) }),
+      ...(results.anomalies && { anomalies: section(1, anomaliesOf(results), anomalyParagraph) }),
       ...resultSections(architecture, results, only),
       ...documentationList(architecture, (name, subject) => (subject === 'scenario' ? name === scenario : only?.includes(name) === true)),
     },

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { AnomalyStep } from '../../../catalogue/contracts/metrics/anomalies.js';
-import { anomalyText, requestsOf, stepTime, type Anomaly } from '../../../features/report/anomalies.js';
+import { anomalyText, caseText, repairLines, requestsOf, stepTime, type Anomaly } from '../../../features/report/anomalies.js';
 import { nameParts, type Titles } from '../../../features/report/titles.js';
 import { withCode } from './names.js';
 
@@ -15,10 +15,13 @@ export function Anomalies({ anomalies, titles }: Props): JSX.Element {
     <ul class="anomalies" aria-label="Anomalies">
       {anomalies.map((each, index) => (
         <li key={`${each.metric} ${each.component}`}>
-          {each.example ? (
+          {(each.example ?? each.repairs) ? (
             <details open={index === 0}>
               <summary>{withCode(anomalyText(each))}</summary>
-              <Collision steps={each.example} titles={titles} />
+              {each.example ? <Collision steps={each.example} titles={titles} /> : null}
+              {[caseText(each), ...repairLines(each)].filter(Boolean).map((line) => (
+                <p key={line}>{withCode(line)}</p>
+              ))}
             </details>
           ) : (
             withCode(anomalyText(each))

@@ -1,0 +1,150 @@
+// The cause of a counted anomaly and its protections, from the calls of its example. No rule takes part.
+import { compensationsOf } from '../../catalogue/contracts/compensations.js';
+import { leaseAround } from '../../catalogue/contracts/leases.js';
+import type { AnomalyFigures, AnomalyMetric, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
+import { formatQuantity, isKind, type Architecture } from '../../model/index.js';
+import { sitesByFlow, type Site } from '../sites/sites.js';
+import { againstMissingWrite } from './of-pairs.js';
+import { againstEarlyCall, againstLag, againstOldEntry, startsBeforeCommit } from './of-reads.js';
+import { againstLoss, againstLostUpdate, againstReordering, againstRepetition } from './of-writes.js';
+import { TRADE_OFFS, type Protection } from './protection.js';
+
+interface Diagnosis {
+  /** A clause, with names between backticks. */
+  readonly cause: string;
+  readonly protections: readonly Protection[];
+}
+
+type Step = AnomalyStep & { readonly site: Site };
+
+interface Case {
+  readonly component: string;
+  /** The steps of requests. */
+  readonly steps: readonly Step[];
+  /** The loss of an acknowledged write. */
+  readonly loss: AnomalyStep | undefined;
+  readonly architecture: Architecture;
+}
+
+export function stepsWithCalls({ example = [] }: AnomalyFigures, architecture: Architecture): Step[] {
+  return example.flatMap((step) => {
+    const site = sitesByFlow(architecture).get(step.flow ?? '')?.[step.call ?? -1];
+    return site ? { ...step, site } : [];
+  });
+}
+
+export function diagnosisOf(anomaly: AnomalyFigures, architecture: Architecture): Diagnosis | null {
+  const { metric, component, count, example = [] } = anomaly;
+  const loss = example.find(({ event }) => event === 'lost');
+  return count > 0 ? DIAGNOSES[metric]({ component, steps: stepsWithCalls(anomaly, architecture), loss, architecture }) : null;
+}
+
+export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architecture): AnomalyFigures {
+  const found = diagnosisOf(anomaly, architecture);
+  if (!found) return anomaly;
+  const repairs = found.protections.map(({ edit: _, ...each }) => ({ ...each, ...TRADE_OFFS[each.name] }));
+  return { ...anomaly, cause: found.cause, repairs };
+}
+
+const DIAGNOSES: Readonly<Record<AnomalyMetric, (seen: Case) => Diagnosis | null>> = {
+  duplicate_effects: repetition,
+  lost_updates: lostUpdate,
+  diverged_writes: (seen) => (seen.loss ? lostWrite(seen) : (missingWrite(seen) ?? reordering(seen))),
+  lost_writes: lostWrite,
+  missed_own_writes: oldVersion,
+  stale_reads: oldVersion,
+};
+
+const between = (one: AnomalyStep, other: AnomalyStep): string => formatQuantity(Math.abs(other.at - one.at), 'duration', 2);
+const isRead = ({ event }: Step): boolean => event === 'read' || event === 'read_replica';
+const isWrite = ({ event }: Step): boolean => event === 'wrote';
+
+function repetition({ steps }: Case): Diagnosis | null {
+  const [first, again] = [steps.find(isWrite), steps.find(({ event }) => event === 'repeated')];
+  if (!first || !again) return null;
+  const retry = steps.find(({ event }) => event === 'retried');
+  const reason = retry ? `\`${retry.from}\` retries its call to \`${retry.to}\`, and ` : '';
+  return {
+    cause: `${reason}the write of \`${again.from}\` to \`${again.to}\` takes effect again after ${between(first, again)}`,
+    protections: againstRepetition(again.site),
+  };
+}
+
+function lostUpdate({ component, steps, architecture }: Case): Diagnosis | null {
+  const write = steps.findLast(({ to, site }) => to === component && site.isWrite);
+  const reads = steps.filter(({ request, site }) => request === write?.request && !site.isWrite);
+  const read = reads.findLast(({ site }) => site.store === write?.site.store) ?? reads.at(-1);
+  if (!write || !read) return null;
+  const lease = leaseAround(write.site.call, architecture);
+  const seconds = lease?.duration ?? Infinity;
+  const expiry = write.at - read.at > seconds ? `, when its lease of ${formatQuantity(seconds, 'duration')} has expired` : '';
+  return {
+    cause: `\`${write.from}\` writes to \`${component}\` ${between(read, write)} after its read${expiry}, and overwrites the update of another request`,
+    protections: againstLostUpdate(read.site, write.site, architecture),
+  };
+}
+
+function missingWrite({ steps, architecture }: Case): Diagnosis | null {
+  const compensations = compensationsOf(architecture);
+  const own = steps.filter(({ site }) => !compensations.has(site.call));
+  const [kept, missing] = [own.find(isWrite), own.find(({ event }) => event === 'missing')];
+  if (!kept || !missing) return null;
+  const isUndoable = [...compensations.values()].some(({ undoes }) => undoes === kept.site.call);
+  return {
+    cause: `\`${kept.to}\` has the write of \`${kept.from}\`${isUndoable ? ' without its compensation' : ''}, and \`${missing.to}\` never gets that of \`${missing.from}\``,
+    protections: againstMissingWrite(kept.site, missing.site, architecture),
+  };
+}
+
+function reordering({ component, steps }: Case): Diagnosis | null {
+  const [newer, older] = steps.filter((step) => isWrite(step) && step.to === component).slice(-2);
+  if (!newer || !older) return null;
+  return {
+    cause: `\`${older.from}\` writes an older version to \`${component}\` ${between(newer, older)} after a newer one`,
+    protections: againstReordering(older.site),
+  };
+}
+
+function lostWrite({ component, steps, loss, architecture }: Case): Diagnosis {
+  const store = loss?.to ?? component;
+  const write = steps.find(({ to }) => to === store);
+  const when = write && loss ? `${between(write, loss)} ` : '';
+  return { cause: `\`${store}\` loses a write ${when}after it has acknowledged it`, protections: againstLoss(store, architecture) };
+}
+
+function oldVersion(seen: Case): Diagnosis | null {
+  const { component, steps, architecture } = seen;
+  const early = beforeCommit(seen);
+  if (early) return early;
+  const isCache = viewAt(architecture, component, 'cache') !== null;
+  const write = steps.find(isWrite);
+  const read = steps.findLast((step) => isRead(step) && (isCache ? step.at >= (write?.at ?? Infinity) : step.to === component));
+  if (!read) {
+    const cause = `\`${component}\` keeps a value after its record has changed${write ? ` in \`${write.to}\`` : ''}`;
+    return isCache ? { cause, protections: againstOldEntry(component, architecture) } : null;
+  }
+  const place = `${read.event === 'read_replica' ? 'a replica of ' : ''}\`${read.to}\``;
+  const when = write ? ` ${between(write, read)} after the write to \`${write.to}\`` : '';
+  return {
+    cause: `\`${read.from}\` reads the old version from ${place}${when}${isCache ? `, and \`${component}\` keeps it` : ''}`,
+    protections: againstLag(read.site, (write ?? read).site.store, architecture),
+  };
+}
+
+/** An example ends with its anomaly, so it can lack the write that was not committed by then. */
+function beforeCommit({ component, steps, architecture }: Case): Diagnosis | null {
+  for (const step of steps) {
+    const { site, from, to, request, at, event } = step;
+    if (to !== component || (event !== 'removed' && !isRead(step))) continue;
+    const write = sitesByFlow(architecture)
+      .get(site.flow.name)
+      ?.find((each) => each.isWrite && (isKind(site.callee, 'cache') || each.store === site.store) && startsBeforeCommit(site, each));
+    if (!write || steps.some((each) => each.site === write && each.request === request && isWrite(each) && each.at < at)) continue;
+    const cause = isRead(step)
+      ? `\`${from}\` reads from \`${to}\` before \`${write.call.from}\` has committed its write`
+      : `\`${from}\` invalidates \`${to}\` before the commit in \`${write.store}\`, and a miss stores the old version again`;
+    return { cause, protections: againstEarlyCall(site, write) };
+  }
+  return null;
+}

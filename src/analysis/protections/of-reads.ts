@@ -1,0 +1,48 @@
+// The protections against a read of an old version, the preferred one first.
+import { viewAt } from '../../catalogue/contracts/view.js';
+import { isKind, quantityLiteral, type Architecture } from '../../model/index.js';
+import { transactionOf, type Site } from '../sites/sites.js';
+import { hasPrimary } from '../sites/stores.js';
+import { branchTo, outboxOf } from './of-pairs.js';
+import { byOption, byProperty, callText, type Protection } from './protection.js';
+
+/** The factor by which a refresh comes sooner, and the TTL in seconds of a cache that has none. */
+const SOONER = 10;
+const FIRST_TTL = 60;
+
+/** `original` is the store that has the write. */
+export function againstLag({ call, callee }: Site, original: string, architecture: Architecture): Protection[] {
+  const index = viewAt(architecture, call.to, 'search_engine');
+  if (index) return index.refresh_interval > 0 ? [refresh(index.id, 'refresh_interval', index.refresh_interval / SOONER)] : [];
+  if (original !== call.to)
+    return [{ name: 'primary-read', title: `Send ${callText(call)} to ${original}`, edit: { type: 'callee', call, to: original } }];
+  if (hasPrimary(callee)) return call.options.read_from ? [] : [byOption('primary-read', call, 'read_from', 'primary')];
+  return isKind(callee, 'wide_column_database') ? [byProperty('quorum', call.to, 'consistency', 'quorum')] : [];
+}
+
+export function againstOldEntry(id: string, architecture: Architecture): Protection[] {
+  const ttl = viewAt(architecture, id, 'cache')?.ttl;
+  return [refresh(id, 'ttl', ttl === undefined ? FIRST_TTL : ttl / SOONER)];
+}
+
+function refresh(id: string, property: string, seconds: number): Protection {
+  return byProperty('sooner-refresh', id, property, quantityLiteral(seconds, 'duration', 2));
+}
+
+/** True for a call that the transaction of a write starts elsewhere before its commit. An outbox and a change feed wait for the commit. */
+export function startsBeforeCommit(site: Site, write: Site): boolean {
+  const transaction = transactionOf(write);
+  if (!transaction || transactionOf(site) === transaction || !site.startedIn.includes(transaction)) return false;
+  const [start] = branchTo(site, write);
+  return start?.parent === write.parent && start.call.options.outbox !== write.store;
+}
+
+export function againstEarlyCall(early: Site, write: Site): Protection[] {
+  const [start] = branchTo(early, write);
+  const after = transactionOf(write);
+  if (!start || !after) return [];
+  const title = `Move ${callText(start.call)} after the \`transaction\``;
+  const moved: Protection = { name: 'after-commit', title, edit: { type: 'move', call: start.call, after } };
+  // A cache would serve the old value until the relay has called it.
+  return isKind(early.callee, 'cache') ? [moved, ...outboxOf(start, write)] : [...outboxOf(start, write), moved];
+}
