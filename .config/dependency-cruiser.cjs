@@ -96,7 +96,7 @@ module.exports = {
       from: {
         path: [
           '^src/(catalogue/plan|features/export/(compose|kubernetes|telemetry|monitoring))/',
-          '^src/features/export/(application/(aliases|containers|contract)|edits/(decisions|losses)|host-names|manifest|proxy-targets|readme-parts|software)\\.ts$',
+          '^src/features/export/(application/(aliases|containers|contract)|edits/(decisions|data-loss)|host-names|manifest|proxy-targets|readme-parts|software)\\.ts$',
         ],
       },
       to: { path: ['^src/.*/aws[-./]', '^src/features/export/((terraform|cdk|connections)/|(cost|readme|edits/assessment)\\.ts$)'] },

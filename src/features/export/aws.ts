@@ -12,7 +12,6 @@ import { costSection } from './cost.js';
 import { documentationSection } from './documentation.js';
 import { withFittedPrograms } from './application/aws-programs.js';
 import { assess } from './edits/assessment.js';
-import type { DataLoss } from './edits/losses.js';
 import type { Tool } from './edits/stores.js';
 import { ExportRefused } from './export-lock.js';
 import type { ExportFile } from './files.js';
@@ -25,6 +24,7 @@ import { vpcLinkNotes } from './cdk/gateways.js';
 import { zoneNotes } from './account-zones.js';
 import { lastExportIn, withChanges } from './edits/upgrade.js';
 import type { Decisions } from './edits/decisions.js';
+import type { DataLoss } from './edits/data-loss.js';
 
 export interface AwsExport {
   readonly plan: Plan;

@@ -14,12 +14,12 @@ import { awsExport, firstPlanOf, type AwsExport } from './aws.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { withChanges } from './edits/upgrade.js';
-import type { DataLoss } from './edits/losses.js';
 import { protectsTools } from './monitoring/protections.js';
 import { protectsOnAws } from './protections/aws.js';
 import type { Protects } from './protections/stated.js';
 import type { Consequence } from './differences/consequence.js';
 import type { Decisions } from './edits/decisions.js';
+import type { DataLoss } from './edits/data-loss.js';
 
 export type { ExportFile, ExportFolder } from './files.js';
 export { isSafePath } from './paths.js';

@@ -1,21 +1,20 @@
 // The contract in Compose and Kubernetes.
 import { programOf } from '../../../catalogue/contracts/program.js';
-import { isKind, type Component } from '../../../model/index.js';
+import { isKind } from '../../../model/index.js';
+import type { Link, LinkVariable, Part } from '../../../catalogue/plan/types.js';
 import { isApplication } from '../software.js';
 import { endpointVariables, variableName, withoutClashes } from './contract.js';
 import { aliasesOf } from './aliases.js';
 
-/** A component with its host name. */
-export interface Host {
-  readonly component: Component;
-  readonly name: string;
-}
+export type Host = Pick<Part, 'component' | 'name'>;
 
 interface Values<T> {
   /** A text that the target must not expand. */
   text(value: string): T;
   /** A key in the user's file of secrets. */
   secret(key: string): T;
+  /** The variables of its links. Its `env` and its `secrets` replace them. */
+  readonly linked?: Readonly<Record<string, T | string>>;
 }
 
 /** Completes the variables that a target has generated for a program: with the common names for its callees, its `env` and its `secrets`. */
@@ -29,18 +28,39 @@ export function containerVariables<T>(
   const common = callees.flatMap((callee) => commonVariables(callee, generated));
   // Owners append their variables to the exported ones, where further lines would conflict.
   const keyed = { ...Object.fromEntries(common), ...generated };
-  const aliases = aliasesOf(
-    Object.keys(keyed),
-    callees.map((callee) => ({ id: callee.component.id, prefix: callee.name })),
-  );
-  const all = { ...Object.fromEntries([...aliases].map(([variable, alias]) => [alias, keyed[variable] ?? ''])), ...keyed };
+  const all = withAliases(keyed, callees);
   const { env, secrets } = withoutClashes(programOf(component, note), Object.keys(all), note);
   return {
+    ...values.linked,
     ...all,
     ...Object.fromEntries(env.map(([variable, value]) => [variable, values.text(value)])),
     // No generated key has two underscores in a row.
     ...Object.fromEntries(secrets.map((variable) => [variable, values.secret(variableName(name, '_') + variable)])),
   };
+}
+
+/** The variables of the links of a program. `valueOf` gives those that depend on the target, or null for one that it lacks. */
+export function linkVariables<T>(
+  links: readonly Link[],
+  valueOf: (variable: LinkVariable) => T | string | null,
+): Record<string, T | string> {
+  const all = links.flatMap(({ variables }) => variables);
+  const entries = all.flatMap((variable) => {
+    const value = variable.value ?? valueOf(variable);
+    return value === null ? [] : [[variableName(variable.of.name, variable.end), value] as const];
+  });
+  return withAliases(
+    Object.fromEntries(entries),
+    all.map(({ of }) => of),
+  );
+}
+
+function withAliases<T>(keyed: Readonly<Record<string, T | string>>, callees: readonly Host[]): Record<string, T | string> {
+  const aliases = aliasesOf(
+    Object.keys(keyed),
+    callees.map(({ component, name }) => ({ id: component.id, prefix: name })),
+  );
+  return { ...Object.fromEntries([...aliases].map(([variable, alias]) => [alias, keyed[variable] ?? ''])), ...keyed };
 }
 
 function commonVariables<T>({ component, name }: Host, generated: Readonly<Record<string, T | string>>): [string, T | string][] {

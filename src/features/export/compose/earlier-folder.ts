@@ -1,6 +1,7 @@
 import { isKind } from '../../../model/index.js';
 import { componentsOf } from '../../../catalogue/contracts/view.js';
 import { slug } from '../../../catalogue/plan-parts/names.js';
+import { KeptContract } from '../../../catalogue/plan/kept-contract.js';
 import { keptIn, pathsIn, textsIn } from '../manifest.js';
 import { PROJECT_FILE, volumesIn } from './kept-names.js';
 import type { Project } from './project.js';
@@ -42,4 +43,11 @@ export function keepMinio({ architecture, services, hostOf, note }: Project, man
     services[host] = { ...service, image: 'minio/minio:latest', command: ['server', '/data'], environment };
     note(id, 'It stays MinIO, which has the data of earlier exports. A new folder gets the Versity S3 Gateway.');
   }
+}
+
+export function contractIn(manifest: string | null, note: Project['note']): KeptContract {
+  const text = textsIn(manifest).get(PROJECT_FILE);
+  const hadProject = pathsIn(manifest).includes(PROJECT_FILE);
+  const lines = new Set(text?.replaceAll('"', '').split(/\r?\n/));
+  return new KeptContract(keptIn(manifest).contract, ({ name }) => (text === undefined ? hadProject : lines.has(`  ${name}:`)), note);
 }

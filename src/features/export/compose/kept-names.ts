@@ -3,13 +3,13 @@ import type { Architecture } from '../../../model/index.js';
 import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
-import type { DataLoss } from '../edits/losses.js';
 import { deploymentName } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { hostNames, type ExportedPart } from '../host-names.js';
 import type { Protects } from '../protections/stated.js';
 import { keptIn, textsIn } from '../manifest.js';
 import type { Decisions } from '../edits/decisions.js';
+import type { DataLoss } from '../edits/data-loss.js';
 
 export const PROJECT_FILE = 'docker-compose.yml';
 

@@ -1,18 +1,48 @@
-import { containerVariables, unexpanded, type Host } from '../application/containers.js';
-import { settingText } from './services.js';
+import { isSet } from '../../../catalogue/contracts/stated.js';
+import type { Workload } from '../../../catalogue/plan/types.js';
+import { containerVariables, unexpanded } from '../application/containers.js';
+import { variableName } from '../application/contract.js';
+import { externalVariables } from './external-services.js';
+import { addressOf, calleesOf, whenReady, type Project } from './project.js';
+import { resourceVariables } from './resources.js';
+import { settingText, type ComposeService } from './services.js';
 
-/** All variables of a program. The keys of its secrets in `.env` are added to `secrets`. */
-export function programEnvironment(
-  program: Host,
-  generated: Readonly<Record<string, string>>,
-  callees: readonly Host[],
-  { secrets, notes }: { readonly secrets: string[]; readonly notes: string[] },
-): Record<string, string> {
+/** Connects the container of a program to its callees. */
+export function programService(project: Project, workload: Workload, { image, ...service }: ComposeService): ComposeService {
+  const { plan, containers } = project;
+  const { id, links } = workload;
+  const stores = links.filter(({ to }) => plan.stores.has(to.id));
+  const direct = [...calleesOf(project, id), ...stores.flatMap(({ to, sends }) => (sends ? to.id : []))];
+  const consumed = stores.flatMap(({ to, consumes }) => (consumes ? to.id : []));
+  const called = [...new Set([...direct, ...consumed])];
+  const generated = { ...service.environment };
+  for (const to of called) {
+    if (direct.includes(to)) Object.assign(generated, addressesOf(project, [to]));
+    if (consumed.includes(to)) Object.assign(generated, addressesOf(project, [to], 'CONSUMER_ADDRESS'));
+    Object.assign(generated, containers.get(to)?.account);
+  }
+  Object.assign(generated, externalVariables(project, workload));
+  const callees = [...new Set([...called.flatMap((to) => plan.parts.get(to) ?? []), ...links.map(({ to }) => to)])];
   const secret = (key: string): string => {
-    secrets.push(key);
+    project.secrets.add(key);
     return settingText({ secret: key });
   };
-  return containerVariables(program, generated, callees, { text: unexpanded, secret }, (note) =>
-    notes.push(`${program.component.id}: ${note}`),
-  );
+  const values = { text: unexpanded, secret, linked: resourceVariables(project, workload) };
+  const environment = containerVariables(workload, generated, callees, values, (message) => {
+    project.note(id, message);
+  });
+  // Programs of the user wait for standard software, but not for each other: programs that call each other would never start.
+  const first = called.filter((to) => plan.stores.has(to));
+  return { image, ...fileSystemOf(project, workload), ...service, environment, ...(first.length > 0 && whenReady(project, first)) };
+}
+
+export function addressesOf(project: Project, ids: readonly string[], end = 'ADDRESS'): Record<string, string> {
+  return Object.fromEntries(ids.map((id) => [variableName(project.hostOf(id), end), addressOf(project, id)]));
+}
+
+function fileSystemOf({ contract }: Project, workload: Workload): Pick<ComposeService, 'read_only' | 'tmpfs'> {
+  const { component, program } = workload;
+  if (program.hasWritableRoot || (!isSet(component, 'writable') && contract.keeps(workload, 'root'))) return {};
+  // The volumes of the other targets also allow every user to write, and programs to run.
+  return { read_only: true, tmpfs: ['/tmp', ...program.writable].map((path) => `${path}:exec,mode=1777`) };
 }

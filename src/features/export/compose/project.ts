@@ -1,17 +1,26 @@
 import type { Architecture } from '../../../model/index.js';
-import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { NeutralPlan } from '../../../catalogue/plan/types.js';
+import type { KeptContract } from '../../../catalogue/plan/kept-contract.js';
+import type { ExportFile } from '../files.js';
+import type { Notes } from '../notes.js';
 import type { ComponentContainer, ComposeService } from './services.js';
+import { LISTEN } from './haproxy.js';
 
-/** A Compose project after each component has its own service. Later steps add and connect services. */
+/** A Compose project while its steps add and connect services. */
 export interface Project {
   readonly architecture: Architecture;
+  readonly plan: NeutralPlan;
+  readonly contract: KeptContract;
   /** By the ID of the component. */
   readonly containers: ReadonlyMap<string, ComponentContainer>;
   /** By host name. */
   readonly services: Record<string, ComposeService>;
   readonly volumes: Record<string, null>;
+  /** The keys of `.env`. */
+  readonly secrets: Set<string>;
+  readonly files: ExportFile[];
   readonly hostOf: (id: string) => string;
-  readonly note: (id: string, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
+  readonly note: Notes['note'];
 }
 
 /** Adds settings to a service. Its own variables take precedence. */
@@ -33,6 +42,29 @@ export function after(...hosts: string[]): Pick<ComposeService, 'depends_on'> {
   return { depends_on: Object.fromEntries(hosts.map((host) => [host, { condition: 'service_started' }])) };
 }
 
-export function variableOf(host: string, suffix: string): string {
-  return `${host.replaceAll('-', '_').toUpperCase()}_${suffix}`;
+/** Waits for components: until they are healthy, if they have a health check. */
+export function whenReady({ containers, hostOf }: Project, ids: readonly string[]): Pick<ComposeService, 'depends_on'> {
+  const conditions = ids.map(
+    (id) => [hostOf(id), { condition: containers.get(id)?.service.healthcheck ? 'service_healthy' : 'service_started' }] as const,
+  );
+  return { depends_on: Object.fromEntries(conditions.sort(([a], [b]) => (a < b ? -1 : 1))) };
+}
+
+/** True for a container, and for a proxy that leads to one. */
+export function isRunning(project: Project, id: string, seen = new Set<string>()): boolean {
+  if (project.containers.has(id)) return true;
+  return !seen.has(id) && (project.plan.entries.get(id)?.targets.some((to) => isRunning(project, to, seen.add(id))) ?? false);
+}
+
+/** The running components that one calls. */
+export function calleesOf(project: Project, id: string): string[] {
+  return project.plan.parts.get(id)?.targets.filter((to) => isRunning(project, to)) ?? [];
+}
+
+export function portOf({ containers }: Project, id: string): number {
+  return containers.get(id)?.port ?? LISTEN;
+}
+
+export function addressOf(project: Project, id: string): string {
+  return `${project.hostOf(id)}:${portOf(project, id)}`;
 }

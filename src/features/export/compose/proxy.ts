@@ -1,25 +1,15 @@
 import { isKind, type Component } from '../../../model/index.js';
 import { healthPath } from '../../../catalogue/plan-parts/health-path.js';
 import type { Note } from '../../../catalogue/plan-parts/routing.js';
-import type { Edge, EdgeCall } from '../../../catalogue/plan-parts/traffic-edge.js';
+import type { EdgeCall } from '../../../catalogue/plan-parts/traffic-edge.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { engineOf } from '../../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { healthCheckOf, layerOf, passiveCheckOf, retryOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
 import { proxyTargets } from '../proxy-targets.js';
-import { haproxy, LISTEN, MAX_CONNECTIONS, type Backend, type Balancing, type Limit } from './haproxy.js';
-import type { ComponentContainer } from './services.js';
-
-/** The rest of a Compose project. */
-interface Project {
-  readonly edges: readonly Edge[];
-  readonly hosts: ReadonlyMap<string, string>;
-  readonly containers: ReadonlyMap<string, ComponentContainer>;
-  readonly find: (id: string) => Component | null;
-  /** The containers and proxies that a component calls. */
-  readonly callees: (id: string) => readonly string[];
-}
+import { haproxy, MAX_CONNECTIONS, type Backend, type Balancing, type Limit } from './haproxy.js';
+import { calleesOf, portOf, type Project } from './project.js';
 
 export interface Proxy {
   readonly text: string;
@@ -49,25 +39,25 @@ export function proxyOf(component: Component, project: Project, note: Note): Pro
   };
 }
 
-function callsTo(id: string, { edges }: Project): EdgeCall[] {
-  return edges.flatMap(({ to, calls }) => (to === id ? calls : []));
+function callsTo(id: string, { plan }: Project): EdgeCall[] {
+  return plan.parts.get(id)?.incoming.flatMap(({ calls }) => calls) ?? [];
 }
 
 /** The components among `ids` that requests pass in Compose. */
-function running(ids: readonly string[], { find }: Project): Component[] {
-  return ids.flatMap((id) => find(id) ?? []).filter((each) => !hasTrait(each, 'transparent'));
+function running(ids: readonly string[], { plan }: Project): Component[] {
+  return ids.flatMap((id) => plan.parts.get(id)?.component ?? []).filter((each) => !hasTrait(each, 'transparent'));
 }
 
 function backendsOf(component: Component, project: Project, note: Note, before: readonly string[]): Backend[] {
   const seen = [...before, component.id];
-  const behind = running([...new Set(project.callees(component.id))], project).flatMap((callee) => {
+  const behind = running(calleesOf(project, component.id), project).flatMap((callee) => {
     const { id } = callee;
     const container = project.containers.get(id);
     const onward = container || seen.includes(id) ? [] : backendsOf(callee, project, () => undefined, seen);
     if (!container && onward.length === 0) return [];
     const calls = callsTo(id, project).filter(({ way }) => running(way, project).at(-1) === component);
     const replicas = container?.service.deploy?.replicas ?? 1;
-    return { id, callee, name: project.hosts.get(id) ?? '', calls, onward, port: container?.port ?? LISTEN, replicas };
+    return { id, callee, name: project.hostOf(id), calls, onward, port: portOf(project, id), replicas };
   });
   // A proxy that calls an identity provider on the way to a server does not forward the request to it.
   const servers = behind.filter(({ callee }) => !isKind(callee, 'identity_provider'));

@@ -1,24 +1,14 @@
 import { isKind, type Component } from '../../../model/index.js';
 import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
-import {
-  accountOf,
-  emitsMetrics,
-  isApplication,
-  METRICS_PORT,
-  MIB,
-  secretsOf,
-  softwareOf,
-  type Setting,
-  type Software,
-} from '../software.js';
-import { replicaRange } from '../../../catalogue/contracts/deployment/scaling.js';
-import { programOf } from '../../../catalogue/contracts/program.js';
+import { accountOf, emitsMetrics, METRICS_PORT, MIB, secretsOf, softwareOf, type Setting, type Software } from '../software.js';
 import { streamExportNotes } from '../../../catalogue/kinds/compute/stream_processor/export-note.js';
 import { unexpanded } from '../application/containers.js';
 import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
+import type { Workload } from '../../../catalogue/plan/types.js';
+import { variableName } from '../application/contract.js';
 
 /** The part of a Compose service that the export writes. */
 export interface ComposeService {
@@ -26,6 +16,11 @@ export interface ComposeService {
   readonly hostname?: string;
   readonly user?: string;
   readonly restart?: 'on-failure';
+  /** `docker compose up` leaves out a service with a profile. */
+  readonly profiles?: readonly string[];
+  readonly read_only?: boolean;
+  readonly tmpfs?: readonly string[];
+  readonly entrypoint?: readonly string[];
   readonly command?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
   readonly ports?: readonly string[];
@@ -76,13 +71,12 @@ const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
 /** Maximum memory of a cache on one machine. */
 const MAX_CACHE_MEMORY = 512 * MIB;
 
-function application(component: Component, key: string): ComponentContainer {
-  const wanted = Math.max(1, replicaRange({ component }).initial);
-  const { image, command, port } = programOf(component);
+export function programContainer({ component, name, replicas, program: { image, command, port } }: Workload): ComponentContainer {
+  const wanted = Math.max(1, replicas);
   const cpus = cpuLimitOf(component);
   return {
     service: {
-      image: `\${${key.toUpperCase()}_IMAGE:-${image ?? PLACEHOLDER_IMAGE}}`,
+      image: `\${${variableName(name, 'IMAGE')}:-${image ?? PLACEHOLDER_IMAGE}}`,
       ...(command.length > 0 && { command: command.map(unexpanded) }),
       environment: {
         PORT: String(port),
@@ -105,8 +99,7 @@ function application(component: Component, key: string): ComponentContainer {
 }
 
 /** The container of a component; null when Compose has none for its kind. */
-export function containerOf(component: Component, key: string): ComponentContainer | null {
-  if (isApplication(component)) return application(component, key);
+export function storeContainer(component: Component, key: string): ComponentContainer | null {
   const software = softwareOf(withLimitedMemory(component), key);
   if (!software) return null;
   const { image, ready, needsRoot, metrics, port, data, notes } = software;

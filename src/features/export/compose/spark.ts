@@ -1,12 +1,11 @@
-import type { Component } from '../../../model/index.js';
 import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { callGraph } from '../../../catalogue/contracts/call-graph.js';
-import { componentAt, viewAt, viewsOf } from '../../../catalogue/contracts/view.js';
+import { viewAt, viewsOf } from '../../../catalogue/contracts/view.js';
 import { SPARK_VERSION } from '../../../catalogue/kinds/analytics/spark_cluster/container.js';
-import { sharedBrokers } from '../../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { partHost } from '../software.js';
 import { SPARK_PROGRAM, sparkSettings, storesOfJob } from '../spark.js';
-import { after, variableOf, type Project } from './project.js';
+import { variableName } from '../application/contract.js';
+import { after, type Project } from './project.js';
 import type { StorageUser } from './storage.js';
 
 /** The arguments for an image without a program. */
@@ -15,7 +14,7 @@ const PLACEHOLDER = `--class org.apache.spark.examples.SparkPi /opt/spark/exampl
 const STREAM_RESTART = 60;
 
 /** Adds a worker to each master, and a driver for each job and for the queues that the cluster consumes. Returns these services. */
-export function addSpark(project: Project, queuesOf: (id: string) => readonly string[]): StorageUser[] {
+export function addSpark(project: Project): StorageUser[] {
   const { architecture, containers, services, hostOf, note } = project;
   const jobs = viewsOf(architecture, 'job');
   for (const { id, on } of jobs)
@@ -30,8 +29,9 @@ export function addSpark(project: Project, queuesOf: (id: string) => readonly st
     const drivers = jobs
       .filter(({ on }) => on === id)
       .map((job) => ({ id: job.id, host: hostOf(job.id), every: job.every, targets: [...callees, ...storesOfJob(job, architecture)] }));
-    if (queuesOf(id).length > 0)
-      drivers.push({ id, host: partHost(hostOf(id), 'stream'), every: STREAM_RESTART, targets: [...callees, ...queuesOf(id)] });
+    const queues = project.plan.traffic.feeds.get(id) ?? [];
+    if (queues.length > 0)
+      drivers.push({ id, host: partHost(hostOf(id), 'stream'), every: STREAM_RESTART, targets: [...callees, ...queues] });
     // Executors inherit the variables and the volumes of the worker.
     const worker = { id, host: partHost(hostOf(id), 'worker'), targets: [...callees, ...drivers.flatMap(({ targets }) => targets)] };
     const cores = drivers.length + 1;
@@ -47,7 +47,7 @@ export function addSpark(project: Project, queuesOf: (id: string) => readonly st
       ...after(hostOf(id)),
     };
     for (const driver of drivers) {
-      const variable = variableOf(hostOf(driver.id), 'IMAGE');
+      const variable = variableName(hostOf(driver.id), 'IMAGE');
       services[driver.host] = {
         image: `\${${variable}:-${image}}`,
         command: ['bash', '-c', submitLoop(cluster, master, driver)],
@@ -78,13 +78,12 @@ function submitLoop(cluster: View<'spark_cluster'>, master: string, { host, ever
 }
 
 /** The addresses and logins of components. A topic has those of its brokers. */
-function accessTo(ids: readonly string[], { architecture, containers, hostOf }: Project): Record<string, string> {
-  const find = (id: string): Component | null => componentAt(architecture, id);
+function accessTo(ids: readonly string[], { plan, containers, hostOf }: Project): Record<string, string> {
   const variables: Record<string, string> = {};
-  for (const component of ids.flatMap((id) => find(id) ?? [])) {
-    const { id } = sharedBrokers(component, find) ?? component;
+  for (const id of ids.map((each) => plan.parts.get(each)?.brokers ?? each)) {
     const container = containers.get(id);
-    if (container) Object.assign(variables, { [variableOf(hostOf(id), 'ADDRESS')]: `${hostOf(id)}:${container.port}` }, container.account);
+    if (container)
+      Object.assign(variables, { [variableName(hostOf(id), 'ADDRESS')]: `${hostOf(id)}:${container.port}` }, container.account);
   }
   return variables;
 }

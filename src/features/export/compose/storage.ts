@@ -1,9 +1,9 @@
 import { isKind } from '../../../model/index.js';
-import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { componentsOf, viewOf } from '../../../catalogue/contracts/view.js';
 import { bucketName, isVolume, partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
-import { amend, variableOf, type Project } from './project.js';
+import { variableName } from '../application/contract.js';
+import { amend, type Project } from './project.js';
 import type { ComposeService } from './services.js';
 
 /** A service that runs code of the user. */
@@ -16,9 +16,12 @@ export interface StorageUser {
 
 /** Creates the buckets and the volumes, and gives them to applications and to `others`. */
 export function addStorage(project: Project, others: readonly StorageUser[]): void {
-  const { architecture, containers, hostOf, note } = project;
-  const graph = callGraph(architecture);
-  const applications = [...containers].filter(([, { own }]) => own).map(([id]) => ({ id, host: hostOf(id), targets: graph.callees(id) }));
+  const { architecture, plan, hostOf, note } = project;
+  const applications = [...plan.workloads.values()].map(({ id, name, links }) => ({
+    id,
+    host: name,
+    targets: links.map(({ to }) => to.id),
+  }));
   const usersOf = (store: string, attached: readonly string[] = []): StorageUser[] =>
     [...applications, ...others].filter(({ id, targets }) => targets.includes(store) || attached.includes(id));
 
@@ -28,7 +31,7 @@ export function addStorage(project: Project, others: readonly StorageUser[]): vo
     // Each folder of the gateway is a bucket.
     const folders = [host, ...tools.map((tool) => hostOf(tool.id))].map((owner) => `/data/${bucketName(owner)}`);
     amend(project, host, prepare(project, host, ['mkdir', '-p', ...folders]));
-    for (const user of usersOf(id)) amend(project, user.host, { environment: { [variableOf(host, 'BUCKET')]: bucketName(host) } });
+    for (const user of usersOf(id)) amend(project, user.host, { environment: { [variableName(host, 'BUCKET')]: bucketName(host) } });
   }
 
   for (const component of architecture.components.filter(isVolume)) {
@@ -43,7 +46,7 @@ export function addStorage(project: Project, others: readonly StorageUser[]): vo
     // A new volume belongs to root, and the user of an image is unknown.
     const prepared = prepare(project, name, ['chmod', '777', '/data']);
     for (const { host } of users)
-      amend(project, host, { environment: { [variableOf(name, 'PATH')]: path }, volumes: [`${name}:${path}`], ...prepared });
+      amend(project, host, { environment: { [variableName(name, 'PATH')]: path }, volumes: [`${name}:${path}`], ...prepared });
     note(id, 'It is a volume that all its users share, without limits on size, IOPS or bandwidth.');
   }
 }

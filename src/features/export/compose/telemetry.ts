@@ -11,7 +11,8 @@ import { emits, receiverOf } from '../telemetry/routes.js';
 import { duration, PORTS, SERVICE_FIELD, toolOf, type TelemetrySite } from '../telemetry/site.js';
 import { thanosSettings } from '../telemetry/thanos.js';
 import { otelVariables } from '../telemetry/variables.js';
-import { after, amend, variableOf, type Project } from './project.js';
+import { variableName } from '../application/contract.js';
+import { after, amend, type Project } from './project.js';
 import type { ComposeService } from './services.js';
 import { addThanos } from './thanos.js';
 
@@ -81,7 +82,7 @@ function configure(project: Project, component: Component, site: MonitoringSite)
 /** The settings of a service with a `store`. It exits when that is not ready yet. */
 function accessTo(store: Component, { containers, hostOf }: Project): Partial<ComposeService> {
   const host = hostOf(store.id);
-  const login = (part: string): string => containers.get(store.id)?.account[variableOf(host, part)] ?? '';
+  const login = (part: string): string => containers.get(store.id)?.account[variableName(host, part)] ?? '';
   return {
     ...(isKind(store, 'object_storage') && { environment: { AWS_ACCESS_KEY_ID: login('USER'), AWS_SECRET_ACCESS_KEY: login('PASSWORD') } }),
     ...after(host),

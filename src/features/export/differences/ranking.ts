@@ -1,6 +1,6 @@
 // The order in which every host shows the differences of an export.
 import type { Harm, PlanNote } from '../../../catalogue/plan-parts/note.js';
-import type { DataLoss } from '../edits/losses.js';
+import type { DataLoss } from '../edits/data-loss.js';
 import type { Consequence } from './consequence.js';
 
 const HARMS: readonly Harm[] = ['exposure', 'data', 'outage', 'cost'];

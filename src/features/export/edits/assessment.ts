@@ -9,11 +9,12 @@ import { versionWarnings } from '../engine-version.js';
 import { ExportRefused } from '../export-lock.js';
 import { fixedSettings } from './fixed-settings.js';
 import { deployableStores, historyAfter, keysOf, withoutLastChange } from './history.js';
-import { lossesBetween, type DataLoss } from './losses.js';
+import { lossesBetween } from './losses.js';
 import { manualSteps } from './manual-steps.js';
 import { withShardOrder } from './released-shard-order.js';
 import { storesIn, withRemoved, type Tool } from './stores.js';
 import type { Decisions } from './decisions.js';
+import type { DataLoss } from './data-loss.js';
 
 /** The plan of a design, compared with the earlier exports. */
 export interface Assessment {

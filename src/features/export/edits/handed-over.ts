@@ -3,8 +3,8 @@ import { reasonText } from '../../../catalogue/aws-plan/border.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
-import type { DataLoss } from './losses.js';
 import type { Tool } from './stores.js';
+import type { DataLoss } from './data-loss.js';
 
 const STEPS: Readonly<Record<Tool, string>> = {
   terraform: 'To keep it, run `terraform state rm` before you apply, for each of its resources in the README of the last export.',

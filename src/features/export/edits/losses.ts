@@ -1,16 +1,6 @@
 import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../../catalogue/plan-parts/exported-stores.js';
 import type { Tool } from './stores.js';
-
-/** Data that the deployment of an export would destroy, or leave behind. */
-export interface DataLoss {
-  readonly component: string;
-  /** The lost data, and the reason. */
-  readonly message: string;
-  /** The protection against the deletion. */
-  readonly protection: string;
-  /** The steps that keep the data. */
-  readonly migration: string;
-}
+import type { DataLoss } from './data-loss.js';
 
 /** AWS has deletion protection for a store, deletes it only when it is empty, or offers nothing. */
 type Guard = 'protection' | 'empty' | 'none';

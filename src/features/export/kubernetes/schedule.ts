@@ -3,14 +3,10 @@ import { metadata, selector, type KubernetesObject, type Named } from './objects
 import { OWN_USER, type Workload } from './workload.js';
 import { cronFields, intervalOf } from '../../../catalogue/contracts/cron.js';
 import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
+import { CURL, requestArguments } from '../application/schedules.js';
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
-
-/** The image that sends the requests of a schedule. */
-export const CURL = 'curlimages/curl:8.11.1';
-/** Maximum number of parallel transfers in curl (curl.se/docs/manpage.html#--parallel-max). */
-const MAX_PARALLEL = 300;
 
 /**
  * The cron expression (kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax) for an interval and a time of day, both in
@@ -43,8 +39,6 @@ export function cronJob(
     `A CronJob sends \`POST /\` to ${targets.map(({ name }) => `\`${name}\``).join(' and ')}, which must respond when the work is done.`,
   );
   const calls = edges.flatMap((edge) => (edge.from === view.id ? edge.calls : []));
-  const count = Math.round(view.count);
-  const parallel = count > 1 ? ['--parallel', '--parallel-immediate', '--parallel-max', String(Math.min(MAX_PARALLEL, count))] : [];
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
@@ -74,15 +68,7 @@ export function cronJob(
                 {
                   name: named.name,
                   image: CURL,
-                  args: [
-                    '--fail',
-                    '--silent',
-                    '--show-error',
-                    ...parallel,
-                    '--request',
-                    'POST',
-                    ...targets.map(({ name, port }) => `http://${name}:${port}/${count > 1 ? `?start=[1-${count}]` : ''}`),
-                  ],
+                  args: requestArguments(view, targets),
                   resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '64Mi' } },
                   securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
                 },

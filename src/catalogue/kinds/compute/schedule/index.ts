@@ -8,5 +8,5 @@ export const scheduleKind = defineKind('schedule', {
   behaviour: schedule,
   rules: scheduleRules,
   clouds: { aws: { plan: scheduleOnAws, bill: (_, usage) => scheduleBill(usage) } },
-  container: none('is not exported: start its targets yourself.'),
+  container: none('has no software of its own: the export starts its targets.'),
 });

@@ -1,6 +1,6 @@
+import { CURL } from '../../application/schedules.js';
 import { envOf } from '../env.js';
 import { metadata, resources, type KubernetesObject, type Labels, type Named, type Variables } from '../objects.js';
-import { CURL } from '../schedule.js';
 import { podSecurity, UNPRIVILEGED_CONTAINER } from '../security.js';
 import { OWN_USER } from '../workload.js';
 

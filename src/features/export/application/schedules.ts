@@ -1,0 +1,26 @@
+// The runs of a schedule in Compose and Kubernetes.
+import type { View } from '../../../catalogue/contracts/behaviour.js';
+import type { Part } from '../../../catalogue/plan/types.js';
+
+/** The image that sends the requests of a schedule. */
+export const CURL = 'curlimages/curl:8.11.1';
+/** Maximum number of parallel transfers in curl (curl.se/docs/manpage.html#--parallel-max). */
+const MAX_PARALLEL = 300;
+
+/** The arguments of curl for one run. */
+export function requestArguments(
+  { count: wanted }: View<'schedule'>,
+  servers: readonly { readonly name: string; readonly port: number }[],
+): string[] {
+  const count = Math.round(wanted);
+  const parallel = count > 1 ? ['--parallel', '--parallel-immediate', '--parallel-max', String(Math.min(MAX_PARALLEL, count))] : [];
+  const urls = servers.map(({ name, port }) => `http://${name}:${port}/${count > 1 ? `?start=[1-${count}]` : ''}`);
+  return ['--fail', '--silent', '--show-error', ...parallel, '--request', 'POST', ...urls];
+}
+
+/** The arguments that tell a server which schedule calls it. */
+export function scheduleHeader({ id }: Part): string[] {
+  return ['--header', `X-Schedule: ${encodeURIComponent(id)}`];
+}
+
+export const JOB_NOTE = 'Each run starts a new container, which must do its work without a request and then exit.';
