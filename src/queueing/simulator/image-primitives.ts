@@ -14,7 +14,7 @@ import {
 } from '../network/index.js';
 import { exponentOf } from './program/exponent.js';
 import type { Writer } from './image-writer.js';
-import * as consumers from './kernel/logs/consumers.js';
+import * as consumers from './kernel/logs/group.js';
 import { ASSIGNED, POLLING, SUBSCRIBED } from './kernel/logs/log.js';
 import * as partitions from './kernel/logs/partitions.js';
 import { WIDTH } from './kernel/opcodes.js';
@@ -139,7 +139,6 @@ function writeLog(writer: Writer, { network, streams, copyingSampler }: Model, l
   writer.int(hashed ? Math.max(1, Math.min(2e9, Math.round(hashed.count))) : 0);
   writer.real(hashed ? exponentOf(hashed.popularity) : 0);
   writer.int(log.competing ? (log.pushes ? SUBSCRIBED : POLLING) : ASSIGNED);
-  writer.real(log.retention ?? Infinity, log.capacity ?? Infinity);
   writer.int(log.groups.length);
   for (const group of log.groups) {
     const { initial, most } = groupSize(network, group);
@@ -157,6 +156,7 @@ function writeLog(writer: Writer, { network, streams, copyingSampler }: Model, l
     writer.int(stopsAll ? 1 : 0);
     writer.real(replay, restore * group.consumers);
   }
+  writer.real(log.retention ?? Infinity, log.capacity ?? Infinity);
 }
 
 /** Writes the scalers and the random failures of replicas. */

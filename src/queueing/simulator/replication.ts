@@ -1,6 +1,6 @@
 /* eslint-disable @typescript-eslint/no-non-null-assertion -- Flows and stations are numbered by the network. */
 import type { Engine, EngineFactory } from './engine.js';
-import { LAG, OLDEST_AGE } from './kernel/logs/consumers.js';
+import { LAG, OLDEST_AGE } from './kernel/logs/group-columns.js';
 import { PUBLISHED } from './kernel/logs/partitions.js';
 import { SERVING } from './kernel/scaler.js';
 import { BUSY_AREA, STOPPED, WAITING_AREA } from './kernel/station-totals.js';

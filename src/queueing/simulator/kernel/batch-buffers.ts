@@ -1,7 +1,7 @@
 import { UNAVAILABLE } from './causes.js';
 import { NOW } from './events.js';
 import type { Image } from './image.js';
-import { DEAD, DROPPED, HANDLED } from './logs/consumers.js';
+import { DEAD, DROPPED, HANDLED } from './logs/group-columns.js';
 import { Fifo } from './logs/fifo.js';
 import type { Log } from './logs/log.js';
 import { newReals, truncated } from './native.js';

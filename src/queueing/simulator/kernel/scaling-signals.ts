@@ -1,5 +1,5 @@
 import type { Image } from './image.js';
-import { LAG } from './logs/consumers.js';
+import { LAG } from './logs/group-columns.js';
 import type { Log } from './logs/log.js';
 import type { Ints } from './native.js';
 import { ARRIVALS } from './tally.js';

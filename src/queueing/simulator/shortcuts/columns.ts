@@ -7,7 +7,7 @@ import * as breaker from '../kernel/guards/breaker.js';
 import * as budget from '../kernel/guards/budget.js';
 import * as pool from '../kernel/guards/pool.js';
 import * as shedder from '../kernel/guards/shedder.js';
-import * as group from '../kernel/logs/consumers.js';
+import * as group from '../kernel/logs/group-columns.js';
 import * as log from '../kernel/logs/partitions.js';
 import * as set from '../kernel/replicas.js';
 import * as router from '../kernel/routing.js';

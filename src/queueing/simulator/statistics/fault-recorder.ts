@@ -2,7 +2,7 @@ import { CAUSES, type Network, type Reactions } from '../../network/index.js';
 import type { Engine } from '../engine.js';
 import { CALLS_REFUSED, OPENINGS } from '../kernel/guards/breaker.js';
 import { LINE_AREA } from '../kernel/guards/pool.js';
-import { REBALANCES } from '../kernel/logs/consumers.js';
+import { REBALANCES } from '../kernel/logs/group-columns.js';
 import { REMOVED, REMOVED_SINCE } from '../kernel/routing.js';
 import { HITS, LOOKUPS } from '../kernel/store.js';
 import { ARRIVALS, FAILED, RETRIES } from '../kernel/tally.js';

@@ -3,7 +3,7 @@ import type { Engine } from '../engine.js';
 import { deliveryMeasure, type DeliverySample } from './delivery.js';
 import { estimate } from './estimates.js';
 import { meanWithAges } from './unfinished.js';
-import * as consumer from '../kernel/logs/consumers.js';
+import * as consumer from '../kernel/logs/group-columns.js';
 import { LOST_MESSAGES, MISSING_AREA, PARTITION_IMBALANCE, PUBLISHED } from '../kernel/logs/partitions.js';
 
 /** Measurements of a log in one replication. */

@@ -2,7 +2,7 @@ import { limitedParts, type LimitedPart, type Network, type Usage } from '../../
 import type { Engine } from '../engine.js';
 import { LIMITER_TOKENS } from '../kernel/buckets.js';
 import { PLACES_AREA, PLACES_ASKED, PLACES_TAKEN } from '../kernel/guards/pool.js';
-import { EXPIRED, HANDLING, HANDLING_AREA, LAG } from '../kernel/logs/consumers.js';
+import { EXPIRED, HANDLING, HANDLING_AREA, LAG } from '../kernel/logs/group-columns.js';
 import { PUBLISHED } from '../kernel/logs/partitions.js';
 import { SERVING_UP } from '../kernel/scaler.js';
 import { ARRIVED, BUSY_AREA, REPLICAS_UP, STARTED } from '../kernel/station-totals.js';

@@ -1,6 +1,6 @@
 import { newBytes, newReals, truncated } from '../native.js';
 import type { Bytes, Reals } from '../native.js';
-import { GROUP_STARTED, HANDLING_AREA, LAG } from './consumers.js';
+import { GROUP_STARTED, HANDLING_AREA, LAG } from './group-columns.js';
 import type { Consumers } from './consumers.js';
 import type { Partitions } from './partitions.js';
 

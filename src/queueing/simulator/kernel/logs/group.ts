@@ -1,5 +1,10 @@
 import type { Image } from '../image.js';
 
+/** Delivery guarantees. */
+export const AT_MOST_ONCE = 0;
+export const AT_LEAST_ONCE = 1;
+export const EXACTLY_ONCE = 2;
+
 /** Settings of a consumer group. */
 export class Group {
   /** Maximum number of consumers, and their number at the start. */

@@ -5,7 +5,7 @@ import type { Ready } from '../ready.js';
 import type { Tasks } from '../tasks.js';
 import type { Timers } from '../timers.js';
 import { CompetingConsumers } from './competing-consumers.js';
-import { DROPPED } from './consumers.js';
+import { DROPPED } from './group-columns.js';
 import { Fifo } from './fifo.js';
 import type { Partitions } from './partitions.js';
 import { RECEIVER } from './received-messages.js';

@@ -2,7 +2,7 @@ import { memoise, sumBy } from '../../../../base/index.js';
 import { fillOf, sharesOf, withBacklog, type Fill } from '../../../network/batch-fill.js';
 import { handlingTime, type BatchBuffer, type Collect } from '../../../network/index.js';
 import * as column from '../../kernel/batch-buffers.js';
-import { DROPPED, GROUP_WAITED, LATENCY_SUM } from '../../kernel/logs/consumers.js';
+import { DROPPED, GROUP_WAITED, LATENCY_SUM } from '../../kernel/logs/group-columns.js';
 import { cumulative } from '../../primitives/shifts.js';
 import { difference, ratio } from './backlog.js';
 import { countUpTo, History, Meter } from './clock.js';

@@ -1,6 +1,6 @@
 import { sumBy } from '../../../../base/index.js';
 import { hasVisibilityTimeout, type ConsumerGroup } from '../../../network/index.js';
-import * as column from '../../kernel/logs/consumers.js';
+import * as column from '../../kernel/logs/group-columns.js';
 import { Backlog, difference, Passage, ratio } from './backlog.js';
 import { History, Meter } from './clock.js';
 import { Holding, type Holder } from './holding.js';

@@ -1,7 +1,7 @@
 import { sumBy } from '../../../../base/index.js';
 import { attemptsOf } from '../../../network/index.js';
 import { UNAVAILABLE } from '../../kernel/causes.js';
-import { DEAD, DROPPED, HANDLED } from '../../kernel/logs/consumers.js';
+import { DEAD, DROPPED, HANDLED } from '../../kernel/logs/group-columns.js';
 import { difference, Waiting } from './backlog.js';
 import { countUpTo, History } from './clock.js';
 import { REREAD_SHARE, type FluidGroup, type Subscription } from './group.js';

@@ -1,7 +1,7 @@
 // The measurements of the probes. A probe knows its future, so each count goes to the step of the timeline in which it happens.
 import { TIMED_OUT } from '../../kernel/causes.js';
 import { binOf, BINS } from '../../kernel/histogram.js';
-import * as group from '../../kernel/logs/consumers.js';
+import * as group from '../../kernel/logs/group-columns.js';
 import * as column from '../../kernel/tally.js';
 import type { Histogram } from '../../statistics/histogram.js';
 

@@ -11,7 +11,7 @@ import {
   HANDLING,
   LAG_AREA,
   LATENCY_SUM,
-} from '../../kernel/logs/consumers.js';
+} from '../../kernel/logs/group-columns.js';
 import type { GroupIndex, Totals } from './totals.js';
 
 /** The columns that the kernel measures during a skip. */

@@ -5,7 +5,7 @@ import type { Engine, SkippingEngine } from '../../engine.js';
 import { LIMITER_TOKENS } from '../../kernel/buckets.js';
 import { CALLS_REFUSED, OPENINGS } from '../../kernel/guards/breaker.js';
 import { PLACES_AREA } from '../../kernel/guards/pool.js';
-import { HANDLING_AREA, REBALANCES } from '../../kernel/logs/consumers.js';
+import { HANDLING_AREA, REBALANCES } from '../../kernel/logs/group-columns.js';
 import { REMOVED_SINCE } from '../../kernel/routing.js';
 import { CHANGES, SERVING_UP } from '../../kernel/scaler.js';
 import { BUSY_AREA, REPLICAS_UP } from '../../kernel/station-totals.js';

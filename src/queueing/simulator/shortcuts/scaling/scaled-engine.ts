@@ -1,6 +1,6 @@
 import type { Engine } from '../../engine.js';
 import { PLACES_AREA, PLACES_TAKEN } from '../../kernel/guards/pool.js';
-import { GROUP_STARTED, HANDLING_AREA } from '../../kernel/logs/consumers.js';
+import { GROUP_STARTED, HANDLING_AREA } from '../../kernel/logs/group-columns.js';
 import { BUSY_AREA } from '../../kernel/station-totals.js';
 import { multiplied, type Histogram } from '../../statistics/histogram.js';
 import { COLUMNS } from '../columns.js';

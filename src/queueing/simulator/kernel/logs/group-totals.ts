@@ -1,0 +1,160 @@
+import { NOW } from '../events.js';
+import { Counts, binOf } from '../histogram.js';
+import type { Image } from '../image.js';
+import { newReals } from '../native.js';
+import type { Reals } from '../native.js';
+import {
+  ABANDONED,
+  ABANDONED_AGES,
+  COLUMNS,
+  GROUP_STARTED,
+  GROUP_WAITED,
+  HANDLED,
+  HIGHEST_AGE,
+  LAG,
+  LAG_AREA,
+  LAG_CHANGE,
+  LATENCY_SUM,
+  UNHANDLED,
+  UNHANDLED_AGES,
+  UNSTARTED,
+  UNSTARTED_AGES,
+} from './group-columns.js';
+import { Group } from './group.js';
+import type { Partitions } from './partitions.js';
+
+/** The lag and the measurements of the consumer groups of a log. */
+export class GroupTotals {
+  protected readonly groups: Group[] = [];
+  private measuredFrom: number = 0;
+  /** By group: number of messages that it has finished. */
+  protected readonly read: Reals;
+  private readonly lagAtStart: Reals;
+  private readonly lagArea: Reals;
+  private readonly until: Reals;
+  protected readonly cells: Reals;
+  private readonly latencies: Counts[] = [];
+  private readonly ages: Counts[] = [];
+
+  constructor(
+    image: Image,
+    protected readonly clock: Reals,
+    protected readonly partitions: Partitions,
+  ) {
+    const count = image.int();
+    this.read = newReals(count);
+    this.lagAtStart = newReals(count);
+    this.lagArea = newReals(count);
+    this.until = newReals(count);
+    this.cells = newReals(count * COLUMNS);
+    for (let group = 0; group < count; group++) {
+      this.groups.push(new Group(image));
+      this.latencies.push(new Counts());
+      this.ages.push(new Counts());
+    }
+  }
+
+  /** Updates the lag integral before the number of messages changes. */
+  integrate(): void {
+    const now = this.clock[NOW]!;
+    for (let group = 0; group < this.groups.length; group++) {
+      this.lagArea[group]! += this.lag(group) * (now - this.until[group]!);
+      this.until[group] = now;
+    }
+  }
+
+  groupCount(): i32 {
+    return this.groups.length;
+  }
+
+  addLagArea(group: i32, area: number): void {
+    this.lagArea[group]! += area;
+  }
+
+  /** Seconds from the publication of messages until they were handled. */
+  counts(group: i32): Counts {
+    return this.latencies[group]!;
+  }
+
+  /** The ages of the messages that are not handled at the end of the run. */
+  ageCounts(group: i32): Counts {
+    return this.ages[group]!;
+  }
+
+  /** Removes messages from the lag of a group. A negative number adds them again. @inline */
+  protected countRead(group: i32, messages: number): void {
+    this.integrate();
+    this.read[group]! += messages;
+  }
+
+  /** Counts one more in a column. */
+  protected count(group: i32, column: i32): void {
+    this.cells[group * COLUMNS + column]!++;
+  }
+
+  /** Takes back counts of a column, as far as they are within the measurement. */
+  protected uncount(group: i32, column: i32, count: number): void {
+    this.cells[group * COLUMNS + column] = Math.max(0, this.cells[group * COLUMNS + column]! - count);
+  }
+
+  /** Records the seconds from the publication of a message until its first attempt. */
+  protected recordWait(group: i32, seconds: number): void {
+    this.cells[group * COLUMNS + GROUP_WAITED]! += seconds;
+    this.count(group, GROUP_STARTED);
+  }
+
+  /** Extends the wait of a message beyond its first attempt, which began at `first` and did not process it. @inline */
+  protected extendWait(group: i32, published: number, first: number, until: number): void {
+    if (until <= first) return;
+    if (first >= this.measuredFrom) this.cells[group * COLUMNS + GROUP_WAITED]! += until - first;
+    else this.recordWait(group, until - published);
+  }
+
+  /** Records a message that is not handled at the end of the run. */
+  protected recordAge(group: i32, published: number, isStarted: boolean): void {
+    const age = this.clock[NOW]! - published;
+    this.count(group, UNHANDLED);
+    this.cells[group * COLUMNS + UNHANDLED_AGES]! += age;
+    this.ages[group]!.count(binOf(age));
+    if (isStarted) return;
+    this.count(group, UNSTARTED);
+    this.cells[group * COLUMNS + UNSTARTED_AGES]! += age;
+  }
+
+  protected lag(group: i32): number {
+    return this.partitions.total - this.read[group]!;
+  }
+
+  /** @inline */
+  protected countOutcome(group: i32, outcome: i32, published: number): void {
+    this.count(group, outcome);
+    const latency = this.clock[NOW]! - published;
+    if (latency > this.cells[group * COLUMNS + HIGHEST_AGE]!) this.cells[group * COLUMNS + HIGHEST_AGE] = latency;
+    if (outcome !== HANDLED) {
+      this.count(group, ABANDONED);
+      this.cells[group * COLUMNS + ABANDONED_AGES]! += latency;
+      return;
+    }
+    this.cells[group * COLUMNS + LATENCY_SUM]! += latency;
+    this.latencies[group]!.count(binOf(latency));
+  }
+
+  protected restartTotals(): void {
+    this.integrate();
+    this.lagArea.fill(0);
+    this.cells.fill(0);
+    this.measuredFrom = this.clock[NOW]!;
+    for (let group = 0; group < this.groups.length; group++) {
+      this.latencies[group]!.clear();
+      this.lagAtStart[group] = this.lag(group);
+    }
+  }
+
+  protected total(group: i32, column: i32): number {
+    if (column === LAG) return this.lag(group);
+    if (column === LAG_CHANGE) return this.lag(group) - this.lagAtStart[group]!;
+    if (column !== LAG_AREA) return this.cells[group * COLUMNS + column]!;
+    this.integrate();
+    return this.lagArea[group]!;
+  }
+}

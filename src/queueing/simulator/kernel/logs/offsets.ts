@@ -1,0 +1,141 @@
+import { NOW } from '../events.js';
+import type { Image } from '../image.js';
+import { newInts, newReals } from '../native.js';
+import type { Ints, Reals } from '../native.js';
+import type { Ready } from '../ready.js';
+import type { Tasks } from '../tasks.js';
+import type { Timers } from '../timers.js';
+import { Consumers } from './consumers.js';
+import { DROPPED, EXPIRED } from './group-columns.js';
+import type { Partitions } from './partitions.js';
+
+/** The offsets of groups whose consumers own partitions. */
+export abstract class Offsets extends Consumers {
+  /** By group and partition: next message to fetch, messages outside of the lag, first message that is not committed, and time of the last commit. */
+  protected readonly position: Ints;
+  protected readonly done: Ints;
+  protected readonly committed: Ints;
+  private readonly commitAt: Reals;
+  /** By group and partition: first message that was never handled, first one that was not handled twice, and messages that expired behind the current batch. */
+  protected readonly highest: Ints;
+  protected readonly repeated: Ints;
+  protected readonly expiredBehind: Ints;
+  /** By group and partition: the consumer whose batch has messages of it, or −1. */
+  protected readonly reader: Ints;
+
+  constructor(image: Image, index: i32, clock: Reals, timers: Timers, tasks: Tasks, ready: Ready, partitions: Partitions, tables: Ints) {
+    super(image, index, clock, timers, tasks, ready, partitions, tables);
+    const places = this.groups.length * partitions.count;
+    this.position = newInts(places);
+    this.done = newInts(places);
+    this.committed = newInts(places);
+    this.commitAt = newReals(places);
+    this.highest = newInts(places);
+    this.repeated = newInts(places);
+    this.expiredBehind = newInts(places);
+    this.reader = newInts(places);
+    this.reader.fill(-1);
+  }
+
+  override queues(): i32 {
+    return this.position.length;
+  }
+
+  override isDrained(queue: i32): boolean {
+    return this.position[queue]! >= this.partitions.visible[queue % this.partitions.count]!;
+  }
+
+  unreadIn(queue: i32): number {
+    return this.partitions.visible[queue % this.partitions.count]! - this.position[queue]!;
+  }
+
+  override readFrom(queue: i32): number {
+    return this.done[queue]!;
+  }
+
+  override lagOf(queue: i32): number {
+    return this.partitions.visible[queue % this.partitions.count]! - this.done[queue]!;
+  }
+
+  protected takeUnread(group: i32, queue: i32): number {
+    const offset = this.position[queue]!;
+    this.position[queue] = offset + 1;
+    return this.publishedFor(group, queue % this.partitions.count, offset);
+  }
+
+  protected oldest(group: i32): number {
+    const count = this.partitions.count;
+    let oldest: number = Infinity;
+    for (let partition = 0; partition < count; partition++)
+      oldest = Math.min(oldest, this.oldestFrom(group, partition, this.firstUnfinished(group * count + partition)));
+    return oldest;
+  }
+
+  protected firstUnfinished(at: i32): i32 {
+    return this.highest[at]! > this.committed[at]! ? this.highest[at]! : this.committed[at]!;
+  }
+
+  protected expire(group: i32): number {
+    let oldest: number = Infinity;
+    for (let partition = 0; partition < this.partitions.count; partition++) oldest = Math.min(oldest, this.skip(group, partition));
+    return oldest;
+  }
+
+  /** Skips messages that have expired, or whose flow does not pass this group. Returns the time of publication of the next one, or Infinity. @inline */
+  protected skip(group: i32, partition: i32): number {
+    const partitions = this.partitions;
+    const at = group * partitions.count + partition;
+    while (this.position[at]! < partitions.visible[partition]!) {
+      const offset = this.position[at]!;
+      if (this.bodyAt(group, partition, offset) >= 0) {
+        const published = partitions.time(partition, offset);
+        if (!this.hasExpired(published)) return published;
+        if (offset >= this.highest[at]!) {
+          this.count(group, DROPPED);
+          this.count(group, EXPIRED);
+          if (this.reader[at]! >= 0) this.expiredBehind[at]!++;
+        }
+      }
+      this.position[at] = offset + 1;
+      this.done[at]!++;
+      this.countRead(group, 1);
+      if (this.reader[at]! < 0) this.commit(group, partition);
+    }
+    return Infinity;
+  }
+
+  /** Commits the position in a partition, when the interval of commits has passed. @inline */
+  protected commit(group: i32, partition: i32): void {
+    const at = group * this.partitions.count + partition;
+    const now = this.clock[NOW]!;
+    if (this.groups[group]!.replay > 0) this.trail(at, partition, this.groups[group]!.replay);
+    else if (now - this.commitAt[at]! >= this.groups[group]!.commitEvery) {
+      this.commitAt[at] = now;
+      this.committed[at] = this.position[at]!;
+    }
+    this.partitions.wasRead(partition, this.position[at]!, this.committed);
+  }
+
+  /** Commits the messages that were published some seconds before the last one that was read, and those that have expired. */
+  private trail(at: i32, partition: i32, seconds: number): void {
+    const end = this.position[at]!;
+    while (this.committed[at]! < end) {
+      const published = this.partitions.time(partition, this.committed[at]!);
+      if (published + seconds > this.partitions.time(partition, end - 1) && !this.hasExpired(published)) return;
+      this.committed[at]!++;
+    }
+  }
+
+  /** Sets the next message of a partition. All from there on count as lag. @inline */
+  protected seek(group: i32, at: i32, offset: i32): void {
+    // Messages that expired behind a batch are skipped again.
+    if (offset < this.position[at]!) {
+      this.uncount(group, DROPPED, this.expiredBehind[at]!);
+      this.uncount(group, EXPIRED, this.expiredBehind[at]!);
+    }
+    this.expiredBehind[at] = 0;
+    if (offset !== this.done[at]!) this.countRead(group, offset - this.done[at]!);
+    this.done[at] = offset;
+    this.position[at] = offset;
+  }
+}
