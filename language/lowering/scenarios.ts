@@ -54,6 +54,7 @@ export const FAULT_TARGETS: ReadonlyMap<string, readonly string[]> = new Map([
   ['pause', ['placed', 'external_service']],
   ['stress', ['placed']],
   ['skew', ['placed']],
+  ['poison', ['message_queue']],
   ['corrupt', ['placed', 'dataset']],
 ]);
 

@@ -59,6 +59,7 @@ export const FAULTS: ReadonlySet<string> = new Set([
   'pause',
   'stress',
   'skew',
+  'poison',
 ]);
 /** The faults that can begin with a share. */
 const WITH_SHARE = new Set(['fail', 'throttle', 'flush']);
@@ -177,7 +178,7 @@ class Classifier {
     if (inEnvironment !== undefined) return inEnvironment;
     const isValue = listed || (!first && previous === ':');
     const atKeyword = this.keywordAt(index - 1);
-    if (atKeyword === 'let') return false;
+    if (atKeyword === 'let' || (!first && atKeyword === 'crashing')) return false;
     if (word === 'let') return /^\w/.test(following) && this.tokens[index + 2]?.image === '=';
     if (word === 'miss' || word === 'failure') return atKeyword === 'on';
     // A line that begins with an arrow continues the previous line. In `expect mean(on)`, `on` is a component and not a flag.
@@ -189,7 +190,8 @@ class Classifier {
       return fault;
     }
     if (word === 'everything') return !first && atKeyword === 'restart';
-    if (word === 'slower' || word === 'failing') return !first && this.followsDeployed(index);
+    if (word === 'slower' || word === 'failing') return !first && this.followsTarget(index, 'deploy');
+    if (word === 'crashing') return !first && this.followsTarget(index, 'poison');
     if (PREPOSITIONS.has(word)) return this.inFault && !FAULTS.has(atKeyword) && !PREPOSITIONS.has(atKeyword);
     // Outside of scenarios, `after name` declares a component of a kind with that name.
     if (word === 'after' || word === 'until')
@@ -218,11 +220,11 @@ class Classifier {
     return this.keywordAt(index - (this.tokens[index - 1]?.image.startsWith('"') ? 3 : 2));
   }
 
-  /** True after the target of `deploy`. */
-  private followsDeployed(index: number): boolean {
+  /** True after the target of a fault. */
+  private followsTarget(index: number, fault: string): boolean {
     let start = index - 1;
     while (this.tokens[start - 1]?.image === '.') start -= 2;
-    return this.keywordAt(start - 1) === 'deploy';
+    return this.keywordAt(start - 1) === fault;
   }
 
   /** True after the limit of an expectation, and after the start of its period. */

@@ -41,6 +41,8 @@ export const KEYWORDS: ReadonlyMap<string, string> = new Map([
   ['fail', 'Stops the component. Requests in service fail as `unavailable`.'],
   ['slow', 'Multiplies the service times by a factor.'],
   ['flush', 'Removes all entries from the cache, or a share of them: `flush 25% of sessions`.'],
+  ['poison', 'The next message of the queue fails at every delivery, until it is dead-lettered or the time of `for` has passed.'],
+  ['crashing', 'Each delivery of the poison message kills a replica of this consumer, which then needs its `startup`.'],
   ['surge', 'Multiplies the request rate by a factor.'],
   ['per', 'Applies the limit to each one separately, not to all together.'],
 ]);

@@ -302,7 +302,7 @@ export interface FaultEvent {
    */
   readonly fault: string;
   readonly target: Target;
-  /** The other end of a `partition`, `delay` or `lose`, or of a fault that hits a share of the calls between two components. */
+  /** The other end of a `partition`, `delay` or `lose`, or of a fault that hits a share of the calls between two components. The consumer that a `poison` crashes. */
   readonly other: Target | null;
   /** The factor of `slow` and `surge`, the ratio of `lose`, the share of a `flush` (null for all), the seconds of `delay`, … in base units. */
   readonly amount: number | null;

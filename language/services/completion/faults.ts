@@ -28,6 +28,7 @@ const OFFERED_FOR: ReadonlyMap<string, readonly string[]> = new Map([
   ['fail_share', ['placed', 'external_service']],
   ['throttle_share', ['placed', 'external_service']],
   ['flush_share', ['cache']],
+  ['crashing', ['app_server']],
 ]);
 
 /** Labels of faults whose syntax differs from their name. */
@@ -59,6 +60,7 @@ const FAULTS: readonly (readonly [fault: string, snippet: string, description: s
   ['skew', 'skew @ by ${3:5s} for ${4:60s}', 'the clock is ahead of the others'],
   ['deploy', 'deploy @', 'rolling restart of the replicas'],
   ['restart', 'restart @', 'all replicas are killed at once, and start again'],
+  ['poison', 'poison @', 'one message fails at every delivery'],
 ];
 
 /** Offers all faults, each with suitable targets. A fault between two components has two targets. */

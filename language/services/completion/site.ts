@@ -271,6 +271,8 @@ function inEvent(words: readonly string[]): Site {
   if (last === 'of' || last === 'from' || isArrow(last)) return { at: 'target', fault, written: rest };
   if (isNumber(last)) return hasShare && rest.length === 2 ? { at: 'words', words: ['of'] } : { at: 'words', words: ['for'] };
   if (last === 'for') return { at: 'quantity', dimension: 'duration', sample: '60s' };
+  if (fault === 'poison' && rest.length === 2) return { at: 'words', words: ['for', 'crashing'] };
+  if (fault === 'poison' && last === 'crashing') return { at: 'target', fault: last, written: [] };
   if (fault === 'deploy' && rest.length === 2) return { at: 'words', words: ['for', 'slower', 'failing'] };
   if (fault === 'deploy' && last === 'slower') return { at: 'quantity', dimension: 'factor', sample: '3x' };
   if (fault === 'deploy' && last === 'failing') return { at: 'quantity', ...share };

@@ -119,7 +119,7 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
   const own = run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment);
   // Any other load of the solver is one point of a shape.
   const metrics = run || experiment === BASELINE ? withMonthlyMetrics(own, network, measurements, experiment, metricsAt) : own;
-  const measured = scenario ? withUnsimulatedFaults(metrics, compiled, scenario) : metrics;
+  const measured = scenario ? withUnsimulatedFaults(metrics, compiled, scenario, measurements.faultRuns) : metrics;
   const told = scenario
     ? withStories(withRecoveries(measured, compiled, measurements, scenario, experiment), compiled, measurements, scenario, experiment)
     : measured;

@@ -192,6 +192,7 @@ export function faultText(event: FaultEvent): string {
 /** The fault in the syntax of the language: `fail orders.primary`, `partition east from west`, `fail 20% of payments`. */
 function faultWords({ fault, target, other, amount, flaw }: FaultEvent): string {
   if (flaw) return `${fault} ${partWords(target)} ${flaw} ${formatQuantity(amount ?? 0, flaw === 'slower' ? 'factor' : 'percent')}`;
+  if (fault === 'poison' && other) return `poison ${partWords(target)} crashing ${partWords(other)}`;
   const [action = fault, ofShare] = fault.split('_');
   if (ofShare)
     return `${action} ${formatQuantity(amount ?? 0, 'percent')} of ${partWords(target)}${other ? ` -> ${partWords(other)}` : ''}`;

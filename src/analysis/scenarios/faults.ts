@@ -12,6 +12,7 @@ import { entriesOf } from '../systems/boundaries.js';
 import { release } from './release.js';
 import { processCallsOf } from '../compile-processes.js';
 import { corruption, fullDisk } from './data-faults.js';
+import { poison } from './poison.js';
 
 /**
  * Translates the faults that any component can have, because they affect its calls or its machines and nothing that is specific to its
@@ -67,6 +68,8 @@ export function commonFault(event: FaultEvent, compiled: CompiledDesign): readon
       return release(event, compiled);
     case 'slow':
       return slowdown(event, compiled);
+    case 'poison':
+      return poison(event, compiled);
     case 'fill':
       return fullDisk(event, compiled);
     case 'corrupt':

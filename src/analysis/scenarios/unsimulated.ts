@@ -14,25 +14,38 @@ import { membersOf } from './faults.js';
 import { skew } from './resource-faults.js';
 import { separatesMachines } from './machine-partition.js';
 import { missingLog, type LogOverflow } from './retained-log.js';
+import { missingPoison } from './poison.js';
+import type { FaultRun } from '../../queueing/network/index.js';
 
 const GLOBAL_KINDS = ['alert', 'disaster_recovery', 'network_link'];
 
 /** Marks the faults that a run has not simulated, or only in part. */
-export function withUnsimulatedFaults(results: Results, compiled: CompiledDesign, scenario: Scenario): Results {
+export function withUnsimulatedFaults(
+  results: Results,
+  compiled: CompiledDesign,
+  scenario: Scenario,
+  runs: readonly FaultRun[] = [],
+): Results {
   const { run } = results;
   if (!run) return results;
   const end = run.abortedAt === undefined ? run.simulatedSeconds : Infinity;
   const { overflows = [] } = experimentOf(scenario, compiled);
   const faults = results.faults.map((fault, index): Fault => {
     const event = scenario.events[index];
-    const reason = event && omissionOf(event, compiled, overflows, end);
+    const reason = event && omissionOf(event, compiled, overflows, end, runs);
     return reason ? { ...fault, notSimulated: { reason, subjects: subjectsOf(event, compiled) } } : fault;
   });
   return { ...results, faults, notes: [...results.notes, ...faults.flatMap(({ notSimulated }) => notSimulated?.reason ?? [])] };
 }
 
 /** The reason why a run of `end` seconds lacks an effect of a fault. Null when it lacks none. */
-function omissionOf(event: FaultEvent, compiled: CompiledDesign, overflows: readonly LogOverflow[], end: number): string | null {
+function omissionOf(
+  event: FaultEvent,
+  compiled: CompiledDesign,
+  overflows: readonly LogOverflow[],
+  end: number,
+  runs: readonly FaultRun[],
+): string | null {
   const { architecture } = compiled;
   const outcome = disruptionsOf(event, compiled);
   if (typeof outcome === 'string') return isHarmless(event, architecture) ? null : outcome;
@@ -46,6 +59,7 @@ function omissionOf(event: FaultEvent, compiled: CompiledDesign, overflows: read
     (typeof partition === 'string' ? undefined : partition?.missing) ??
     missingLog(outcome, overflows, end, compiled) ??
     missingRestore(outcome, compiled) ??
+    missingPoison(outcome, runs, compiled) ??
     unplacedText(event, architecture);
   return missing === undefined ? null : `${faultText(event)} is simulated only in part: ${missing}`;
 }
@@ -82,7 +96,9 @@ function subjectsOf(event: FaultEvent, compiled: CompiledDesign): string[] {
   const isMissed = (end: Target): boolean =>
     membersOf(end, architecture).length === 0 ||
     (!other && Boolean(viewAt(architecture, end.component, 'region')) && typeof disruptionsOf(event, compiled) === 'string');
-  const ends = (other ? [target, other] : [target]).filter((end) => !global.has(end.component) && !isMissed(end)).map(groupsAt);
+  const ends = (other && event.fault !== 'poison' ? [target, other] : [target])
+    .filter((end) => !global.has(end.component) && !isMissed(end))
+    .map(groupsAt);
   const isReached = (id: string): boolean => ends.every((groups) => groups.has(groupOf(id)));
   return [
     ...components.flatMap(({ id }) => (isReached(id) || global.has(id) ? id : [])),

@@ -97,8 +97,9 @@ function awaitedSteps(body: Step | undefined): Step[] {
 }
 
 /** The faults of the last seconds, without those that only affect components which the flow does not call. */
-function faultsAtEnd({ network, faults, window, first, components }: Scope): Obstacle[] {
+function faultsAtEnd({ network, runs, faults, window, first, components }: Scope): Obstacle[] {
   const concernsFlow = (effect: Effect): boolean => {
+    if (effect.effect === 'poison') return runs.some(({ run }) => hasPoison(run.poisons[effect.log]?.[effect.group], window));
     const owner = ownerOf(effect, network);
     return owner === undefined || components.has(owner);
   };
@@ -107,6 +108,10 @@ function faultsAtEnd({ network, faults, window, first, components }: Scope): Obs
     if (end >= window.until) return [{ type: 'fault_lasts', fault: index }];
     return end >= first * window.step ? [{ type: 'fault_ended_late', fault: index }] : [];
   });
+}
+
+function hasPoison(counts: Readonly<Record<'delivered' | 'removed', Series>> | undefined, { end }: Window): boolean {
+  return counts !== undefined && sumOf(counts.delivered, 0, end) > sumOf(counts.removed, 0, end);
 }
 
 /** The component whose machines or calls an effect changes. Undefined for other effects. */

@@ -9,6 +9,7 @@ export function reactionsIn(run: FaultRun, network: Network, window: Window): Ti
   return [
     ...healthChecks(run, network, window),
     ...takeovers(run, window),
+    ...poisons(run, network, window),
     ...crashes(run, network, window),
     ...scalings(run, network, window),
     ...breakers(run, network, window),
@@ -116,6 +117,17 @@ function rebalances(run: FaultRun, { logs = [] }: Network, window: Window): Time
     const index = firstCount(added(run.rebalances[log] ?? []), window);
     return index < 0 ? [] : [{ type: 'rebalanced', component, at: endOfStep(index, window) }];
   });
+}
+
+function poisons(run: FaultRun, { logs = [] }: Network, window: Window): TimedHappening[] {
+  return logs.flatMap(({ owner: component, groups }, log) =>
+    groups.flatMap(({ name: target }, group) =>
+      (['delivered', 'removed'] as const).flatMap((column): TimedHappening[] => {
+        const index = firstCount(run.poisons[log]?.[group]?.[column] ?? [], window);
+        return index < 0 ? [] : [{ type: `poison_${column}`, component, target, at: endOfStep(index, window) }];
+      }),
+    ),
+  );
 }
 
 function crashes(run: FaultRun, { processes = [] }: Network, window: Window): TimedHappening[] {

@@ -42,6 +42,7 @@ const EventShape: v.GenericSchema<unknown, StoryEvent> = v.union([
   shape(['alert_fired'], { ...time, fault: number, alert: text }),
   shape(['replicas_removed'], { ...time, ...between, replicas: number }),
   shape(['replicas_returned', 'dns_detected', 'dns_restored', 'promoted', 'disk_full', 'slot_lost'], { ...time, ...between }),
+  shape(['poison_delivered', 'poison_removed'], { ...time, ...between }),
   shape(['dns_expired'], { ...time, ...between, ttl: number }),
   shape(['primary_loss_detected', 'breaker_opened', 'breaker_closed'], { ...time, ...component }),
   shape(['backlog_gone', 'lag_gone', 'rebalanced'], { ...time, ...component }),

@@ -111,6 +111,10 @@ export function eventText(event: Happening, results: TitledResults): string {
       return `The log that ${component} retains for ${target} fills its disk`;
     case 'slot_lost':
       return `${component} drops the log that it retains for ${target}, which gets no further change`;
+    case 'poison_delivered':
+      return `${component} delivers a poison message to ${target}`;
+    case 'poison_removed':
+      return `The poison message leaves ${component}, unprocessed by ${target}`;
     case 'crashed':
       return `A process of ${component} ${CRASHES[event.cause]}${event.count > 1 ? `, the first of ${amount(event.count, 'time')}` : ''}`;
     case 'breaker_opened':
@@ -191,4 +195,5 @@ const CRASHES: Readonly<Record<CrashCause, string>> = {
   memory: 'runs out of memory',
   liveness: 'is killed by its liveness probe',
   startup: 'exits because a call at its start fails',
+  poison: 'is killed by a poison message',
 };

@@ -14,7 +14,7 @@ export interface Takeover {
   readonly end: number;
 }
 
-export const CRASH_CAUSES = ['memory', 'liveness', 'startup'] as const;
+export const CRASH_CAUSES = ['memory', 'liveness', 'startup', 'poison'] as const;
 export type CrashCause = (typeof CRASH_CAUSES)[number];
 
 /** The measurements that only a run with faults has. Counts are per step. */
@@ -27,6 +27,8 @@ export interface Reactions {
   readonly breakers: readonly Readonly<Record<'openings' | 'refusals', Series>>[];
   /** By log and group. */
   readonly rebalances: readonly (readonly Series[])[];
+  /** By log and group: poison messages at their first delivery, and when they leave the queue before a fix. */
+  readonly poisons: readonly (readonly Readonly<Record<'delivered' | 'removed', Series>>[])[];
   /** By router: the changes of the number of replicas that its health checks have removed. A step has only its last one. */
   readonly removals: readonly (readonly { readonly at: number; readonly replicas: number }[])[];
   readonly takeovers: readonly Takeover[];

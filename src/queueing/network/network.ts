@@ -516,6 +516,8 @@ export type Effect =
    * follower.
    */
   | { readonly effect: 'broker_down'; readonly log: number; readonly broker: number }
+  /** Every attempt of a group at its next message fails at once. With `crashes`, each also kills the process of its consumer. */
+  | { readonly effect: 'poison'; readonly log: number; readonly group: number; readonly crashes: boolean }
   /**
    * Moves the probabilities of the choices with this `split` linearly from the first to the last list during the effect. Among several
    * effects the latest start wins.

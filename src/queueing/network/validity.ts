@@ -395,6 +395,13 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
           if (!exists(effect.owner, network.owners)) return 'A disruption hits calls of a component that does not exist.';
           if (!isNotNegative(effect.rate)) return 'The rate of a throttle must be 0 or more.';
           break;
+        case 'poison': {
+          const group = network.logs?.[effect.log]?.groups[effect.group];
+          if (!group) return 'A disruption hits a consumer group that does not exist.';
+          if (effect.crashes && !network.processes?.some(({ station }) => station === group.station))
+            return `A message crashes ${group.name}, which has no processes.`;
+          break;
+        }
         case 'broker_down': {
           const log = network.logs?.[effect.log];
           if (!log) return 'A disruption hits a log that does not exist.';

@@ -31,6 +31,8 @@ export type Happening =
   | (Between & { readonly type: 'replicas_returned' | 'dns_detected' | 'dns_restored' | 'promoted' })
   /** The log that a database retains for a reader has filled its disk, or exceeded its limit. */
   | (Between & { readonly type: 'disk_full' | 'slot_lost' })
+  /** A queue delivers a poison message to a consumer for the first time, or gives it up. */
+  | (Between & { readonly type: 'poison_delivered' | 'poison_removed' })
   /** The last cached answer with a dead target has expired. */
   | (Between & { readonly type: 'dns_expired'; readonly ttl: number })
   | { readonly type: 'primary_loss_detected' | 'breaker_opened' | 'breaker_closed'; readonly component: string }

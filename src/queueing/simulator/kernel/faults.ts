@@ -18,6 +18,7 @@ import type { Stations } from './stations.js';
 import type { Cache } from './store.js';
 import { FAILURE, PLACE, REPLICA, STRIDE } from './tasks.js';
 import type { Tasks } from './tasks.js';
+import type { Supervisor } from './processes/supervisor.js';
 
 /** Kinds of actions. See `Action` of the schedule. */
 export const DOWN = 0;
@@ -56,6 +57,9 @@ export const SKEW = 23;
 /** Replaces processes, which start for `amount` seconds, and leaves them the ratio `amount` of their memory. */
 export const REPLACE = 24;
 export const MEMORY = 25;
+/** A poison message for the group `count` of a log, and its fix. `amount` numbers it. `replicas` has the station whose process it kills. */
+export const POISON = 26;
+export const POISON_FIXED = 27;
 
 /** Executes the scheduled actions: failures and repairs of servers, slow stations, flushed stores. */
 export class Faults {
@@ -167,6 +171,15 @@ export class Faults {
       }
       case MEMORY:
         if (this.resources.isSupervised(subject)) this.resources.supervisorAt(subject).setMemory(step.amount);
+        break;
+      case POISON: {
+        const killed = step.replicas;
+        const supervisor: Supervisor | null = killed === null ? null : this.resources.supervisorAt(killed[0]!);
+        this.logs[subject]!.consumers.poisons.add(truncated(step.amount), truncated(step.count), supervisor);
+        break;
+      }
+      case POISON_FIXED:
+        this.logs[subject]!.consumers.poisons.fix(truncated(step.amount));
         break;
       case BROKER_DOWN:
         this.logs[subject]!.brokerDown(truncated(step.count));

@@ -25,6 +25,7 @@ export class Skips extends Parts {
     for (let index = 0; index < this.sets.length; index++) next = Math.min(next, this.sets[index]!.nextLoss(now));
     for (let index = 0; index < this.scalers.length; index++) next = Math.min(next, this.scalers[index]!.nextRemoval());
     for (let index = 0; index < this.processes.length; index++) if (!this.processes[index]!.isSteady()) next = now;
+    for (let index = 0; index < this.logs.length; index++) if (this.logs[index]!.consumers.poisons.active > 0) next = now;
     // A crash can replay only messages that were simulated.
     let replay: number = 0;
     for (let index = 0; index < this.logs.length; index++) replay = Math.max(replay, this.logs[index]!.consumers.longestReplay());

@@ -25,7 +25,8 @@ export const REPLICAS_UP = 11;
 export const OUT_OF_MEMORY = 12;
 export const FAILED_PROBES = 13;
 export const FAILED_STARTS = 14;
-export const CRASHED = 15;
+export const POISONED = 15;
+export const CRASHED = 16;
 
 /** Totals of the stations since the last restart. */
 export class StationTotals {

@@ -53,6 +53,9 @@ type Happening =
   | { readonly do: 'skew'; readonly store: number; readonly seconds: number }
   | { readonly do: 'users'; readonly source: number; readonly factor: number }
   | { readonly do: 'broker_down' | 'broker_up'; readonly log: number; readonly broker: number }
+  /** `kills` is the station of the process that each attempt kills. */
+  | { readonly do: 'poison'; readonly log: number; readonly group: number; readonly serial: number; readonly kills: number | undefined }
+  | { readonly do: 'poison_fixed'; readonly log: number; readonly serial: number }
   /** Fault on calls from an owner (from all when −1) to another. `amount` is the added seconds, or the change in the number of cuts. */
   | { readonly do: 'lose'; readonly from: number; readonly to: number; readonly share: number; readonly begins: boolean }
   | { readonly do: 'delay' | 'cut'; readonly from: number; readonly to: number; readonly amount: number }
@@ -202,6 +205,13 @@ class Planner {
           case 'shift':
             // Shifts of one split are combined below.
             break;
+          case 'poison': {
+            const { log, group } = effect;
+            const serial = this.actions.length;
+            const kills = effect.crashes ? this.network.logs?.[log]?.groups[group]?.station : undefined;
+            this.addPair(at, end, { do: 'poison', log, group, serial, kills }, { do: 'poison_fixed', log, serial });
+            break;
+          }
           case 'broker_down':
             this.add({ at, do: 'broker_down', log: effect.log, broker: effect.broker });
             this.add({ at: end, do: 'broker_up', log: effect.log, broker: effect.broker });

@@ -317,6 +317,12 @@ function writeAction(writer: Writer, action: Action, { network, storeSizes }: Mo
     case 'throttle':
       write(fault.THROTTLE, action.owner, null, 0, action.rate);
       break;
+    case 'poison':
+      write(fault.POISON, action.log, action.kills === undefined ? null : [action.kills], action.group, action.serial);
+      break;
+    case 'poison_fixed':
+      write(fault.POISON_FIXED, action.log, null, 0, action.serial);
+      break;
     case 'broker_down':
       write(fault.BROKER_DOWN, action.log, null, action.broker, 0);
       break;

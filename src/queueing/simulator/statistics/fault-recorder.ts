@@ -2,11 +2,11 @@ import { CAUSES, type Network, type Reactions } from '../../network/index.js';
 import type { Engine } from '../engine.js';
 import { CALLS_REFUSED, OPENINGS } from '../kernel/guards/breaker.js';
 import { LINE_AREA } from '../kernel/guards/pool.js';
-import { REBALANCES } from '../kernel/logs/group-columns.js';
+import { POISONS_DELIVERED, POISONS_REMOVED, REBALANCES } from '../kernel/logs/group-columns.js';
 import { REMOVED, REMOVED_SINCE } from '../kernel/routing.js';
 import { HITS, LOOKUPS } from '../kernel/store.js';
 import { ARRIVALS, FAILED, RETRIES } from '../kernel/tally.js';
-import { CRASHED, FAILED_PROBES, FAILED_STARTS, OUT_OF_MEMORY } from '../kernel/station-totals.js';
+import { CRASHED, FAILED_PROBES, FAILED_STARTS, OUT_OF_MEMORY, POISONED } from '../kernel/station-totals.js';
 
 const TIMEOUTS = FAILED + CAUSES.indexOf('timeout');
 
@@ -39,11 +39,23 @@ export class FaultRecorder {
         refusals: this.count((kernel) => kernel.breaker(breaker, CALLS_REFUSED)),
       })),
       rebalances: logs.map(({ groups }, log) => groups.map((_, group) => this.count((kernel) => kernel.group(log, group, REBALANCES)))),
+      poisons: logs.map(({ groups }, log) =>
+        groups.map((_, group) => {
+          const of = (column: number): number[] => this.count((kernel) => kernel.group(log, group, column));
+          return { delivered: of(POISONS_DELIVERED), removed: of(POISONS_REMOVED) };
+        }),
+      ),
       removals: this.removals,
       ...(processes && {
         processes: processes.map(({ station }) => {
           const of = (column: number): number[] => this.count((kernel) => kernel.station(station, column));
-          return { memory: of(OUT_OF_MEMORY), liveness: of(FAILED_PROBES), startup: of(FAILED_STARTS), crashed: of(CRASHED) };
+          return {
+            memory: of(OUT_OF_MEMORY),
+            liveness: of(FAILED_PROBES),
+            startup: of(FAILED_STARTS),
+            poison: of(POISONED),
+            crashed: of(CRASHED),
+          };
         }),
       }),
     };

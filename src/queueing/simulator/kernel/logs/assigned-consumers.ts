@@ -17,7 +17,7 @@ import type { Partitions } from './partitions.js';
  * whose batch misses its deadline is evicted: it finishes the batch without a commit, and joins again.
  */
 export class AssignedConsumers extends PartitionReaders {
-  /** By group with static members: the end of the sessions of the absent ones, and the number that has returned since all were present. */
+  /** By group: the end of the sessions of its absent members, and the number of static ones that has returned since all were present. */
   private readonly sessionEnd: Reals;
   private readonly returned: Ints;
 
@@ -32,13 +32,35 @@ export class AssignedConsumers extends PartitionReaders {
   /** Others read the batches of dead consumers and everything that was not committed again. */
   down(group: i32, count: i32): void {
     if (this.groups[group]!.stopsAll) this.readyAt[group] = Infinity;
+    const end = this.first[group]! + this.up[group]! - this.undetected[group]!;
+    const killed = this.firstKilled(group, count, end);
+    for (let own = 0; own < count && killed + own < end - count; own++) this.exchange(group, killed + own, end - 1 - own);
     this.fallSilent(group, count, false);
+    if (killed < end - count) this.groupReady(group);
+  }
+
+  /** Dead consumers are always the last ones. So a killed consumer and one of these exchange their partitions. */
+  private exchange(group: i32, killed: i32, last: i32): void {
+    const isCommitted = this.groups[group]!.delivery === AT_MOST_ONCE;
+    while (isCommitted && this.batches[killed]!.size > 0) this.complete(group, killed, DROPPED);
+    this.endBatch(group, killed, isCommitted);
+    if (this.isEvicted[last]! === 0) this.giveUpBatch(group, last);
+    this.endBatch(group, last, true);
+    const rank = this.rank[killed]!;
+    this.reassign(group, killed, this.rank[last]!);
+    this.reassign(group, last, rank);
+  }
+
+  private reassign(group: i32, consumer: i32, rank: i32): void {
+    this.stop(group, consumer);
+    this.rank[consumer] = rank;
+    if (rank >= 0) this.owners[this.first[group]! + rank] = consumer;
   }
 
   /** Consumers stop without leaving their group. Those that shut down commit their work first. */
   private fallSilent(group: i32, count: i32, commits: boolean): void {
     const settings = this.groups[group]!;
-    if (settings.isStatic && this.undetected[group]! === 0) this.sessionEnd[group] = this.clock[NOW]! + settings.missedAfter;
+    if (this.undetected[group]! === 0) this.sessionEnd[group] = this.clock[NOW]! + settings.missedAfter;
     const end = this.first[group]! + this.up[group]! - this.undetected[group]!;
     this.undetected[group]! += count;
     for (let consumer = end - count; consumer < end; consumer++) {

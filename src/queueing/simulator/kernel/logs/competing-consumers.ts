@@ -89,8 +89,8 @@ export abstract class CompetingConsumers extends Consumers {
   }
 
   down(group: i32, count: i32): void {
-    const end = this.first[group]! + this.up[group]!;
-    for (let consumer = end - count; consumer < end; consumer++) {
+    const killed = this.firstKilled(group, count, this.first[group]! + this.up[group]!);
+    for (let consumer = killed; consumer < killed + count; consumer++) {
       this.task[consumer] = -1;
       this.pauses[consumer] = 0;
       this.tries[consumer] = 0;
@@ -176,7 +176,7 @@ export abstract class CompetingConsumers extends Consumers {
       messages.firstAttempts[message] = this.clock[NOW]!;
       this.recordWait(group, this.clock[NOW]! - messages.published(message));
     }
-    this.attempt(consumer, messages.get(message, BODY), messages.get(message, SCOPE));
+    this.attempt(consumer, messages.get(message, BODY), messages.get(message, SCOPE), 0, message);
   }
 
   /** Ends the work of a consumer at its message. Without an acknowledgement, the message stays in the queue. */
@@ -233,6 +233,7 @@ export abstract class CompetingConsumers extends Consumers {
     const messages = this.messages;
     if (messages.get(message, IS_REMOVED) === 1) return;
     messages.set(message, IS_REMOVED, 1);
+    if (this.poisons.active > 0) this.poisons.remove(group, 0, message);
     // A message that was processed is not lost when it expires.
     if (messages.get(message, SUCCESSES) === 0) {
       this.endWait(group, message, this.clock[NOW]!);

@@ -10,11 +10,24 @@ import { RETRY_MESSAGE } from '../timers.js';
 import type { Timers } from '../timers.js';
 import { AckDeadlines } from './ack-deadlines.js';
 import type { Fifo } from './fifo.js';
-import { COLUMNS, DEAD, DROPPED, DUPLICATES, HANDLED, HANDLING, HANDLING_AREA, OLDEST_AGE } from './group-columns.js';
+import {
+  COLUMNS,
+  DEAD,
+  DROPPED,
+  DUPLICATES,
+  HANDLED,
+  HANDLING,
+  HANDLING_AREA,
+  OLDEST_AGE,
+  POISONS_DELIVERED,
+  POISONS_REMOVED,
+} from './group-columns.js';
 import { GroupQueues } from './group-queues.js';
 import { AT_LEAST_ONCE, AT_MOST_ONCE } from './group.js';
 import { HeldMessages } from './held-messages.js';
 import type { Partitions } from './partitions.js';
+import { UNAVAILABLE } from '../causes.js';
+import { Poisons } from './poisons.js';
 
 /**
  * The consumers of a log, and their attempts at messages. Subclasses decide which consumer gets which message.
@@ -43,6 +56,9 @@ export abstract class Consumers extends GroupQueues {
   /** By consumer: the held message of its attempt, or −1. `passing` is that of the attempt which is being completed. */
   private readonly heldBy: Ints;
   private passing: i32 = -1;
+  readonly poisons: Poisons = new Poisons();
+  /** The consumer whose message is killing its replica, or −1. */
+  private crashing: i32 = -1;
 
   constructor(
     image: Image,
@@ -88,7 +104,7 @@ export abstract class Consumers extends GroupQueues {
   /** Starts idle consumers after a partition got new messages. */
   abstract arrived(partition: i32): void;
 
-  /** Kills the last consumers of a group. */
+  /** Kills consumers of a group. The last ones leave, and the work of those from `firstKilled` on is lost. */
   abstract down(group: i32, count: i32): void;
 
   /** The last consumers of a group shut down and tell the broker. */
@@ -121,6 +137,7 @@ export abstract class Consumers extends GroupQueues {
   /** Ends a consumer's task. A task whose consumer has died is ignored. */
   handled(task: i32, failure: i32): void {
     const consumer = this.tasks.ints[task * STRIDE + EXTRA]!;
+    if (this.poisons.active > 0) this.crashIfPoisoned(consumer, task);
     if (this.task[consumer]! !== task) return;
     this.task[consumer] = -1;
     const group = this.groupOf[consumer]!;
@@ -134,6 +151,21 @@ export abstract class Consumers extends GroupQueues {
     this.passing = -1;
     this.endHold(consumer);
     this.dispatch(group, consumer);
+  }
+
+  private crashIfPoisoned(consumer: i32, task: i32): void {
+    const supervisor = this.poisons.killedBy(task);
+    if (supervisor === null || this.task[consumer]! !== task) return;
+    this.crashing = consumer;
+    supervisor.poison(this.replicaOf[consumer]!);
+    this.crashing = -1;
+  }
+
+  /** The first of some consumers before `end` that die together: those with a poison message, or else the last ones. */
+  protected firstKilled(group: i32, count: i32, end: i32): i32 {
+    const own = this.crashing - this.first[group]!;
+    if (own < 0 || this.crashing >= end - count) return end - count;
+    return this.crashing - (own % count);
   }
 
   /** The place in its group of the consumer that waits for a task. −1 when that attempt has ended. */
@@ -203,6 +235,7 @@ export abstract class Consumers extends GroupQueues {
 
   /** Value of a column since the last restart. Areas are integrals until now. */
   get(group: i32, column: i32): number {
+    if (column === POISONS_DELIVERED || column === POISONS_REMOVED) return this.poisons.count(group, column === POISONS_REMOVED);
     if (column === OLDEST_AGE) return Math.max(0, this.clock[NOW]! - Math.min(this.oldest(group), this.held.oldest(group)));
     return column === HANDLING || column === HANDLING_AREA ? this.handling(group, column) : this.total(group, column);
   }
@@ -234,8 +267,8 @@ export abstract class Consumers extends GroupQueues {
     this.dispatch(group, consumer);
   }
 
-  /** Starts an attempt at a message. `body` is the address of its handling. */
-  protected attempt(consumer: i32, body: i32, scope: i32): void {
+  /** Starts an attempt at a message. `body` is the address of its handling. `partition` and `offset` identify it for `Poisons`. */
+  protected attempt(consumer: i32, body: i32, scope: i32, partition: i32, offset: i32): void {
     this.endHold(consumer);
     const task = this.tasks.take(CONSUMING, body, -1, this.index);
     if (scope >= 0) this.tasks.scopes[task] = scope;
@@ -246,7 +279,8 @@ export abstract class Consumers extends GroupQueues {
     this.task[consumer] = task;
     this.since[consumer] = this.clock[NOW]!;
     this.began[consumer] = this.clock[NOW]!;
-    this.ready.wake(task);
+    if (this.poisons.active > 0 && this.poisons.meets(this.groupOf[consumer]!, partition, offset, task)) this.ready.fail(task, UNAVAILABLE);
+    else this.ready.wake(task);
   }
 
   /** Records the outcome of a message with its time of publication. */

@@ -29,3 +29,6 @@ export const LAG_CHANGE = 19;
 export const HANDLING = 20;
 /** The age of the oldest unfinished message now. 0 without one. */
 export const OLDEST_AGE = 21;
+/** Poison messages since the start of the run that have been delivered, and those that have left the queue before a fix. */
+export const POISONS_DELIVERED = 22;
+export const POISONS_REMOVED = 23;

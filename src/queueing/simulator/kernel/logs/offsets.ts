@@ -90,6 +90,7 @@ export abstract class Offsets extends Consumers {
       if (this.bodyAt(group, partition, offset) >= 0) {
         const published = partitions.time(partition, offset);
         if (!this.hasExpired(published)) return published;
+        if (this.poisons.active > 0) this.poisons.remove(group, partition, offset);
         if (offset >= this.highest[at]!) {
           this.count(group, DROPPED);
           this.count(group, EXPIRED);

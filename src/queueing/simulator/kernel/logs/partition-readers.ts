@@ -131,7 +131,13 @@ export abstract class PartitionReaders extends Offsets {
       // A consumer polls again before it repeats a failed message.
       this.acks[group]!.start(consumer);
     }
-    this.attempt(consumer, truncated(batch.at(BODY)), truncated(batch.at(SCOPE)));
+    this.attempt(
+      consumer,
+      truncated(batch.at(BODY)),
+      truncated(batch.at(SCOPE)),
+      truncated(batch.at(PARTITION)),
+      truncated(batch.at(OFFSET)),
+    );
   }
 
   protected pass(group: i32, consumer: i32, outcome: i32): void {
@@ -193,6 +199,7 @@ export abstract class PartitionReaders extends Offsets {
     const at = group * this.partitions.count + truncated(batch.at(PARTITION));
     const offset = truncated(batch.at(OFFSET));
     const delivery = this.groups[group]!.delivery;
+    if (this.poisons.active > 0) this.poisons.remove(group, at % this.partitions.count, offset);
     if (this.tries[consumer]! > 0 && offset >= this.highest[at]!) {
       const until = outcome === HANDLED ? this.began[consumer]! : this.clock[NOW]!;
       this.extendWait(group, batch.at(PUBLISHED), this.firstAttempt[consumer]!, until);

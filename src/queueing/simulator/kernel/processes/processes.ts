@@ -2,7 +2,7 @@ import { NOW } from '../events.js';
 import { newReals } from '../native.js';
 import { EXTRA, STRIDE, SUPERVISED } from '../tasks.js';
 import { MEMORY_EXCEEDED, PROCESS_STARTED } from '../timers.js';
-import { CRASHED, FAILED_PROBES, FAILED_STARTS, OUT_OF_MEMORY, STOPPED } from '../station-totals.js';
+import { CRASHED, FAILED_PROBES, FAILED_STARTS, OUT_OF_MEMORY, POISONED, STOPPED } from '../station-totals.js';
 import { Supervisor } from './supervisor.js';
 import { Probes } from './probes.js';
 import type { Residents } from './residents.js';
@@ -127,6 +127,13 @@ export class Processes extends Supervisor {
   setMemory(ratio: number): void {
     this.memoryLeft = this.fullMemory * ratio;
     for (let replica = 0; replica < this.lives.length; replica++) this.checkMemory(replica);
+  }
+
+  poison(place: i32): void {
+    let killed: i32 = -1;
+    let running: i32 = 0;
+    for (let replica = 0; replica < this.serving; replica++) if (this.lives[replica]!.isRunning && running++ <= place) killed = replica;
+    if (killed >= 0) this.crash(killed, POISONED);
   }
 
   sendProbe(replica: i32): void {

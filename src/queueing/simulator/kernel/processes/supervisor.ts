@@ -8,6 +8,8 @@ export abstract class Supervisor {
   abstract replace(replicas: Ints, seconds: number): void;
   /** Leaves the processes a ratio of their memory. */
   abstract setMemory(ratio: number): void;
+  /** A message kills a process, which has a place among the running ones. */
+  abstract poison(place: i32): void;
   /** Autoscaling has changed the number of replicas. */
   abstract scaled(before: i32, count: i32): void;
 }

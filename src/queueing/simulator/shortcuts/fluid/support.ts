@@ -102,6 +102,7 @@ const FEATURES: Readonly<Record<string, string>> = {
   throttle: 'the throttling',
   pause_replication: 'the paused replication',
   skew: 'the clock skew',
+  poison: 'the poison message',
   take_memory: 'the memory pressure',
 };
 

@@ -41,6 +41,8 @@ export function largestScale({ network, experiment, hitRatios }: System, duratio
   if (network.logs?.some(({ groups }) => groups.some(({ isStatic }) => isStatic)) === true || network.stations.some(isRanked)) return 1;
   // The same holds for the messages of one record, and the threads of one partition.
   if (network.logs?.some((log) => log.lanes !== undefined || waitsForRecords(log))) return 1;
+  // One message would stand for many.
+  if (experiment.disruptions.some(({ effects }) => effects.some(({ effect }) => effect === 'poison'))) return 1;
   const rates = sourceRates(network, experiment);
   const counts = [
     ...network.sources.map(({ load }, source) =>
