@@ -6,6 +6,7 @@ import { namingNotes, type Judgement } from '../features/export/differences/inde
 import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';
 import { firstOutputOf, type Decisions, type Draft } from '../features/export/index.js';
 import type { Architecture } from '../model/index.js';
+import type { Deployment } from '../catalogue/plan/deployed-design.js';
 import { advance, type Runtime } from './runtime.js';
 import { storedAnswer } from './stored.js';
 
@@ -23,13 +24,19 @@ export interface JudgementOptions {
 
 export async function judgementOf(design: Architecture, draft: Draft, options: JudgementOptions, runtime: Runtime): Promise<Judgement> {
   const { simulate = true, strict = false } = options;
-  const judged = draft.plan && simulate ? await judgeDeployed(design, draft.plan, runtime, strict) : null;
+  const built = simulate && (draft.plan ?? draft.deployment?.());
+  const judged = built ? await judgeDeployed(design, built, runtime, strict) : null;
   return { judged, values: await valuesOf(design, draft, options, runtime) };
 }
 
-/** Judges the design that a plan builds. */
-export function judgeDeployed(design: Architecture, planned: Plan, runtime: Runtime = {}, isStrict = false): Promise<AsDeployed> {
-  const plan = { ...planned, kept: NO_PREVIOUS_EXPORT };
+/** Judges the design that a target builds. */
+export function judgeDeployed(
+  design: Architecture,
+  planned: Plan | Deployment,
+  runtime: Runtime = {},
+  isStrict = false,
+): Promise<AsDeployed> {
+  const plan = 'place' in planned ? planned : { ...planned, kept: NO_PREVIOUS_EXPORT };
   return storedAnswer('as deployed', [design], { plan, isStrict, budget: runtime.budget }, async () => {
     const { asDeployed } = await import('../features/export/differences/as-deployed.js');
     const { exportRuns } = await import('./export-runs.js');

@@ -13,6 +13,7 @@ import { collisions, isSafePath } from './paths.js';
 import { awsExport, firstPlanOf, type AwsExport } from './aws.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
+import type { Deployment } from '../../catalogue/plan/deployed-design.js';
 import { withChanges } from './edits/upgrade.js';
 import { protectsTools } from './monitoring/protections.js';
 import { protectsOnAws } from './protections/aws.js';
@@ -77,6 +78,8 @@ export interface Draft {
   readonly protects: Protects | null;
   /** Null for a target other than AWS. */
   readonly plan: Plan | null;
+  /** The design as it runs in another target. Absent for one that is not judged. */
+  readonly deployment?: (() => Deployment) | undefined;
   /** The resources and notes of the same export for another design, as text. */
   readonly outputOf: (other: Architecture) => string;
 }
@@ -100,6 +103,7 @@ export function draftOf(
     kept = null,
     plan = null,
     planOf,
+    deployment,
     protects = plan && protectsOnAws(architecture, plan),
   } = filesFor(architecture, target, previous, decisions, system);
   const paths = files.map(({ path }) => path);
@@ -108,7 +112,14 @@ export function draftOf(
   const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : filesFor(other, target, previous, decisions));
   const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept, ...(choices && { choices }) };
   const hasContainers = target === 'kubernetes' || target === 'compose';
-  return { target, protects, exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built, plan, outputOf };
+  return {
+    target,
+    protects,
+    exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built,
+    plan,
+    deployment,
+    outputOf,
+  };
 }
 
 /** `outputOf` of an export into an empty folder. */
@@ -141,7 +152,7 @@ function filesFor(
   previous: string | null,
   decisions: Decisions,
   system?: string,
-): Pick<Exported, 'files' | 'notes'> & Partial<AwsExport> & { readonly protects?: Protects } {
+): Pick<Exported, 'files' | 'notes'> & Partial<AwsExport> & Pick<Draft, 'deployment'> & { readonly protects?: Protects } {
   switch (target) {
     case 'compose':
       return composeFiles(withoutStandbys(architecture), previous, decisions);

@@ -1,7 +1,6 @@
-import { isDeepEqual, listed } from '../../../base/index.js';
+import { listed } from '../../../base/index.js';
 import {
   copyTable,
-  engineDefaultsOf,
   isKind,
   withCalls,
   isInherited,
@@ -9,17 +8,14 @@ import {
   type Architecture,
   type CallStep,
   type Component,
-  type Value,
 } from '../../../model/index.js';
 import type { Plan } from '../../aws-resources/plan.js';
 import { operationOf } from '../../contracts/deployment/operation.js';
-import { withProperty } from '../../contracts/fitted-values.js';
 import { declarationOf } from '../../contracts/metrics/units.js';
-import { isSet } from '../../contracts/stated.js';
 import { unsupportedProperties } from '../unsupported-properties.js';
 import { isLeftOut, timeoutOf } from './calls.js';
 import { resourcesIn, type Resource } from './resources.js';
-import { valuesOf, type Values } from './values.js';
+import { valuesOf } from './values.js';
 import { viewAt, componentAt, viewOf } from '../../contracts/view.js';
 import { losesAsynchrony } from '../call-limits.js';
 import { isPolled } from '../stream-polling.js';
@@ -27,38 +23,18 @@ import { streamValues, withDeployedRetries } from './retries.js';
 import { cloudKindOf } from '../../kinds/registry.js';
 import { privateFlowsOf, withCacheKeys } from './cache-keys.js';
 import { commitModeOf } from '../../contracts/deployment/commit-mode.js';
-
-/** A value in which the deployment differs from the design. */
-export interface DeployedChange {
-  /** As designed. */
-  readonly component: Component;
-  /** `timeout` of a proxy is that of its calls. */
-  readonly property: string;
-  /** Undefined for a property that the deployment lacks. */
-  readonly value: Value | undefined;
-  /** Describes a difference that the language has no property for. */
-  readonly text?: string;
-}
-
-export interface DeployedDesign {
-  readonly architecture: Architecture;
-  readonly changes: readonly DeployedChange[];
-}
+import { withValues, type Values, type DeployedChange, type DeployedDesign } from '../../plan/deployed-design.js';
 
 /** The design that a plan builds. The load, the applications and the components without a resource stay as they are. */
 export function deployedDesign(design: Architecture, plan: Plan): DeployedDesign {
   const changes: DeployedChange[] = [];
   const components = design.components.map((component) => {
     if (isStopped(component)) return component;
-    const declared = new Set(declarationOf(design, component)?.properties.map(({ name }) => name));
-    const own = Object.entries(deployedValues(design, plan, component))
-      .filter(([name, value]) => declared.has(name) && !isDeepEqual(plain(component.properties[name]), value))
-      .map(([property, value]) => ({ component, property, value }));
+    const { deployed, own } = withValues(design, component, deployedValues(design, plan, component));
     changes.push(...own);
     const flows = privateFlowsOf(plan, component.id).map((name) => `\`${name}\``);
     if (flows.length > 0)
       changes.push({ component, property: 'cache key', value: 'client', text: `a cache key for each client of ${listed(flows)}` });
-    const deployed = own.reduce(changed, component);
     if (!hasLaggingReaders(plan, deployed)) return deployed;
     changes.push({ component, property: 'read replicas', value: 'async', text: 'asynchronous read replicas' });
     return { ...deployed, hasLaggingReaders: true };
@@ -101,9 +77,6 @@ function hasLaggingReaders(plan: Plan, component: Component): boolean {
   return commitModeOf(view) !== 'async' && view.read_from !== 'primary';
 }
 
-const plain = (value: Value | undefined): unknown =>
-  typeof value === 'object' && !Array.isArray(value) ? Object.assign({}, value) : value;
-
 function deployedValues(design: Architecture, plan: Plan, component: Component): Values {
   const resource = resourcesIn(plan).get(component.id);
   // The callers of a CDN that is left out reach its origins.
@@ -131,25 +104,4 @@ function consumerValues(plan: Plan, { origin }: Resource, component: Component):
     return limit < Math.min(written?.[id] ?? Infinity, each.reserved ?? Infinity) ? [[id, limit] as const] : [];
   });
   return limits.length > 0 ? { consumers: copyTable({ ...written, ...Object.fromEntries(limits) }) } : {};
-}
-
-function changed(component: Component, { property, value }: DeployedChange): Component {
-  const { written, setByKind = [] } = component;
-  if (value === undefined) {
-    const properties = copyTable(component.properties);
-    Reflect.deleteProperty(properties, property);
-    return {
-      ...component,
-      properties,
-      written: written.filter(({ name }) => name !== property),
-      setByKind: setByKind.filter((name) => name !== property),
-    };
-  }
-  // The fields that the design wrote say nothing about the new value.
-  const next = withProperty({ ...component, written: written.filter(({ name }) => name !== property) }, property, value);
-  const defaults = Object.entries(property === 'engine' ? engineDefaultsOf(component.lineage, value) : {});
-  return {
-    ...next,
-    properties: copyTable({ ...next.properties, ...Object.fromEntries(defaults.filter(([name]) => !isSet(component, name))) }),
-  };
 }

@@ -3,8 +3,8 @@ import { isKind, type Architecture, type CallStep, type Component } from '../../
 import type { Plan } from '../../aws-resources/plan.js';
 import { invokesAsynchronously } from '../../contracts/async-invocation.js';
 import { componentAt, viewOf } from '../../contracts/view.js';
+import type { Values } from '../../plan/deployed-design.js';
 import { resourcesIn, type Resource } from './resources.js';
-import type { Values } from './values.js';
 
 export function withDeployedRetries(design: Architecture, plan: Plan, call: CallStep): CallStep {
   const callee = resourcesIn(plan).get(call.to);

@@ -1,5 +1,5 @@
 // The properties that describe a planned resource. They are read from the plan, so they have the values that the printers write.
-import type { Component, Value } from '../../../model/index.js';
+import type { Component } from '../../../model/index.js';
 import type { TopicPlan } from '../../aws-resources/managed-services.js';
 import type { BalancerPlan, CachePlan, DatabasePlan, FirewallPlan, ServicePlan } from '../../aws-resources/plan.js';
 import { machineSizeOf } from '../../contracts/deployment/machine.js';
@@ -11,9 +11,7 @@ import { ALIAS_TTL } from '../../kinds/edge/dns/aws.js';
 import { deployedProcess } from './process.js';
 import { commitModeOf, replicationSetting } from '../../contracts/deployment/commit-mode.js';
 import { spotShareOf } from '../../contracts/deployment/spot.js';
-
-/** Undefined removes a property. */
-export type Values = Readonly<Record<string, Value | undefined>>;
+import type { Values } from '../../plan/deployed-design.js';
 
 const [MIB, GIB, HOUR, DAY] = [2 ** 20, 2 ** 30, 3600, 86_400];
 

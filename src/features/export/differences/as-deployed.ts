@@ -3,21 +3,21 @@ import { solveArchitecture } from '../../../analysis/solve.js';
 import { isTotalCost } from '../../../analysis/verdict/remarks.js';
 import { wantsSimulation } from '../../../analysis/verdict/wanted.js';
 import { isDeepEqual, listed, shortList } from '../../../base/index.js';
-import { deployedDesign, type DeployedChange, type DeployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
-import { addedCostOf, costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
 import type { Harm } from '../../../catalogue/plan-parts/note.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
-import type { AddedCost, ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { outcomeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { holds } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../../model/index.js';
 import { solvedOnce } from '../cost.js';
-import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
+import type { DeployedChange, Deployment } from '../../../catalogue/plan/deployed-design.js';
+import { viewAt } from '../../../catalogue/contracts/view.js';
+import { judgedTarget, type JudgedTarget } from './judged-target.js';
 
 /** The share of its requests that a flow without an expectation may lose. */
 const LOST = 0.01;
@@ -44,25 +44,19 @@ export interface Judge {
   readonly isStrict: boolean;
 }
 
-interface Pair {
+interface Pair extends JudgedTarget {
   readonly design: Architecture;
-  readonly plan: Plan;
-  readonly deployed: DeployedDesign;
   readonly before: Results;
   readonly after: Results;
-  readonly added: AddedCost;
-  /** The reason why the deployed bill is not known. */
-  readonly lacksPrice: string | null;
 }
 
-export async function asDeployed(design: Architecture, plan: Plan, judge: Judge): Promise<AsDeployed> {
-  const deployed = deployedDesign(design, plan);
+export async function asDeployed(design: Architecture, built: Plan | Deployment, judge: Judge): Promise<AsDeployed> {
+  const target = judgedTarget(design, built);
+  const { deployed } = target;
   const isSame = isDeepEqual(design, deployed.architecture);
   const before = solvedOnce(design);
   const after = isSame ? before : solveArchitecture(deployed.architecture);
-  const { unpriced } = costOf(plan, design);
-  const lacksPrice = unpriced.length > 0 ? `the price list lacks ${shortList(unpriced)}` : null;
-  const pair: Pair = { lacksPrice, design, plan, deployed, before, after, added: addedCostOf(plan, design) };
+  const pair: Pair = { ...target, design, before, after };
   const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0);
   // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.
   const unaffected = isSame ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each))) : [];
@@ -77,13 +71,7 @@ export async function asDeployed(design: Architecture, plan: Plan, judge: Judge)
   const affected = judged.filter(({ scenario }) => isAffected(scenario));
   const verdicts = affected.flatMap((each) => each.verdicts);
   return {
-    consequences: [
-      ...brokenFlows(design, plan),
-      ...manualFailovers(deployed),
-      ...judged.flatMap(({ changed }) => changed),
-      ...lostRequests(pair),
-      ...addedCost(pair, verdicts),
-    ],
+    consequences: [...target.gaps, ...judged.flatMap(({ changed }) => changed), ...lostRequests(pair), ...addedCost(pair, verdicts)],
     changes: deployed.changes,
     verdicts,
     failedBefore: affected.flatMap((each) => each.failedBefore),
@@ -103,25 +91,24 @@ async function verdictsOfEach(
   return new Map([[null, solved], ...open.map((run, index) => [run, simulated[index] ?? []] as const)]);
 }
 
-/** Scenarios do not count the time of people, so no verdict shows this change. */
-function manualFailovers({ changes }: DeployedDesign): Consequence[] {
-  return changes
-    .filter(({ property }) => property === 'promote')
-    .map(({ component }) => ({
-      about: 'flow',
-      harm: 'outage',
-      message: `Writes to \`${component.id}\` fail until someone promotes it: AWS does not promote a replica in another region.`,
-      isBlocking: true,
-    }));
-}
-
 function polling({ plan, after }: Pair, expectation: Expectation | undefined): number {
   const rate = after.components[expectation?.subject ?? '']?.metrics.throughput?.value ?? 0;
-  return expectation ? addedByPolling(plan, expectation, rate) : 0;
+  return plan && expectation ? addedByPolling(plan, expectation, rate) : 0;
 }
 
 function isAdjusted(pair: Pair, expectation: Expectation): boolean {
-  return isTotalCost(expectation) || polling(pair, expectation) > 0;
+  return isTotalCost(expectation) || polling(pair, expectation) > 0 || whyUnknown(pair, expectation) !== null;
+}
+
+/** The metrics of a store that depend on its backups and its standby region. */
+const OF_RECOVERY: ReadonlySet<string> = new Set(['rpo', 'rto', 'durability', 'annual_loss']);
+
+/** The reason why no run of the deployed design decides an expectation. */
+function whyUnknown({ design, deployed, added, lacksPrice }: Pair, expectation: Expectation): string | null {
+  if (!added && harmOf(expectation) === 'cost') return lacksPrice;
+  const restores = (id: string): boolean => Boolean(viewAt(design, id, 'backup') ?? viewAt(design, id, 'disaster_recovery'));
+  const missing = deployed.leftOut.find((id) => id === expectation.subject || (OF_RECOVERY.has(expectation.metric) && restores(id)));
+  return missing === undefined ? null : `the export leaves out \`${missing}\``;
 }
 
 /** Adds the differences that the deployed design has no property for: polling, and fixed costs. */
@@ -130,9 +117,11 @@ function adjusted(pair: Pair, scenario: Scenario | null, measured: Verdicts): Ve
   return measured.map((verdict, index) => {
     const expectation = (scenario ?? design).expectations[index];
     if (!expectation || !isAdjusted(pair, expectation)) return verdict;
+    const reason = whyUnknown(pair, expectation);
+    if (reason !== null) return { ...verdict, value: null, passed: null, reason };
     if (!isTotalCost(expectation)) return raised(verdict, expectation, polling(pair, expectation));
     if (verdict.value === null) return verdict;
-    const value = verdict.value + added.usd;
+    const value = verdict.value + (added?.usd ?? 0);
     if (pair.lacksPrice !== null) return { ...verdict, value, passed: null, reason: pair.lacksPrice };
     return { ...verdict, value, passed: verdict.passed === null ? null : holds(value, expectation.comparison, expectation.limit) };
   });
@@ -173,7 +162,7 @@ const METRICS_OF_HARM: readonly (readonly [Harm, readonly string[]])[] = [
   ['cost', ['cost', 'cost_per_run', 'egress_cost', 'standby_cost']],
 ];
 
-function harmOf({ metric = '' }: ExpectationResult): Harm {
+function harmOf({ metric = '' }: Pick<ExpectationResult, 'metric'>): Harm {
   return METRICS_OF_HARM.find(([, metrics]) => metrics.includes(metric))?.[0] ?? 'outage';
 }
 
@@ -201,7 +190,7 @@ function causeText({ design, deployed }: Pair, subject: string, scenario: Scenar
     .find((changes) => changes.length > 0);
   return changeTexts(design, near ?? [])
     .slice(0, 3)
-    .map(([id, values]) => ` On AWS, \`${id}\` has ${values}.`)
+    .map(([id, values]) => ` ${deployed.place}, \`${id}\` has ${values}.`)
     .join('');
 }
 
@@ -227,6 +216,7 @@ function lostRequests(pair: Pair): Consequence[] {
 }
 
 function addedCost({ design, plan, before, after, added, lacksPrice }: Pair, verdicts: readonly ExpectationResult[]): Consequence[] {
+  if (!plan || !added) return [];
   const dollars = (usd: number): string => formatQuantity(usd, 'price', 3);
   const known = (results: Results, id?: string): number => {
     const { cost } = id === undefined ? results.whole : (results.components[id]?.metrics ?? {});

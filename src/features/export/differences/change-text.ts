@@ -1,12 +1,12 @@
 import { groupBy, listed } from '../../../base/index.js';
-import type { DeployedChange } from '../../../catalogue/aws-plan/deployed/design.js';
 import { declarationOf } from '../../../catalogue/contracts/metrics/units.js';
 import { quantityLiteral, type Architecture, type Dimension, type Fields, type Value } from '../../../model/index.js';
 import { entries } from '../../../catalogue/contracts/view.js';
+import type { DeployedChange } from '../../../catalogue/plan/deployed-design.js';
 
 const DIMENSIONS: readonly Dimension[] = ['duration', 'rate', 'size', 'bandwidth', 'percent'];
 /** The other numbers of a deployed record are counts. */
-const DURATIONS = new Set(['interval', 'timeout', 'detect', 'promote']);
+const DURATIONS = new Set(['interval', 'timeout', 'detect', 'promote', 'pause']);
 
 /** The deployed values of each component: `` `pooler: off` and no `iops` ``. */
 export function changeTexts(design: Architecture, changes: readonly DeployedChange[]): [component: string, values: string][] {

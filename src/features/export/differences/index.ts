@@ -16,7 +16,7 @@ import { requiredSteps } from './manual-steps.js';
 
 /** The costly part of the differences. */
 export interface Judgement {
-  /** Null for a target other than AWS, and when the user skips it. */
+  /** Null for a target that is not judged, and when the user skips it. */
   readonly judged: AsDeployed | null;
   readonly values: UnusedValues;
 }
@@ -37,11 +37,15 @@ export function namingNotes(design: Architecture, { exported, plan, protects }: 
 }
 
 /** Adds the differences from the design to an export and to its README. Missing protections and broken flows need no judgement. */
-export function withDifferences(design: Architecture, { target, exported, plan, protects }: Draft, judgement?: Judgement): Exported {
+export function withDifferences(
+  design: Architecture,
+  { target, exported, plan, deployment, protects }: Draft,
+  judgement?: Judgement,
+): Exported {
   const protections = protects ? protectionsOf(plan ? design : withoutStandbys(design), protects) : [];
   if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
   const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
-  const skipped = plan && !judged ? [SKIPPED] : [];
+  const skipped = (plan ?? deployment) && !judged ? [SKIPPED] : [];
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
   const consequences = byHarm([
     ...refusalsOf(protections),
@@ -54,7 +58,7 @@ export function withDifferences(design: Architecture, { target, exported, plan, 
     })),
     ...(judged?.consequences ?? (plan ? brokenFlows(design, plan) : [])),
     ...skipped,
-    ...(target === 'kubernetes' || target === 'compose' ? [notJudged(design)] : []),
+    ...(protects && !plan && !deployment && target !== 'monitoring' ? [notJudged(design)] : []),
   ]);
   const remarks = [
     ...(plan && values.unused.some(({ name }) => name === 'encryption')

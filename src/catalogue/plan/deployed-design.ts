@@ -1,0 +1,72 @@
+// A design with the values that a target gives it.
+import { isDeepEqual } from '../../base/index.js';
+import { copyTable, engineDefaultsOf, type Architecture, type Component, type Value } from '../../model/index.js';
+import { withProperty } from '../contracts/fitted-values.js';
+import { declarationOf } from '../contracts/metrics/units.js';
+import { isSet } from '../contracts/stated.js';
+
+/** Undefined removes a property. */
+export type Values = Readonly<Record<string, Value | undefined>>;
+
+/** A value in which the deployment differs from the design. */
+export interface DeployedChange {
+  /** As designed. */
+  readonly component: Component;
+  /** `timeout` of a proxy is that of its calls. */
+  readonly property: string;
+  /** Undefined for a property that the deployment lacks. */
+  readonly value: Value | undefined;
+  /** Describes a difference that the language has no property for. */
+  readonly text?: string;
+}
+
+export interface DeployedDesign {
+  readonly architecture: Architecture;
+  readonly changes: readonly DeployedChange[];
+}
+
+/** A design as it runs in a target without prices. */
+export interface Deployment extends DeployedDesign {
+  /** The start of a sentence: "On Kubernetes". */
+  readonly place: string;
+  /** The IDs of the components that it lacks. Their expectations are not known. */
+  readonly leftOut: readonly string[];
+}
+
+export function designWith(design: Architecture, valuesOf: (component: Component) => Values): DeployedDesign {
+  const all = design.components.map((component) => withValues(design, component, valuesOf(component)));
+  return { architecture: { ...design, components: all.map(({ deployed }) => deployed) }, changes: all.flatMap(({ own }) => own) };
+}
+
+/** Sets the values that the kind of a component declares. `own` has those that differ. */
+export function withValues(design: Architecture, component: Component, values: Values): { deployed: Component; own: DeployedChange[] } {
+  const declared = new Set(declarationOf(design, component)?.properties.map(({ name }) => name));
+  const own = Object.entries(values)
+    .filter(([name, value]) => declared.has(name) && !isDeepEqual(plain(component.properties[name]), value))
+    .map(([property, value]) => ({ component, property, value }));
+  return { deployed: own.reduce(changed, component), own };
+}
+
+const plain = (value: Value | undefined): unknown =>
+  typeof value === 'object' && !Array.isArray(value) ? Object.assign({}, value) : value;
+
+function changed(component: Component, { property, value }: DeployedChange): Component {
+  const { written, setByKind = [] } = component;
+  if (value === undefined) {
+    const properties = copyTable(component.properties);
+    Reflect.deleteProperty(properties, property);
+    return {
+      ...component,
+      properties,
+      written: written.filter(({ name }) => name !== property),
+      setByKind: setByKind.filter((name) => name !== property),
+    };
+  }
+  // The fields that the design wrote say nothing about the new value.
+  const next = withProperty({ ...component, written: written.filter(({ name }) => name !== property) }, property, value);
+  const defaults = Object.entries(property === 'engine' ? engineDefaultsOf(component.lineage, value) : {});
+  return {
+    ...next,
+    properties: copyTable({ ...next.properties, ...Object.fromEntries(defaults.filter(([name]) => !isSet(component, name))) }),
+  };
+}

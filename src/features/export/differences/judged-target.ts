@@ -1,0 +1,48 @@
+// The facts of a target that the judgement needs.
+import { shortList } from '../../../base/index.js';
+import { deployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
+import { addedCostOf, costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { AddedCost } from '../../../catalogue/contracts/metrics/results.js';
+import type { DeployedDesign, Deployment } from '../../../catalogue/plan/deployed-design.js';
+import type { Architecture } from '../../../model/index.js';
+import { brokenFlows } from './broken-flows.js';
+import type { Consequence } from './consequence.js';
+
+export interface JudgedTarget {
+  /** Null outside AWS. */
+  readonly plan: Plan | null;
+  readonly deployed: Deployment;
+  /** The consequences that need no verdict. */
+  readonly gaps: readonly Consequence[];
+  /** Null for a target without prices. */
+  readonly added: AddedCost | null;
+  /** The reason why the deployed bill is not known. */
+  readonly lacksPrice: string | null;
+}
+
+export function judgedTarget(design: Architecture, built: Plan | Deployment): JudgedTarget {
+  if ('place' in built)
+    return { plan: null, deployed: built, gaps: [], added: null, lacksPrice: 'the export does not choose the machines' };
+  const deployed = deployedDesign(design, built);
+  const { unpriced } = costOf(built, design);
+  return {
+    plan: built,
+    deployed: { ...deployed, place: 'On AWS', leftOut: [] },
+    gaps: [...brokenFlows(design, built), ...manualFailovers(deployed)],
+    added: addedCostOf(built, design),
+    lacksPrice: unpriced.length > 0 ? `the price list lacks ${shortList(unpriced)}` : null,
+  };
+}
+
+/** Scenarios do not count the time of people, so no verdict shows this change. */
+function manualFailovers({ changes }: DeployedDesign): Consequence[] {
+  return changes
+    .filter(({ property }) => property === 'promote')
+    .map(({ component }) => ({
+      about: 'flow',
+      harm: 'outage',
+      message: `Writes to \`${component.id}\` fail until someone promotes it: AWS does not promote a replica in another region.`,
+      isBlocking: true,
+    }));
+}
