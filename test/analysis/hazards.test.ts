@@ -45,6 +45,13 @@ const CASES: Readonly<Record<Hazard['anomaly'], readonly (readonly [calls: strin
     ['u -> api -> idx: index  api -> idx: query', 'idx'],
     ['u -> api -> idx: index  api -> idx: read', ''],
   ],
+  early_removal: [
+    ['u -> api -> c: read on miss -> db: read  transaction db { api -> db: write  api -> c: write }', 'c'],
+    ['u -> api -> c: read on miss -> db: read  transaction db { api -> c: write  api -> db: write }', 'c'],
+    ['u -> api -> c: read on miss -> db: read  transaction db { api -> db: write }  api -> c: write', ''],
+    ['u -> api -> c: read on miss -> db: read  transaction db { api -> db: write  api -> c: write }  api -> c: write', ''],
+    ['u -> api -> c: read on miss -> docs: read  transaction db { api -> db: write  api -> c: write }', ''],
+  ],
   stale_fill: [
     ['u -> api -> c: read on miss -> db: read', ''],
     ['u -> api -> c: read -> db: read  api -> db: write', 'c'],

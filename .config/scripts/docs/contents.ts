@@ -14,7 +14,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 
 - [Size for a peak](guides/size-for-a-peak.md): the load limit, the bottleneck and the cheapest sizes
 - [Test faults](guides/test-faults.md): a failover or an outage as a test
-- [Keep data right](guides/keep-data-right.md): double charges and lost updates
+- [Keep data right](guides/keep-data-right.md): from a double charge to a design that survives its faults
 - [Review a change](guides/review-a-change.md): in a terminal, in pull requests and in CI
 - [Deploy a design](guides/deploy.md): export Terraform, and update it
 - [Import a system](guides/import-a-system.md): a first design from deployment files
@@ -44,6 +44,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [What if](reference/what-if.md): another load, other sizes and faults in the diagram, and the bill
 - [Failover](reference/failover.md): replicas, promotion and the steps of a recovery
 - [Consistency](reference/consistency.md): stale reads, lost updates, duplicates and lost writes
+- [Repairs of wrong data](reference/data-repairs.md): the edit for each case, and how it can fail
 - [Stored runs and budgets](reference/runs.md): when a design is simulated again, and how much
 - [Shortcuts](reference/shortcuts.md): verdicts for large systems and long scenarios
 - [Latency](reference/latency.md): where the time of a flow goes, with waterfalls and traces

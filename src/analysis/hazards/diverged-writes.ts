@@ -1,3 +1,6 @@
+import { groupBy } from '../../base/index.js';
+import { compensationsOf } from '../../catalogue/contracts/compensations.js';
+import { leaseOf } from '../../catalogue/contracts/leases.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { deliveryOf } from '../sites/repetitions.js';
@@ -20,10 +23,17 @@ export interface WritePair {
   readonly gap: DivergedWrite['gap'] | null;
   /** True when the second writes of a record cannot overtake each other. */
   readonly isOrdered: boolean;
+  readonly canOvertake?: true;
 }
 
 export const writePairsOf = selector((architecture): readonly WritePair[] => {
-  const writes = sitesOf(architecture).filter((site) => site.isWrite && (isStore(site) || isQueue(site) || isProvider(site)));
+  const writes = sitesOf(architecture).filter(
+    (site) =>
+      site.isWrite &&
+      !leaseOf(site.call, architecture) &&
+      !compensationsOf(architecture).has(site.call) &&
+      (isStore(site) || isQueue(site) || isProvider(site)),
+  );
   return groupsOf(writes, () => null).flatMap((group) =>
     group.flatMap((write, index) => pairOf(write, group.slice(0, index), architecture) ?? []),
   );
@@ -31,7 +41,7 @@ export const writePairsOf = selector((architecture): readonly WritePair[] => {
 
 /** Without a `record`, only the writes of one handler are presumed to belong together. */
 export function divergedWrites(architecture: Architecture): DivergedWrite[] {
-  return writePairsOf(architecture).flatMap(({ first, write, holder, sameRecord, gap }): DivergedWrite | [] => {
+  return writePairsOf(architecture).flatMap(({ first, write, holder, sameRecord, gap, canOvertake }): DivergedWrite | [] => {
     if (gap === null || (sameRecord === 'presumed' && gap !== 'handler')) return [];
     return {
       anomaly: 'diverged_write',
@@ -41,8 +51,17 @@ export function divergedWrites(architecture: Architecture): DivergedWrite[] {
       first: first.call,
       sameRecord,
       gap,
+      ...(canOvertake && { canOvertake }),
+      ...(isUndone(first, write, architecture) && { isCompensated: true }),
     };
   });
+}
+
+const compensationsByWrite = selector((architecture) => groupBy([...compensationsOf(architecture).values()], ({ undoes }) => undoes));
+
+function isUndone(first: Site, write: Site, architecture: Architecture): boolean {
+  const own = compensationsByWrite(architecture).get(first.call) ?? [];
+  return own.some(({ after }) => pathOf(write).some(({ call }) => call === after));
 }
 
 export function writersText({ first, write }: DivergedWrite): string {
@@ -70,7 +89,7 @@ function canPair(first: Site, write: Site): boolean {
 }
 
 /** Two writes are linked when both follow from one commit or from one message. */
-function linkOf(first: Site, write: Site, architecture: Architecture): Pick<WritePair, 'gap' | 'isOrdered'> {
+function linkOf(first: Site, write: Site, architecture: Architecture): Pick<WritePair, 'gap' | 'isOrdered' | 'canOvertake'> {
   const committedIn = ({ call, store }: Site): string => {
     const outbox = componentAt(architecture, call.options.outbox ?? '');
     return outbox && canHoldOutbox(outbox) ? outbox.id : store;
@@ -87,7 +106,11 @@ function linkOf(first: Site, write: Site, architecture: Architecture): Pick<Writ
   if (common < 0) {
     const isOneHandler = first.parent === write.parent && !isProvider(first) && !isProvider(write);
     const apart = between.some(({ queue }) => queue.delivery === 'at_most_once') ? 'dropped' : 'calls';
-    return { gap: isOneHandler ? 'handler' : apart, isOrdered: between.length > 0 && isOrdered };
+    return {
+      gap: isOneHandler ? 'handler' : apart,
+      isOrdered: between.length > 0 && isOrdered,
+      ...(!isOrdered && isStore(first) && { canOvertake: true }),
+    };
   }
   if (!isOrdered) return { gap: 'reordered', isOrdered };
   const needed = deliveries.filter(({ site }) => ofWrite.slice(0, common + 1).some((origin) => origin === site.parent));

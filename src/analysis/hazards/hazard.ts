@@ -46,6 +46,10 @@ export interface DivergedWrite extends Common {
   readonly first: CallStep;
   /** The cause: a failure between two writes of one `handler` or between other `calls`, or a message that is `dropped` or `reordered`. */
   readonly gap: 'handler' | 'calls' | 'dropped' | 'reordered';
+  /** Set when the messages are also reordered, beside another `gap`. */
+  readonly canOvertake?: true;
+  /** Set when a failure of `write` undoes `first`. A crash still leaves it. */
+  readonly isCompensated?: true;
 }
 
 /** Another request changes the record between `read` and `write`. */

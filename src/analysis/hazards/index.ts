@@ -1,3 +1,4 @@
+import { leaseOf } from '../../catalogue/contracts/leases.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { divergedWrites } from './diverged-writes.js';
 import { duplicateEffects } from './duplicates.js';
@@ -6,6 +7,7 @@ import type { Hazard } from './hazard.js';
 import { missedOwnWrites, staleFills } from './lagging-reads.js';
 import { lostUpdates } from './lost-updates.js';
 import { lostWrites } from './lost-writes.js';
+import { withoutSingleWriters } from './single-writers.js';
 import { sitesOf } from '../sites/sites.js';
 import { uncommittedReads } from './early-reads.js';
 
@@ -13,7 +15,7 @@ export type { Hazard } from './hazard.js';
 
 /** The anomalies that the calls of a design allow. */
 export const hazardsOf = selector((architecture): readonly Hazard[] => {
-  const sites = sitesOf(architecture);
+  const sites = sitesOf(architecture).filter(({ call }) => !leaseOf(call, architecture));
   return [
     ...duplicateEffects(sites),
     ...missedOwnWrites(sites, architecture),
@@ -21,7 +23,7 @@ export const hazardsOf = selector((architecture): readonly Hazard[] => {
     ...staleFills(sites, architecture),
     ...earlyRemovals(sites, architecture),
     ...divergedWrites(architecture),
-    ...lostUpdates(sites),
+    ...withoutSingleWriters(lostUpdates(sites), sites, architecture),
     ...lostWrites(sites, architecture),
   ];
 });

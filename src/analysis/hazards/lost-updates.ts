@@ -14,7 +14,8 @@ export function lostUpdates(sites: readonly Site[], belongTogether = isUpdate): 
       if (!write.isWrite) return [];
       const before = reads.filter((each) => precedes(each, write) && belongTogether(each, write));
       const read = partnerOf(write, before);
-      const isGuarded = call.options.conditional === true || before.some((each) => isProtected(each, write));
+      const isGuarded =
+        call.options.conditional === true || call.options.atomic === true || before.some((each) => isProtected(each, write));
       if (!read || (isGuarded && !mergesLater(write.callee))) return [];
       const { site, sameRecord } = read;
       const isInTransaction = shareTransaction(site, write);

@@ -1,5 +1,6 @@
 // The options about data on calls where they mean nothing.
 import { needs, notApplicable, type Ignoring } from '../../catalogue/contracts/ignored-value.js';
+import { grantsLeases, leaseAround } from '../../catalogue/contracts/leases.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type CallStep } from '../../model/index.js';
@@ -10,16 +11,17 @@ type Misplaced = Readonly<Record<string, Ignoring | false>>;
 
 /** The reason for each option of a call that has no effect there. */
 export function misplacedOptions(call: CallStep, architecture: Architecture): Misplaced {
-  const { record, idempotency_key: hasKey, read_from: readFrom, lock, conditional, outbox } = call.options;
-  const found = [record, hasKey, readFrom, lock, conditional, outbox].some(Boolean) ? byCall(architecture).get(call) : undefined;
+  const { record, idempotency_key: hasKey, read_from: readFrom, lock, conditional, atomic, outbox } = call.options;
+  const found = [record, hasKey, readFrom, lock, conditional, atomic, outbox].some(Boolean) ? byCall(architecture).get(call) : undefined;
   if (!found) return {};
   const { site, others } = found;
   return {
     record: record !== undefined && !storesRecords(site) && !site.isWrite && notApplicable(`${call.to} stores no records`),
     idempotency_key: hasKey === true && storesRecords(site) && !site.isWrite && notApplicable('a read changes nothing'),
     read_from: readFrom !== undefined && ofReadFrom(site),
-    lock: lock === true && ofLock(site),
-    conditional: conditional === true && ofConditional(site, others),
+    lock: Boolean(lock) && (grantsLeases(site.callee) ? ofLease(site) : ofLock(site)),
+    conditional: Boolean(conditional) && (ofWrite(site) || ofConditional(site, others, architecture)),
+    atomic: atomic === true && ofWrite(site),
     outbox: outbox !== undefined && ofOutbox(site, outbox, others, architecture),
   };
 }
@@ -42,14 +44,30 @@ function ofReadFrom({ isWrite, callee, store }: Site): Ignoring | false {
 
 function ofLock(site: Site): Ignoring | false {
   if (!isKind(site.callee, 'sql_database'))
-    return notApplicable('only a `sql_database` has locking reads; write `conditional: on` on the write');
+    return notApplicable(
+      'only a `sql_database` has locking reads, and only a `cache` or a `key_value_store` has leases; write `conditional: on` on the write',
+    );
   if (site.isWrite) return notApplicable('a write locks its record anyway; write it on the read before');
+  if (site.call.options.lock !== true) return notApplicable('a locking read lasts until its transaction ends; write `lock: on`');
   return !transactionOf(site) && needs(`\`transaction ${site.call.to} { … }\` around the read and the write`);
 }
 
-function ofConditional(site: Site, others: readonly Site[]): Ignoring | false {
+function ofLease({ isWrite, call }: Site): Ignoring | false {
+  if (!isWrite) return notApplicable('only a write takes a lease');
+  if (call.mode === 'async') return notApplicable('the caller must wait for its lease');
+  return call.options.record === undefined && needs('the `record` of the lease');
+}
+
+function ofWrite(site: Site): Ignoring | false {
   if (!storesRecords(site)) return notApplicable(`${site.call.to} stores no records`);
-  if (!site.isWrite) return notApplicable('the call is not a write');
+  return !site.isWrite && notApplicable('the call is not a write');
+}
+
+function ofConditional(site: Site, others: readonly Site[], architecture: Architecture): Ignoring | false {
+  const { conditional, record } = site.call.options;
+  if (conditional === 'fenced')
+    return !leaseAround(site.call, architecture) && needs('a lease of the same `record` that the request holds');
+  if (conditional === 'newer') return record === undefined && needs('a `record`');
   const hasRead = others.some(
     (each) => each.store === site.store && !each.isWrite && precedes(each, site) && sameRecordOf(each, site) !== null,
   );

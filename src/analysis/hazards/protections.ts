@@ -32,7 +32,7 @@ export function protectionsOf(hazard: Hazard, architecture: Architecture): Prote
   }
 }
 
-function otherCallOf(hazard: Hazard): Hazard['write'] {
+export function otherCallOf(hazard: Hazard): Hazard['write'] {
   if ('read' in hazard) return hazard.read;
   if ('first' in hazard) return hazard.first;
   return 'removal' in hazard ? hazard.removal : hazard.write;

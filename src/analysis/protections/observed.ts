@@ -4,7 +4,8 @@ import { leaseAround } from '../../catalogue/contracts/leases.js';
 import type { AnomalyFigures, AnomalyMetric, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { formatQuantity, isKind, type Architecture } from '../../model/index.js';
-import { sitesByFlow, type Site } from '../sites/sites.js';
+import { sitesByFlow, sitesOf, type Site } from '../sites/sites.js';
+import { lags } from '../sites/stores.js';
 import { againstMissingWrite } from './of-pairs.js';
 import { againstEarlyCall, againstLag, againstOldEntry, startsBeforeCommit } from './of-reads.js';
 import { againstLoss, againstLostUpdate, againstReordering, againstRepetition } from './of-writes.js';
@@ -120,15 +121,25 @@ function oldVersion(seen: Case): Diagnosis | null {
   const isCache = viewAt(architecture, component, 'cache') !== null;
   const write = steps.find(isWrite);
   const read = steps.findLast((step) => isRead(step) && (isCache ? step.at >= (write?.at ?? Infinity) : step.to === component));
-  if (!read) {
-    const cause = `\`${component}\` keeps a value after its record has changed${write ? ` in \`${write.to}\`` : ''}`;
-    return isCache ? { cause, protections: againstOldEntry(component, architecture) } : null;
-  }
+  if (!read) return isCache ? oldEntry(seen) : null;
   const place = `${read.event === 'read_replica' ? 'a replica of ' : ''}\`${read.to}\``;
   const when = write ? ` ${between(write, read)} after the write to \`${write.to}\`` : '';
   return {
     cause: `\`${read.from}\` reads the old version from ${place}${when}${isCache ? `, and \`${component}\` keeps it` : ''}`,
     protections: againstLag(read.site, (write ?? read).site.store, architecture),
+  };
+}
+
+/** An example lacks the miss that has stored the value when that request ended long before. */
+function oldEntry({ component, steps, architecture }: Case): Diagnosis {
+  const write = steps.find(isWrite);
+  const own = againstOldEntry(component, write?.site, architecture);
+  const isRemoved = viewAt(architecture, component, 'cache')?.consistency === 'invalidate' && own[0]?.name !== 'invalidation';
+  const loads = sitesOf(architecture).filter(({ fills, store }) => store === write?.site.store && fills.some(({ to }) => to === component));
+  const lagging = loads.find((each) => isRemoved && lags(each, architecture));
+  return {
+    cause: `\`${component}\` serves an old version after its record has changed${write ? ` in \`${write.to}\`` : ''}`,
+    protections: lagging ? againstLag(lagging, lagging.store, architecture) : own,
   };
 }
 

@@ -1,7 +1,8 @@
 // The protections against a read of an old version, the preferred one first.
 import { viewAt } from '../../catalogue/contracts/view.js';
+import { isLookup } from '../../catalogue/kinds/data/cache/calls.js';
 import { isKind, quantityLiteral, type Architecture } from '../../model/index.js';
-import { transactionOf, type Site } from '../sites/sites.js';
+import { sitesByFlow, transactionOf, type Site } from '../sites/sites.js';
 import { hasPrimary } from '../sites/stores.js';
 import { branchTo, outboxOf } from './of-pairs.js';
 import { byOption, byProperty, callText, type Protection } from './protection.js';
@@ -20,9 +21,22 @@ export function againstLag({ call, callee }: Site, original: string, architectur
   return isKind(callee, 'wide_column_database') ? [byProperty('quorum', call.to, 'consistency', 'quorum')] : [];
 }
 
-export function againstOldEntry(id: string, architecture: Architecture): Protection[] {
-  const ttl = viewAt(architecture, id, 'cache')?.ttl;
-  return [refresh(id, 'ttl', ttl === undefined ? FIRST_TTL : ttl / SOONER)];
+export function againstOldEntry(id: string, write: Site | undefined, architecture: Architecture): Protection[] {
+  const { ttl, consistency } = viewAt(architecture, id, 'cache') ?? {};
+  const calls = sitesByFlow(architecture).get(write?.flow.name ?? '') ?? [];
+  const isInvalidated = calls.some(({ call, index }) => call.to === id && !isLookup(call) && index > (write?.index ?? 0));
+  return [
+    ...(write && consistency === 'invalidate' && !isInvalidated ? invalidationOf(id, write) : []),
+    refresh(id, 'ttl', ttl === undefined ? FIRST_TTL : ttl / SOONER),
+  ];
+}
+
+function invalidationOf(cache: string, site: Site): Protection[] {
+  const { call: write } = site;
+  const after = transactionOf(site) ?? write;
+  if (write.from === cache || (after === write && (write.then.length > 0 || write.onFailure))) return [];
+  const title = `Invalidate ${cache} after the commit in ${write.to}`;
+  return [{ name: 'invalidation', title, edit: { type: 'invalidation', cache, write, after } }];
 }
 
 function refresh(id: string, property: string, seconds: number): Protection {
@@ -43,6 +57,6 @@ export function againstEarlyCall(early: Site, write: Site): Protection[] {
   if (!start || !after) return [];
   const title = `Move ${callText(start.call)} after the \`transaction\``;
   const moved: Protection = { name: 'after-commit', title, edit: { type: 'move', call: start.call, after } };
-  // A cache would serve the old value until the relay has called it.
-  return isKind(early.callee, 'cache') ? [moved, ...outboxOf(start, write)] : [...outboxOf(start, write), moved];
+  // With an outbox, a cache would serve the old value until the relay has called it.
+  return isKind(early.callee, 'cache') ? [moved, ...invalidationOf(early.store, write)] : [...outboxOf(start, write), moved];
 }

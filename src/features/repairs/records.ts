@@ -66,6 +66,13 @@ function changesOf({ name, edit }: Protection, design: Design): readonly Change[
     }
     case 'move':
       return text === undefined ? [] : moved(edit.call, edit.after.source, text);
+    case 'invalidation': {
+      const { cache, write, after } = edit;
+      const record = writtenOn(write, 'record');
+      const start = text === undefined ? `\n${' '.repeat(after.source.start.character)}` : lineBreak(after.source, text);
+      const statement = `${write.from} -> ${cache}: write${record === undefined ? '' : ` { record: ${record} }`}`;
+      return componentAt(architecture, cache)?.parent === null ? [insertion(after.source.end, after.source, start + statement)] : [];
+    }
     case 'compensation':
       return compensation(edit.failed, edit.path, design);
     case 'lease':
@@ -74,20 +81,21 @@ function changesOf({ name, edit }: Protection, design: Design): readonly Change[
 }
 
 function compensation(failed: CallStep, path: readonly CallStep[], { architecture, text }: Design): Change[] {
-  const record = path.at(-1)?.written?.find(({ name }) => name === 'record')?.text;
+  const record = writtenOn(path.at(-1), 'record');
   if (record === undefined || (text === undefined && failed.then.length > 0)) return [];
   if (path.some(({ to }) => componentAt(architecture, to)?.parent !== null)) return [];
   const hops = path.map((call) => [`-> ${call.to}`, calledName(call) ?? []].flat().join(': ')).join(' ');
-  const timeout = path.at(-1)?.written?.find(({ name }) => name === 'timeout')?.text;
+  const timeout = writtenOn(path.at(-1), 'timeout');
   const options = `record: ${record}${timeout === undefined ? '' : `, timeout: ${timeout}`}, idempotency_key: on`;
   // A handler ends its chain, so the rest becomes a statement of the callee.
   const rest = text !== undefined && nextHop(failed, { text }) ? `  ${failed.to}` : '';
   return [insertion(failed.source.end, failed.source, ` on failure ${hops} "Undo" { ${options} }${rest}`)];
 }
 
-function lease({ from, source, written }: CallStep, architecture: Architecture, text: string): Change[] {
+function lease(read: CallStep, architecture: Architecture, text: string): Change[] {
+  const { from, source } = read;
   const caller = componentAt(architecture, from);
-  const record = written?.find(({ name }) => name === 'record')?.text;
+  const record = writtenOn(read, 'record');
   if (caller?.parent !== null || record === undefined || /\bon (?:miss|failure)\b/.test(lineBefore(source, text))) return [];
   const name = unusedName(architecture, 'leases');
   return [
@@ -111,6 +119,10 @@ function moved(call: CallStep, block: Span, text: string): Change[] {
     { change: 'replace', source: { ...source, ...removed }, text: '' },
     insertion(block.end, block, `${lineBreak(block, text)}${textIn({ start, end }, { text })}${isAlone ? rest : ''}`),
   ];
+}
+
+function writtenOn(call: CallStep | undefined, option: string): string | undefined {
+  return call?.written?.find(({ name }) => name === option)?.text;
 }
 
 function lineBefore({ start }: Span, text: string): string {

@@ -13,6 +13,7 @@ import { documentationOf } from '../report/about.js';
 import { metricText } from '../report/metric-text.js';
 import { strategiesAfter } from './strategies.js';
 import { verdictOf } from '../report/verdict.js';
+import { anomaliesOf } from '../report/anomalies.js';
 import { worstAnomalies } from './anomalies.js';
 import { partitionOutcomes } from './partitions.js';
 import { availability } from './availability.js';
@@ -136,7 +137,7 @@ function cardOf(
     scenarios: measured.scenarios,
     faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture)),
     stores: storesOf(architecture, run, [...failed, ...cuts]),
-    anomalies: worstAnomalies([run, ...trials.map((each) => each.run), ...partitioned]),
+    anomalies: worstAnomalies([run, ...trials.map((each) => each.run), ...partitioned].flatMap(anomaliesOf)),
     partitions: partitionOutcomes(architecture, run, partitioned),
   };
   const fromRun = (each: ScoreLine): ScoreLine => unlessComplete(each, healthy);

@@ -39,7 +39,7 @@ function causeOf(flow: Flow, seen: Observation): Omit<Harm, 'flows' | 'witnesses
   if (overloaded !== undefined) {
     const lasting = { component: overloaded, lasts: true } as const;
     // A cache fills in the end, unless the answers come too late for it.
-    if (cache !== undefined)
+    if (cache !== undefined && (probe.trigger.nature !== 'client' || isBehindCache(overloaded, cache, seen.stage.architecture)))
       return { component: overloaded, mechanism: 'cold-cache', source: cache, ...(at('timeouts') !== undefined && lasting) };
     if (at('retries') !== undefined) return { ...lasting, mechanism: 'retry-storm' };
     if (at('health_checks') !== undefined) return { ...lasting, mechanism: 'health-check-cascade' };

@@ -34,6 +34,7 @@ export function weaknessOf(
       whyText({ harm, probe, isConfirmed }, architecture, load === probe.load && seconds === secondsOf(probe.trigger)) +
       machineText(probe.trigger, others),
     impacts: harm.evidence?.impacts ?? [],
+    ...(harm.anomaly && { anomaly: harm.anomaly }),
     trigger: { faults: hasFault ? events.map(faultCode) : [], seconds, load, isSmallest: !hasFault || smallest !== undefined },
     otherTriggers: [...new Set(others.map(triggerCode))],
     scenario: scenarioText({ ...scenario, events, name: freeName(idOf(harm).replaceAll(/\W/g, '_'), architecture) }),

@@ -1,5 +1,6 @@
-// The anomalies that the rules warn of. The others are often harmless, which only the code of the application shows.
+// The anomalies that the rules warn of. They count also for calls without a `record`.
 import { hazardsOf, type Hazard } from '../../analysis/hazards/index.js';
+import { otherCallOf } from '../../analysis/hazards/protections.js';
 import { memoiseByObject } from '../../base/index.js';
 import { commitModeOf } from '../../catalogue/contracts/deployment/commit-mode.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
@@ -40,8 +41,8 @@ export const suspectsOf = memoiseByObject((architecture: Architecture): readonly
   const warnings = hazards.length > 0 ? findingsOf(architecture).filter(({ severity }) => severity === 'warning') : [];
   return hazards.flatMap((hazard) => {
     const [code, metric] = RULES[hazard.anomaly];
-    const { source } = hazard.anomaly === 'missed_own_write' || hazard.anomaly === 'stale_fill' ? hazard.read : hazard.write;
-    const warning = warnings.find((each) => each.code === code && (each.source === source || each.component === hazard.component));
+    const sources = [hazard.write.source, otherCallOf(hazard).source];
+    const warning = warnings.find((each) => each.code === code && (sources.includes(each.source) || each.component === hazard.component));
     return warning ? { hazard, metric } : [];
   });
 });

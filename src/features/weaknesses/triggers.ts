@@ -12,6 +12,7 @@ import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, componentsOf, viewAt, viewOf, viewsOf } from '../../catalogue/contracts/view.js';
 import { EVERYTHING, isKind, property, type Architecture, type Component, type FaultEvent } from '../../model/index.js';
+import { dataFaultsOf, recordWritesOf } from './data-faults.js';
 import { growthOf, lagSeconds, scalingSeconds, upstreamOf } from './endurance.js';
 import { pathOf, servedFlows } from './exposure.js';
 import { suspectsOf } from './suspects.js';
@@ -131,21 +132,19 @@ export function isIdle({ events: [{ fault, amount }] }: Trigger): boolean {
   return fault === 'surge' && amount === 1;
 }
 
-/** The normal load, a hang that makes callers repeat a write, the failure of one of two writes, and the loss of an only copy. */
+/** The normal load, and the faults that can damage records. */
 function dataTriggersOf(design: Design, machines: readonly FaultEvent[]): Trigger[] {
   const { architecture } = design;
-  const suspects = suspectsOf(architecture);
-  const source = componentAt(architecture, suspects[0]?.hazard.flow.origin ?? '');
-  const faults = suspects.flatMap(({ hazard: { anomaly, component } }): FaultEvent | [] => {
-    const store = componentAt(architecture, component);
-    if (!store) return [];
-    if (anomaly === 'lost_write')
-      return outlasting(machines.find(({ target }) => target.component === component) ?? failureOf(store), design);
-    if (anomaly === 'duplicate_effect') return faultOf('pause', store, SECONDS.usual / 2);
-    return anomaly === 'diverged_write' ? faultOf('fail', store, SECONDS.usual / 2) : [];
+  const { flow } = suspectsOf(architecture)[0]?.hazard ?? recordWritesOf(architecture)[0] ?? {};
+  const source = componentAt(architecture, flow?.origin ?? '');
+  if (!source) return [];
+  const faults = dataFaultsOf(architecture).flatMap(([type, id]): FaultEvent | [] => {
+    const component = componentAt(architecture, id);
+    if (!component) return [];
+    if (type === 'loss') return outlasting(machines.find(({ target }) => target.component === id) ?? failureOf(component), design);
+    return faultOf(type === 'hang' ? 'pause' : 'fail', component, type === 'crash' ? 1 : SECONDS.usual / 2);
   });
-  const distinct = new Map(faults.map((each) => [`${each.fault} ${each.target.component}`, each]));
-  return source ? [faultOf('surge', source, SECONDS.usual, 1), ...distinct.values()].map((each) => trigger('data', each)) : [];
+  return [faultOf('surge', source, SECONDS.usual, 1), ...faults].map((each) => trigger('data', each));
 }
 
 /** A fault that goes on after the failovers and health checks that respond to it. */

@@ -1,6 +1,7 @@
 // The results of the search for weaknesses, as in the JSON of `spandrel report`. In sentences, names and code are between backticks.
 import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import type { Range } from '../../model/index.js';
+import type { Anomaly } from '../report/anomalies.js';
 
 export type Mechanism =
   | 'peak-overload'
@@ -39,6 +40,8 @@ export interface Weakness {
   readonly why: string;
   /** The measured effect of `scenario` on each flow, the largest first. Empty for harm to data, and without a fault. */
   readonly impacts: readonly Impact[];
+  /** For wrong data, its count in `scenario`, with the steps of one case. */
+  readonly anomaly?: Anomaly;
   readonly trigger: SmallestTrigger;
   /** Further faults with the same cause. */
   readonly otherTriggers: readonly string[];

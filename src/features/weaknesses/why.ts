@@ -4,6 +4,7 @@ import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import { impactText, type Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { formatQuantity, type Architecture } from '../../model/index.js';
+import { caseText, wholeCases, type Anomaly } from '../report/anomalies.js';
 import type { Evidence, Harm } from './harm.js';
 import { code } from './sentences.js';
 import type { Found } from './stage.js';
@@ -11,14 +12,6 @@ import { isIdle, secondsOf } from './triggers.js';
 import { loadText } from './wording.js';
 
 const percent = (ratio: number): string => formatQuantity(ratio, 'percent', 2);
-
-const ANOMALIES: Readonly<Record<string, string>> = {
-  duplicate_effects: 'A caller without an answer repeats a write that has taken effect.',
-  lost_updates: 'Two requests read one version of a record, and the second write undoes the first.',
-  diverged_writes: 'A request makes one of its two writes, and nothing repeats the other.',
-  missed_own_writes: 'A request reads its record from a copy that does not have its write yet.',
-  stale_reads: 'A miss stores the old value of a replica, which the cache then keeps.',
-};
 
 /** `isSmallest` is true when the sentence before has named the fault and the load of the scenario. */
 export function whyText(found: Found, architecture: Architecture, isSmallest: boolean): string {
@@ -73,6 +66,12 @@ function reactionTexts({ component, source, mechanism }: Harm, { events, unscale
   ];
 }
 
+function casesText(anomaly: Anomaly, seconds: number | null): string {
+  if (!anomaly.during || seconds === null) return caseText(anomaly);
+  const cases = counted(Number(wholeCases(anomaly.during.cases).toPrecision(2)), 'case');
+  return `A fault of ${formatQuantity(seconds, 'duration')} leaves about ${cases}. ${caseText(anomaly)}`.trim();
+}
+
 /** A mechanism with a sentence of its own is only assigned to a run that has its events. */
 function mechanismText({ harm, probe }: Found, architecture: Architecture): string {
   const { mechanism, component, source, lasts, lost = 0, anomaly, evidence } = harm;
@@ -124,7 +123,7 @@ function mechanismText({ harm, probe }: Found, architecture: Architecture): stri
     case 'data-loss':
       return `${lost === Infinity ? 'All' : `About ${formatQuantity(Math.round(lost), 'number', 2)}`} acknowledged writes of the scenario have no surviving copy.${unflushed}`;
     case 'wrong-data':
-      return ANOMALIES[anomaly?.metric ?? ''] ?? '';
+      return anomaly ? casesText(anomaly, secondsOf(probe.trigger)) : '';
     case 'no-alert':
       return 'No alert of the design fires during the outage.';
   }

@@ -1,34 +1,49 @@
 // The anomalies in the run of a probe that follows the records.
-import { anomaliesOf } from '../report/anomalies.js';
+import { stepsWithCalls } from '../../analysis/protections/observed.js';
+import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
+import type { Architecture } from '../../model/index.js';
+import { anomaliesOf, type Anomaly } from '../report/anomalies.js';
 import type { Harm } from './harm.js';
 import type { Observation } from './observation.js';
 import { suspectsOf } from './suspects.js';
 import { isIdle } from './triggers.js';
 
-/** Cases in a run from which another seed has one as well. */
-const CERTAIN = 3;
+/** Cases in a replication from which a scenario has one with any seed. A crash only meets the requests in progress. */
+const CERTAIN = { usual: 3, crash: 0.5 };
+/** Share of stale reads that the race between a miss and a write does not explain. Our estimate. */
+const NOTABLY_STALE = 0.01;
+/** The anomalies whose damage outlasts a fault. */
+const LASTING: readonly AnomalyMetric[] = ['duplicate_effects', 'diverged_writes', 'lost_updates'];
 
-export function wrongData({ stage, probe: { trigger }, run }: Observation): Harm[] {
-  const { architecture } = stage;
+export function wrongData({ stage: { architecture }, probe: { trigger }, run }: Observation): Harm[] {
+  const [{ fault, target, source }] = trigger.events;
+  const certain = fault === 'fail' && viewAt(architecture, target.component, 'app_server') ? CERTAIN.crash : CERTAIN.usual;
   return anomaliesOf(isIdle(trigger) ? { ...run, faults: [] } : run).flatMap((anomaly): Harm | [] => {
-    const { metric, component, count } = anomaly;
-    const own = suspectsOf(architecture).filter((each) => each.metric === metric && each.hazard.component === component);
+    const { metric, component, count, example = [] } = anomaly;
     const { value = null, atLeast = value ?? 0 } = run.components[component]?.metrics[metric] ?? {};
-    const [first] = own;
-    const isCaused = isIdle(trigger) || metric === 'duplicate_effects' || metric === 'diverged_writes';
-    if (!first || !isCaused || atLeast === 0 || count < CERTAIN * (run.run?.replications ?? 1)) return [];
+    if (!(isIdle(trigger) || LASTING.includes(metric)) || count < certain * (run.run?.replications ?? 1)) return [];
     const accepted = architecture.expectations.find((each) => each.metric === metric && each.subject === component)?.limit;
-    if (atLeast <= (accepted ?? 0)) return [];
+    if (atLeast <= (accepted ?? 0) || (accepted === undefined && !isDamage(anomaly, architecture))) return [];
     // A repaired cache still has the rare race between a miss and a write.
     const percent = metric === 'stale_reads' ? Number((30 * atLeast).toPrecision(1)) : 0;
     const limit = { text: `${metric}(${component}) <= ${percent}%`, comparison: '<=', limit: percent / 100 } as const;
-    const witness = { ...limit, metric, subject: component, subjectKind: 'component', source: first.hazard.write.source } as const;
     return {
       mechanism: 'wrong-data',
       component,
       anomaly,
-      flows: [...new Set(own.map(({ hazard }) => hazard.flow.name))],
-      witnesses: [witness],
+      flows: [...new Set(example.flatMap(({ flow }) => flow ?? []))],
+      witnesses: [{ ...limit, metric, subject: component, subjectKind: 'component', source }],
     };
   });
+}
+
+/** A design accepts the lag of its replicas and the TTL of its caches. A repeated message counts at its consumers. */
+function isDamage(anomaly: Anomaly, architecture: Architecture): boolean {
+  const { metric, component } = anomaly;
+  if (suspectsOf(architecture).some((each) => each.metric === metric && each.hazard.component === component)) return true;
+  if (metric === 'stale_reads')
+    return viewAt(architecture, component, 'cache')?.consistency === 'invalidate' && anomaly.count > NOTABLY_STALE * anomaly.chances;
+  if (metric === 'duplicate_effects' && viewAt(architecture, component, 'message_queue')) return false;
+  return stepsWithCalls(anomaly, architecture).some(({ to, site }) => to === component && site.call.options.record !== undefined);
 }

@@ -23,12 +23,32 @@ const edit = (more: string): string =>
 const only = (options: string): string => `${API} dataset rows cache c flow save { u -> api -> c: write${options} }`;
 const swap = (kind: string): string => replace(', conditional: on').replace('document_database', kind);
 const removal = (options: string): string =>
-  `${API} dataset rows cache c { ttl: 1m  consistency: invalidate } sql_database db flow show { u -> api -> c: read on miss -> db: read } flow edit { u -> api  transaction db { api -> db: write  api -> c: write${options} } }`;
+  `${API} dataset rows cache c { ttl: 1m  consistency: invalidate } sql_database db flow show { u -> api -> c: read on miss -> db: read } flow edit { u -> api\n  transaction db { api -> db: write  api -> c: write }${options} }`;
 const copy = (options: string): string =>
   `${API} dataset rows sql_database db sql_database copy message_queue q { engine: sqs } worker w { replicas: 2  idempotent: on } flow edit { u -> api -> db: write { record: rows }  api -> q: publish { record: rows, outbox: db }  q ~> w -> copy: write { record: rows${options} } }`;
+const delivered = (how: string): string => copy('').replace('engine: sqs', `engine: rabbitmq  delivery: ${how}`);
+const leased = (options: string, lock = ', lock: 5s'): string =>
+  `${API} dataset rows cache locks sql_database db flow add { u -> api -> locks: write { record: rows${lock} }  api -> db: read { record: rows }  api -> db: write { record: rows${options} } }`;
+const FENCED = leased(', conditional: fenced');
+const OTHER_WRITER = ' flow reset { u -> api -> db: write { record: rows } }';
+const posted = (queue: string): string =>
+  `${API} dataset rows sql_database db message_queue q { engine: kafka  partitions: 4  ${queue} } worker w { replicas: 4 } flow post { u -> q: publish { record: rows } ~> w -> db: read { record: rows }  w -> db: write { record: rows } }`;
+const buy = (more: string): string =>
+  `${API} dataset orders external_service psp sql_database db flow buy { u -> api -> psp: write { record: orders }  api -> db: write { record: orders }${more} }`;
+const count = (options: string): string => `${API} key_value_store db flow add { u -> api -> db: write { retries: 1${options} } }`;
 
 export const ANOMALY_CASES: readonly Case[] = [
-  fixed('cache/invalidated-before-commit', 'invalidate through an outbox', removal(''), removal(' { outbox: db }')),
+  fixed('data/lost-update', 'fence a lease', leased(''), FENCED),
+  quiet('data/lost-update', 'when all writers hold the lease', FENCED + OTHER_WRITER, FENCED),
+  quiet('data/lost-update', 'with an atomic update', replace(', conditional: newer'), replace(', atomic: on')),
+  quiet('data/lost-update', 'with one consumer for each key', posted('key: hash  partition_threads: 4'), posted('key: hash')),
+  quiet('data/lost-update', 'when that consumer is the only writer', posted('key: hash') + OTHER_WRITER, posted('key: hash')),
+  quiet('data/duplicate-effect', 'when the write replaces the value', count(', atomic: on'), count('')),
+  fixed('data/dual-write', 'refund the charge', buy(''), buy(' on failure -> psp: write "Undo" { record: orders, idempotency_key: on }')),
+  quiet('component/no-effect', 'with a lease around a fenced write', leased(', conditional: fenced', ''), FENCED),
+  fixed('cache/invalidated-before-commit', 'invalidate after the commit', removal(''), removal('\n  api -> c: write')),
+  fixed('data/dual-write', 'deliver at least once', delivered('at_most_once'), delivered('at_least_once')),
+  quiet('cache/no-ttl', 'with leases that expire', leased('', ', lock: on'), FENCED),
   fixed('data/reordered-writes', 'apply only a newer version', copy(''), copy(', conditional: newer')),
   fixed('data/duplicate-effect', 'add a key to a retried charge', charge(''), charge(', idempotency_key: on')),
   fixed('data/duplicate-effect', 'add a key behind an outer retry', outer(''), outer(' { idempotency_key: on }')),

@@ -11,6 +11,10 @@ test.each([
   ['record: <|>', 'orders', 'db'],
   ['outbox: <|>', 'db', 'q'],
   ['read_from: <|>', 'primary', 'replicas'],
+  ['conditional: <|>', 'fenced', 'primary'],
+  ['conditional: <|>', 'on', 'db'],
+  ['lock: <|>', 'on', 'newer'],
+  ['<|>', 'atomic', 'newer'],
 ])('completion of `%s` has %s and not %s', async (options, right, wrong) => {
   const labels = (await (await editor(textWith(options))).completion()).map(({ label }) => label);
   expect(labels).toContain(right);

@@ -1,6 +1,10 @@
 import { writersText } from '../../../analysis/hazards/diverged-writes.js';
 import { hazardsOf } from '../../../analysis/hazards/index.js';
-import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
+import { rowOf } from '../../../catalogue/contracts/call-graph.js';
+import { pathTo } from '../../../catalogue/contracts/call-table.js';
+import { see, wholeRule, type RuleContext } from '../../../catalogue/contracts/rule.js';
+import { viewAt } from '../../../catalogue/contracts/view.js';
+import type { CallStep } from '../../../model/index.js';
 import { datasetOf, fixesFor, isExpected, isOneOf, isPayment, noteUnless } from './shared.js';
 
 export const dualWrite = wholeRule(
@@ -8,7 +12,7 @@ export const dualWrite = wholeRule(
   {
     severity: 'warning',
     title: 'Two systems are written without an outbox',
-    doc: 'No transaction spans a database and a queue, two stores, or a store and an outside provider. When one write fails, or the caller crashes between them, the two disagree for good. Store the second call in an outbox with the first write, or let a change feed (`db ~> reader`) make it.\n\nThe finding is a warning for writes of the same dataset, for a payment with its message, and with an expectation on `diverged_writes`. It is a note for any other write to a queue or a search index that the caller waits for.',
+    doc: 'No transaction spans a database and a queue, two stores, or a store and an outside provider. When one write fails, or the caller crashes between them, the two disagree for good. Store the second call in an outbox with the first write, or let a change feed (`db ~> reader`) make it. A compensation in `on failure` ends the finding too, although a crash skips it.\n\nThe finding is a warning for writes of the same dataset, for a payment with its message, and with an expectation on `diverged_writes`. It is a note for any other write to a queue or a search index that the caller waits for.',
     sources: [
       {
         text: 'Debezium documentation, “Outbox Event Router”',
@@ -20,11 +24,13 @@ export const dualWrite = wholeRule(
   },
   (found, context) => {
     for (const hazard of hazardsOf(context.architecture)) {
-      if (hazard.anomaly !== 'diverged_write' || hazard.gap === 'dropped' || hazard.gap === 'reordered') continue;
+      if (hazard.anomaly !== 'diverged_write' || hazard.gap === 'reordered' || hazard.isCompensated) continue;
       const { flow, first, write } = hazard;
+      // A dead letter can still be processed, but a message that is delivered at most once is gone.
+      if (hazard.gap === 'dropped' && !isSentOnce(write, context)) continue;
       // A consumer's write diverges with its message, which has a finding of its own.
       if (
-        hazard.gap === 'calls' &&
+        hazard.gap !== 'handler' &&
         hazardsOf(context.architecture).some((each) => 'first' in each && each.gap === 'handler' && each.first === first)
       )
         continue;
@@ -46,3 +52,8 @@ export const dualWrite = wholeRule(
     }
   },
 );
+
+function isSentOnce(write: CallStep, { architecture }: RuleContext): boolean {
+  const row = rowOf(write, architecture);
+  return (row ? pathTo(row) : []).some(({ call }) => viewAt(architecture, call.from, 'message_queue')?.delivery === 'at_most_once');
+}

@@ -7,7 +7,7 @@ export const invalidatedBeforeCommit = wholeRule(
   {
     severity: 'warning',
     title: 'A value is invalidated before its change is committed',
-    doc: 'Other requests do not see the writes of an open transaction. A miss between the invalidation and the commit loads the old value, and the cache serves it until its TTL ends. Call the cache after the `transaction` block. An outbox also survives a crash, but the old value stays until its relay has called the cache.',
+    doc: 'Other requests do not see the writes of an open transaction. A miss between the invalidation and the commit loads the old value, and the cache serves it until its TTL ends. Call the cache after the `transaction` block.',
     sources: [{ text: 'Definition of `consistency` of `cache`', url: 'kinds/data.md#cache' }],
     fixable: true,
     safe: false,
@@ -18,7 +18,7 @@ export const invalidatedBeforeCommit = wholeRule(
       const { flow, component, removal, write } = hazard;
       found(
         removal.source,
-        `${flow.name}: ${removal.from} invalidates ${component} before the commit in ${write.to}, so a miss can store the old value again; move the call after the transaction`,
+        `${flow.name}: ${removal.from} invalidates ${component} before the commit in ${write.to}, so a miss can store the old value again; call it after the transaction`,
         ...fixesFor(hazard, context),
         see(write.source, 'the write'),
       );

@@ -1,7 +1,9 @@
 import { hazardsOf } from '../../../analysis/hazards/index.js';
 import { mergesLater } from '../../../analysis/sites/stores.js';
+import { leaseAround } from '../../../catalogue/contracts/leases.js';
 import { see, wholeRule } from '../../../catalogue/contracts/rule.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
+import { formatQuantity } from '../../../model/index.js';
 import { fixesFor, isExpected, noteUnless } from './shared.js';
 
 export const lostUpdate = wholeRule(
@@ -9,7 +11,7 @@ export const lostUpdate = wholeRule(
   {
     severity: 'warning',
     title: 'A read and the write after it can lose an update',
-    doc: 'Two requests read the same record, and each writes a value that it computed from its read. The second write undoes the first. A transaction does not prevent this with `read_committed`, nor with `repeatable_read` of MySQL. Lock the record with the read, or make the write conditional.\n\nThe finding is a warning when both calls have the same `record`, and with an expectation on `lost_updates`. It is a note for any other `read` and write in one transaction.',
+    doc: 'Two requests read the same record, and each writes a value that it computed from its read. The second write undoes the first. A transaction does not prevent this with `read_committed`, nor with `repeatable_read` of MySQL. Lock the record with the read, or make the write conditional or atomic. A lease protects the record only with `conditional: fenced`, because it can expire under its holder. One consumer for each key protects it too.\n\nThe finding is a warning when both calls have the same `record`, and with an expectation on `lost_updates`. It is a note for any other `read` and write in one transaction.',
     sources: [
       { text: 'Kleppmann, “Hermitage: Testing transaction isolation levels”: Lost Update, P4', url: 'https://github.com/ept/hermitage' },
     ],
@@ -31,9 +33,13 @@ export const lostUpdate = wholeRule(
         sameRecord === 'stated'
           ? `${write.from} writes the record that was read from ${component}, so`
           : `if ${write.from} writes the record that it read from ${component},`;
+      const lease = leaseAround(write, context.architecture);
+      const isUnfenced = lease?.covers.includes(read) && write.options.conditional !== 'fenced';
+      const end = lease?.duration ? `expire after ${formatQuantity(lease.duration, 'duration')}` : 'be lost with the data of its store';
+      const reason = isUnfenced ? `the lease of ${write.from} can ${end}, so without fencing` : condition;
       found(
         write.source,
-        `${flow.name}: ${condition} it can overwrite the update of another request${level}`,
+        `${flow.name}: ${reason} it can overwrite the update of another request${level}`,
         ...fixesFor(hazard, context),
         see(read.source, 'the read'),
         ...noteUnless(isUpdate),

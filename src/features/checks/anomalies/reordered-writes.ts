@@ -14,12 +14,12 @@ export const reorderedWrites = wholeRule(
   },
   (found, context) => {
     for (const hazard of hazardsOf(context.architecture)) {
-      if (hazard.anomaly !== 'diverged_write' || hazard.gap !== 'reordered') continue;
+      if (hazard.anomaly !== 'diverged_write' || (hazard.gap !== 'reordered' && !hazard.canOvertake)) continue;
       const { flow, first, write } = hazard;
       found(
         write.source,
         `${flow.name}: ${write.from} can apply two changes of a record in another order than ${first.to}, so ${write.to} keeps the older one`,
-        ...fixesFor(hazard, context),
+        ...fixesFor({ ...hazard, gap: 'reordered' }, context),
         see(first.source, 'the first write'),
       );
     }

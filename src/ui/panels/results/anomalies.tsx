@@ -33,7 +33,7 @@ export function Anomalies({ anomalies, titles }: Props): JSX.Element {
 }
 
 /** A sequence diagram on a grid. After the column of the times, each component has two, with its lifeline between them. */
-function Collision({ steps, titles }: Pick<Props, 'titles'> & { readonly steps: readonly AnomalyStep[] }): JSX.Element {
+export function Collision({ steps, titles }: Pick<Props, 'titles'> & { readonly steps: readonly AnomalyStep[] }): JSX.Element {
   const ids = [...new Set(steps.flatMap(({ from, to }) => [from, to]))];
   const lineOf = (id: string): number => 2 * ids.indexOf(id) + 3;
   const around = (id: string): string => `${lineOf(id) - 1} / span 2`;

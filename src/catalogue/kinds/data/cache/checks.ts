@@ -1,3 +1,5 @@
+import { callsByCallee } from '../../../contracts/call-graph.js';
+import { leaseOf } from '../../../contracts/leases.js';
 import { formatQuantity, type Architecture } from '../../../../model/index.js';
 import { storeState, type Store } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
@@ -32,6 +34,8 @@ export const cacheRules: readonly Rule[] = [
     },
     (cache, found, { architecture }) => {
       if (cache.ttl !== undefined || cache.consistency === 'invalidate' || isDatabase(cache) || storesRecords(cache, architecture)) return;
+      const calls = callsByCallee(architecture).get(cache.id) ?? [];
+      if (calls.length > 0 && calls.every(({ call }) => leaseOf(call, architecture)?.duration)) return;
       found(
         cache.component,
         `${cache.name} has neither a TTL nor invalidation: its values never expire`,

@@ -3,6 +3,7 @@ import type { Coverage, Weakness } from '../../../../features/weaknesses/weaknes
 import { coverageText, MECHANISM_LABELS, remedyLines, SHOWN, weaknessSentences } from '../../../../features/weaknesses/wording.js';
 import type { Scorecard } from '../../../../features/scorecard/card.js';
 import { failingScenariosText } from '../../../../features/scorecard/wording.js';
+import { Collision } from '../anomalies.js';
 import { Button, Progress } from '../button.js';
 import { hasSource, send, state } from './host.js';
 import { Sentence } from './parts.js';
@@ -43,7 +44,7 @@ export function WeaknessesView({ weaknesses = [], search, scenarios }: Scorecard
 }
 
 function Item({ weakness, showsRemedies }: { readonly weakness: Weakness; readonly showsRemedies: boolean }): JSX.Element {
-  const { id, mechanism, scenario, otherTriggers } = weakness;
+  const { id, mechanism, scenario, otherTriggers, anomaly } = weakness;
   const add = (): void => {
     send({ type: 'scenario', weakness: id });
   };
@@ -62,6 +63,12 @@ function Item({ weakness, showsRemedies }: { readonly weakness: Weakness; readon
           <Sentence text={text} />
         </p>
       ))}
+      {anomaly?.example ? (
+        <details class="anomalies">
+          <summary>One case</summary>
+          <Collision steps={anomaly.example} titles={state.value?.content?.titles} />
+        </details>
+      ) : null}
       <details>
         <summary>Scenario</summary>
         <pre>{scenario}</pre>
