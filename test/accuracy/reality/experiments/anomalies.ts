@@ -8,22 +8,16 @@ import { mean, overBatches, overRepetitions, sum } from '../harness/statistics.j
 import * as postgres from '../programs/postgres.js';
 import * as rabbitmq from '../programs/rabbitmq.js';
 import * as redis from '../programs/redis.js';
+import { database, INCREMENT, numberOf, pair, type Variant } from './data.js';
 
 /** The number of anomalies of each request. */
 type Run = readonly number[];
-type Variant = (isRepaired: boolean) => Omit<Experiment<Run>, 'name'>;
 
 const POSTGRES = [postgres.POSTGRES, postgres.PG];
 const REDIS = [redis.REDIS, redis.IOREDIS];
 const STEADY = { replications: 6, duration: 300 };
 
 const READ = 'select n from t where id = $1';
-const INCREMENT = 'update t set n = n + 1 where id = $1 returning n';
-
-/** The column `n` of the first row of a result. */
-async function numberOf(pool: Pick<postgres.Pool, 'query'>, sql: string, ...values: unknown[]): Promise<number> {
-  return Number(((await pool.query(sql, values)).rows[0] as { n: unknown }).n);
-}
 
 /** A flow that records the anomalies of each request. An error ends the experiment. */
 const counting = (rate: number, counts: number[], request: () => Promise<number | boolean>): Flow => ({
@@ -40,13 +34,6 @@ async function minuteOf(lab: Lab, rate: number, request: () => Promise<number | 
   return counts;
 }
 
-async function database(lab: Lab, connections: number, schema: string): Promise<postgres.Pool> {
-  const pool = postgres.openPool(lab, await postgres.startPostgres(lab), { max: connections, user: 'postgres' });
-  await pool.query(schema);
-  await postgres.fill(pool, connections);
-  return pool;
-}
-
 async function replicated(lab: Lab, lag: number): Promise<Record<'primary' | 'replica', postgres.Pool>> {
   const source = await postgres.startPostgres(lab);
   const [primary, replica] = [source, await postgres.startDelayedReplica(lab, source, lag)].map((server) =>
@@ -57,7 +44,7 @@ async function replicated(lab: Lab, lag: number): Promise<Record<'primary' | 're
 }
 
 /** A lookup is stale when its answer lacks a write that was complete, with its invalidation, before the lookup began. */
-const staleFill: Variant = (isRepaired) => ({
+const staleFill: Variant<Run> = (isRepaired) => ({
   software: [...POSTGRES, ...REDIS],
   repetitions: 1,
   simulation: STEADY,
@@ -90,7 +77,7 @@ const staleFill: Variant = (isRepaired) => ({
   metrics: { 'components.pages.stale_reads': ([run]) => overBatches(run, mean) },
 });
 
-const ownWrite: Variant = (isRepaired) => ({
+const ownWrite: Variant<Run> = (isRepaired) => ({
   software: POSTGRES,
   repetitions: 1,
   simulation: STEADY,
@@ -108,7 +95,7 @@ const ownWrite: Variant = (isRepaired) => ({
 });
 
 /** `n` counts the writes of a row, so a write sees whether it has overwritten one that its read did not have. */
-const lostUpdate: Variant = (isRepaired) => ({
+const lostUpdate: Variant<Run> = (isRepaired) => ({
   software: POSTGRES,
   repetitions: 1,
   simulation: STEADY,
@@ -131,7 +118,7 @@ const lostUpdate: Variant = (isRepaired) => ({
   metrics: { 'components.db.lost_updates': ([run]) => overBatches(run, mean) },
 });
 
-const duplicate: Variant = (isRepaired) => ({
+const duplicate: Variant<Run> = (isRepaired) => ({
   software: POSTGRES,
   repetitions: 1,
   simulation: STEADY,
@@ -155,7 +142,7 @@ const duplicate: Variant = (isRepaired) => ({
 });
 
 /** The broker returns after the load, so that the time of its start does not count. An order has diverged when its message never arrives. */
-const dualWrite: Variant = (isRepaired) => ({
+const dualWrite: Variant<Run> = (isRepaired) => ({
   software: [...POSTGRES, rabbitmq.RABBITMQ, rabbitmq.AMQPLIB],
   repetitions: 3,
   async setUp(lab) {
@@ -209,7 +196,7 @@ const dualWrite: Variant = (isRepaired) => ({
   metrics: { 'components.placed.diverged_writes': (runs) => overRepetitions(runs.map(mean)) },
 });
 
-const crash: Variant = (isRepaired) => ({
+const crash: Variant<Run> = (isRepaired) => ({
   software: REDIS,
   repetitions: 4,
   async setUp(lab) {
@@ -226,11 +213,6 @@ const crash: Variant = (isRepaired) => ({
   },
   metrics: { 'components.carts.lost_writes': (runs) => overRepetitions(runs.map(sum)) },
 });
-
-const pair = (name: string, repair: string, variant: Variant): Experiment<Run>[] => [
-  { name: `data-${name}`, ...variant(false) },
-  { name: `data-${name}-${repair}`, ...variant(true) },
-];
 
 /** Six anomalies, each without and with its repair. */
 export const ANOMALIES: readonly Experiment<Run>[] = [

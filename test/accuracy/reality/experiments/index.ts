@@ -13,6 +13,7 @@ import { LARGE_VALUES } from './large-values.js';
 import { LOST_BACKEND } from './lost-backend.js';
 import { LOST_STANDBY } from './lost-standby.js';
 import { POOLER } from './pooler.js';
+import { RACES } from './races.js';
 import { RATE_LIMITS } from './rate-limits.js';
 import { RETRIES } from './retries.js';
 import { WORKERS } from './workers.js';
@@ -33,6 +34,7 @@ export const EXPERIMENTS: readonly Experiment[] = [
   ...LARGE_VALUES,
   ...ALERTS,
   ...ANOMALIES,
+  ...RACES,
 ];
 
 /** The experiments, and the systems to which a design is fitted. */
