@@ -13,7 +13,7 @@ const layers = [
   ['src/protocol'],
   ...within('platform', ['store'], ['files', 'workers']),
   ...within('ui', ['controllers', 'markdown'], ['panels', 'workbench'], ['shared-page']),
-  ...within('hosts', ['cli', 'language-server', 'vscode', 'playground', 'library', 'markdown-it'], ['mcp']),
+  ...within('hosts', ['cli', 'language-server', 'vscode', 'playground', 'library', 'markdown-it', 'local-run'], ['mcp']),
 ];
 const at = (folders) => `^(${folders.join('|')})/`;
 

@@ -11,6 +11,7 @@ const CHAINS = [
     '.config/scripts/generate/generate-snippets.ts',
     '.config/scripts/generate/generate-constructs.ts',
     '.config/scripts/generate/generate-examples.ts',
+    '.config/scripts/generate/generate-local-run.ts',
   ],
   ['.config/scripts/kernel/generate-kernel.ts'],
 ];

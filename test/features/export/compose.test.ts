@@ -21,10 +21,11 @@ test('The shop runs on one machine with real software', async () => {
   const { services } = parse(files[0]?.text ?? '') as Project;
   expect(Object.entries(services).map(([name, { image }]) => [name, image])).toEqual([
     ['balancer', 'haproxy:3.0-alpine'],
-    ['web', '${WEB_IMAGE:-traefik/whoami:v1.11.0}'],
-    ['api', '${API_IMAGE:-traefik/whoami:v1.11.0}'],
+    ['web', '${WEB_IMAGE:-shop-stand-in}'],
+    ['api', '${API_IMAGE:-shop-stand-in}'],
     ['product-cache', 'valkey/valkey:8-alpine'],
     ['orders', 'postgres:17-alpine'],
+    ['stand-in--image', 'shop-stand-in'],
   ]);
   expect(services.balancer?.ports).toEqual(['127.0.0.1:8080:8080']);
   expect(services.api?.environment).toMatchObject({
@@ -122,7 +123,7 @@ test.each(HOSTILE.filter((text) => text.length < 300))('A design with the text %
     flow f ${string} { __proto__ -> constructor -> toString -> valueOf }`);
   expect([...files.keys()].every(isSafePath)).toBe(true);
   const project = files.get('docker-compose.yml') ?? '';
-  expect(Object.keys((parse(project) as Project).services)).toHaveLength(3);
+  expect(Object.keys((parse(project) as Project).services)).toHaveLength(4);
   const config = [...files].find(([path]) => path.endsWith('.cfg'))?.[1] ?? '';
   for (const path of config.matchAll(/httpchk GET (.*)$/gm)) expect(path[1]).toMatch(/^[\w./~%?=&-]+$/);
   expect(config.split('\n').every((line) => /^[\w :./()~%?=&{}-]*$/.test(line))).toBe(true);

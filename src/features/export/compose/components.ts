@@ -6,15 +6,19 @@ import type { NeutralPlan, Part } from '../../../catalogue/plan/types.js';
 import { slug } from '../../../catalogue/plan-parts/names.js';
 import { isVolume } from '../software.js';
 import { addressesOf, programService } from './program.js';
-import { calleesOf, whenReady, type Project } from './project.js';
-import { proxyOf, type Proxy } from './proxy.js';
+import { calleesOf, type Project } from './project.js';
+import { addHaproxy, proxyOf, type Proxy } from './proxy.js';
 import { programContainer, storeContainer, type ComponentContainer, type ComposeService } from './services.js';
 
-export function containersOf({ parts, workloads, stores }: NeutralPlan, note: Project['note']): Map<string, ComponentContainer> {
+export function containersOf(
+  { parts, workloads, stores }: NeutralPlan,
+  standIn: string,
+  note: Project['note'],
+): Map<string, ComponentContainer> {
   const containers = new Map<string, ComponentContainer>();
   for (const { id, component, name } of parts.values()) {
     const workload = workloads.get(id);
-    const container = workload ? programContainer(workload) : stores.has(id) && storeContainer(component, slug(name));
+    const container = workload ? programContainer(workload, standIn) : stores.has(id) && storeContainer(component, slug(name));
     if (!container) continue;
     containers.set(id, container);
     for (const message of container.notes) note(id, message);
@@ -42,12 +46,7 @@ function addProxy(project: Project, { id, component, name }: Part, proxies: Map<
   });
   if (!proxy) return;
   proxies.set(id, proxy);
-  project.files.push({ path: `haproxy/${name}.cfg`, text: proxy.text });
-  project.services[name] = {
-    image: 'haproxy:3.0-alpine',
-    volumes: [`./haproxy/${name}.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro`],
-    ...whenReady(project, proxy.targets),
-  };
+  addHaproxy(project, name, proxy);
 }
 
 function storeService(project: Project, { id, component, name }: Part, { service, data, secrets }: ComponentContainer): ComposeService {

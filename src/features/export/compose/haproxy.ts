@@ -42,6 +42,21 @@ export type Balancing = Pick<View<'load_balancer'>, 'layer' | 'algorithm' | 'sti
   readonly retries: (replicas: number) => RouterRetry | null | undefined;
 };
 
+export interface ProxySettings {
+  readonly balancing: Balancing;
+  /** The first gets the requests that no path selects. */
+  readonly backends: readonly Backend[];
+  /** The path of the health check. */
+  readonly path: string;
+  readonly limit: Limit | null;
+}
+
+/** Fixed addresses, in place of the DNS of Docker. */
+export interface Addresses {
+  readonly listen: string;
+  readonly serversOf: (backend: Backend) => readonly string[];
+}
+
 /** The values of `retry-on`. */
 const RETRY_ON: Readonly<Record<TryFailure, string>> = { connect: 'conn-failure', reset: 'empty-response', timeout: 'response-timeout' };
 
@@ -56,7 +71,7 @@ function retryLines(retry: RouterRetry | null | undefined, http: boolean): reado
 }
 
 /** HAProxy stores times in 31 bits. */
-function milliseconds(seconds: number): string {
+export function milliseconds(seconds: number): string {
   return `${Math.min(2 ** 31 - 1, Math.max(1, Math.round(seconds * 1000)))}ms`;
 }
 
@@ -103,14 +118,16 @@ function cookieOf({ name }: Backend): string {
   return `SERVER-${name}`;
 }
 
-function backendLines(view: Balancing, backend: Backend, path: string): string[] {
+function backendLines(view: Balancing, backend: Backend, path: string, addresses?: Addresses): string[] {
   const { name, port, replicas, version } = backend;
   const { check, sticky } = view;
   const http = view.layer === 'l7';
   // On layer 4 the timeout also closes idle connections. An event stream is a response, and not a tunnel.
   const timeout = Math.max(backend.timeout, http ? 0 : USUAL_TIMEOUT, backend.hasSockets ? SOCKET_TIMEOUT : 0);
-  const server = [
+  const servers = addresses?.serversOf(backend).map((address, index) => `server s${index + 1} ${address}`) ?? [
     `server-template s ${replicas} ${name}:${port} resolvers docker init-addr none`,
+  ];
+  const options = [
     ...(version === 'HTTP1' ? [] : ['proto h2']),
     ...(check
       ? [
@@ -129,12 +146,12 @@ function backendLines(view: Balancing, backend: Backend, path: string): string[]
     ...retryLines(view.retries(replicas), http),
     // The servers of a template have no cookie values of their own.
     ...(http && sticky ? [`  cookie ${cookieOf(backend)} insert indirect nocache dynamic`, `  dynamic-cookie-key ${name}`] : []),
-    `  ${server.join(' ')}`,
+    ...servers.map((server) => `  ${[server, ...options].join(' ')}`),
   ];
 }
 
-/** The HAProxy configuration of a load balancer. The first backend gets the requests that no path selects. */
-export function haproxy(view: Balancing, backends: readonly Backend[], path: string, limit: Limit | null): string {
+/** The HAProxy configuration of a load balancer. */
+export function haproxy({ balancing: view, backends, path, limit }: ProxySettings, addresses?: Addresses): string {
   const http = view.layer === 'l7';
   const lines = [
     'global',
@@ -153,16 +170,14 @@ export function haproxy(view: Balancing, backends: readonly Backend[], path: str
     '  timeout client 60s',
     `  timeout server ${USUAL_TIMEOUT}s`,
     '',
-    'resolvers docker',
-    '  nameserver dns 127.0.0.11:53',
-    '',
+    ...(addresses ? [] : ['resolvers docker', '  nameserver dns 127.0.0.11:53', '']),
     'frontend entry',
-    `  bind :${LISTEN}`,
+    `  bind ${addresses?.listen ?? `:${LISTEN}`}`,
     ...(view.connection_limit === undefined ? [] : [`  maxconn ${Math.max(1, Math.round(view.connection_limit))}`]),
     ...(limit ? limitLines(limit) : []),
     ...rulesOf(backends).flatMap(({ target, match }) => useLines(target, match, backends, view.sticky)),
     ...backends.slice(0, 1).flatMap((first) => useLines(first, null, backends, view.sticky)),
-    ...backends.flatMap((backend, index) => ['', `backend b${index}`, ...backendLines(view, backend, path)]),
+    ...backends.flatMap((backend, index) => ['', `backend b${index}`, ...backendLines(view, backend, path, addresses)]),
     '',
   ];
   return lines.join('\n');

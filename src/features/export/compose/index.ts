@@ -2,6 +2,7 @@ import type { Architecture } from '../../../model/index.js';
 import { neutralPlan } from '../../../catalogue/plan/index.js';
 import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Decisions } from '../edits/decisions.js';
+import { addLocalProcesses } from '../local/index.js';
 import { Notes } from '../notes.js';
 import { partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
@@ -15,23 +16,27 @@ import { protectsInCompose } from './protections.js';
 import { readme } from './readme.js';
 import { addResources } from './resources.js';
 import { addSchedules } from './schedules.js';
+import { onOneMachine } from './size.js';
 import { addSpark } from './spark.js';
+import { addStandIns, standInImage } from './stand-ins.js';
 import { addStorage } from './storage.js';
 import { addTelemetry } from './telemetry.js';
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
 export function composeFiles(architecture: Architecture, previous: string | null, decisions: Decisions = {}): ComposeExport {
-  return withKeptNames(architecture, previous, decisions, (design, names) => projectFiles(design, previous, names));
+  return withKeptNames(architecture, previous, decisions, (design, names) => projectFiles(design, previous, names, decisions.shrink));
 }
 
-function projectFiles(architecture: Architecture, previous: string | null, { projectName, hosts }: ComposeNames): ComposeExport {
-  const plan = neutralPlan(architecture, hosts);
+function projectFiles(design: Architecture, previous: string | null, { projectName, hosts }: ComposeNames, shrink = 1): ComposeExport {
   const { notes, warnings, note } = new Notes();
+  const architecture = onOneMachine(design, shrink, note);
+  const plan = neutralPlan(architecture, hosts);
+  const standIn = standInImage(projectName);
   const project: Project = {
     architecture,
     plan,
     contract: contractIn(previous, note),
-    containers: containersOf(plan, note),
+    containers: containersOf(plan, standIn, note),
     services: {},
     volumes: {},
     secrets: new Set(),
@@ -44,10 +49,13 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
   if (Object.keys(services).length === 0) {
     return { files: [], notes: [...notes, `${architecture.name}: Compose has no software for any component, so nothing is exported.`] };
   }
-  const rows = publishPorts(project);
+  const ports = publishPorts(project);
   addStorage(project, addSpark(project));
   addResources(project);
   addSchedules(project);
+  addStandIns(project, standIn);
+  // Local processes have no receivers of telemetry, so they take their variables first.
+  const remarks = addLocalProcesses(project, proxies, ports);
   keepMinio(project, previous);
   const onVolumes = keptOnVolumes(project, previous);
   if (architecture.components.some(toolOf)) {
@@ -68,7 +76,7 @@ function projectFiles(architecture: Architecture, previous: string | null, { pro
       },
       ...(secrets.size > 0 ? [{ path: '.env.example', text: [...secrets].map((name) => `${name}=\n`).join('') }] : []),
       ...files,
-      { path: 'README.md', text: readme(project, rows, notes) },
+      { path: 'README.md', text: readme(project, ports, remarks, notes) },
     ],
     protects: protectsInCompose(proxies),
     notes,

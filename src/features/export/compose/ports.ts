@@ -1,4 +1,7 @@
 import { isKind, type Architecture } from '../../../model/index.js';
+import { partHost } from '../software.js';
+import { LISTEN } from './haproxy.js';
+import { addHaproxy, replicaProxy } from './proxy.js';
 import { amend, portOf, type Project } from './project.js';
 
 /** The first published port on the host. */
@@ -10,20 +13,21 @@ export function portOffsetOf({ environments, environment }: Architecture): numbe
   return PORTS_PER_ENVIRONMENT * (1 + (environments?.findIndex(({ name }) => name === environment) ?? -1));
 }
 
-/** Publishes the services that people open. Returns the rows of the README: component, image and address. */
-export function publishPorts(project: Project): string[][] {
-  let next = FIRST_PORT + portOffsetOf(project.architecture);
-  return [...project.plan.parts.values()].flatMap(({ id, name, component, hasUsers }) => {
-    const service = project.services[name];
-    if (!service) return [];
-    const row = [`\`${id}\``, `\`${service.image}\``];
-    if (!hasUsers && !isKind(component, 'grafana') && !isKind(component, 'jaeger')) return [[...row, '']];
-    const replicas = service.deploy?.replicas ?? 1;
-    if (replicas > 1) {
-      project.note(id, `It has ${replicas} replicas, so it has no port on the host. Put a load balancer in front of it.`);
-      return [[...row, '']];
-    }
-    amend(project, name, { ports: [`127.0.0.1:${next}:${portOf(project, id)}`] });
-    return [[...row, `http://localhost:${next++}`]];
-  });
+/** Publishes the services that people open. Returns their ports by host name. */
+export function publishPorts(project: Project): Map<string, number> {
+  const first = FIRST_PORT + portOffsetOf(project.architecture);
+  const opened = [...project.plan.parts.values()]
+    .filter(
+      ({ name, component, hasUsers }) =>
+        Object.hasOwn(project.services, name) && (hasUsers || isKind(component, 'grafana') || isKind(component, 'jaeger')),
+    )
+    .map((part) => ({ ...part, settings: replicaProxy(part, project) }))
+    // Earlier versions gave replicas no port, and the other ports must not move.
+    .sort((a, b) => Number(a.settings !== null) - Number(b.settings !== null));
+  for (const [index, { id, name, settings }] of opened.entries()) {
+    const host = settings ? partHost(name, 'replicas') : name;
+    if (settings) addHaproxy(project, host, { settings, targets: [id] });
+    amend(project, host, { ports: [`127.0.0.1:${first + index}:${settings ? LISTEN : portOf(project, id)}`] });
+  }
+  return new Map(opened.map(({ name }, index) => [name, first + index]));
 }

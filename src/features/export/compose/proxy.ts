@@ -7,12 +7,14 @@ import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { engineOf } from '../../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { healthCheckOf, layerOf, passiveCheckOf, retryOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import type { Part } from '../../../catalogue/plan/types.js';
+import { hasSockets, timeoutOf, USUAL_TIMEOUT, versionOf } from '../../../catalogue/plan-parts/proxy-calls.js';
 import { proxyTargets } from '../proxy-targets.js';
-import { haproxy, MAX_CONNECTIONS, type Backend, type Balancing, type Limit } from './haproxy.js';
-import { calleesOf, portOf, type Project } from './project.js';
+import { haproxy, MAX_CONNECTIONS, type Backend, type Balancing, type Limit, type ProxySettings } from './haproxy.js';
+import { calleesOf, portOf, whenReady, type Project } from './project.js';
 
 export interface Proxy {
-  readonly text: string;
+  readonly settings: ProxySettings;
   /** The containers behind it. */
   readonly targets: string[];
   readonly layer: Balancing['layer'];
@@ -32,10 +34,38 @@ export function proxyOf(component: Component, project: Project, note: Note): Pro
   else note('HAProxy replaces it here. It applies the rate limit, but neither authenticates nor validates requests.');
   const limit = limitOf(component, project, note);
   return {
-    text: haproxy(balancer, backends, path, limit),
+    settings: { balancing: balancer, backends, path, limit },
     layer: balancer.layer,
     hasRateLimit: limit !== null,
     targets: backends.map(({ id }) => id).filter((id) => project.containers.has(id)),
+  };
+}
+
+/** Replicas without a load balancer share one queue in a design, and a dead one gets no requests. These settings come nearest. */
+const SHARED_QUEUE: Balancing = {
+  layer: 'l7',
+  algorithm: 'least_connections',
+  sticky: false,
+  check: { interval: 1, failures: 1, successes: 1, timeout: 1, protocol: 'tcp', path: '/' },
+  retries: (times) => ({ times, on: ['connect'], replica: 'next', delay: 0 }),
+};
+
+/** The proxy that gives the replicas of a program one address. Null for one replica. */
+export function replicaProxy({ id, name }: Part, project: Project): ProxySettings | null {
+  const replicas = project.containers.get(id)?.service.deploy?.replicas ?? 1;
+  if (replicas === 1) return null;
+  const calls = callsTo(id, project);
+  const target = { id, name, calls, onward: [], matches: [], replicas, port: portOf(project, id), hasSockets: hasSockets(calls) };
+  const backend = { ...target, timeout: Math.max(USUAL_TIMEOUT, timeoutOf(calls, {})), version: versionOf(target, () => undefined) };
+  return { balancing: SHARED_QUEUE, backends: [backend], path: '/', limit: null };
+}
+
+export function addHaproxy(project: Project, host: string, { settings, targets }: Pick<Proxy, 'settings' | 'targets'>): void {
+  project.files.push({ path: `haproxy/${host}.cfg`, text: haproxy(settings) });
+  project.services[host] = {
+    image: 'haproxy:3.0-alpine',
+    volumes: [`./haproxy/${host}.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro`],
+    ...whenReady(project, targets),
   };
 }
 

@@ -8,11 +8,14 @@ import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployme
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
 import type { Workload } from '../../../catalogue/plan/types.js';
+import { standInVariables } from '../stand-in/workloads.js';
 import { variableName } from '../application/contract.js';
 
 /** The part of a Compose service that the export writes. */
 export interface ComposeService {
   readonly image: string;
+  readonly build?: string;
+  readonly pull_policy?: 'build';
   readonly hostname?: string;
   readonly user?: string;
   readonly restart?: 'on-failure';
@@ -59,31 +62,28 @@ export interface ComponentContainer {
   readonly notes: readonly string[];
 }
 
-/** Maximum number of replicas on one machine. */
-const MAX_REPLICAS = 3;
-
 /** CPUs that every machine for development has. */
 const FEW_CPUS = 2;
-
-/** A placeholder image that returns the request, until the user sets the real image. */
-const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
 
 /** Maximum memory of a cache on one machine. */
 const MAX_CACHE_MEMORY = 512 * MIB;
 
-export function programContainer({ component, name, replicas, program: { image, command, port } }: Workload): ComponentContainer {
-  const wanted = Math.max(1, replicas);
+/** `standIn` is the image for a program without one. */
+export function programContainer(
+  { component, name, replicas, program: { image, command, port } }: Workload,
+  standIn: string,
+): ComponentContainer {
   const cpus = cpuLimitOf(component);
   return {
     service: {
-      image: `\${${variableName(name, 'IMAGE')}:-${image ?? PLACEHOLDER_IMAGE}}`,
+      image: `\${${variableName(name, 'IMAGE')}:-${image ?? standIn}}`,
       ...(command.length > 0 && { command: command.map(unexpanded) }),
       environment: {
         PORT: String(port),
         ...(emitsMetrics(component) && { METRICS_PORT: String(METRICS_PORT) }),
-        ...(image === null && { WHOAMI_PORT_NUMBER: String(port) }),
+        ...(image === null && standInVariables(component)),
       },
-      deploy: { replicas: Math.min(MAX_REPLICAS, wanted), ...(cpus !== undefined && { resources: { limits: { cpus: String(cpus) } } }) },
+      deploy: { replicas: Math.max(1, replicas), ...(cpus !== undefined && { resources: { limits: { cpus: String(cpus) } } }) },
     },
     port,
     data: null,
@@ -92,7 +92,6 @@ export function programContainer({ component, name, replicas, program: { image, 
     own: true,
     notes: [
       ...streamExportNotes(component),
-      ...(wanted > MAX_REPLICAS ? [`It has ${MAX_REPLICAS} replicas here instead of ${wanted}.`] : []),
       ...((cpus ?? 0) > FEW_CPUS ? [`Docker refuses its limit of ${cpus ?? 0} CPUs on a machine with fewer.`] : []),
     ],
   };

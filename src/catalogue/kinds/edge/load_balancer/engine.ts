@@ -11,6 +11,8 @@ export interface BalancerEngine extends EngineFacts {
   readonly isManaged?: true;
   /** True for the software that runs every balancer in Docker Compose. */
   readonly isInCompose?: true;
+  /** True if nginx runs it among local processes. */
+  readonly isLocalNginx?: true;
   /** The fields that a `health_check` leaves out. */
   readonly check: Partial<Pick<NonNullable<View<'load_balancer'>['health_check']>, 'interval' | 'failures' | 'protocol'>> &
     Pick<HealthCheck, 'successes' | 'hasFixedRate'> & {

@@ -4,6 +4,7 @@ import type { BalancerEngine } from '../engine.js';
 /** Sources: nginx.org/en/docs/http/, modules `ngx_http_upstream_module`, `ngx_http_proxy_module` and `ngx_http_upstream_hc_module`. */
 export const nginx: BalancerEngine = {
   product: 'nginx',
+  isLocalNginx: true,
   // `health_check` of the commercial version.
   check: { interval: 5, failures: 1, successes: 1, timeout: NGINX_TIMEOUT, hasFixedRate: false },
   // It answers 502, "no live upstreams".

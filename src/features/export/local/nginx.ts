@@ -1,0 +1,87 @@
+import type { View } from '../../../catalogue/contracts/behaviour.js';
+import { passiveCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import { pathExpression, rulesOf } from '../../../catalogue/plan-parts/request-match.js';
+import { MAX_CONNECTIONS, milliseconds, type Addresses, type Backend, type ProxySettings } from '../compose/haproxy.js';
+
+const ALGORITHMS: Readonly<Record<string, readonly string[]>> = {
+  round_robin: [],
+  least_connections: ['least_conn;'],
+  ip_hash: ['ip_hash;'],
+  random: ['random;'],
+  power_of_two: ['random two;'],
+};
+
+/** A setting that only the configuration of HAProxy has. */
+export function missingInNginx({ balancing, backends, limit }: ProxySettings): string | undefined {
+  const needs = {
+    layer: balancing.layer === 'l4',
+    health_check: balancing.check !== null,
+    sticky: balancing.sticky,
+    connection_limit: balancing.connection_limit !== undefined,
+    algorithm: !(balancing.algorithm in ALGORITHMS),
+    split: backends.some(({ weight }) => weight !== undefined),
+    protocol: backends.some(({ version, hasSockets }) => version !== 'HTTP1' || hasSockets),
+    rate_limit: limit !== null && ((limit.proxies ?? 0) > 0 || limit.rate < 1 / 60),
+  };
+  return Object.entries(needs).find(([, isNeeded]) => isNeeded)?.[0];
+}
+
+function block(head: string, lines: readonly string[]): string[] {
+  return [`${head} {`, ...lines.map((line) => `  ${line}`), '}'];
+}
+
+function upstreamLines(view: View<'load_balancer'>, servers: readonly string[]): string[] {
+  const check = passiveCheckOf(view);
+  const failures = check ? `max_fails=${check.failures} fail_timeout=${Math.ceil(check.duration)}s` : 'max_fails=0';
+  return [...(ALGORITHMS[view.algorithm] ?? []), ...servers.map((server) => `server ${server} ${failures};`), 'keepalive 64;'];
+}
+
+function forwardLines({ balancing }: ProxySettings, { name, replicas, timeout }: Backend): string[] {
+  const retry = balancing.retries(replicas);
+  const causes = new Set(retry?.on.map((failure) => (failure === 'timeout' ? 'timeout' : 'error')) ?? ['off']);
+  return [
+    'internal;',
+    `proxy_pass http://${name}$request_uri;`,
+    `proxy_read_timeout ${milliseconds(timeout)};`,
+    `proxy_next_upstream ${[...causes].join(' ')};`,
+    ...(retry ? [`proxy_next_upstream_tries ${retry.times + 1};`] : []),
+  ];
+}
+
+function limitLines({ burst_delay: delays }: View<'load_balancer'>, { limit }: ProxySettings): string[] {
+  if (!limit) return [];
+  const burst = limit.burst === undefined ? '' : ` burst=${Math.round(limit.burst)}${delays === false ? ' nodelay' : ''}`;
+  return [
+    `limit_req_zone ${limit.proxies === null ? '$server_port' : '$binary_remote_addr'} zone=requests:1m rate=${Math.round(60 * limit.rate)}r/m;`,
+    `limit_req zone=requests${burst};`,
+    'limit_req_status 429;',
+  ];
+}
+
+/** The nginx configuration of a load balancer. A `location` cannot select a method, so a `map` chooses the backend. */
+export function nginx(view: View<'load_balancer'>, settings: ProxySettings, { listen, serversOf }: Addresses): string {
+  const { backends } = settings;
+  const rules = rulesOf(backends).map(
+    ({ target, match }) => `"~^${match.method ?? '[A-Z]+'} ${pathExpression(match).slice(1)}" /${target.name};`,
+  );
+  const http = [
+    `log_format timed '$remote_addr - - [$time_local] "$request" $status $body_bytes_sent "-" "$http_user_agent" rt=$request_time';`,
+    'access_log /dev/stdout timed;',
+    ...['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`),
+    'client_max_body_size 0;',
+    'proxy_http_version 1.1;',
+    'proxy_set_header Connection "";',
+    'proxy_set_header Host $http_host;',
+    'proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;',
+    ...limitLines(view, settings),
+    ...block('map "$request_method $uri" $backend', [...rules, `default /${backends[0]?.name ?? ''};`]),
+    ...backends.flatMap((backend) => block(`upstream ${backend.name}`, upstreamLines(view, serversOf(backend)))),
+    ...block('server', [
+      `listen ${listen};`,
+      'rewrite ^ $backend last;',
+      ...backends.flatMap((backend) => block(`location = /${backend.name}`, forwardLines(settings, backend))),
+    ]),
+  ];
+  const events = block('events', [`worker_connections ${MAX_CONNECTIONS};`]);
+  return ['pid nginx.pid;', 'error_log stderr;', ...events, ...block('http', http), ''].join('\n');
+}
