@@ -10,7 +10,16 @@ import {
   shorterBackoff,
   timeoutWithinDeadline,
 } from './calls.js';
-import { deadLetters, durability, logLimit, readReserve, roomForBacklog, soonerRedelivery, staticMembership } from './data.js';
+import {
+  deadLetters,
+  durability,
+  logLimit,
+  readReserve,
+  roomForBacklog,
+  soonerDeadLetters,
+  soonerRedelivery,
+  staticMembership,
+} from './data.js';
 import { fasterFailover, fasterHealthCheck, fasterRegionFailover, leastConnections, readsFromReplicas } from './failovers.js';
 import { fallback, queueBefore, timeoutWithFallback } from './fallbacks.js';
 import {
@@ -89,6 +98,7 @@ const CATALOGUE = {
   'lost-region': [fasterRegionFailover],
   'lost-consumer': [soonerRedelivery],
   'failing-consumer': [deadLetters],
+  'poison-message': [soonerDeadLetters],
   'failing-calls': [moreRetries, fallback],
   'slow-replica': [leastConnections, fasterHealthCheck, hedging, retryAfterTimeout],
   'slow-dependency': [timeoutWithFallback, queueBefore],

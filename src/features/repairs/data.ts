@@ -4,7 +4,7 @@ import { isSet } from '../../catalogue/contracts/stated.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { deadLetterFix } from '../../catalogue/kinds/messaging/message_queue/dead-letter-fix.js';
 import { quantityLiteral } from '../../model/index.js';
-import type { Lever, Values } from './option.js';
+import type { Lever, Option, Values } from './option.js';
 import { choices, joined, onComponent, type Site } from './site.js';
 import { isShared } from '../../catalogue/kinds/messaging/message_queue/members.js';
 
@@ -81,8 +81,20 @@ export function soonerRedelivery(site: Site): Lever[] {
 }
 
 export function deadLetters(site: Site): Lever[] {
+  return viewAt(site.architecture, site.component, 'message_queue')?.dead_letter === undefined ? soonerDeadLetters(site, [3]) : [];
+}
+
+/** Each delivery of a poison message does harm, so fewer of them help also where dead letters exist. */
+export function soonerDeadLetters(site: Site, limits: readonly number[] = [3, 2, 1]): Lever[] {
   const queue = viewAt(site.architecture, site.component, 'message_queue');
-  if (queue?.component.parent !== null || queue.dead_letter !== undefined) return [];
-  const option = joined([deadLetterFix(queue, site.architecture), ...onComponent(site, queue.id, { max_receives: '3' })]);
-  return choices(queue.id, 'dead_letter', [{ ...option, condition: 'somebody processes the dead letters later', dropsResult: true }]);
+  if (queue?.component.parent !== null) return [];
+  const added = queue.dead_letter === undefined ? [deadLetterFix(queue, site.architecture)] : [];
+  const options = limits
+    .filter((limit) => added.length > 0 || limit < (queue.max_receives ?? Infinity))
+    .map((limit): Option => ({
+      ...joined([...added, ...onComponent(site, queue.id, { max_receives: String(limit) })]),
+      condition: 'somebody processes the dead letters later',
+      dropsResult: true,
+    }));
+  return choices(queue.id, 'dead_letter', options);
 }

@@ -64,6 +64,7 @@ function byMetric(problem: Problem): Entry[] {
 function byFault(event: FaultEvent, problem: Problem): Entry[] {
   const { architecture, expectation } = problem;
   const { fault, target, other } = event;
+  if (fault === 'poison') return [['poison-message', target.component]];
   const route = new Set(
     flowsOf(problem)
       .flatMap(callsIn)

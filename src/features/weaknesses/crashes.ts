@@ -12,7 +12,7 @@ export const CRASH_MECHANISMS: Readonly<Record<CrashCause, Mechanism>> = {
   memory: 'out-of-memory',
   liveness: 'liveness-restarts',
   startup: 'startup-dependency',
-  poison: 'no-recovery',
+  poison: 'poison-message',
 };
 
 /** Seconds by which crashes must prolong an outage. */

@@ -30,7 +30,7 @@ export function disturbanceOf(flow: Flow, seen: Observation): Harm | null {
 
 function byNature(flow: Flow, seen: Observation): Disturbance | null {
   const { stage, probe } = seen;
-  const { fault, target } = probe.trigger.events[0];
+  const { fault, target, other } = probe.trigger.events[0];
   const path = pathOf(flow);
   // The pools of a caller are full too while it waits for a full callee.
   const fullest = fullAmong(path, seen).at(-1);
@@ -55,6 +55,10 @@ function byNature(flow: Flow, seen: Observation): Disturbance | null {
     }
     case 'flaw':
       return { mechanism: 'bad-release', component: target.component, witness: worstErrorsOf(flow, seen) };
+    case 'poison': {
+      const witness = outageOf(flow, seen, (probe.end - probe.at) / 2);
+      return { mechanism: 'poison-message', component: target.component, ...(other && { source: other.component }), witness };
+    }
     case 'data':
     case 'growth':
     case 'shock':

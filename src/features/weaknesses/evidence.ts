@@ -16,7 +16,8 @@ export function isNotable({ flows: [flow = ''], witnesses, mechanism, lasts }: H
     return true;
   const impact = impactOn(flow, seen);
   if (!impact) return false;
-  if (!lasts && impact.effect === 'lag' && allowsLag(impact.waitsAt ?? '', seen)) return false;
+  // The lag behind a poison message grows until somebody removes it.
+  if (!lasts && mechanism !== 'poison-message' && impact.effect === 'lag' && allowsLag(impact.waitsAt ?? '', seen)) return false;
   return outageSeconds(impact) >= NOTABLE || missedLimits([flow], seen).length > 0;
 }
 

@@ -32,6 +32,7 @@ export function harmsIn(seen: Observation): Harm[] {
 }
 
 function outagesOf(flow: Flow, seen: Observation): Harm[] {
+  if (seen.probe.trigger.nature === 'poison') return [disturbanceOf(flow, seen)].filter((each) => each !== null);
   const aftermath = aftermathOf(flow, seen);
   const isLoop = aftermath?.lasts && aftermath.mechanism !== 'no-recovery';
   const disturbance = fullQueueOf(flow, seen) ?? disturbanceOf(flow, seen) ?? (isLoop ? null : strainOf(flow, seen));

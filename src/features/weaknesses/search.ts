@@ -140,7 +140,7 @@ async function screen(stage: Stage, trigger: Trigger, prober: Prober): Promise<S
   const probe = probeOf(stage, trigger);
   const run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
   if (prober.isCut) return { trigger, harms: [], isClose: false, problem: BUDGET_ENDED };
-  if (!isWhole(run) && trigger.nature !== 'growth' && (secondsOf(trigger) ?? 0) > SHORT)
+  if (!isWhole(run) && !['growth', 'poison'].includes(trigger.nature) && (secondsOf(trigger) ?? 0) > SHORT)
     return screen(stage, withSeconds(trigger, SHORT), prober);
   const seen = { stage, probe, run };
   const harms = run.run ? harmsIn(seen) : [];

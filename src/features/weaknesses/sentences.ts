@@ -45,6 +45,7 @@ const NOUNS: Readonly<Record<string, string>> = { fail: 'the loss', deploy: 'a r
 
 function faultText({ fault, target: { component, part }, amount, flaw, other }: FaultEvent): string {
   if (fault === 'fill') return `a disk that is ${formatQuantity(amount ?? 0, 'percent')} full`;
+  if (fault === 'poison') return `a message in ${code(component)} that ${other ? `crashes ${code(other.component)}` : 'keeps failing'}`;
   if (other && part === null) return `a partition between ${code(component)} and ${code(other.component)}`;
   if (other) return `a partition between the ${part === 'zone' ? 'zones' : 'machines'} of ${code(component)}`;
   if (flaw) return `a ${flaw} release of ${code(component)}`;

@@ -24,6 +24,7 @@ export async function smallestOf(stage: Stage, trigger: Trigger, harm: Harm, pro
   if (
     isSettled ||
     harm.mechanism === 'full-queue' ||
+    harm.mechanism === 'poison-message' ||
     harm.mechanism === 'no-alert' ||
     harm.mechanism === 'bad-release' ||
     trigger.events.length > 1

@@ -15,6 +15,7 @@ import { EVERYTHING, isKind, property, type Architecture, type Component, type F
 import { dataFaultsOf, recordWritesOf } from './data-faults.js';
 import { growthOf, lagSeconds, scalingSeconds, upstreamOf } from './endurance.js';
 import { pathOf, servedFlows } from './exposure.js';
+import { poisonsOf } from './poison.js';
 import { suspectsOf } from './suspects.js';
 import { diskFaultsOf } from './full-disk.js';
 import { hasReadReplicas, rebuildOf } from './read-replicas.js';
@@ -28,11 +29,12 @@ import { fillingSeconds } from './bounded-queues.js';
  * - `routine`: all flows must be served;
  * - `client`: the flows of other clients must be served;
  * - `flaw`: a faulty version must not reach all requests;
+ * - `poison`: all flows must be served again long before somebody removes the message;
  * - `data`: none, but its data must stay right;
  * - `growth`: all flows must be served once the autoscalers have reacted;
  * - `shock`: none, but the design must recover.
  */
-export type Nature = 'outage' | 'machine' | 'routine' | 'client' | 'flaw' | 'data' | 'growth' | 'shock';
+export type Nature = 'outage' | 'machine' | 'routine' | 'client' | 'flaw' | 'poison' | 'data' | 'growth' | 'shock';
 
 export interface Trigger {
   readonly nature: Nature;
@@ -123,6 +125,7 @@ export function triggersOf(design: Design): Trigger[] {
     ...(canCrash ? parts : []).map((each) => trigger('outage', faultOf('pause', each, duration / 2))),
     ...parts.flatMap((each) => longHangOf(each, design)),
     ...parts.flatMap((each) => pairsOf(each, design)),
+    ...poisonsOf(architecture, results).map((each) => trigger('poison', each)),
   ];
   return all.filter(({ events }) => events.every((each) => each.fault === 'fill' || effectsOf(each, compiled).length > 0));
 }

@@ -17,6 +17,7 @@ export type Mechanism =
   | 'release'
   | 'rebalances'
   | 'bad-release'
+  | 'poison-message'
   | 'no-reserve'
   | 'scaling-limit'
   | 'backlog'

@@ -112,6 +112,11 @@ function mechanismText({ harm, probe }: Found, architecture: Architecture): stri
       return saturated(' while its replicas restart');
     case 'rebalances':
       return `The consumers of ${name} stop for repeated rebalances while the replicas of ${code(source)} restart.`;
+    case 'poison-message': {
+      const crash = evidence?.events.find((each) => each.type === 'crashed');
+      const effect = crash ? `kills a process of ${code(source)} ${counted(Math.round(crash.count), 'time')}` : 'blocks the later ones';
+      return `${name} delivers the message again, and it ${effect}.`;
+    }
     case 'no-reserve':
       return saturated(target.component === full ? ' on its remaining machines' : ` after the loss in ${code(target.component)}`);
     case 'scaling-limit':

@@ -20,6 +20,7 @@ export const MECHANISM_LABELS: Readonly<Record<Mechanism, string>> = {
   'noisy-client': 'Noisy client',
   release: 'Disruptive release',
   rebalances: 'Repeated rebalances',
+  'poison-message': 'Poison message',
   'no-reserve': 'No reserve',
   'scaling-limit': 'Limit of autoscaling',
   backlog: 'Backlog',

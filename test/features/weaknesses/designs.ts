@@ -37,6 +37,29 @@ flow edit { u -> api -> db: write  api -> pages: write }
 `,
   },
   {
+    // No rule warns of this write, because it may be idempotent.
+    id: 'wrong-data/db/duplicate_effects',
+    remedy: /idempotency_key/,
+    text: `${ACCOUNTS}key_value_store db { time: 100ms  concurrency: 100 }
+flow add { u -> api -> db: write { record: accounts, timeout: 300ms, retries: 1 } }
+`,
+  },
+  {
+    id: 'poison-message/q',
+    remedy: /dead-letter.*max_receives: 3/,
+    text: `users u { rate: 10/s }  message_queue q { engine: kafka  partitions: 2 }  worker w { replicas: 2  time: 5ms }
+flow post { u -> q: publish ~> w }
+`,
+  },
+  {
+    id: 'poison-message/q/app',
+    remedy: /max_receives/,
+    text: `users u { rate: 10/s }  message_queue q { engine: sqs }  app_server app { time: 5ms  startup: 10s }
+flow view { share: 80%  u -> app { timeout: 1s } }
+flow post { u -> q: publish ~> app }
+`,
+  },
+  {
     id: 'spread/web/avatars',
     remedy: /timeout.*web -> avatars/,
     text: `users u { rate: 20/s }
