@@ -23,8 +23,8 @@ interface Case {
   readonly component: string;
   /** The steps of requests. */
   readonly steps: readonly Step[];
-  /** The loss of an acknowledged write. */
-  readonly loss: AnomalyStep | undefined;
+  /** The first step with an event, also of a component. */
+  readonly stepOf: (event: string) => AnomalyStep | undefined;
   readonly architecture: Architecture;
 }
 
@@ -37,8 +37,8 @@ export function stepsWithCalls({ example = [] }: AnomalyFigures, architecture: A
 
 export function diagnosisOf(anomaly: AnomalyFigures, architecture: Architecture): Diagnosis | null {
   const { metric, component, count, example = [] } = anomaly;
-  const loss = example.find(({ event }) => event === 'lost');
-  return count > 0 ? DIAGNOSES[metric]({ component, steps: stepsWithCalls(anomaly, architecture), loss, architecture }) : null;
+  const stepOf: Case['stepOf'] = (wanted) => example.find(({ event }) => event === wanted);
+  return count > 0 ? DIAGNOSES[metric]({ component, steps: stepsWithCalls(anomaly, architecture), stepOf, architecture }) : null;
 }
 
 export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architecture): AnomalyFigures {
@@ -51,7 +51,7 @@ export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architectur
 const DIAGNOSES: Readonly<Record<AnomalyMetric, (seen: Case) => Diagnosis | null>> = {
   duplicate_effects: repetition,
   lost_updates: lostUpdate,
-  diverged_writes: (seen) => (seen.loss ? lostWrite(seen) : (missingWrite(seen) ?? reordering(seen))),
+  diverged_writes: (seen) => (seen.stepOf('lost') ? lostWrite(seen) : (missingWrite(seen) ?? wrongCompensation(seen) ?? reordering(seen))),
   lost_writes: lostWrite,
   missed_own_writes: oldVersion,
   stale_reads: oldVersion,
@@ -72,29 +72,43 @@ function repetition({ steps }: Case): Diagnosis | null {
   };
 }
 
-function lostUpdate({ component, steps, architecture }: Case): Diagnosis | null {
-  const write = steps.findLast(({ to, site }) => to === component && site.isWrite);
+function lostUpdate({ component, steps, stepOf, architecture }: Case): Diagnosis | null {
+  const write = steps.findLast((step) => step.to === component && (isWrite(step) || step.event === 'put'));
   const reads = steps.filter(({ request, site }) => request === write?.request && !site.isWrite);
   const read = reads.findLast(({ site }) => site.store === write?.site.store) ?? reads.at(-1);
   if (!write || !read) return null;
-  const lease = leaseAround(write.site.call, architecture);
-  const seconds = lease?.duration ?? Infinity;
-  const expiry = write.at - read.at > seconds ? `, when its lease of ${formatQuantity(seconds, 'duration')} has expired` : '';
+  const seconds = leaseAround(write.site.call, architecture)?.duration;
+  const length = seconds ? ` of ${formatQuantity(seconds, 'duration')}` : '';
+  const expiry = stepOf('expired') ? `, when a lease${length} has ended under its holder` : '';
   return {
     cause: `\`${write.from}\` writes to \`${component}\` ${between(read, write)} after its read${expiry}, and overwrites the update of another request`,
     protections: againstLostUpdate(read.site, write.site, architecture),
   };
 }
 
-function missingWrite({ steps, architecture }: Case): Diagnosis | null {
+function missingWrite({ steps, stepOf, architecture }: Case): Diagnosis | null {
   const compensations = compensationsOf(architecture);
   const own = steps.filter(({ site }) => !compensations.has(site.call));
-  const [kept, missing] = [own.find(isWrite), own.find(({ event }) => event === 'missing')];
+  const missing = own.find(({ event }) => event === 'missing' || event === 'rolled_back');
+  const kept = own.findLast((step) => isWrite(step) && step.to !== missing?.to);
   if (!kept || !missing) return null;
+  const crash = stepOf('crashed');
   const isUndoable = [...compensations.values()].some(({ undoes }) => undoes === kept.site.call);
+  const first = `\`${kept.to}\` has the write${isUndoable ? ' without its compensation' : ''}`;
+  const second = `\`${missing.to}\` ${missing.event === 'missing' ? 'never gets it' : 'rolls it back'}`;
   return {
-    cause: `\`${kept.to}\` has the write of \`${kept.from}\`${isUndoable ? ' without its compensation' : ''}, and \`${missing.to}\` never gets that of \`${missing.from}\``,
-    protections: againstMissingWrite(kept.site, missing.site, architecture),
+    cause: `${first}, ${crash ? `\`${crash.to}\` crashes, ` : ''}and ${second}`,
+    protections: againstMissingWrite(kept.site, missing.site, architecture).filter(({ name }) => !crash || name !== 'compensation'),
+  };
+}
+
+function wrongCompensation({ steps, architecture }: Case): Diagnosis | null {
+  const undo = steps.find(({ event }) => event === 'undid');
+  const [undone, kept] = [true, false].map((isSame) => steps.findLast((step) => isWrite(step) && (step.to === undo?.to) === isSame));
+  if (!undo || !kept) return null;
+  return {
+    cause: `\`${undo.from}\` undoes the write to \`${undo.to}\`, although that to \`${kept.to}\` takes effect`,
+    protections: undone ? againstMissingWrite(undone.site, kept.site, architecture) : [],
   };
 }
 
@@ -107,7 +121,8 @@ function reordering({ component, steps }: Case): Diagnosis | null {
   };
 }
 
-function lostWrite({ component, steps, loss, architecture }: Case): Diagnosis {
+function lostWrite({ component, steps, stepOf, architecture }: Case): Diagnosis {
+  const loss = stepOf('lost');
   const store = loss?.to ?? component;
   const write = steps.find(({ to }) => to === store);
   const when = write && loss ? `${between(write, loss)} ` : '';

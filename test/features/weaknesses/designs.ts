@@ -40,8 +40,8 @@ flow edit { u -> api -> db: write  api -> pages: write }
     // No rule warns of this write, because it may be idempotent.
     id: 'wrong-data/db/duplicate_effects',
     remedy: /idempotency_key/,
-    text: `${ACCOUNTS}key_value_store db { time: 100ms  concurrency: 100 }
-flow add { u -> api -> db: write { record: accounts, timeout: 300ms, retries: 1 } }
+    text: `${ACCOUNTS}key_value_store db
+flow add { u -> api -> db: write { record: accounts, timeout: 10s, retries: 1 } }
 `,
   },
   {
