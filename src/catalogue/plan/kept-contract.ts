@@ -8,6 +8,7 @@ const TERMS = {
   root: ['It keeps the writable file system', 'make it read-only, as in the other targets'],
   port: ['It keeps the probes and the Service', 'run it without a port'],
   schedule: ['It stays the permanent service', 'let its schedules start it, as in the other targets'],
+  header: ['It keeps the requests', 'add the header `X-Schedule`'],
 } as const;
 
 /** The contract that a program had in the folder of an earlier release. Its image may depend on it, so it stays. */

@@ -1,4 +1,5 @@
 import { isKind, type Component } from '../../../model/index.js';
+import { sum } from '../../../base/index.js';
 import { toolOf } from '../telemetry/site.js';
 import { callersOf } from './policies.js';
 import type { Site } from './site.js';
@@ -20,7 +21,11 @@ export function withAdditions(site: BasicSite, around: Surroundings): Site {
   const batches = sparkPrograms(around);
   const servers = site.workloads
     .filter(({ own }) => own)
-    .map(({ id, scaling, replicas }) => ({ id, maxPods: scaling?.max ?? replicas, targets: around.behind(id) }));
+    .map(({ id, scaling, replicas, starts }) => ({
+      id,
+      maxPods: starts ? sum(starts.map(({ count }) => count)) : (scaling?.max ?? replicas),
+      targets: around.behind(id),
+    }));
   const volumes = volumesOf([...servers, ...batches], around);
   const spark = batches.map((program) => sparkApplication(program, mountsOf(program.id, volumes), around));
   const telemetry = telemetryOf([...site.workloads, ...site.stores], around);

@@ -37,6 +37,22 @@ export class EarlierFolder {
     this.namespace = this.kept.namespace ?? this.objects[0]?.namespace ?? namespace;
   }
 
+  hasFile(name: string): boolean {
+    return this.paths.some((path) => `/${path}`.endsWith(`/${name}.yaml`));
+  }
+
+  wasDeployed({ id, name }: Pick<Workload, 'id' | 'name'>): boolean {
+    return this.hasFile(name) && !this.notDeployed.includes(id);
+  }
+
+  /** True if the pods of a design without monitoring keep their PodMonitors. Releases that listed no `contract` wrote them for every design. */
+  keepsMonitors(): boolean {
+    const entry = 'monitors=all';
+    if (!(this.kept.contract ? this.previous?.includes(entry) : this.hasFile(MONITORS))) return false;
+    this.extras.push(entry);
+    return true;
+  }
+
   /** The deployed objects of a component. */
   objectsOf(id: string, name: string): AppliedText[] {
     return this.notDeployed.includes(id) ? [] : this.objects.filter(({ owner }) => owner === name);

@@ -1,7 +1,7 @@
 import { programOf } from '../../../catalogue/contracts/program.js';
 import { isKind, type Component } from '../../../model/index.js';
 import { isApplication, softwareOf } from '../software.js';
-import { variableName } from './objects.js';
+import { variableName } from '../application/contract.js';
 import { externalStore, type ExternalStore } from './stores/external.js';
 import type { Context } from './stores/store.js';
 
@@ -13,7 +13,7 @@ export function existingService(component: Component, context: Context): Externa
   note('It exists already. Set the values for its callers in `secrets.env`.');
   const speaksHttp = isApplication(component) || isKind(component, 'load_balancer') || isKind(component, 'api_gateway');
   const software = speaksHttp ? null : softwareOf(component, 'existing');
-  if (software) return externalStore(component, software, { ...context, note: () => undefined });
+  if (software) return externalStore(component, software, context);
   const keys = (speaksHttp ? ['ADDRESS', 'URL'] : ['ADDRESS']).map((end) => variableName(named.name, end));
   return {
     ...named,

@@ -1,9 +1,7 @@
 // The start, the probes and the rolling update of pods.
-import { isKind, type Component } from '../../../model/index.js';
+import { isKind } from '../../../model/index.js';
 import { healthPath } from '../../../catalogue/plan-parts/health-path.js';
-import type { View } from '../../../catalogue/contracts/behaviour.js';
-import { viewOf } from '../../../catalogue/contracts/view.js';
-import { healthCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import type { Probes, Workload } from '../../../catalogue/plan/types.js';
 import type { Context } from './stores/store.js';
 
 /** Times are whole seconds. Kubernetes has a default for each absent value. */
@@ -41,43 +39,38 @@ const PROGRESS_DEADLINE = 600;
 /** One year. Sums of such times fit into the 32 bits of the API. */
 const MAX_SECONDS = 365 * 86_400;
 
-type Server = Partial<View<'app_server'>>;
 type Note = Context['note'];
 
-/** The life cycle of a program behind some load balancers. */
-export function lifecycleOf(component: Component, balancers: readonly Component[], note: Note): Lifecycle {
-  const server: Server = isKind(component, 'app_server') ? viewOf<'app_server'>(component) : {};
-  const readiness = readinessOf(balancers, note);
-  const startup = Math.min(MAX_SECONDS, Math.ceil(server.startup ?? 0));
-  if (server.restart_backoff) note('`restart_backoff` is not exported: the kubelet has one setting for all pods of its node.');
+export function lifecycleOf({ component, probes, runs }: Workload, note: Note): Lifecycle {
+  const readiness = readinessOf(probes, note);
+  const startup = Math.min(MAX_SECONDS, Math.ceil(probes.startup ?? 0));
+  const { batch, pause } = rolloutOf(probes, note);
+  if (isKind(component, 'app_server') && component.properties.restart_backoff !== undefined)
+    note('`restart_backoff` is not exported: the kubelet has one setting for all pods of its node.');
   return {
     readiness,
-    liveness: livenessOf(server, readiness, note),
+    liveness: livenessOf(probes, readiness, note),
     // A start on a busy node takes longer than `startup`.
     startLimit: startup + Math.max(USUAL_LIFECYCLE.startLimit, startup),
-    ...rolloutOf(server, note),
+    batch,
+    // A pod without a probe is ready at once, so an update must wait for its start.
+    pause: runs === 'consumer' ? startup + pause : pause,
   };
 }
 
-/** The first health check of the load balancers; otherwise a TCP check. */
-function readinessOf(balancers: readonly Component[], note: Note): Probe {
-  for (const balancer of balancers.filter((each) => isKind(each, 'load_balancer'))) {
-    const view = viewOf<'load_balancer'>(balancer);
-    const check = healthCheckOf(view);
-    if (!check) continue;
-    return {
-      by: check.protocol === 'tcp' ? 'port' : { path: healthPath(check.path, note) },
-      interval: seconds(check.interval, 'health_check.interval', note),
-      timeout: seconds(check.timeout, 'health_check.timeout', note),
-      failures: check.failures,
-      successes: view.health_check?.successes,
-    };
-  }
-  return USUAL_LIFECYCLE.readiness;
+function readinessOf({ readiness: check }: Probes, note: Note): Probe {
+  if (!check) return USUAL_LIFECYCLE.readiness;
+  return {
+    by: check.path === null ? 'port' : { path: healthPath(check.path, note) },
+    interval: seconds(check.interval, 'health_check.interval', note),
+    timeout: seconds(check.timeout, 'health_check.timeout', note),
+    failures: check.failures,
+    successes: check.successes,
+  };
 }
 
 /** The simulated probe waits in the queue of its replica, which only an HTTP probe does. */
-function livenessOf({ liveness }: Server, { by }: Probe, note: Note): Probe {
+function livenessOf({ liveness }: Probes, { by }: Probe, note: Note): Probe {
   if (!liveness) return USUAL_LIFECYCLE.liveness;
   note(
     by === 'port'
@@ -92,7 +85,7 @@ function livenessOf({ liveness }: Server, { by }: Probe, note: Note): Probe {
   };
 }
 
-function rolloutOf({ rollout = {} }: Server, note: Note): Pick<Lifecycle, 'batch' | 'pause'> {
+function rolloutOf({ rollout = {} }: Probes, note: Note): Pick<Lifecycle, 'batch' | 'pause'> {
   const { batch = USUAL_LIFECYCLE.batch, pause = 0 } = rollout;
   if (rollout.rollback_after !== undefined)
     note(

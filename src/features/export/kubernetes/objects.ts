@@ -1,3 +1,5 @@
+import { variableName } from '../application/contract.js';
+
 /** A Kubernetes object. */
 export interface KubernetesObject {
   readonly apiVersion: string;
@@ -61,10 +63,6 @@ export type Variables = Readonly<Record<string, string | { readonly secret: stri
 /** Variables with the name of a component before each. */
 export function variablesOf({ name }: Pick<Named, 'name'>, variables: Variables): Variables {
   return Object.fromEntries(Object.entries(variables).map(([key, value]) => [variableName(name, key), value]));
-}
-
-export function variableName(component: string, key: string): string {
-  return `${component.replaceAll('-', '_').toUpperCase()}_${key}`;
 }
 
 /** A component that runs as pods. */

@@ -20,7 +20,7 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
   const rows = sites.flatMap(({ region, workloads, stores, external, volumes, spark, telemetry }) => {
     const row = (id: string, ...cells: string[]): string[] => [`\`${id}\``, ...(several ? [region] : []), ...cells];
     return [
-      ...workloads.map((each) => row(each.id, each.data ? 'StatefulSet' : 'Deployment', podCount(each), podSize(each))),
+      ...workloads.map((each) => row(each.id, controllerOf(each), podCount(each), podSize(each))),
       ...stores.map((each) => row(each.id, each.operator?.name ?? 'StatefulSet', String(each.replicas), podSize(each))),
       ...spark.map((each) => row(each.id, 'Spark Operator', `${each.replicas} and a driver`, podSize(each))),
       ...telemetry.tools.map(({ id, release, operator, isAgent, replicas, size }) =>
@@ -55,7 +55,7 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
           ports.length > 0 ? `\`${ACCESS.operator}=true\`` : '',
         ]),
         ...[...new Set(sites.flatMap(storageClassesOf))].map((text) => [text, '']),
-        ...(sites.every(({ telemetry }) => telemetry.tools.some(({ scrapes }) => scrapes))
+        ...(sites.every(({ isMonitored, telemetry }) => !isMonitored || telemetry.tools.some(({ scrapes }) => scrapes))
           ? []
           : [
               [
@@ -74,7 +74,7 @@ export function readme(architecture: Architecture, sites: readonly Site[], notes
     [
       ...new Set(authenticating.map((entry) => `- \`${entry.id}\`: ${authenticationSteps(entry)}`)),
       '- Set the images of your programs under `images` in `kustomization.yaml`.',
-      '- A program listens on `PORT`, serves `/metrics` on `METRICS_PORT`, runs as user 65532 and can write only to `/tmp`.',
+      '- A server listens on `PORT`. A program serves `/metrics` on `METRICS_PORT`, runs as user 65532 and can write only to `/tmp` and to the folders in `writable`.',
       '- The variables `…_ADDRESS`, `…_USER`, `…_PASSWORD` and `…_DATABASE` have the address and the login of each component that it calls.',
       '- Each program has its own ServiceAccount. Bind its cloud permissions to that account.',
       ...(certificates.length > 0
@@ -131,7 +131,13 @@ function shell(commands: readonly string[]): string {
   return ['```sh', ...commands, '```'].join('\n');
 }
 
-function podCount({ scaling, replicas }: Workload): string {
+function controllerOf({ runs, data }: Workload): string {
+  if (runs === 'job') return 'CronJob';
+  return data ? 'StatefulSet' : 'Deployment';
+}
+
+function podCount({ scaling, replicas, starts }: Workload): string {
+  if (starts) return `${starts.map(({ count }) => count).join(' or ')} for each run`;
   return scaling ? `${scaling.min} to ${scaling.max}` : String(replicas);
 }
 

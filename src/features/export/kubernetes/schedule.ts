@@ -1,9 +1,7 @@
-import type { View } from '../../../catalogue/contracts/behaviour.js';
-import { metadata, selector, type KubernetesObject, type Named } from './objects.js';
-import { OWN_USER, type Workload } from './workload.js';
 import { cronFields, intervalOf } from '../../../catalogue/contracts/cron.js';
-import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
-import { CURL, requestArguments } from '../application/schedules.js';
+import { viewOf } from '../../../catalogue/contracts/view.js';
+import type { Part } from '../../../catalogue/plan/types.js';
+import type { KubernetesObject, Metadata } from './objects.js';
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -23,60 +21,47 @@ export function cronOf(every: number, at: number | undefined): { readonly expres
   return { expression: expressions[unit], seconds };
 }
 
-/** A CronJob that sends the requests of a schedule to its targets. */
-export function cronJob(
-  named: Named,
-  view: View<'schedule'>,
-  targets: readonly Workload[],
-  note: (message: string) => void,
-  edges: readonly Edge[],
-): KubernetesObject {
+/** The times and the retries of a CronJob. */
+export interface Timing {
+  readonly expression: string;
+  readonly seconds: number;
+  readonly skipsOverlap: boolean;
+  readonly retries: number;
+}
+
+export function timingOf({ component, outgoing }: Part, note: (message: string) => void): Timing {
+  const view = viewOf<'schedule'>(component);
   const wanted = intervalOf(view, note);
   const { expression, seconds } = cronOf(wanted, view.at);
   if (seconds !== wanted) note(`Cron runs it every ${seconds / MINUTE} min instead of every ${Number((wanted / MINUTE).toFixed(2))} min.`);
   if (view.jitter > 0) note('`jitter` is not exported: all requests of a run are sent at once.');
-  note(
-    `A CronJob sends \`POST /\` to ${targets.map(({ name }) => `\`${name}\``).join(' and ')}, which must respond when the work is done.`,
-  );
-  const calls = edges.flatMap((edge) => (edge.from === view.id ? edge.calls : []));
+  const retries = outgoing.flatMap(({ calls }) => calls.map(({ options }) => options.retries ?? 0));
+  return { expression, seconds, skipsOverlap: view.overlap === 'skip', retries: Math.max(0, ...retries) };
+}
+
+/** Each run has `count` pods at once. */
+export function cronJob(
+  metadata: Metadata,
+  { expression, seconds, skipsOverlap, retries }: Timing,
+  template: unknown,
+  count = 1,
+): KubernetesObject {
+  // Without indexes, the failure of one pod would stop the others.
+  const pods =
+    count > 1
+      ? { completions: count, parallelism: count, completionMode: 'Indexed', backoffLimitPerIndex: retries }
+      : { backoffLimit: retries };
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
-    metadata: metadata(named),
+    metadata,
     spec: {
       schedule: expression,
       timeZone: 'Etc/UTC',
-      concurrencyPolicy: view.overlap === 'skip' ? 'Forbid' : 'Allow',
+      concurrencyPolicy: skipsOverlap ? 'Forbid' : 'Allow',
       // A run that was missed for longer is skipped.
       startingDeadlineSeconds: Math.min(seconds, HOUR),
-      jobTemplate: {
-        spec: {
-          backoffLimit: Math.max(0, ...calls.map(({ options }) => options.retries ?? 0)),
-          template: {
-            metadata: { labels: selector(named) },
-            spec: {
-              restartPolicy: 'Never',
-              automountServiceAccountToken: false,
-              enableServiceLinks: false,
-              securityContext: {
-                runAsNonRoot: true,
-                runAsUser: OWN_USER,
-                runAsGroup: OWN_USER,
-                seccompProfile: { type: 'RuntimeDefault' },
-              },
-              containers: [
-                {
-                  name: named.name,
-                  image: CURL,
-                  args: requestArguments(view, targets),
-                  resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '64Mi' } },
-                  securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
-                },
-              ],
-            },
-          },
-        },
-      },
+      jobTemplate: { spec: { ...pods, template } },
     },
   };
 }

@@ -3,6 +3,7 @@ import type { Architecture } from '../../../model/index.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { isExisting } from '../../../catalogue/contracts/existing.js';
+import type { Deployment } from '../../../catalogue/plan/deployed-design.js';
 import { deploymentName } from '../environment.js';
 import type { ExportFile } from '../files.js';
 import { hostNames } from '../host-names.js';
@@ -24,6 +25,7 @@ export interface KubernetesExport {
   /** The same export of another design, with these names. */
   readonly planOf?: (other: Architecture) => object;
   readonly kept?: PreviousExport;
+  readonly deployment?: () => Deployment;
   readonly protects?: Protects;
 }
 

@@ -5,7 +5,7 @@ import { entryObjects, GATEWAY_CLASS, type Entry } from './entry.js';
 import { inputsOf } from './env.js';
 import { podMonitor, ruleObjects } from './monitors.js';
 import { protectedFromPruning, type KubernetesObject } from './objects.js';
-import { imageEntry } from './program.js';
+import { imageEntries } from './images.js';
 import { callersOf, networkPolicies, type Party } from './policies.js';
 import { SECRET_KEYS, separateSecrets, SHARED_SECRET, withSeparateSecrets } from './secrets.js';
 import { SPARK_FIELDS, type SparkApplication } from './spark.js';
@@ -33,6 +33,8 @@ export interface Site {
   readonly spark: readonly SparkApplication[];
   readonly telemetry: Telemetry;
   readonly parties: readonly Party[];
+  /** False for a design without monitoring, whose cluster needs no Prometheus Operator. */
+  readonly isMonitored: boolean;
   /** IDs of the components whose missing metrics raise an alert. */
   readonly watched: readonly string[];
 }
@@ -81,7 +83,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     ...spark.map(({ name, objects }) => [name, objects] as const),
     ...telemetry.tools.map(({ name, objects = [] }) => [name, objects] as const),
     ['network-policies', [...networkPolicies(parties, entries, site.external), ...telemetry.policiesIn(namespace)]],
-    [MONITORS, [...monitored.map((each) => podMonitor(each)), ...alerts, ...telemetry.monitors]],
+    [MONITORS, site.isMonitored ? [...monitored.map((each) => podMonitor(each)), ...alerts, ...telemetry.monitors] : []],
   ]);
   for (const [name, objects] of manifests) if (objects.length === 0 && !keptFiles.has(name)) manifests.delete(name);
   const forCharts = telemetry.tools.some(({ inputs }) => inputs)
@@ -100,7 +102,7 @@ export function siteFiles(site: Site, namespace: string, sharesSecret: boolean):
     namespace,
     labels: [{ pairs: { 'app.kubernetes.io/part-of': namespace }, includeSelectors: false }],
     resources: [...manifests.keys()].map((name) => `${name}.yaml`),
-    images: [...workloads.filter(({ own }) => own), ...spark].map(imageEntry),
+    images: imageEntries(workloads, spark),
     ...(entries.some(({ layer }) => layer === 'l7') && { patches: [gatewayClass, ...providers.map(({ path }) => ({ path }))] }),
     ...(secrets.length > 0 && { secretGenerator: [...generators, ...forCharts] }),
     ...(replacements.length > 0 && { replacements: [{ path: SECRET_KEYS }] }),

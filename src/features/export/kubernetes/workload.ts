@@ -1,10 +1,18 @@
+import type { Program } from '../../../catalogue/contracts/program.js';
+import type { Workload as PlannedWorkload } from '../../../catalogue/plan/types.js';
 import { sha256 } from '../sha256.js';
 import { probeFields, updateFields, type Lifecycle } from './lifecycle.js';
 import { metadata, resources, selector, type KubernetesObject, type Mounts, type Named, type Running, type Variables } from './objects.js';
 import { classField } from './storage-class.js';
+import { cronJob, type Timing } from './schedule.js';
 
 /** The workload of a component: a program of the user, or a cache. */
 export interface Workload extends Running {
+  /** Only a server has a port, probes and a Service. */
+  readonly runs: PlannedWorkload['runs'];
+  /** The CronJobs of a job. */
+  readonly starts?: readonly Start[];
+  readonly fileSystem?: Pick<Program, 'writable' | 'hasWritableRoot'>;
   readonly image: string;
   /** The `image` of a program in the design. The kustomization sets it. */
   readonly designedImage?: string | null;
@@ -31,6 +39,13 @@ export interface Workload extends Running {
   readonly runsAs: number;
 }
 
+export interface Start {
+  readonly name: string;
+  readonly timing: Timing;
+  readonly count: number;
+  readonly variables: Readonly<Record<string, string>>;
+}
+
 /** The user ID for programs of the user, as in images without root (github.com/GoogleContainerTools/distroless). */
 export const OWN_USER = 65532;
 
@@ -44,11 +59,19 @@ export function objectsOf(workload: Workload): KubernetesObject[] {
   return [
     ...(workload.own ? [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata(workload) }] : []),
     configMap(workload),
-    workload.data === null ? deployment(workload) : statefulSet(workload),
-    service(workload),
+    ...controllers(workload),
+    ...(workload.runs === 'server' ? [service(workload)] : []),
     ...(workload.scaling ? [autoscaler(workload, workload.scaling)] : []),
     ...((workload.scaling?.min ?? workload.replicas) > 1 ? [disruptionBudget(workload)] : []),
   ].flat();
+}
+
+function controllers(workload: Workload): KubernetesObject[] {
+  const { runs, data, starts = [] } = workload;
+  if (runs !== 'job') return [data === null ? deployment(workload) : statefulSet(workload)];
+  return starts.map(({ name, timing, count, variables }) =>
+    cronJob(metadata(workload, name), timing, podTemplate(workload, variables), count),
+  );
 }
 
 function plainSettings({ environment }: Workload): Readonly<Record<string, string>> {
@@ -105,18 +128,9 @@ function statefulSet(workload: Workload): KubernetesObject {
   };
 }
 
-function podTemplate(workload: Workload): unknown {
-  const { own, data, runsAs, exporter } = workload;
-  const metrics = workload.metricsPorts
-    .filter((port) => port !== workload.port)
-    .map((containerPort) => ({ name: 'metrics', containerPort }));
+function podTemplate(workload: Workload, variables: Start['variables'] = {}): unknown {
+  const { own, data, runs, runsAs } = workload;
   const settings = plainSettings(workload);
-  const mounts = [
-    // The root of a volume has a folder `lost+found`, but a database needs an empty folder.
-    ...(data ? [{ name: 'data', mountPath: data.path, subPath: 'data' }] : []),
-    ...(own ? [{ name: 'tmp', mountPath: '/tmp' }] : []),
-    ...(workload.mounts?.volumeMounts ?? []),
-  ];
   return {
     metadata: {
       labels: { ...selector(workload), 'app.kubernetes.io/component': workload.kind },
@@ -125,6 +139,7 @@ function podTemplate(workload: Workload): unknown {
     },
     spec: {
       ...(own ? { serviceAccountName: workload.name } : {}),
+      ...(runs === 'job' && { restartPolicy: 'Never' }),
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       terminationGracePeriodSeconds: workload.grace,
@@ -139,43 +154,67 @@ function podTemplate(workload: Workload): unknown {
         seccompProfile: { type: 'RuntimeDefault' },
       },
       topologySpreadConstraints: spread(workload),
-      containers: [
-        {
-          name: workload.name,
-          image: workload.image,
-          ...(workload.args.length > 0 ? { args: workload.args } : {}),
-          ports: [{ name: 'main', containerPort: workload.port }, ...(exporter ? [] : metrics)],
-          ...(Object.keys(settings).length > 0 ? { envFrom: [{ configMapRef: { name: workload.name } }] } : {}),
-          ...environmentOf(workload),
-          resources: resources(workload),
-          ...probeFields(workload.lifecycle, workload.port),
-          securityContext: UNPRIVILEGED,
-          ...(mounts.length > 0 ? { volumeMounts: mounts } : {}),
-        },
-        ...(exporter
-          ? [
-              {
-                name: `${workload.name}-exporter`,
-                image: exporter.image,
-                args: exporter.args,
-                ports: metrics,
-                ...environmentOf(exporter),
-                resources: resources({ cpu: 10, memory: 64 }),
-                securityContext: UNPRIVILEGED,
-              },
-            ]
-          : []),
-      ],
-      ...(own ? { volumes: [{ name: 'tmp', emptyDir: {} }, ...(workload.mounts?.volumes ?? [])] } : {}),
+      containers: containers(workload, variables),
+      ...(own
+        ? { volumes: [...emptyFolders(workload).map(({ name }) => ({ name, emptyDir: {} })), ...(workload.mounts?.volumes ?? [])] }
+        : {}),
     },
   };
 }
 
-/** Environment variables from Secrets. */
-function environmentOf({ environment }: Pick<Workload, 'environment'>): { env?: readonly unknown[] } {
-  const env = Object.entries(environment).flatMap(([name, value]) =>
+function emptyFolders({ fileSystem }: Workload): { name: string; mountPath: string }[] {
+  const folders = fileSystem ? ['/tmp', ...fileSystem.writable] : [];
+  return folders.map((mountPath, index) => ({ name: index === 0 ? 'tmp' : `writable-${index}`, mountPath }));
+}
+
+function containers(workload: Workload, variables: Start['variables']): object[] {
+  const { data, exporter, runs, fileSystem } = workload;
+  const metrics = workload.metricsPorts
+    .filter((port) => port !== workload.port)
+    .map((containerPort) => ({ name: 'metrics', containerPort }));
+  const settings = plainSettings(workload);
+  const mounts = [
+    // The root of a volume has a folder `lost+found`, but a database needs an empty folder.
+    ...(data ? [{ name: 'data', mountPath: data.path, subPath: 'data' }] : []),
+    ...emptyFolders(workload),
+    ...(workload.mounts?.volumeMounts ?? []),
+  ];
+  const ports = [...(runs === 'server' ? [{ name: 'main', containerPort: workload.port }] : []), ...(exporter ? [] : metrics)];
+  return [
+    {
+      name: workload.name,
+      image: workload.image,
+      ...(workload.args.length > 0 ? { args: workload.args } : {}),
+      ...(ports.length > 0 && { ports }),
+      ...(Object.keys(settings).length > 0 ? { envFrom: [{ configMapRef: { name: workload.name } }] } : {}),
+      ...environmentOf(workload, variables),
+      resources: resources(workload),
+      ...(runs === 'server' && probeFields(workload.lifecycle, workload.port)),
+      securityContext: { ...UNPRIVILEGED, readOnlyRootFilesystem: !fileSystem?.hasWritableRoot },
+      ...(mounts.length > 0 ? { volumeMounts: mounts } : {}),
+    },
+    ...(exporter
+      ? [
+          {
+            name: `${workload.name}-exporter`,
+            image: exporter.image,
+            args: exporter.args,
+            ports: metrics,
+            ...environmentOf(exporter),
+            resources: resources({ cpu: 10, memory: 64 }),
+            securityContext: UNPRIVILEGED,
+          },
+        ]
+      : []),
+  ];
+}
+
+/** Environment variables from Secrets, and `own` ones beside the ConfigMap. */
+function environmentOf({ environment }: Pick<Workload, 'environment'>, own: Start['variables'] = {}): { env?: readonly unknown[] } {
+  const secrets = Object.entries(environment).flatMap(([name, value]) =>
     typeof value === 'string' ? [] : [{ name, valueFrom: { secretKeyRef: { name: value.of ?? PASSWORDS, key: value.secret } } }],
   );
+  const env = [...Object.entries(own).map(([name, value]) => ({ name, value })), ...secrets];
   return env.length > 0 ? { env } : {};
 }
 

@@ -2,27 +2,19 @@ import { isKind, type Component } from '../../../model/index.js';
 import { cpuLimitOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { METRICS_PORT, MIB, type Software } from '../software.js';
-import { selector, variableName, variablesOf } from './objects.js';
-import { programOf } from '../../../catalogue/contracts/program.js';
-import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
+import { selector, variablesOf } from './objects.js';
 import { streamExportNotes } from '../../../catalogue/kinds/compute/stream_processor/export-note.js';
 import { unexpanded } from '../application/containers.js';
 import { scalingMetrics } from './scaling-metrics.js';
 import { noteShards, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
 import { OWN_USER, type Workload } from './workload.js';
 import { lifecycleOf, USUAL_LIFECYCLE } from './lifecycle.js';
-import { replicaRange, rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
+import { rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
 import { DEFAULT_TASK, requestedTaskSize } from '../../../catalogue/plan-parts/container-sizes.js';
-
-/** The parts of the design that a workload depends on. */
-export interface WorkloadContext extends Context {
-  /** The load balancers in front of it. */
-  readonly balancers: readonly Component[];
-  /** The connections to it. */
-  readonly incoming: readonly Edge[];
-}
+import type { Workload as PlannedWorkload } from '../../../catalogue/plan/types.js';
+import { variableName } from '../application/contract.js';
 
 /** Volume size of a cache with persistence. It does not follow `capacity`, because Kubernetes refuses to change it in a StatefulSet. */
 const CACHE_VOLUME = 20 * 2 ** 30;
@@ -34,7 +26,7 @@ const VALKEY_USER = 999;
  */
 const HEADROOM = 1.25;
 
-function common(component: Component, context: WorkloadContext): Pick<Workload, 'id' | 'name' | 'kind' | 'source' | 'pods' | 'zones'> {
+function common(component: Component, context: Context): Pick<Workload, 'id' | 'name' | 'kind' | 'source' | 'pods' | 'zones'> {
   const { zones, zone } = component.properties;
   const count = typeof zones === 'number' ? zones : context.zones;
   if (typeof zone === 'number')
@@ -47,11 +39,12 @@ function common(component: Component, context: WorkloadContext): Pick<Workload, 
 }
 
 /** A program of the user, without the variables of its callees. */
-export function application(component: Component, context: WorkloadContext): Workload {
+export function application(planned: PlannedWorkload, context: Context): Workload {
+  const { component, program, runs } = planned;
   const view = viewOf<'placed'>(component);
-  const { scaling } = view;
-  const { image, command, port } = programOf(component);
-  const drains = context.balancers.flatMap((each) => (isKind(each, 'load_balancer') ? [viewOf<'load_balancer'>(each).drain] : []));
+  const scaling = runs === 'job' ? undefined : view.scaling;
+  const { image, command, port } = program;
+  const drains = planned.balancers.flatMap((each) => (isKind(each, 'load_balancer') ? [viewOf<'load_balancer'>(each).drain] : []));
   const size = ownMachineSize(component) ?? requestedTaskSize(component);
   const limit = cpuLimitOf(component);
   if (view.instance !== undefined)
@@ -65,12 +58,14 @@ export function application(component: Component, context: WorkloadContext): Wor
   const range = scaling && rangeOf(scaling, view.replicas);
   return {
     ...common(component, context),
+    runs,
+    fileSystem: program,
     image: context.named.name,
     designedImage: image,
     args: command.map(unexpanded),
     port,
-    appProtocol: appProtocolOf(context),
-    replicas: replicaRange(view).initial,
+    appProtocol: appProtocolOf(planned),
+    replicas: runs === 'job' ? 1 : planned.replicas,
     scaling:
       scaling && range
         ? {
@@ -82,10 +77,10 @@ export function application(component: Component, context: WorkloadContext): Wor
     ...podSize(size ?? DEFAULT_TASK),
     ...(limit === undefined ? {} : { cpu: Math.round(limit * 1000), limitsCpu: true }),
     environment: { PORT: String(port), METRICS_PORT: String(METRICS_PORT) },
-    metricsPorts: [METRICS_PORT],
+    metricsPorts: runs === 'job' ? [] : [METRICS_PORT],
     exporter: null,
     data: null,
-    lifecycle: lifecycleOf(component, context.balancers, context.note),
+    lifecycle: lifecycleOf(planned, context.note),
     // The default of Kubernetes (30 s), or the `drain` of a load balancer.
     grace: Math.ceil(Math.max(30, ...drains)),
     own: true,
@@ -95,7 +90,7 @@ export function application(component: Component, context: WorkloadContext): Wor
 }
 
 /** A Gateway speaks this protocol to the Service, so the calls of load balancers decide. */
-function appProtocolOf({ incoming, balancers }: WorkloadContext): string | undefined {
+function appProtocolOf({ incoming, balancers }: PlannedWorkload): string | undefined {
   const edges = balancers.length > 0 ? incoming.filter(({ from }) => balancers.some(({ id }) => id === from)) : incoming;
   const protocols = new Set(edges.flatMap(({ calls }) => calls.map(({ protocol }) => protocol)));
   if (protocols.has('grpc') || protocols.has('http2')) return 'kubernetes.io/h2c';
@@ -103,7 +98,7 @@ function appProtocolOf({ incoming, balancers }: WorkloadContext): string | undef
 }
 
 /** Valkey with a password, and with an exporter beside it. */
-export function cache(component: Component, software: Software, context: WorkloadContext): Workload {
+export function cache(component: Component, software: Software, context: Context): Workload {
   const view = viewOf<'cache'>(component);
   const [capacity, shards] = isInMemory(component) ? [memoryLimitOf(component), 1] : [capacityOf(view), view.shards];
   const { named, note } = context;
@@ -119,6 +114,7 @@ export function cache(component: Component, software: Software, context: Workloa
     ...common(component, context),
     // One pod cannot spread over zones.
     ...(isInMemory(component) && { zones: null }),
+    runs: 'server',
     image: software.image,
     // The shell refuses an empty password, with which Valkey would accept everybody. The probe reads the same variable.
     args: ['sh', '-c', 'exec "$@" --requirepass "${REDISCLI_AUTH:?set the password in secrets.env}"', 'sh', ...(software.command ?? [])],

@@ -1,15 +1,7 @@
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import type { Software } from '../../software.js';
-import {
-  metadata,
-  protectedFromPruning,
-  resources,
-  selector,
-  variableName,
-  variablesOf,
-  type KubernetesObject,
-  type PodSize,
-} from '../objects.js';
+import { variableName } from '../../application/contract.js';
+import { metadata, protectedFromPruning, resources, selector, variablesOf, type KubernetesObject, type PodSize } from '../objects.js';
 import { podSecurity, UNPRIVILEGED_CONTAINER } from '../security.js';
 import { disruptionBudget, OWN_USER } from '../workload.js';
 import { setupJob } from './setup-job.js';
@@ -92,6 +84,7 @@ export function etcd(view: Store, { image }: Software, context: Context): Operat
     metricsPorts: [PORTS.metrics],
     logFolder: `${named.name}-[0-9]*/etcd`,
     account: variablesOf(named, login),
+    deployed: () => ({ backup: false }),
     objects: () => [
       members,
       service(named.name, 'client', {}),

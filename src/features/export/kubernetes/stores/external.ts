@@ -2,9 +2,10 @@ import { isKind, type Component } from '../../../../model/index.js';
 import { addressOf, EXTERNAL_VARIABLES } from '../../../../catalogue/kinds/external/external_service/address.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { Software } from '../../software.js';
-import { variableName, type Named, type Variables } from '../objects.js';
+import type { Named, Variables } from '../objects.js';
 import type { Context } from './store.js';
 import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.js';
+import { variableName } from '../../application/contract.js';
 
 /** A store or a service outside the cluster. The user sets its address and its login. */
 export interface ExternalStore extends Named {
@@ -22,7 +23,7 @@ const MANAGED_PORTS = [
   ['search_engine', HTTPS],
 ] as const;
 
-export function externalStore(component: Component, software: Software, { named, note }: Context): ExternalStore {
+export function externalStore(component: Component, software: Software, { named }: Context): ExternalStore {
   const facts = engineOfComponent(component);
   // Callers of these use the identity of their service account, or tokens.
   const isApi = facts?.isRegionalApi === true || isKind(component, 'object_storage') || isKind(component, 'identity_provider');
@@ -30,7 +31,6 @@ export function externalStore(component: Component, software: Software, { named,
   const keys = ['ADDRESS', ...login, ...(software.account?.database === undefined ? [] : ['DATABASE'])].map((key) =>
     variableName(named.name, key),
   );
-  note('It runs outside the cluster: use a managed service, and give its callers its address in `secrets.env`.');
   return {
     ...named,
     ports: isApi

@@ -65,6 +65,7 @@ export function kafka(view: Queue, context: Context, topics: readonly Topic[]): 
       PASSWORD: { secret: 'password', of: user },
       ...(tls && { CA_CERTIFICATE: { secret: 'ca.crt', of: `${name}-cluster-ca-cert` } }),
     }),
+    deployed: () => ({ max_message_size: undefined }),
     objects: (callers) => [member(name, 'Kafka', named, clusterSpec(view, context, callers)), ...members],
   };
 }

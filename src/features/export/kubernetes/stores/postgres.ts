@@ -4,6 +4,7 @@ import { metadata, protectedFromPruning, resources, variablesOf, type Kubernetes
 import { noteShards, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
 import { classField } from '../storage-class.js';
 import { commitModeOf } from '../../../../catalogue/contracts/deployment/commit-mode.js';
+import type { Values } from '../../../../catalogue/plan/deployed-design.js';
 
 const OPERATOR: Operator = {
   name: 'CloudNativePG',
@@ -16,6 +17,8 @@ const OPERATOR: Operator = {
 };
 const API = 'postgresql.cnpg.io/v1';
 const DEFAULT_VERSION = '17';
+/** The default of `max_connections`. */
+const DEFAULT_CONNECTIONS = 100;
 
 type Database = View<'sql_database'>;
 
@@ -67,8 +70,13 @@ export function postgres(view: Database, context: Context): OperatedStore {
       DATABASE: 'app',
       ...(wantsTls(view.component) && { CA_CERTIFICATE: { secret: 'ca.crt', of: `${name}-ca` } }),
     }),
+    deployed: () => deployedValues(view),
     objects: () => (view.backup ? [cluster, backup] : [cluster]),
   };
+}
+
+function deployedValues({ connections = DEFAULT_CONNECTIONS }: Database): Values {
+  return { engine: 'postgres', acu: undefined, shards: 1, pooler: false, acid: true, write_to: 'primary', connections };
 }
 
 function settings(view: Database): object {
@@ -97,7 +105,7 @@ function noteDifferences(view: Database, context: Context): void {
       'It is PostgreSQL here, with its own `storage` and `replication` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
     );
   noteShards(view.shards, context);
-  if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`);
+  if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`, 'broken');
   if (view.write_to !== 'primary') note('It has one primary here.');
   if (view.pooler) note('`pooler` is not exported: add a Pooler of CloudNativePG.');
   if (view.backup)

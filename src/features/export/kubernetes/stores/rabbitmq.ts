@@ -44,6 +44,7 @@ export function rabbitmq(view: View<'message_queue'>, context: Context): Operate
     metricsPorts: [15692],
     logFolder: `${named.name}-server-*/rabbitmq`,
     account: variablesOf(named, { ADDRESS: `${named.name}:5672`, USER: { secret: 'username', of }, PASSWORD: { secret: 'password', of } }),
+    deployed: () => ({ consumer_timeout: undefined, max_receives: undefined, max_message_size: undefined }),
     objects: () => (replicas > 1 ? [cluster, disruptionBudget(named)] : [cluster]),
   };
 }

@@ -83,6 +83,7 @@ export function solr(view: Search, context: Context): OperatedStore {
     metricsPortName: 'solr-metrics',
     logFolder: `${name}-solrcloud-*/solrcloud-node`,
     account: variablesOf(named, login),
+    deployed: () => ({ backup: false, replicas: Math.min(view.nodes - 1, view.replicas), heap: Math.min(view.heap, heap * MIB) }),
     objects: () => objects,
   };
 }

@@ -6,6 +6,7 @@ import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objec
 import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machine.js';
 import { isDeepEqual } from '../../../../base/index.js';
 import { DEFAULT_TASK, taskSizeOfClass, type TaskSize } from '../../../../catalogue/plan-parts/container-sizes.js';
+import type { Values } from '../../../../catalogue/plan/deployed-design.js';
 import { classField } from '../storage-class.js';
 
 /** The parts of the design that the objects of a component depend on. */
@@ -35,6 +36,8 @@ export interface Operator {
 /** A store of several pods. Its operator creates its pods, volumes and passwords. Without one, it is a StatefulSet. */
 export interface OperatedStore extends Running {
   readonly operator?: Operator;
+  /** The values of the design that it has in the cluster. */
+  readonly deployed?: () => Values;
   readonly objects: (callers: readonly Labels[]) => KubernetesObject[];
   /** The file of an earlier export that stands for its objects, with its keys of `secrets.env`. */
   readonly keptFile?: { readonly text: string; readonly secrets: readonly string[] };

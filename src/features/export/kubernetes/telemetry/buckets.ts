@@ -1,6 +1,7 @@
 import type { Bucket } from '../../telemetry/site.js';
+import { variableName } from '../../application/contract.js';
 import { envOf } from '../env.js';
-import { variableName, type Variables } from '../objects.js';
+import type { Variables } from '../objects.js';
 
 /** The values of `secrets.env` under a fixed name. Helm does not know the suffix that Kustomize gives the other Secret. */
 export const TELEMETRY_INPUTS = 'telemetry--inputs';

@@ -1,0 +1,82 @@
+// The design that the manifests build. Components outside the cluster, and the speed of its nodes and disks, stay as designed.
+import { isKind, type Component } from '../../../model/index.js';
+import { machineSizeOf } from '../../../catalogue/contracts/deployment/machine.js';
+import { viewOf } from '../../../catalogue/contracts/view.js';
+import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
+import { designWith, type Deployment, type Values } from '../../../catalogue/plan/deployed-design.js';
+import type { Clusters } from './clusters.js';
+import type { PodSize } from './objects.js';
+import { timingOf } from './schedule.js';
+import type { OperatedStore } from './stores/store.js';
+import type { Workload } from './workload.js';
+
+export function deploymentOf(clusters: Clusters): Deployment {
+  const design = designWith(clusters.plan.architecture, (component) => valuesOf(clusters, component));
+  return { ...design, place: 'On Kubernetes', leftOut: clusters.leftOut };
+}
+
+function valuesOf(clusters: Clusters, component: Component): Values {
+  const { id } = component;
+  const part = clusters.plan.parts.get(id);
+  const workload = clusters.workloads.get(id);
+  const store = clusters.stores.get(part?.brokers ?? id);
+  if (!part || part.isExisting) return {};
+  if (workload) return workload.own ? programValues(component, workload) : valkeyValues(component);
+  if (store) return part.brokers === null ? storeValues(component, store) : (store.deployed?.() ?? {});
+  if (clusters.plan.entries.has(id)) return entryValues(clusters, component);
+  if (clusters.plan.schedules.has(id)) return { every: timingOf(part, () => undefined).seconds, jitter: 0 };
+  return isKind(component, 'waf') ? { mode: 'count', rate_limit: undefined } : {};
+}
+
+/** A pod is sure of the processors that it requests, and of no more. */
+function processorValues(component: Component, { cpu, limitsCpu }: PodSize): Values {
+  const { cores, slots } = machineSizeOf(component);
+  const share = cpu / 1000 / (cores ?? 1);
+  return share >= 1 || limitsCpu ? {} : { concurrency: Math.max(1, Math.floor(slots * share)) };
+}
+
+function programValues(component: Component, workload: Workload): Values {
+  const { scaling, replicas, lifecycle } = workload;
+  if (isKind(component, 'function')) return { provisioned: replicas, concurrency_limit: Math.max(1, scaling?.max ?? replicas) };
+  const { liveness, rollout } = viewOf<'app_server'>(component);
+  const { rollback_after: _, ...withoutRollback } = rollout ?? {};
+  const { by, interval, failures, timeout = 1 } = lifecycle.liveness;
+  return {
+    ...processorValues(component, workload),
+    spot: undefined,
+    restart_backoff: undefined,
+    // A busy process still passes a probe that only connects.
+    liveness: liveness && by !== 'port' ? { ...liveness, interval, failures, timeout } : undefined,
+    rollout: Object.keys(withoutRollback).length > 0 ? withoutRollback : undefined,
+  };
+}
+
+/** Its one pod has the memory of all shards. */
+function valkeyValues(component: Component): Values {
+  const view = viewOf<'cache'>(component);
+  return { replicas: 1, shards: 1, ...(isKind(component, 'cache') && view.shards > 1 && { capacity: capacityOf(view) }) };
+}
+
+function storeValues(component: Component, store: OperatedStore): Values {
+  if (!store.keptFile) return { ...processorValues(component, store), ...store.deployed?.() };
+  // The `replicas` of these kinds do not count the primary.
+  const countsFollowers = ['sql_database', 'document_database', 'graph_database', 'search_engine'].some((kind) => isKind(component, kind));
+  return { ...processorValues(component, store), replicas: countsFollowers ? 0 : 1, nodes: 1, shards: 1, backup: false };
+}
+
+/** Neither a Gateway nor a Service has these. */
+const POLICIES = ['weights', 'circuit_breaker', 'retry', 'passive_check', 'rate_limit', 'burst', 'shed', 'cache'];
+
+function entryValues(clusters: Clusters, component: Component): Values {
+  const [target] = clusters.behind(component.id).flatMap((to) => clusters.workloads.get(to) ?? []);
+  if (!target) return {};
+  const { by, interval, timeout = 1, failures } = target.lifecycle.readiness;
+  const path = typeof by === 'object' && 'path' in by ? by.path : '/';
+  return {
+    ...Object.fromEntries(POLICIES.map((name) => [name, undefined])),
+    algorithm: clusters.entries.get(component.id)?.layer === 'l7' ? 'round_robin' : 'random',
+    sticky: false,
+    validate_requests: false,
+    health_check: { ...viewOf<'load_balancer'>(component).health_check, interval, timeout, failures, path },
+  };
+}

@@ -1,0 +1,46 @@
+import { isKind, type Component } from '../../../model/index.js';
+import type { ExportFile } from '../files.js';
+import { standInFiles } from '../stand-in/index.js';
+import { STAND_IN, standInVariables } from '../stand-in/workloads.js';
+import type { Clusters } from './clusters.js';
+import type { Workload } from './workload.js';
+
+/** No component has two hyphens in a row in its name. */
+const IMAGE = 'stand--in';
+
+export function asStandIn(workload: Workload, component: Component): Workload {
+  const { environment, lifecycle } = workload;
+  const { readiness } = lifecycle;
+  return {
+    ...workload,
+    image: IMAGE,
+    designedImage: `registry.example.com/${STAND_IN.folder}:1.0.0`,
+    args: [],
+    environment: { ...environment, ...standInVariables(component) },
+    // Its port opens before its stores answer.
+    lifecycle: { ...lifecycle, readiness: readiness.by === 'port' ? { ...readiness, by: { path: STAND_IN.healthPath } } : readiness },
+  };
+}
+
+/** True for a callee that a stand-in imitates. It gets neither its address nor a network policy for it. */
+export function isImitated({ plan }: Clusters, id: string): boolean {
+  const part = plan.parts.get(id);
+  return part !== undefined && (part.isExisting || isKind(part.component, 'external_service'));
+}
+
+export function standInFolder(clusters: Clusters): ExportFile[] {
+  const { architecture, parts } = clusters.plan;
+  if (![...clusters.workloads.values()].some(({ image }) => image === IMAGE)) return [];
+  const isReached = (id: string): boolean => !isImitated(clusters, id) && !clusters.leftOut.includes(id);
+  const { files, notes } = standInFiles(architecture, {
+    platform: 'containers',
+    prefixOf: (id) => (isReached(id) ? parts.get(id)?.name : undefined),
+  });
+  clusters.notes.push(...notes);
+  clusters.note(
+    architecture.name,
+    `Build the folder \`${STAND_IN.folder}\` as an image, push it, and run \`kustomize edit set image ${IMAGE}=IMAGE\`. Repeat this with a new tag after each export.`,
+    'step',
+  );
+  return files;
+}
