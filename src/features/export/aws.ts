@@ -25,6 +25,7 @@ import { zoneNotes } from './account-zones.js';
 import { lastExportIn, withChanges } from './edits/upgrade.js';
 import type { Decisions } from './edits/decisions.js';
 import type { DataLoss } from './edits/data-loss.js';
+import { withLinkVariables } from './application/aws-links.js';
 
 export interface AwsExport {
   readonly plan: Plan;
@@ -68,7 +69,7 @@ export function awsExport(
   const division = tool === 'cdk' ? divide(resources, earlier) : null;
   const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources), ...vpcLinkNotes(resources)] : [];
   const sources = division ? sourceOrder(resources, earlier.sources ?? []) : [];
-  const planned = withFittedPrograms({
+  const fitted = withFittedPrograms({
     ...resources,
     kept: { ...resources.kept, sources },
     notes: [
@@ -79,6 +80,7 @@ export function awsExport(
       ...toolNotes,
     ],
   });
+  const planned = withLinkVariables(fitted, withoutStandbys(architecture), earlier, decisions);
   const sections = [costSection(planned, architecture), ...documentationSection(withoutStandbys(architecture))].join('\n\n');
   const plans = { plan: planned, planOf: (other: Architecture): object => printedPart(plan(other, earlier), tool) };
   const finished = (files: readonly ExportFile[], kept: PreviousExport): AwsExport => {

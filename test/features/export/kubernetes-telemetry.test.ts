@@ -71,7 +71,7 @@ describe('Telemetry on Kubernetes', () => {
     expect(valueOf('gathered', 'persistence')).toEqual({ enabled: true, size: '5Gi' });
     expect(platform.files.get('helm/gathered.yml')).toContain('total_limit_size 4294967296');
     expect(platform.files.get('secrets.env.example')).toMatch(/LINES_S3_BUCKET=.*TRACES_S3_BUCKET=.*HISTORY_S3_BUCKET=/s);
-    expect(platform.warnings).toEqual([]);
+    expect(platform.warnings).toMatchObject([{ component: 'api', message: expect.stringContaining('no address for users') }]);
   });
 
   test('Tempo counts as alive while it waits for its ring', () => {

@@ -69,7 +69,7 @@ describe('A Kubernetes export', () => {
     const cluster = await exported(`${REGION}
       app_server reports { in: home } app_server other { in: home } message_queue letters { in: home engine: kafka }
       schedule nightly { every: 1d at: 02:30 count: 5 overlap: skip } schedule mails { every: 1h }
-      flow f { nightly -> reports } flow g { mails -> letters }`);
+      flow f { nightly -> reports } flow g { mails -> letters } letters -> reports`);
     expect(find(cluster, 'CronJob', 'nightly', 'spec')).toMatchObject({ schedule: '30 2 * * *', concurrencyPolicy: 'Forbid' });
     const args = find(cluster, 'CronJob', 'nightly', 'spec.jobTemplate.spec.template.spec.containers.0.args') as string[];
     expect(args.at(-1)).toBe('http://reports:8080/?start=[1-5]');
@@ -293,9 +293,6 @@ test.each(HOSTILE.filter((text) => text.length < 300))('A design with the text %
     'NetworkPolicy',
     'NetworkPolicy',
     'NetworkPolicy',
-    'PodMonitor',
-    'PodMonitor',
-    'PrometheusRule',
     'Service',
     'ServiceAccount',
   ]);

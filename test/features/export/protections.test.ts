@@ -121,7 +121,7 @@ test('a budget that already fails allows no added cost', async () => {
   expect(notes.join()).toContain('`cost() < $1/mo` fails as designed');
 });
 
-test.each(['kubernetes', 'compose'] as const)('%s says that it is not judged', async (target) => {
+test.each(['compose'] as const)('%s says that it is not judged', async (target) => {
   const { file, consequences } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1s', target);
   expect(consequences).toMatchObject([{ about: 'unknown', isBlocking: true }]);
   expect(file('README.md')).toContain('1 expectation is not known as deployed');

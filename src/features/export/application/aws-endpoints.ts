@@ -96,10 +96,15 @@ function databaseEndpoint<T>({ origin, port, shards, replicas, forwards }: Datab
   return { address, readAddress: addresses('reader_hosts', shards.length * replicas === 1) ?? address, needsTls: true };
 }
 
-function managedEndpoint<T>({ code }: RegionPlan, plan: ManagedPlan, of: Expressions<T>): Endpoint<T | string> {
+/** Null for a service with its own address. */
+export function regionalHost({ code }: RegionPlan, { is }: ManagedPlan): string | null {
+  return APIS[is] === undefined ? null : `${APIS[is]}.${code}.amazonaws.com`;
+}
+
+function managedEndpoint<T>(region: RegionPlan, plan: ManagedPlan, of: Expressions<T>): Endpoint<T | string> {
   const port = `:${plan.port ?? HTTPS}`;
-  const api = APIS[plan.is];
-  if (api !== undefined) return { address: `${api}.${code}.amazonaws.com${port}`, needsTls: true };
+  const host = regionalHost(region, plan);
+  if (host !== null) return { address: host + port, needsTls: true };
   if (plan.is === 'documents' || plan.is === 'graph') return { address: of.join(of.link(plan, 'HOST'), port), needsTls: true };
   if (plan.is === 'search') return { address: of.join(of.hostOf(of.link(plan, 'ENDPOINT')), port), needsTls: true };
   if (plan.is === 'gateway') return { address: of.join(of.hostOf(of.link(plan, 'URL')), port), needsTls: true };

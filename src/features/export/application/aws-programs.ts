@@ -44,7 +44,7 @@ function fittedFunction(plan: Plan, region: RegionPlan, lambda: FunctionPlan, no
 }
 
 /** Estimated size of the variables as JSON, which Lambda measures. */
-function variableBytes(plan: Plan, region: RegionPlan, lambda: FunctionPlan): number {
+export function variableBytes(plan: Plan, region: RegionPlan, lambda: FunctionPlan): number {
   const { variables, secrets } = generatedVariables(plan, region, lambda);
   const texts = [...lambda.program.env, ...variables.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value]] : []))];
   const databases = [...region.databases, ...region.distant.map(({ database }) => database)].filter(({ origin }) =>

@@ -11,8 +11,9 @@ import { brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
-import type { UnusedValues } from './unused-values.js';
+import type { UnusedValues, Stated } from './unused-values.js';
 import { requiredSteps } from './manual-steps.js';
+import { missingSettings } from './missing-settings.js';
 
 /** The costly part of the differences. */
 export interface Judgement {
@@ -45,6 +46,7 @@ export function withDifferences(
   const protections = protects ? protectionsOf(plan ? design : withoutStandbys(design), protects) : [];
   if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
   const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
+  const missing = missingSettings(design, target, values);
   const skipped = (plan ?? deployment) && !judged ? [SKIPPED] : [];
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
   const consequences = byHarm([
@@ -71,7 +73,7 @@ export function withDifferences(
   const completed = (readme: string): string => {
     const [title = '', origin = '', ...rest] = readme.trimEnd().split('\n\n');
     const first = [...(judgement ? [] : [UNFINISHED]), ...firstSection(design, consequences, judged), ...protectionSection(protections)];
-    return `${[title, origin, ...first, ...rest, ...lastSection(values), ...remarks].join('\n\n')}\n`;
+    return `${[title, origin, ...first, ...rest, ...lastSection(missing), ...remarks].join('\n\n')}\n`;
   };
   return {
     ...exported,
@@ -82,7 +84,7 @@ export function withDifferences(
         ...(judged?.failedBefore ?? []),
         ...unaffectedNotes(judged),
         ...uncheckedNotes(protections),
-        ...unusedNotes(values),
+        ...missingNotes(missing),
         ...remarks,
       ].map((note) => `${design.name}: ${note}`),
     ],
@@ -124,21 +126,24 @@ function unaffectedNotes(judged: AsDeployed | null): string[] {
   ];
 }
 
-function rowsOf({ unused }: UnusedValues): [string, string][] {
-  return [...groupBy(unused, ({ subject }) => subject)].map(([subject, own]) => [subject, own.map(({ name }) => `\`${name}\``).join(', ')]);
+function rowsOf(missing: readonly Stated[]): [string, string][] {
+  return [...groupBy(missing, ({ subject }) => subject)].map(([subject, own]) => [
+    subject,
+    own.map(({ name }) => `\`${name}\``).join(', '),
+  ]);
 }
 
-function unusedNotes(values: UnusedValues): string[] {
-  const rows = rowsOf(values).map(([subject, names]) => `${subject} (${names})`);
-  return rows.length > 0 ? [`These values set nothing in this export: ${rows.join(', ')}.`] : [];
+function missingNotes(missing: readonly Stated[]): string[] {
+  const rows = rowsOf(missing).map(([subject, names]) => `${subject} (${names})`);
+  return rows.length > 0 ? [`These settings are not exported: ${rows.join(', ')}.`] : [];
 }
 
-function lastSection(values: UnusedValues): string[] {
-  const rows = rowsOf(values).map(([subject, names]) => [`\`${subject}\``, names]);
+function lastSection(missing: readonly Stated[]): string[] {
+  const rows = rowsOf(missing).map(([subject, names]) => [`\`${subject}\``, names]);
   if (rows.length === 0) return [];
   return [
-    '## Values that set nothing',
-    'Other values give the same resources. They describe the load or your application, or the export has one setting for all of them.',
-    table(['Subject', 'Values'], rows),
+    '## Settings that are not exported',
+    'Any other value gives the same files. Check each one in the running system.',
+    table(['Subject', 'Settings'], rows),
   ];
 }

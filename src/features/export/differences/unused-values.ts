@@ -20,7 +20,7 @@ import { otherValues } from './other-values.js';
 const BUDGET = 6000;
 
 /** A property of a component or a flow, or an option of the calls between two components. */
-interface Stated {
+export interface Stated {
   readonly subject: string;
   readonly name: string;
 }

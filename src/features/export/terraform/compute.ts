@@ -179,7 +179,7 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
     ['image', imageOf(service)],
     ...(command.length > 0 ? [['command', command] as const] : []),
     ['essential', true],
-    ['readonlyRootFilesystem', true],
+    ['readonlyRootFilesystem', !service.program.hasWritableRoot],
     ['stopTimeout', service.stopTimeout],
     ...(health ? [['healthCheck', healthCheck(key, health)] as const] : []),
     [
@@ -201,6 +201,12 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
           ['sourceVolume', 'tmp'],
           ['containerPath', BASELINE.writablePath],
         ]),
+        ...service.program.writable.map((path, index) =>
+          object([
+            ['sourceVolume', `writable-${index + 1}`],
+            ['containerPath', path],
+          ]),
+        ),
         ...mounts.map((files) =>
           object([
             ['sourceVolume', kebab(files.origin.key)],
@@ -231,6 +237,7 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
         ['operating_system_family', 'LINUX'],
       ]),
       nested('volume', [['name', 'tmp']]),
+      ...service.program.writable.map((_, index) => nested('volume', [['name', `writable-${index + 1}`]])),
       ...mounts.map(({ origin: { key: files } }) =>
         nested('volume', [
           ['name', kebab(files)],
