@@ -1,4 +1,4 @@
-/** Topics before several consumers, event sources, readers of a stream, a gateway, and each target of a schedule. */
+/** Topics before several consumers, event sources, readers of a stream, a gateway, the events of a bucket, and each target of a schedule. */
 export const EVENTS = `
   architecture events "Events"
   region home "eu-west-3" { zones: 2 }
@@ -14,12 +14,14 @@ export const EVENTS = `
   key_value_store orders { in: home engine: dynamodb partition_key: "customer" sort_key: "placed" sort_key_type: numeric }
   message_queue jobs { in: home engine: rabbitmq }
   cleanup -> jobs -> shipping
-  flow buy { tick -> accept ~> placed  placed ~> mailer  placed ~> shipping }
+  flow buy { tick -> accept ~> placed  placed ~> mailer  placed ~> shipping { batch: 50, linger: 2s } }
   flow close { hourly -> closing  closing ~> mailer  closing ~> shipping }
   users people { rate: 1/s }
-  api_gateway door { in: home }
-  app_server counter { in: home }
+  api_gateway door { in: home authentication: oidc }
+  app_server counter { in: home writable: ["/var/run"] }
   message_queue clicks { in: home engine: kinesis enhanced_fan_out: on }
   flow look { route: "GET /orders/:id" people -> door -> accept ~> shipping }
   flow click { route: "POST /clicks" people -> door -> counter ~> clicks ~> mailer }
+  object_storage scans { in: home }
+  flow scan { people -> scans: write  scans ~> placed  scans ~> clicks  scans ~> accept -> scans: write }
   flow clean { nightly -> cleanup -> orders: write }`;

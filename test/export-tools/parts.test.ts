@@ -63,6 +63,21 @@ if (has(TERRAFORM)) {
       expect(policies).not.toContain('*/*');
     });
 
+    test.each(['back', 'front'])('applies the first step of %s without the other system', async (id) => {
+      const { files } = exportArchitecture(whole, 'terraform', null, {}, id);
+      const call = shown(files, 'hcl').replace(/= module\..*/g, '= null');
+      const text = `provider "aws" { region = "eu-west-1" }\n${call}\noutput "first" { value = module.${id}.first_step }`;
+      const [target] = /-target=[\w.]+/.exec(files.find(({ path }) => path === 'README.md')!.text)!;
+      const run = await terraformRun([{ path: 'main.tf', text }, ...within(id, files)]);
+      try {
+        await run.terraform('init', '-input=false');
+        expect((await run.terraform('apply', '-auto-approve', '-input=false', '-no-color', target)).stderr).toBe('');
+        expect((await run.terraform('output', '-json', 'first')).stdout).toMatch(/"security_group_id":"[^"]/);
+      } finally {
+        await run.stop();
+      }
+    });
+
     test('applies the systems of the marketplace, with their own names and tags', async () => {
       const resources = await applied(market);
       const named = resources.filter(({ values }) => String(values.name).includes('-prod'));
@@ -124,6 +139,13 @@ describe('The CDK', () => {
       ),
     };
   }
+
+  test('synthesises the first step of a system without the other one', async () => {
+    const back = projectOf('parts-first', whole, 'back');
+    const [first] = await synthesise([{ ...back, context: { ...back.context, connections: {}, firstStep: 'true' } }]);
+    expect(first!.error).toBeNull();
+    expect(JSON.stringify(first!.templates)).toContain('DbConnection');
+  });
 
   test('gives callers the same variables, rules and permissions across each border', async () => {
     const given = projectOf('parts-existing', existing);

@@ -56,7 +56,7 @@ export function awsPart(design: Architecture): AwsPart {
       notes.push({
         component: own,
         message: `\`${other}\` is outside of AWS. Add the network path, the address and the access for the calls between them.`,
-        warning: 'action',
+        warning: 'step',
       });
   }
   return { architecture: { ...design, components }, notes };

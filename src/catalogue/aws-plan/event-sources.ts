@@ -9,12 +9,15 @@ import { engineOf } from '../kinds/messaging/message_queue/engines/index.js';
 import { kebab } from '../plan-parts/names.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
 import type { Component } from '../../model/index.js';
+import { batchingsOf } from '../contracts/batching.js';
 
 /** The permission that identifies a consumer of a queue or a stream. */
 const RECEIVE = /^(?:sqs:ReceiveMessage|kinesis:ListShards)$/;
 
 /** Limits of an event source (docs.aws.amazon.com/lambda/latest/api/API_CreateEventSourceMapping.html). */
 const CONCURRENCY = { least: 2, most: 1000 };
+const BATCH = { size: 10_000, seconds: 300 };
+const FIFO_BATCH = { size: 10, seconds: 0 };
 
 /** A source, with the origin of its queue. */
 type Feed = Pick<SourcePlan, 'key' | 'topic'> & { readonly origin: Origin; readonly is: ManagedPlan['is'] };
@@ -53,31 +56,73 @@ function sourceOf(plan: FunctionPlan, { key, topic, origin, is }: Feed, context:
   const consumer = context.find(plan.origin.component);
   if (!component || !consumer) return [];
   const queue = viewOf<'message_queue'>(component);
-  const source = { key, topic, ...batchOf(consumer, is, context), concurrency: null, stream: null };
+  const source = {
+    key,
+    topic,
+    ...batchOf(consumer, is, writtenBatch(plan, queue, consumer, context), context),
+    concurrency: null,
+    stream: null,
+  };
   if (is === 'queue') return { ...source, concurrency: concurrencyOf(plan, queue, context) };
   if (is === 'broker') {
     // Each function has its own queue, so that it gets every message.
     const name = `${kebab(origin.key)}.${kebab(plan.origin.key)}`;
+    context.note(component, `Lambda runs one invocation of \`${plan.origin.component}\` at a time, unless AWS Support raises that limit.`);
     context.note(
-      component,
-      `Declare and bind the queue \`${name}\` for \`${plan.origin.component}\`. Lambda processes one of its messages at a time, unless AWS Support raises that limit.`,
+      consumer,
+      `Declare and bind the queue \`${name}\` on the broker of \`${component.id}\`, from a program in the VPC.`,
+      'step',
     );
     return { ...source, queue: name, concurrency: 1 };
   }
   return { ...source, stream: { start: 'LATEST', retries: streamRetries(queue, consumer, context) } };
 }
 
-/** The metrics, the timeout and the bill of a function count one message for each invocation. */
-function batchOf(consumer: Component, is: Feed['is'], { behaviour }: PlanContext): Pick<SourcePlan, 'batchSize' | 'reportsFailures'> {
-  if (is === 'broker') return { batchSize: 1, reportsFailures: false };
+type Batch = Pick<SourcePlan, 'batchSize' | 'window'>;
+
+/** The largest `batch` of the calls from a queue to a function, within the limits of Lambda. Null without one. */
+function writtenBatch({ timeoutSeconds }: FunctionPlan, queue: Queue, consumer: Component, context: PlanContext): Batch | null {
+  const batches = batchingsOf(context.design).all.filter(({ call }) => call.from === queue.id && call.to === consumer.id);
+  if (batches.length === 0) return null;
+  const source = context.managed(queue.component);
+  const most = source?.is === 'queue' && source.fifo ? FIFO_BATCH : BATCH;
+  const batchSize = Math.min(most.size, Math.max(...batches.map(({ size }) => size)));
+  const seconds = Math.min(most.seconds, ...batches.map(({ call }) => Math.ceil(call.options.linger ?? Infinity)));
+  if (batches.some(({ size, call }) => size !== batchSize || call.options.linger !== seconds))
+    context.note(
+      consumer,
+      `Within the limits of Lambda, a batch of \`${queue.id}\` has ${batchSize} messages, and waits at most ${seconds} s.`,
+    );
+  if (source?.is === 'queue' && seconds + timeoutSeconds > source.visibilitySeconds)
+    context.note(
+      queue.component,
+      `A batch of \`${consumer.id}\` can take ${seconds + timeoutSeconds} s, and SQS delivers its messages again after ${source.visibilitySeconds} s. Lower \`linger\`, or raise \`visibility_timeout\`.`,
+      'action',
+    );
+  return { batchSize, window: { queue: queue.id, seconds } };
+}
+
+/** Without a `batch`, the metrics, the timeout and the bill of a function count one message for each invocation. */
+function unwrittenBatch(consumer: Component, is: Feed['is'], behaviour: PlanContext['behaviour']): Batch {
+  if (is === 'broker') return { batchSize: 1 };
   const setting = is === 'queue' ? 'queue_batch' : 'stream_batch';
   const batchSize = Number(behaviour.earlier(consumer, setting) ?? 1);
   if (batchSize > 1)
     behaviour.keep(consumer, setting, batchSize, `batches of ${batchSize} messages, while its metrics count one for each invocation`);
-  if (is === 'kafka') return { batchSize, reportsFailures: false };
+  return { batchSize };
+}
+
+function batchOf(
+  consumer: Component,
+  is: Feed['is'],
+  written: Batch | null,
+  { behaviour }: PlanContext,
+): Batch & Pick<SourcePlan, 'reportsFailures'> {
+  const batch = written ?? unwrittenBatch(consumer, is, behaviour);
+  if (is === 'broker' || is === 'kafka') return { ...batch, reportsFailures: false };
   const reportsFailures = behaviour.earlier(consumer, 'partial_failures') === undefined;
   if (!reportsFailures) behaviour.keep(consumer, 'partial_failures', 'off', 'event sources that ignore `batchItemFailures`');
-  return { batchSize, reportsFailures };
+  return { ...batch, reportsFailures };
 }
 
 function streamRetries(queue: Queue, consumer: Component, { behaviour }: PlanContext): number {

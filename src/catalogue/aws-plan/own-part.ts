@@ -152,7 +152,7 @@ class Cut {
         this.note(
           plan.origin.component,
           `Register the existing \`${target.component}\` with its target group, which is an output.`,
-          'action',
+          'step',
         );
     }
     const pool = this.outside.get(plan.signIn?.users ?? '');

@@ -51,9 +51,11 @@ import { RegionalTypes } from './regional-types.js';
 import { isEarlierSize, KeptSizes } from '../plan/kept-sizes.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { isSet } from '../contracts/stated.js';
-import { KeptBehaviour } from '../aws-resources/kept-behaviour.js';
+import { earlierBehaviour, KeptBehaviour } from '../aws-resources/kept-behaviour.js';
 import { overriddenCopies, withOverridesInPrimary } from './standby-overrides.js';
 import { environmentName, projectName } from './name-prefixes.js';
+import { withBucketEvents } from './bucket-events.js';
+import { withOriginNames } from './origin-names.js';
 
 /**
  * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
@@ -108,7 +110,7 @@ class Planner {
     this.types = new RegionalTypes(architecture, kept, this.noteAbout);
     this.byId = new Map(architecture.components.map((component) => [component.id, component]));
     this.traffic = withPlacedFirewalls(traffic, this.byId, this.note);
-    for (const { component, message } of this.traffic.impossible) this.note(component, message);
+    for (const { component, message } of this.traffic.impossible) if (!isKind(component, 'object_storage')) this.note(component, message);
     this.sites = sitesOf(architecture, this.keys, this.matched.known, this.note);
     for (const component of architecture.components) this.origins.set(component.id, this.makeOrigin(component));
     this.context = this.makeContext();
@@ -141,7 +143,9 @@ class Planner {
     const { architecture } = this;
     const { planned, calls } = this.writtenRegions();
     const withStandbys = this.withStandbyRegions({ regions: planned, domains: this.all('domain') });
-    const { regions: whole, domains: allDomains, replicas, calls: forwarded } = withStandbys;
+    const { replicas, calls: forwarded } = withStandbys;
+    const { regions: named, domains: allDomains } = withOriginNames(withStandbys, this.border, this.context);
+    const whole = named.map((region) => withBucketEvents(region, this.border, this.context));
     const regions = withLeftOutCalls(ownPart(whole, this.border, this.keys, this.noteAbout), {
       architecture: this.design,
       edges: (this.design === architecture ? this.traffic : trafficOf(this.design)).edges,
@@ -439,13 +443,19 @@ class Planner {
         const spread = typeof zones === 'number' ? usedZones.slice(0, Math.max(1, zones)) : usedZones;
         return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
       },
-      behaviour: new KeptBehaviour(this.kept.behaviour ?? [], (component) => originOf(component).key, this.note),
+      behaviour: new KeptBehaviour(earlierBehaviour(this.kept), (component) => originOf(component).key, this.note),
       design: this.design,
       newKey: (name) => this.keys.take(name),
       note: this.note,
       previous: (component, type) => {
         const store = { key: originOf(component).key, type, region: this.sites.of(component).code };
         return this.kept.stores?.find((each) => isSameStore(each, store))?.settings ?? {};
+      },
+      hadStore: (component, type) => {
+        const store = { key: originOf(component).key, type, region: this.sites.of(component).code };
+        const { stores = [], extras } = this.kept;
+        // Version 0.1 listed neither stores nor extras.
+        return stores.some((each) => isSameStore(each, store)) || (!extras && this.matched.known.has(component.id));
       },
       keeps: (component, extra) => {
         const { key } = originOf(component);

@@ -90,3 +90,6 @@ export const BASELINE = {
   /** The only writable path in the file system of a container (CKV_AWS_336). */
   writablePath: '/tmp',
 } as const;
+
+/** The answer of a gateway to preflights, without cookies. The wildcard of headers does not include `authorization` (fetch.spec.whatwg.org). */
+export const CORS = { allowOrigins: ['*'], allowMethods: ['*'], allowHeaders: ['*', 'authorization'], exposeHeaders: ['*'], maxAge: 7200 };

@@ -85,6 +85,8 @@ export interface PlanContext {
   placeOf(component: Component): Place;
   /** The settings of a store in the last export; empty for a new one. */
   previous(component: Component, type: StoreType): StoreSettings;
+  /** True if an earlier export has this store. */
+  hadStore(component: Component, type: StoreType): boolean;
   /** True if a component keeps a resource or a size of an earlier export. Ask only when the design differs from it. */
   keeps(component: Component, extra: Extra | EarlierSize): boolean;
   readonly behaviour: KeptBehaviour;

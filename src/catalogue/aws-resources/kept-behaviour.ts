@@ -1,5 +1,6 @@
 import type { Component } from '../../model/index.js';
 import type { PlanNote } from '../plan-parts/note.js';
+import type { PreviousExport } from '../plan-parts/previous-export.js';
 
 /** The settings that a folder keeps while the design does not write them, with the values that a manifest may have. */
 const VALUES = {
@@ -14,6 +15,7 @@ const VALUES = {
   large_bodies: /^blocked$/,
   paths: /^[a-z0-9-]+(?:,[a-z0-9-]+)*$/,
   default_target: /^\w+$/,
+  wiring: /^manual$/,
 };
 
 export type KeptSetting = keyof typeof VALUES;
@@ -21,6 +23,11 @@ export type KeptSetting = keyof typeof VALUES;
 /** An entry of `PreviousExport.behaviour`. */
 export function behaviourEntry(key: string, setting: KeptSetting, value: string | number): string {
   return `${key}.${setting}=${value}`;
+}
+
+/** The entries of a folder. Versions without a list of `types` built no preflights, events of buckets or records of origins. */
+export function earlierBehaviour({ behaviour = [], components, types }: PreviousExport): string[] {
+  return [...behaviour, ...(types ? [] : components.map(({ key }) => behaviourEntry(key, 'wiring', 'manual')))];
 }
 
 /** The behaviour that an earlier version exported. It may be deployed, so it stays until the design writes a value. */
@@ -45,6 +52,13 @@ export class KeptBehaviour {
     const entry = behaviourEntry(this.keyOf(component), setting, value);
     this.kept.add(entry);
     this.note(component, `From an earlier export, it keeps ${what}. To follow the design, delete \`${entry}\` from .spandrel.json.`);
+  }
+
+  /** True if an earlier version left a connection to the owner, whose own resources would conflict with those of the export. */
+  keepsManual(component: Component, what: string): boolean {
+    if (this.earlier(component, 'wiring') === undefined) return false;
+    this.keep(component, 'wiring', 'manual', what);
+    return true;
   }
 
   /** The earlier number, or the usual one if there is none. */

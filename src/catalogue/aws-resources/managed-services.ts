@@ -68,6 +68,21 @@ export interface BucketPlan extends Managed {
   readonly follows: RemoteResource | null;
   /** Buckets in other regions that its objects are replicated to. */
   readonly replicatesTo: readonly RemoteResource[];
+  /** Absent if its changes start nothing. */
+  readonly events?: readonly BucketEventPlan[];
+}
+
+/** An EventBridge rule that passes the changes of a bucket on. */
+export interface BucketEventPlan {
+  readonly key: string;
+  /** Key of a function, a queue, a topic or a stream. */
+  readonly target: string;
+  /** The IAM action on the target. */
+  readonly action: string;
+  /** The start of the names of its objects; null for all. */
+  readonly prefix: string | null;
+  /** For a FIFO queue. */
+  readonly messageGroup: string | null;
 }
 
 /** Days without access after which EFS can move a file. */
@@ -219,6 +234,8 @@ export interface SearchPlan extends Managed {
   /** Dedicated master nodes; 0 for none. */
   readonly masters: number;
   readonly masterType: string;
+  /** True for fine-grained access control, which AWS cannot disable. Without it, IAM alone decides. */
+  readonly mapsRoles: boolean;
   readonly storage: number;
   readonly zones: readonly string[];
 }
@@ -270,6 +287,8 @@ export interface SourcePlan {
   readonly queue?: string;
   /** Most messages in one invocation. */
   readonly batchSize: number;
+  /** For a `batch` of the design: the ID of its queue, and the longest wait for it. */
+  readonly window?: { readonly queue: string; readonly seconds: number };
   /** True if the response of the function can name failed messages. */
   readonly reportsFailures: boolean;
   /** Most concurrent invocations; null without a limit. Only SQS has a setting for it. */
@@ -350,6 +369,8 @@ export interface GatewayPlan extends Managed {
   readonly throttle: { readonly rate: number; readonly burst: number };
   /** The longest timeout of its routes. */
   readonly timeoutMs: number;
+  /** True if it answers the CORS preflights of browsers itself. They have no credentials, and reach no target. */
+  readonly answersPreflights: boolean;
   /** A token, a Lambda authorizer of the owner, IAM permission, or null for none. `users` is the key of a user pool, or null for another provider. */
   readonly authorization:
     | { readonly by: 'tokens'; readonly users: string | null; readonly needsScope?: true }
@@ -393,7 +414,7 @@ export interface CdnOriginPlan {
   /** The key of the region of a bucket, if it is not that of the first origin. */
   readonly region?: string;
   /** The domain name under which CloudFront calls a load balancer, as on its certificate: from a domain in the design, or from a variable. */
-  readonly name: { readonly from: 'domain'; readonly domain: string } | { readonly from: 'given' } | null;
+  readonly name: { readonly from: 'domain'; readonly domain: string; readonly subdomain?: string } | { readonly from: 'given' } | null;
   readonly matches: readonly RequestMatch[];
   /** Seconds that CloudFront waits for an answer; null for a bucket. */
   readonly timeout: number | null;

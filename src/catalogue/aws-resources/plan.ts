@@ -313,7 +313,10 @@ export interface BalancerPlan {
   /** True to redirect HTTP on port 80 to the listener. */
   readonly redirect: boolean;
   /** The certificate: created for domains and validated in their hosted zones, given as a variable, or none. */
-  readonly certificate: { readonly from: 'domains'; readonly domains: readonly string[] } | { readonly from: 'given' } | null;
+  readonly certificate:
+    | { readonly from: 'domains'; readonly domains: readonly string[]; readonly subdomain?: string }
+    | { readonly from: 'given' }
+    | null;
   /** The first entry gets the requests that no path selects. */
   readonly targets: readonly TargetPlan[];
   readonly firewall: FirewallPlan | null;
@@ -440,6 +443,8 @@ export function domainsTo({ domains }: Pick<Plan, 'domains'>, key: string): Doma
 
 export interface RecordPlan {
   readonly key: string;
+  /** The label before the domain. Absent for the domain itself. */
+  readonly subdomain?: string;
   /** The set identifier of records with the same name; null for a single record. */
   readonly identifier: string | null;
   /** Key of its target. */

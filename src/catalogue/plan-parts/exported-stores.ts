@@ -64,6 +64,8 @@ export interface StoreSettings {
   readonly consumer?: string;
   readonly fanOut?: 'new' | 'added';
   readonly endpoint?: boolean;
+  /** True for a search domain without fine-grained access control. */
+  readonly iamOnly?: boolean;
   /** True if it has a replica in another region. */
   readonly replicated?: boolean;
 }
@@ -118,6 +120,7 @@ const VALIDATORS: Readonly<Record<keyof StoreSettings, (value: unknown) => boole
   consumer: isName,
   fanOut: (value) => value === 'new' || value === 'added',
   endpoint: isFlag,
+  iamOnly: isFlag,
   replicated: isFlag,
 };
 

@@ -41,6 +41,14 @@ export function gatewayRoutes({ origin, routes }: GatewayPlan, route: RoutePlan)
   return route === routes[0] ? [[route.key, '$default'], ...rules] : rules;
 }
 
+/** The route keys that take preflights from the authorizer: one for each route that matches all methods. A written `OPTIONS` route stays. */
+export function preflightRoutes({ answersPreflights, routes }: GatewayPlan): string[] {
+  if (!answersPreflights) return [];
+  const keys = routes.flatMap(({ matches }) => matches.map(routeKeyOf));
+  const catching = new Set(['ANY /', 'ANY /{proxy+}', ...keys.filter((key) => key.startsWith('ANY '))]);
+  return [...catching].map((key) => key.replace('ANY', 'OPTIONS')).filter((key) => !keys.includes(key));
+}
+
 /** A rule for a `route` keeps its key when its target changes, so that it is updated in place. */
 function keyOf(proxy: string, target: string, match: RequestMatch): string {
   return match.source === 'name' ? target : `${proxy}_r${hash(JSON.stringify([match.method, match.segments, match.hasRest]))}`;

@@ -267,7 +267,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
     }),
     ...of('AWS::OpenSearchService::Domain', (domain) => {
       const cluster = domain.ClusterConfig as Loose;
-      const security = domain.AdvancedSecurityOptions as Loose;
+      const security = domain.AdvancedSecurityOptions as Loose | undefined;
       return {
         is: 'search',
         version: domain.EngineVersion,
@@ -280,7 +280,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
         storage: [domain.EBSOptions.VolumeType, domain.EBSOptions.VolumeSize],
         encrypted: domain.EncryptionAtRestOptions.Enabled && domain.NodeToNodeEncryptionOptions.Enabled,
         tls: [domain.DomainEndpointOptions.EnforceHTTPS, domain.DomainEndpointOptions.TLSSecurityPolicy],
-        fine: [security.Enabled, security.AnonymousAuthEnabled, security.InternalUserDatabaseEnabled],
+        fine: [security?.Enabled, security?.AnonymousAuthEnabled, security?.InternalUserDatabaseEnabled],
         logs: sorted(Object.keys(domain.LogPublishingOptions as object)),
       };
     }),
@@ -312,6 +312,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
             ];
           }),
         ),
+        cors: (api.properties.CorsConfiguration as Loose | undefined)?.AllowHeaders,
         tokens: here('AWS::ApiGatewayV2::Authorizer').map(({ properties }) => properties.AuthorizerType as string),
         throttle: [settings.ThrottlingRateLimit, settings.ThrottlingBurstLimit],
         logged: Object.entries(JSON.parse(stage?.properties.AccessLogSettings.Format as string) as object).sort(),
@@ -411,6 +412,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
                 .filter((mapping) => names.some((name) => JSON.stringify(mapping.properties.FunctionName).includes(name)))
                 .map(({ properties: { BatchSize, StartingPosition, Topics, ProvisionedPollerConfig: pollers, ...mapping } }) => [
                   BatchSize,
+                  mapping.MaximumBatchingWindowInSeconds ?? 0,
                   mapping.FunctionResponseTypes ?? [],
                   mapping.ScalingConfig?.MaximumConcurrency ?? null,
                   mapping.MaximumRetryAttempts ?? null,

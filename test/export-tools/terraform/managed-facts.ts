@@ -288,6 +288,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
             ];
           }),
         ),
+        cors: api.cors_configuration[0]?.allow_headers,
         tokens: here('aws_apigatewayv2_authorizer').map(({ authorizer_type }) => authorizer_type as string),
         throttle: [settings?.throttling_rate_limit, settings?.throttling_burst_limit],
         logged: Object.entries(JSON.parse(stage?.access_log_settings[0].format as string) as object).sort(),
@@ -378,6 +379,7 @@ export function managedFacts(all: All, componentOf: ComponentOf): Facts['managed
           .filter((mapping) => componentOf(mapping) === componentOf(each))
           .map((mapping) => [
             mapping.batch_size,
+            mapping.maximum_batching_window_in_seconds ?? 0,
             mapping.function_response_types ?? [],
             mapping.scaling_config?.[0]?.maximum_concurrency ?? null,
             mapping.starting_position ? mapping.maximum_retry_attempts : null,

@@ -54,7 +54,7 @@ test('a server above the largest task is overloaded without an expectation', asy
 test('RabbitMQ gives a function one message at a time, and has no price', async () => {
   const text = `${SERVICE}  message_queue q { in: r  engine: rabbitmq }  function fn { in: r  time: 200ms }
     flow f { u -> lb -> api ~> q ~> fn }  expect cost() < $9k/mo`;
-  expect((await said(text, 'flow')).join()).toMatch(/^The saturation of `fn` /);
+  expect((await said(text, 'flow')).join()).toMatch(/^`fn` needs a manual step.*,The saturation of `fn` /);
   expect((await said(text, 'verdict')).join()).toContain('is not known as deployed: the price list lacks `q`');
 });
 
@@ -71,7 +71,7 @@ test.each([
   ['key_value_store kv { in: r  engine: etcd }  flow f { u -> lb -> api -> kv }', 'the export leaves out `kv`'],
   ['region far "eu-west-1"  cache c { in: far }  flow f { u -> lb -> api -> c }', '`api` has no way to `c`'],
   ['function fn { in: r }  flow f { u -> lb -> api  lb -> fn }', '`lb` has no way to `fn`'],
-  ['object_storage o { in: r }  function fn { in: r }  flow f { u -> lb -> api -> o: write  o ~> fn }', '`o` has no way to `fn`'],
+  ['object_storage o { in: r }  function fn { in: r }  flow f { u -> lb -> api -> o: read  o ~> fn }', '`o` has no way to `fn`'],
 ])('a flow is broken in %s', async (rest, cause) => {
   expect((await said(`${SERVICE}  ${rest}`, 'flow')).join()).toContain(`The flow \`f\` does not run as designed: ${cause}`);
 });

@@ -24,6 +24,16 @@ describe('An event source follows the model', () => {
     expect(await resource(consumed(queue, consumer), 'f')).toMatchObject({ sources: [source] });
   });
 
+  test.each([
+    ['engine: sqs', 'batch: 50, linger: 2s', 50, 2],
+    ['engine: sqs ordered: on', 'batch: 50, linger: 2s', 10, 0],
+    ['engine: kinesis', 'batch: 20000, linger: 200ms', 10_000, 1],
+    ['engine: kafka', 'batch: 100', 100, 300],
+  ])('%s has %s within the limits of Lambda', async (queue, options, batchSize, seconds) => {
+    const text = consumed(queue).replace('~> f', `~> f { ${options} }`);
+    expect(await resource(text, 'f')).toMatchObject({ sources: [{ batchSize, window: { seconds } }] });
+  });
+
   test('the timeout of a publisher does not lengthen the visibility timeout', async () => {
     expect(await resource(consumed('engine: sqs'), 'q')).toMatchObject({ visibilitySeconds: 30, maxReceives: 5 });
   });

@@ -24,7 +24,11 @@ describe('DNS', () => {
     ['path: "/"', 'a', '', '/ /'],
     ['path: "/own"', 'a', '', '/own /own'],
   ])('the path of a check with `%s` of %s', async (check, first, rest, paths) => {
-    expect((await named(check, first, rest)).domains[0]!.records.map(({ health }) => health?.path).join(' ')).toBe(paths);
+    expect(
+      (await named(check, first, rest)).domains[0]!.records.filter(({ subdomain }) => !subdomain)
+        .map(({ health }) => health?.path)
+        .join(' '),
+    ).toBe(paths);
   });
 
   test('warns of a guessed path, and names the input for the domain', async () => {

@@ -83,6 +83,7 @@ function reaches(caller: Resource, callee: Resource, design: Architecture, plan:
     return callee.is !== 'volume' && [...caller.calls, ...caller.uses].some((each) => keys.includes(each.key));
   if (caller.is === 'balancer') return caller.targets.some(({ service }) => service === key) || caller.signIn?.users === key;
   if (caller.is === 'cdn') return caller.origins.some(({ to }) => to === key);
+  if (caller.is === 'bucket') return caller.events?.some(({ target }) => keys.includes(target)) ?? false;
   if (caller.is === 'schedule') return keys.includes(caller.target);
   if (caller.is !== 'gateway') return !startsNoEdge(caller);
   const routed = [...resourcesIn(plan).values()].filter(({ origin }) => caller.routes.some(({ to }) => to === origin.key));

@@ -59,14 +59,22 @@ export function deployedDesign(design: Architecture, plan: Plan): DeployedDesign
   return { architecture, changes: changes.filter((change) => !isRepeated(change)) };
 }
 
-/** An event source invokes its function for each message. Any other batch is made by the code of its caller. */
+/** The least `linger` of the language, for a source that does not wait. */
+const NO_WAIT = 1e-5;
+
+/** An event source has one batch for all flows. Any other batch is made by the code of its caller. */
 function withDeployedBatch(design: Architecture, plan: Plan, call: CallStep, changes: DeployedChange[]): CallStep {
-  const { batch = 1, linger: _, item_time: __, ...options } = call.options;
-  const component = batch > 1 && viewAt(design, call.from, 'message_queue') && componentAt(design, call.to);
-  if (!component || resourcesIn(plan).get(call.to)?.is !== 'function') return call;
+  const callee = resourcesIn(plan).get(call.to);
+  const component = componentAt(design, call.to);
+  const queue = viewAt(design, call.from, 'message_queue')?.component;
+  if (!component || !queue || callee?.is !== 'function') return call;
+  const source = callee.sources.find(({ window }) => window?.queue === (queue.standby?.of ?? queue.id));
+  if (!source?.window) return call;
+  const { batchSize: batch, window } = source;
+  if (batch === call.options.batch && window.seconds === call.options.linger) return call;
   if (!changes.some((each) => each.component === component && each.property === 'batch'))
-    changes.push({ component, property: 'batch', value: 1, text: 'one message for each invocation' });
-  return { ...call, options };
+    changes.push({ component, property: 'batch', value: batch, text: `batches of ${batch} messages within ${window.seconds} s` });
+  return { ...call, options: { ...call.options, batch, linger: Math.max(NO_WAIT, window.seconds) } };
 }
 
 /** True if the commits of a database wait for a replica, but not for those that serve its reads. */

@@ -32,7 +32,7 @@ import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
 import { telemetryProps } from './telemetry.js';
 import { connectProps, programProps } from './program.js';
 import { usesEdge } from './edge-stack.js';
-import { cdnsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
+import { cdnsOf, eventsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
 import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf, TASK_HEALTH } from '../../../catalogue/aws-resources/task-lifecycle.js';
 import { isDeepEqual } from '../../../base/index.js';
 import { groupsOf } from '../security-group-members.js';
@@ -47,6 +47,7 @@ import { signInStatements } from './sign-in.js';
 import { leaseStatements } from './leases.js';
 import { fargateWeights, usesFargateSpot } from '../../../catalogue/aws-resources/spot-capacity.js';
 import type { MachinePlan } from '../../../catalogue/plan-parts/container-sizes.js';
+import { eventStatements } from './bucket-events.js';
 
 /** True if a region has anything for the stack `app`: services, load balancers, functions or alarms. */
 export function hasApp(region: RegionPlan): boolean {
@@ -55,6 +56,7 @@ export function hasApp(region: RegionPlan): boolean {
     region.balancers.length > 0 ||
     region.managed.some(isRunning) ||
     region.alarms.length > 0 ||
+    eventsOf(region).length > 0 ||
     hasConnections(region)
   );
 }
@@ -95,6 +97,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
     ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
     ...region.services.flatMap((service) => [GAP, sourceComment(service.origin), ...serviceStatements(scope, region, service)]),
+    ...eventStatements(scope, region),
     ...schedulesOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...scheduleStatements(scope, region, each)]),
     ...region.services.flatMap(({ origin, after }) =>
       after.map((first) => perform(call(`${camel(origin.key)}Service.service.node.addDependency`, path(`${camel(first)}Service.service`)))),
@@ -154,6 +157,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ['DatabaseFollower', `${scope.pathToLib(region)}constructs/database-follower`],
       ['DistantDatabase', `${scope.pathToLib(region)}constructs/distant-database`],
       ['Bucket', `${scope.pathToLib(region)}constructs/bucket`],
+      ['BucketEvents', `${scope.pathToLib(region)}constructs/bucket-events`],
       ['Budget', `${scope.pathToLib(region)}constructs/budget`],
       ['clusterOf', `${scope.pathToLib(region)}constructs/cluster`],
       ['Cdn', `${scope.pathToLib(region)}constructs/cdn`],

@@ -162,7 +162,7 @@ function certificateStatements({ origin, certificate }: BalancerPlan): Statement
       ),
     ];
   }
-  return domainCertificate(origin, certificate.domains);
+  return domainCertificate(origin, certificate.domains, certificate.subdomain);
 }
 
 function targetStatements({ services }: RegionPlan, balancer: BalancerPlan, target: TargetPlan): Statement[] {

@@ -10,7 +10,7 @@ import { balancerName } from './balancer.js';
 import { call, choice, inline, method, path, sum, type Code, type Given } from './code.js';
 import { variableName } from '../application/contract.js';
 import { externalSecretName, externalSettings } from './external-services.js';
-import { cdnsOf, functionsOf, gatewaysOf, isRunning, managedName, schedulesOf } from './managed.js';
+import { cdnsOf, eventsOf, functionsOf, gatewaysOf, isRunning, managedName, schedulesOf } from './managed.js';
 import { remoteDatabaseName } from './peerings.js';
 import { camel } from './scope.js';
 import { takesOver } from './environment-size.js';
@@ -175,6 +175,7 @@ export function needsData(region: RegionPlan): boolean {
     gatewaysOf(region).some(
       ({ authorization }) => authorization?.by === 'tokens' && authorization.users !== null && inData(authorization.users),
     ) ||
+    eventsOf(region).length > 0 ||
     schedulesOf(region).some(({ target }) => inData(target)) ||
     cdnsOf(region).some(({ origins }) => origins.some(({ on, to }) => on === 'bucket' && inData(to))) ||
     region.alarms.some(({ watches }) => inData(watches))

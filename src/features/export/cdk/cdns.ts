@@ -7,6 +7,7 @@ import { cdnsOf, gatewaysOf, managedName } from './managed.js';
 import { replicaName } from './recovery.js';
 import { camel, pascal, tagged, type Scope } from './scope.js';
 import { cdnsWithEdgeLogs } from './edge-stack.js';
+import { hostName } from './certificate.js';
 
 /** The domain name of a replica bucket. Its name is fixed, so it is known before the bucket exists. */
 function replicaDomain(scope: Scope, { spare }: CdnOriginPlan): Code | undefined {
@@ -23,7 +24,8 @@ export function remoteBuckets(region: RegionPlan): ReadonlyMap<string, string> {
 function hostOf(scope: Scope, { to, name, key }: CdnOriginPlan): Code | undefined {
   const gateway = scope.plan.regions.flatMap(gatewaysOf).find(({ origin }) => origin.key === to);
   if (gateway) return path(`${managedName(gateway)}.host`);
-  return name ? path(`config.domains.${camel(name.from === 'domain' ? name.domain : key)}`) : undefined;
+  if (name?.from === 'domain') return hostName(name.domain, name.subdomain);
+  return name ? hostName(key) : undefined;
 }
 
 export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {

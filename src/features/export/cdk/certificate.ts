@@ -1,12 +1,18 @@
 import type { Origin } from '../../../catalogue/aws-resources/plan.js';
-import { call, constant, create, object, path, type Statement } from './code.js';
+import { call, constant, create, object, path, sum, type Code, type Statement } from './code.js';
 import { camel, pascal, tagged } from './scope.js';
 
+/** The name of a domain, or of a label below it. */
+export function hostName(key: string, subdomain?: string): Code {
+  const name = path(`config.domains.${camel(key)}`);
+  return subdomain === undefined ? name : sum(`${subdomain}.`, name);
+}
+
 /** Statements for a certificate of domains, with DNS validation in their hosted zones. */
-export function domainCertificate(origin: Origin, keys: readonly string[]): Statement[] {
+export function domainCertificate(origin: Origin, keys: readonly string[], subdomain?: string): Statement[] {
   const name = `${camel(origin.key)}Certificate`;
   const domains = keys.map((key) => ({
-    name: path(`config.domains.${camel(key)}`),
+    name: hostName(key, subdomain),
     zone: path(`props.names.zones.${camel(key)}`),
   }));
   const [first, ...others] = domains;

@@ -77,6 +77,7 @@ function recordStatement(domain: DomainPlan, record: RecordPlan, target: Target)
         `${pascal(record.key)}Record`,
         object([
           ['zone', path(`props.names.zones.${camel(domain.origin.key)}`)],
+          ['recordName', record.subdomain],
           ['target', call('route53.RecordTarget.fromAlias', target.alias)],
           ['setIdentifier', record.identifier ?? undefined],
           ['healthCheck', health ? path(check) : undefined],

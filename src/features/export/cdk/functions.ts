@@ -49,6 +49,7 @@ export function functionStatements(scope: Scope, region: RegionPlan, plan: Funct
           ['id', id],
           ['arn', { is: 'member', of: managedPath(from, region), name: 'sourceArn' }],
           ['batchSize', source.batchSize],
+          ['window', source.window && source.window.seconds > 0 ? call('Duration.seconds', source.window.seconds) : undefined],
           ['reportsFailures', source.reportsFailures || undefined],
           ['concurrency', from.is === 'queue' ? (source.concurrency ?? undefined) : undefined],
           [

@@ -2,7 +2,7 @@ import { isInNetwork, type GatewayPlan } from '../../../catalogue/aws-resources/
 import { authorizerProps } from './authentication.js';
 import { domainsTo, type Origin, type Plan, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
-import { gatewayRoutes } from '../listener-rules.js';
+import { gatewayRoutes, preflightRoutes } from '../listener-rules.js';
 import { domainCertificate } from './certificate.js';
 import { constant, fields, inline, create, method, object, path, perform, type Statement } from './code.js';
 import { gatewaysOf, managedName } from './managed.js';
@@ -37,6 +37,7 @@ export function createGateway(scope: Scope, plan: GatewayPlan): Statement[] {
     ['timeoutMs', plan.timeoutMs],
     ['throttle', fields(throttle)],
     ...authorizerProps(scope.plan, plan),
+    ['preflights', plan.answersPreflights ? preflightRoutes(plan) : undefined],
     ['logsKey', path('network.logsKey')],
     ['logRetention', path('config.logRetention')],
   ]);

@@ -3,6 +3,8 @@ import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import { deadLetterTopics } from '../../../catalogue/aws-resources/dead-letter-topic.js';
 import { ENVIRONMENT_LENGTH, kebab, shorten } from '../../../catalogue/plan-parts/names.js';
 import type {
+  BucketEventPlan,
+  BucketPlan,
   CdnPlan,
   DocumentsPlan,
   FunctionPlan,
@@ -85,6 +87,10 @@ export function cdnsOf(region: RegionPlan): CdnPlan[] {
 
 export function schedulesOf(region: RegionPlan): SchedulePlan[] {
   return region.managed.filter((plan) => plan.is === 'schedule');
+}
+
+export function eventsOf({ managed }: RegionPlan): (BucketEventPlan & { readonly bucket: BucketPlan })[] {
+  return managed.flatMap((bucket) => (bucket.is === 'bucket' ? (bucket.events ?? []).map((event) => ({ ...event, bucket })) : []));
 }
 
 /** Name of the constant of a managed service, such as `cartsTable`. */
@@ -236,6 +242,7 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         ['noncurrentDays', store.noncurrentDays],
         ['lockDays', store.lockDays ?? undefined],
         ['objectLock', store.objectLock || undefined],
+        ['sendsEvents', store.events && true],
       ];
     case 'files':
       return [
@@ -326,6 +333,7 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         ['instanceType', store.instance],
         ['nodes', store.nodes],
         ['masters', store.masters],
+        ['iamOnly', !store.mapsRoles || undefined],
         ['masterType', store.masterType === SEARCH_MASTER ? undefined : store.masterType],
         ['storage', store.storage],
         VPC,

@@ -8,6 +8,7 @@ import { call, constant, create, inline, object, path, perform } from './code.js
 import { isInApp } from './offers.js';
 import { printStatements, quote } from './print.js';
 import { camel, pascal } from './scope.js';
+import { hasFirstStep } from '../connections/outputs.js';
 
 function classOf(system: string): string {
   return `${pascal(slug(system))}System`;
@@ -45,6 +46,9 @@ export function systemFiles(plan: Plan, system: string): ExportFile[] {
       config.cidrs.${camel(key)} = props.${vpc}.vpcCidrBlock;
     }\n`,
   );
+  const isStaged = hasFirstStep(plan);
+  const firstStep = "String(app.node.tryGetContext('firstStep')) === 'true'";
+  const created = `new ${name}(app, '${pascal(slug(system))}', { settings: app.node.getAllContext() })`;
   const construct = `import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Tags } from 'aws-cdk-lib';
@@ -76,7 +80,7 @@ ${uses.join('')}    const { outputs, connect } = addStacks(this, config);
       isConnected = true;
       return connect(...connections);
     };
-    this.node.addValidation({ validate: () => (isConnected ? [] : ['Call connect() to add the services.']) });
+    this.node.addValidation({ validate: () => (isConnected${isStaged ? ` || ${firstStep.replace('app', 'this')}` : ''} ? [] : ['Call connect() to add the services.']) });
 
     for (const [name, value] of Object.entries(config.tags)) Tags.of(this).add(name, value);
     Tags.of(this).add('Project', ${quote(plan.projectTag)});
@@ -90,7 +94,7 @@ import { AwsSolutionsChecks } from 'cdk-nag';
 import { ${name} } from '../lib/system';
 
 const app = new App();
-new ${name}(app, '${pascal(slug(system))}', { settings: app.node.getAllContext() }).connect();
+${isStaged ? `const system = ${created};\nconst isFirstStep = ${firstStep};\nif (!isFirstStep) system` : created}.connect();
 
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 app.synth();
@@ -100,6 +104,9 @@ app.synth();
     { path: 'lib/system.ts', text: construct },
   ];
 }
+
+const FIRST_STEP = `
+- If those systems need this one too, deploy with \`-c firstStep=true\` first. That creates the outputs of its stores and services, and needs no \`connections\`.`;
 
 /** The section of the README with the use of the construct. */
 export function useSection(plan: Plan, system: string): string {
@@ -133,5 +140,5 @@ ${lines.join('\n')}
 - Create all systems first, then connect them. Values that \`connect\` does not get come from \`connections\` in the \`cdk.json\` of this folder.
 - Systems that call each other need the same VPC. If its stack names an account, set \`account\` to it.
 - Deploy a service before its callers in other systems. Tasks resolve only the services that exist when they are deployed.
-- To deploy this folder alone, set the IDs of the VPC in \`existing\`, and copy the outputs of the other systems to \`connections\`.`;
+- To deploy this folder alone, set the IDs of the VPC in \`existing\`, and copy the outputs of the other systems to \`connections\`.${hasFirstStep(plan) ? FIRST_STEP : ''}`;
 }

@@ -1,5 +1,5 @@
 import { kebab } from '../../../catalogue/plan-parts/names.js';
-import type { RegionPlan, RegionResource, TargetPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { Plan, RegionPlan, RegionResource, TargetPlan } from '../../../catalogue/aws-resources/plan.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { fieldsOf, GROUP, secretField, targetField, targetsOf, wayTo } from './ways.js';
 
@@ -30,4 +30,10 @@ export function outputFields<T>(region: RegionPlan, resource: RegionResource, of
     ...[...fieldsOf(way), ...(hasGroup ? [GROUP] : [])].map((field): [string, T | string] => [field, valueOf(field)]),
     ...targetsOf(resource).map((target): [string, T] => [targetField(target), of.targetGroup(target)]),
   ];
+}
+
+/** True for a system that takes outputs of other systems and gives them its own. Without a first step, each could wait for the other. */
+export function hasFirstStep({ regions }: Plan): boolean {
+  const takes = regions.some(({ connected }) => connected?.some(({ unbuilt }) => unbuilt?.reason === 'system' && unbuilt.system !== null));
+  return takes && regions.some(({ offered }) => offered?.some(({ users }) => users.some(({ reason }) => reason === 'system')));
 }

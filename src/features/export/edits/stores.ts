@@ -100,9 +100,10 @@ function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
       return [store(origin, plan.is, region), ...(plan.copyTo === null ? [] : [store(origin, 'copies', plan.copyTo)])];
     case 'keyspace':
       return [store(origin, plan.is, region, { endpoint: plan.endpoint })];
+    case 'search':
+      return [store(origin, plan.is, region, plan.mapsRoles ? {} : { iamOnly: true })];
     case 'documents':
     case 'graph':
-    case 'search':
     case 'users':
     case 'metrics':
     case 'boards':

@@ -1,5 +1,5 @@
 import type { Origin, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
-import { domainName, zoneId } from './domain.js';
+import { domainName, hostName, zoneId } from './domain.js';
 import { access, forEach, list, nested, object, ref, type Body } from './hcl.js';
 import type { Scope } from './scope.js';
 
@@ -12,6 +12,7 @@ export function printCertificate(
   origin: Origin,
   keys: readonly string[],
   regionArgument: Body = [],
+  subdomain?: string,
 ): void {
   const domains = keys.flatMap((key) => scope.plan.domains.filter((domain) => domain.origin.key === key));
   const [first, ...others] = domains;
@@ -24,7 +25,7 @@ export function printCertificate(
     origin.key,
     [
       ...regionArgument,
-      ['domain_name', domainName(first)],
+      ['domain_name', hostName(first.origin.key, subdomain)],
       ['subject_alternative_names', others.length > 0 ? list(others.map(domainName)) : undefined],
       ['validation_method', 'DNS'],
       null,

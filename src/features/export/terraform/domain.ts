@@ -6,7 +6,13 @@ const FILE = 'edge.tf';
 
 /** The variable with the name of a domain. Its default is the name in the design. */
 export function domainName(domain: DomainPlan): Expression {
-  return ref(`var.${domain.origin.key}_domain`);
+  return hostName(domain.origin.key);
+}
+
+/** The name of a domain, or of a label below it. */
+export function hostName(key: string, subdomain?: string): Expression {
+  const name = ref(`var.${key}_domain`);
+  return subdomain === undefined ? name : template(`${subdomain}.`, name);
 }
 
 /** The ID of the hosted zone of a domain: the existing one, or the one created here. */
@@ -51,7 +57,7 @@ export function printDomain(scope: Scope, domain: DomainPlan): void {
     }
     scope.resource(FILE, 'aws_route53_record', record.key, [
       ['zone_id', zoneId(domain)],
-      ['name', domainName(domain)],
+      ['name', hostName(origin.key, record.subdomain)],
       ['type', 'A'],
       ['set_identifier', record.identifier ?? undefined],
       ['health_check_id', record.health ? ref(`aws_route53_health_check.${record.key}.id`) : undefined],

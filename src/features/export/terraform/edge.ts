@@ -25,7 +25,8 @@ export function printEdge(scope: Scope, region: RegionPlan): void {
   for (const balancer of region.balancers) {
     scope.heading(FILE, balancer.origin, balancer.type === 'application' ? 'Application Load Balancer' : 'Network Load Balancer');
     printBalancer(scope, region, balancer);
-    if (balancer.certificate?.from === 'domains') printCertificate(scope, region, balancer.origin, balancer.certificate.domains);
+    if (balancer.certificate?.from === 'domains')
+      printCertificate(scope, region, balancer.origin, balancer.certificate.domains, [], balancer.certificate.subdomain);
     for (const target of balancer.targets) printTargetGroup(scope, region, balancer, target);
     printSignInClient(scope, region, balancer);
     printListeners(scope, region, balancer);

@@ -1,7 +1,7 @@
 import { isAurora } from '../../../catalogue/aws-resources/database-cluster.js';
 import type { DatabasePlan, OfferedPlan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../application/contract.js';
-import { outputFields } from '../connections/outputs.js';
+import { hasFirstStep, outputFields } from '../connections/outputs.js';
 import { GROUP, KEY, LOGINS } from '../connections/ways.js';
 import { connectionName } from './connections.js';
 import { instancesAddress, shardsAddress } from './database-addresses.js';
@@ -11,9 +11,12 @@ import { environmentOf, isSharded, secretsOf } from './links.js';
 import { arnsOf } from './managed-links.js';
 import type { Scope } from './scope.js';
 import { keyArn } from './security.js';
+import { printFirstStep } from './system.js';
 
 /** One output for each component with users beyond the border. Terraform orders single outputs, so two modules can take each other's. */
 export function printOffers(scope: Scope, region: RegionPlan): void {
+  const early: [string, Expression][] = [];
+  const before: Expression[] = [];
   for (const offer of region.offered ?? []) {
     const { as, plan } = offer.resource;
     const { key, component, variablePrefix } = plan.origin;
@@ -43,7 +46,11 @@ export function printOffers(scope: Scope, region: RegionPlan): void {
       object(fields),
       readyAfter(region, offer),
     );
+    // A function has the inputs in its variables, so it cannot exist before them.
+    if (as !== 'managed' || plan.is !== 'function') early.push([connectionName(key), object(fields)]);
+    if (as !== 'service') before.push(...readyAfter(region, offer));
   }
+  if (hasFirstStep(scope.plan)) printFirstStep(scope, region, object(early), before);
 }
 
 /** Tasks resolve only the services that exist when they are deployed. ECS needs a target group with a listener, and a mount target. */

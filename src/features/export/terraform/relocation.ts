@@ -23,5 +23,5 @@ export function relocationsOf(
 
 /** True if a resource type has the argument `region`. */
 export function isRegional(type: string): boolean {
-  return !/^aws_(?:cloudfront|route53|iam|budgets)_/.test(type);
+  return !/^aws_(?:cloudfront|route53|iam|budgets)_|^terraform_/.test(type);
 }

@@ -1,12 +1,13 @@
 // The parts in which the module of one system differs from a root module.
 import { kebab, slug } from '../../../catalogue/plan-parts/names.js';
-import { homeOf } from '../../../catalogue/aws-resources/plan.js';
+import { homeOf, type RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { connectionsOf } from '../connections/inputs.js';
 import { connectionName } from './connections.js';
-import { block, ref, type Item } from './hcl.js';
+import { block, ref, type Expression, type Item } from './hcl.js';
 import { printFile } from './print.js';
 import { exampleFile } from './root.js';
 import type { Scope } from './scope.js';
+import { hasFirstStep } from '../connections/outputs.js';
 
 /** The files that only a root module has. */
 export const ROOT_FILES: readonly string[] = ['providers.tf', 'backend.tf.example'];
@@ -37,5 +38,26 @@ ${call.replace(/\}\n$/, `${providers}}`)}
 - Systems that call each other need the same VPC. Pass their outputs directly or through a remote state, without \`depends_on\` between the modules.
 - Resource names start with \`${scope.plan.project}\` and the \`environment\`.
 - Commit \`.spandrel.json\`. With it, the next export keeps names and settings that AWS cannot change, and reports edits that lose data.
-- To destroy the system, apply \`deletion_protection = false\` first.`;
+- To destroy the system, apply \`deletion_protection = false\` first.${hasFirstStep(scope.plan) ? firstStepText(scope, slug(system)) : ''}`;
+}
+
+const FIRST_STEP = 'first_step';
+
+/** A target for the resources that other systems need. They depend on no input of another system. */
+export function printFirstStep(scope: Scope, region: RegionPlan, values: Expression, after: readonly Expression[]): void {
+  const label = scope.label(region, FIRST_STEP);
+  scope.about(null);
+  scope.resource('security.tf', 'terraform_data', label, [['input', values], after.length > 0 && ['depends_on', after]]);
+  scope.output(label, 'The connections that exist before those of other systems.', ref(`terraform_data.${label}.input`));
+}
+
+function firstStepText(scope: Scope, module: string): string {
+  const targets = scope.plan.regions.map((region) => `-target=module.${module}.terraform_data.${scope.label(region, FIRST_STEP)}`);
+  return `
+
+Systems with separate states that need each other start in three steps:
+
+1. Pass \`null\` for the connections that do not exist yet, and run \`terraform apply ${targets.join(' ')}\`.
+2. Give the other systems the fields of the output \`${FIRST_STEP}\`. It has all connections except those of functions.
+3. Apply each system completely, a service before its callers.`;
 }

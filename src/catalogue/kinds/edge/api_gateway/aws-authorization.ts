@@ -25,7 +25,7 @@ export function authorizationOf(view: View<'api_gateway'>, context: PlanContext,
     }
     case 'session':
       note(
-        'The deployment needs a Lambda authorizer of yours, which checks the session of each request. Its time and cost are not judged.',
+        'The deployment needs a Lambda authorizer of yours, which checks the session of each request and must admit CORS preflights. Its time and cost are not judged.',
       );
       return { by: 'function' };
     case 'mtls':
@@ -38,4 +38,11 @@ export function authorizationOf(view: View<'api_gateway'>, context: PlanContext,
       if (isWritten(view.component, 'identity_provider')) note('It does not validate tokens without `authentication: oidc`.');
       return null;
   }
+}
+
+/** A browser never adds a token or a signature by itself, so any origin may call. Cookies need a list of origins, which the design lacks. */
+export function answersPreflights({ id, component, authentication }: View<'api_gateway'>, context: PlanContext): boolean {
+  const hasBrowsers = !context.isPrivate(id) && context.callsTo(id).some(({ from }) => from === null);
+  if (!hasBrowsers || (authentication !== 'oidc' && authentication !== 'api_key')) return false;
+  return !context.behaviour.keepsManual(component, 'an authorizer that rejects the CORS preflights of browsers');
 }

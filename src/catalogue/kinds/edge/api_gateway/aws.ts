@@ -8,7 +8,7 @@ import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/pro
 import { brokenFor, type Destination, type Note } from '../../../plan-parts/routing.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import { isSocket } from '../../../contracts/protocol.js';
-import { authorizationOf } from './aws-authorization.js';
+import { answersPreflights, authorizationOf } from './aws-authorization.js';
 import { withParameterNames } from './aws-parameters.js';
 import { throttleOf } from './aws-throttle.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
@@ -88,6 +88,7 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
       throttle: throttleOf(view, context),
       timeoutMs: Math.max(...routes.map(({ timeoutMs }) => timeoutMs)),
       authorization: authorizationOf(view, context, note),
+      answersPreflights: answersPreflights(view, context),
     },
   };
 }

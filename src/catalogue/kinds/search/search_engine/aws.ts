@@ -61,7 +61,6 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
   if (substitute) context.note(component, substitute);
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
-  context.note(component, 'Callers need a role in OpenSearch in addition to their IAM permissions. Map their IAM roles there.');
   if (isWritten(component, 'replicas'))
     context.note(component, '`replicas` is set by the application when it creates an index. The number of nodes is `nodes`.');
   const instance = instanceOf(view, context);
@@ -97,10 +96,28 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
     nodes,
     masters,
     masterType: SEARCH_MASTER,
+    mapsRoles: mapsRoles(view, context),
     storage,
     zones,
   };
   return { as: 'managed', plan };
+}
+
+/** Roles can only be mapped from inside the VPC, which no deployment reaches. So only a domain of an earlier version has them. */
+function mapsRoles({ component }: View<'search_engine'>, context: PlanContext): boolean {
+  if (context.hadStore(component, 'search') && !context.previous(component, 'search').iamOnly) {
+    context.note(
+      component,
+      'Map the IAM role of each new caller in OpenSearch, as its administrators’ role from the security group of a caller. An earlier export enabled fine-grained access control, which AWS cannot disable.',
+      'step',
+    );
+    return true;
+  }
+  context.note(
+    component,
+    'Callers sign their requests, and IAM admits them to all indexes. Queries need `POST`, so a reader can also write.',
+  );
+  return false;
 }
 
 function instanceOf({ component, heap }: View<'search_engine'>, context: PlanContext): string {

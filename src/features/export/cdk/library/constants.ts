@@ -6,6 +6,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
 import { TASK_HEALTH } from '../../../../catalogue/aws-resources/task-lifecycle.js';
 
+export { CORS as CORS_SETTINGS } from '../../../../catalogue/aws-plan/security-defaults.js';
 export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
 export { LOGIN_VARIABLES } from '../../application/contract.js';
 export { COLLECTOR_IMAGE, LOG_ROUTER_IMAGE } from '../../application/sidecar-images.js';

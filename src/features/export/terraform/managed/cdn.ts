@@ -11,6 +11,7 @@ import { policy } from '../policy.js';
 import { ADMINISTRATION, encryptedTransportOnly, keyArn, logWriters } from '../security.js';
 import type { Scope } from '../scope.js';
 import { isOptInRegion } from '../../../../catalogue/aws-resources/offerings.js';
+import { hostName } from '../domain.js';
 
 const FILE = 'edge.tf';
 
@@ -185,7 +186,7 @@ function printOrigin(plan: CdnPlan, each: CdnOriginPlan): Item[] {
 
 function hostOf({ on, to, name, key }: CdnOriginPlan): Expression {
   if (on === 'gateway') return call('trimprefix', ref(`aws_apigatewayv2_api.${to}.api_endpoint`), 'https://');
-  return ref(`var.${name?.from === 'domain' ? `${name.domain}_domain` : `${key}_name`}`);
+  return name?.from === 'domain' ? hostName(name.domain, name.subdomain) : ref(`var.${key}_name`);
 }
 
 function customOrigin(each: CdnOriginPlan): Item {

@@ -115,7 +115,7 @@ const SOURCES = { queue: 'aws_sqs_queue', stream: 'aws_kinesis_stream', kafka: '
 
 /** An event source of a function. Lambda polls it and passes the messages to the function. */
 function printSource(scope: Scope, region: RegionPlan, plan: FunctionPlan, source: SourcePlan): void {
-  const { key, topic: named, stream, concurrency, queue } = source;
+  const { key, topic: named, stream, concurrency, queue, window } = source;
   const from = withConnected(region).managed.find(({ origin }) => origin.key === key);
   if (from?.is !== 'queue' && from?.is !== 'stream' && from?.is !== 'kafka' && from?.is !== 'broker') return;
   const topic = from.is === 'kafka' ? from.topics.find(({ origin }) => origin.key === named) : undefined;
@@ -134,6 +134,7 @@ function printSource(scope: Scope, region: RegionPlan, plan: FunctionPlan, sourc
           ['uri', givenOr(region, key, 'secret_arn', `aws_secretsmanager_secret.${key}.arn`)],
         ]),
       ['batch_size', source.batchSize],
+      ['maximum_batching_window_in_seconds', window && window.seconds > 0 ? window.seconds : undefined],
       ['function_response_types', source.reportsFailures ? list(['ReportBatchItemFailures']) : undefined],
       ['starting_position', stream?.start],
       ['maximum_retry_attempts', stream?.retries],

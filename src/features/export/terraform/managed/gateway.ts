@@ -1,8 +1,8 @@
 import type { GatewayPlan, RoutePlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import { printAuthorizer, routeAuthorization } from '../authentication.js';
 import { domainsTo, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
-import { gatewayRoutes } from '../../listener-rules.js';
+import { BASELINE, CORS } from '../../../../catalogue/aws-plan/security-defaults.js';
+import { gatewayRoutes, preflightRoutes } from '../../listener-rules.js';
 import { printCertificate } from '../certificate.js';
 import { domainName } from '../domain.js';
 import { binary, call, choice, comment, forEach, list, nested, object, ref, template, type Body } from '../hcl.js';
@@ -14,6 +14,14 @@ import { ZONE_WITHOUT_VPC_LINKS } from '../../../../catalogue/providers/aws/vpc-
 
 const FILE = 'edge.tf';
 
+const CORS_BLOCK = nested('cors_configuration', [
+  ['allow_origins', CORS.allowOrigins],
+  ['allow_methods', CORS.allowMethods],
+  ['allow_headers', CORS.allowHeaders],
+  ['expose_headers', CORS.exposeHeaders],
+  ['max_age', CORS.maxAge],
+]);
+
 export function printGateway(scope: Scope, region: RegionPlan, plan: GatewayPlan): void {
   const { origin, throttle } = plan;
   const { key } = origin;
@@ -22,7 +30,7 @@ export function printGateway(scope: Scope, region: RegionPlan, plan: GatewayPlan
     FILE,
     'aws_apigatewayv2_api',
     key,
-    [['name', scope.named(key, 128)], ['protocol_type', 'HTTP'], null, ['tags', scope.tags(origin)]],
+    [['name', scope.named(key, 128)], ['protocol_type', 'HTTP'], plan.answersPreflights && CORS_BLOCK, null, ['tags', scope.tags(origin)]],
     region,
   );
   const api = ref(`aws_apigatewayv2_api.${key}.id`);
@@ -43,6 +51,17 @@ export function printGateway(scope: Scope, region: RegionPlan, plan: GatewayPlan
   }
   printAuthorizer(scope, region, plan);
   for (const route of plan.routes) printRoute(scope, region, plan, route);
+  if (plan.answersPreflights) {
+    scope.remark(FILE, 'The API answers CORS preflights itself. These routes have no target.');
+    const body: Body = [
+      ['for_each', call('toset', preflightRoutes(plan))],
+      null,
+      ['api_id', api],
+      ['route_key', ref('each.key')],
+      ['authorization_type', 'NONE'],
+    ];
+    scope.resource(FILE, 'aws_apigatewayv2_route', `${key}__preflight`, body, region);
+  }
   printLogGroup(scope, region, FILE, origin, `${key}_requests`, '-requests');
   scope.resource(
     FILE,

@@ -38,22 +38,24 @@ export function printSearch(scope: Scope, region: RegionPlan, plan: SearchPlan):
     ],
     region,
   );
-  scope.remark(FILE, 'Administrators of the search engine assume this role.');
-  scope.resource(FILE, 'aws_iam_role', `${key}_administrators`, [
-    ['name', scope.named(`${key}_administrators`, 64)],
-    [
-      'assume_role_policy',
-      policy([
-        object([
-          ['Effect', 'Allow'],
-          ['Action', 'sts:AssumeRole'],
-          ['Principal', object([['AWS', ROOT]])],
+  if (plan.mapsRoles) {
+    scope.remark(FILE, 'Administrators of the search engine assume this role.');
+    scope.resource(FILE, 'aws_iam_role', `${key}_administrators`, [
+      ['name', scope.named(`${key}_administrators`, 64)],
+      [
+        'assume_role_policy',
+        policy([
+          object([
+            ['Effect', 'Allow'],
+            ['Action', 'sts:AssumeRole'],
+            ['Principal', object([['AWS', ROOT]])],
+          ]),
         ]),
-      ]),
-    ],
-    null,
-    ['tags', scope.tags(origin)],
-  ]);
+      ],
+      null,
+      ['tags', scope.tags(origin)],
+    ]);
+  }
   const cluster: Body = [
     ['instance_type', plan.instance],
     ['instance_count', plan.nodes],
@@ -109,12 +111,13 @@ export function printSearch(scope: Scope, region: RegionPlan, plan: SearchPlan):
         ['enforce_https', true],
         ['tls_security_policy', BASELINE.searchTlsPolicy],
       ]),
-      nested('advanced_security_options', [
-        ['enabled', true],
-        ['anonymous_auth_enabled', false],
-        ['internal_user_database_enabled', false],
-        nested('master_user_options', [['master_user_arn', ref(`aws_iam_role.${key}_administrators.arn`)]]),
-      ]),
+      plan.mapsRoles &&
+        nested('advanced_security_options', [
+          ['enabled', true],
+          ['anonymous_auth_enabled', false],
+          ['internal_user_database_enabled', false],
+          nested('master_user_options', [['master_user_arn', ref(`aws_iam_role.${key}_administrators.arn`)]]),
+        ]),
       nested('auto_tune_options', [['desired_state', 'ENABLED']]),
       nested('software_update_options', [['auto_software_update_enabled', true]]),
       ...BASELINE.searchLogs.map((type) =>

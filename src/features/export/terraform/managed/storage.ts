@@ -9,6 +9,7 @@ import { assumedBy, encryptedOnly, policy, statement } from '../policy.js';
 import { printReplication } from './replication.js';
 import { encryptedTransportOnly, keyArn } from '../security.js';
 import { PREFIX_LENGTH, PREVENT_DESTROY, type Scope } from '../scope.js';
+import { printBucketEvent } from './bucket-events.js';
 
 const FILE = 'storage.tf';
 
@@ -83,6 +84,8 @@ export function printBucket(scope: Scope, region: RegionPlan, bucket: BucketPlan
       ['depends_on', list([ref(`aws_s3_bucket_versioning.${key}`)])],
     ]);
   }
+  if (bucket.events) part('aws_s3_bucket_notification', [['eventbridge', true]]);
+  for (const event of bucket.events ?? []) printBucketEvent(scope, region, bucket, event);
   for (const to of bucket.replicatesTo) printReplication(scope, region, bucket, to);
   scope.output(`${key}_bucket`, `Bucket of ${origin.component}.`, ref(`${address}.id`));
 }

@@ -18,6 +18,8 @@ export interface BucketProps {
   readonly lockDays?: number;
   /** Enables Object Lock. S3 cannot disable it. */
   readonly objectLock?: boolean;
+  /** True if it reports its changes to EventBridge. */
+  readonly sendsEvents?: boolean;
   /** Fixed name, for a bucket that other stacks refer to before it exists. */
   readonly bucketName?: string;
   /** The bucket in another region that its objects are replicated to, and the KMS key of that region. */
@@ -60,6 +62,10 @@ export class Bucket extends Managed {
       ],
     });
     this.domainName = bucket.bucketRegionalDomainName;
+    if (props.sendsEvents) {
+      // The property of the construct would deploy a Lambda function for this setting.
+      (bucket.node.defaultChild as s3.CfnBucket).notificationConfiguration = { eventBridgeConfiguration: { eventBridgeEnabled: true } };
+    }
     if (props.replicateTo) replicate(bucket, props.key, props.replicateTo);
     if (props.readByCdn) {
       // The distribution is in a later stack, so its ID is unknown here: all distributions of this account may read.

@@ -45,6 +45,8 @@ export interface ImageFunctionProps {
     readonly arn: string;
     /** Most messages in one invocation. All of them share its timeout. */
     readonly batchSize: number;
+    /** Longest wait for a batch to fill. */
+    readonly window?: Duration;
     /** True if the response can name failed messages in `batchItemFailures`. */
     readonly reportsFailures?: boolean;
     /** Most concurrent invocations from an SQS queue. */
@@ -160,6 +162,7 @@ export class ImageFunction extends Managed {
       const mapping = called.addEventSourceMapping(sourceId, {
         eventSourceArn: arn,
         batchSize: source.batchSize,
+        maxBatchingWindow: source.window,
         reportBatchItemFailures: source.reportsFailures,
         maxConcurrency: source.concurrency,
         ...(stream && { startingPosition: lambda.StartingPosition[stream.start], retryAttempts: stream.retries }),

@@ -7,7 +7,7 @@ import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import type { Construct } from 'constructs';
-import { ACCESS_LOG_FORMAT } from '../constants';
+import { ACCESS_LOG_FORMAT, CORS_SETTINGS } from '../constants';
 import { accountInFindings } from './account';
 import { Managed } from './managed';
 
@@ -38,6 +38,8 @@ export interface GatewayProps {
   readonly authorizerArn?: string;
   /** True if callers sign requests with IAM credentials. */
   readonly signed?: boolean;
+  /** Route keys at which the API answers CORS preflights itself. */
+  readonly preflights?: string[];
   readonly logsKey: kms.IKey;
   readonly logRetention: logs.RetentionDays;
 }
@@ -101,11 +103,20 @@ export class Gateway extends Managed {
     this.host = Fn.select(2, Fn.split('/', api.attrApiEndpoint));
     this.mapped = { apiId: api.ref, stage: stage.ref };
     new CfnOutput(this, 'Url', { value: api.attrApiEndpoint, description: 'URL of the API.' });
+    if (props.preflights) this.answerPreflights(props.preflights);
     if (!this.authorizer && !props.signed) {
       Validations.of(this).acknowledge({
         id: 'AwsSolutions-APIG4',
         reason: 'The design has no authentication at the gateway. The application authenticates callers if necessary.',
       });
+    }
+  }
+
+  private answerPreflights(routeKeys: string[]): void {
+    this.api.corsConfiguration = CORS_SETTINGS;
+    for (const routeKey of routeKeys) {
+      const route = new apigateway.CfnRoute(this, routeKey, { apiId: this.api.ref, routeKey, authorizationType: 'NONE' });
+      Validations.of(route).acknowledge({ id: 'AwsSolutions-APIG4', reason: 'A preflight has no credentials, and reaches no target.' });
     }
   }
 

@@ -15,6 +15,8 @@ export interface SearchProps {
   readonly nodes: number;
   readonly masters: number;
   readonly masterType?: string;
+  /** True if IAM alone admits callers. Otherwise an administrator maps their roles, which AWS cannot undo. */
+  readonly iamOnly?: boolean;
   /** Storage of each node, in GiB. */
   readonly storage: number;
   readonly vpc: ec2.IVpc;
@@ -44,7 +46,7 @@ export class Search extends Managed {
         }),
       ],
     });
-    const administrators = new iam.Role(this, 'Administrators', { assumedBy: new iam.AccountRootPrincipal() });
+    const administrators = props.iamOnly ? undefined : new iam.Role(this, 'Administrators', { assumedBy: new iam.AccountRootPrincipal() });
     const zones = props.availabilityZones.length;
     const domain = new opensearch.CfnDomain(this, 'Domain', {
       engineVersion: props.version,
@@ -67,7 +69,7 @@ export class Search extends Managed {
       encryptionAtRestOptions: { enabled: true, kmsKeyId: props.key.keyId },
       nodeToNodeEncryptionOptions: { enabled: true },
       domainEndpointOptions: { enforceHttps: true, tlsSecurityPolicy: SEARCH_TLS_POLICY },
-      advancedSecurityOptions: {
+      advancedSecurityOptions: administrators && {
         enabled: true,
         anonymousAuthEnabled: false,
         internalUserDatabaseEnabled: false,

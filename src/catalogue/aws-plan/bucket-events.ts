@@ -1,0 +1,84 @@
+// The calls of a bucket are rules of EventBridge. Notifications of S3 itself allow one target for an event, and no FIFO queue.
+import { groupBy } from '../../base/index.js';
+import type { PlanContext } from '../aws-resources/cloud-kind.js';
+import type { BucketEventPlan, BucketPlan, ManagedPlan } from '../aws-resources/managed-services.js';
+import { accessOf } from '../aws-resources/permissions.js';
+import type { RegionPlan } from '../aws-resources/plan.js';
+import { rowsAfter, rowsOf, type CallRow } from '../contracts/call-table.js';
+import { isChange } from '../contracts/data-calls.js';
+import { detachedText, type Border } from './border.js';
+
+const ACTIONS: Partial<Record<ManagedPlan['is'], string>> = {
+  function: 'lambda:InvokeFunction',
+  queue: 'sqs:SendMessage',
+  topic: 'sns:Publish',
+  stream: 'kinesis:PutRecord',
+};
+
+/** The objects that start a target which writes to the same bucket. */
+const INCOMING = 'incoming/';
+
+export function withBucketEvents(region: RegionPlan, border: Border, context: PlanContext): RegionPlan {
+  const managed = region.managed.map((each) => {
+    if (each.is !== 'bucket') return each;
+    const events = [...callsOf(each, context)].flatMap(([to, rows]) => eventOf(each, { to, rows }, region, border, context) ?? []);
+    return events.length > 0 ? { ...each, events } : each;
+  });
+  return { ...region, managed };
+}
+
+/** The calls of a bucket, by their callee. A connection outside flows has none. */
+function callsOf({ origin: { component } }: BucketPlan, { design }: PlanContext): Map<string, readonly CallRow[]> {
+  const rows = design.flows.flatMap(rowsOf).filter(({ call }) => call.from === component);
+  const connections = design.connections.filter(({ from }) => from === component);
+  return new Map<string, readonly CallRow[]>([...connections.map(({ to }) => [to, []] as const), ...groupBy(rows, ({ call }) => call.to)]);
+}
+
+function eventOf(
+  { origin, replicatesTo }: BucketPlan,
+  { to, rows }: { readonly to: string; readonly rows: readonly CallRow[] },
+  { managed }: RegionPlan,
+  border: Border,
+  context: PlanContext,
+): BucketEventPlan | null {
+  const bucket = context.find(origin.component);
+  const callee = context.find(to);
+  if (!bucket || !callee) return null;
+  // The topic of a queue follows the queue.
+  const target = managed.findLast((each) => each.origin.component === to);
+  const action = target && ACTIONS[target.is];
+  const operations = rows.map(({ parent }) => parent?.call.operation ?? null);
+  const refuse = (reason: string): null => {
+    context.note(bucket, `Nothing is built for its call to \`${to}\`, because ${reason}.`);
+    return null;
+  };
+  if (!target || !action) return refuse('its events reach only functions, SQS and Kinesis in its region');
+  if (target.is === 'topic' && target.fifo) return refuse('EventBridge cannot publish to a FIFO topic');
+  if (rows.some(({ call }) => call.mode === 'sync')) return refuse('S3 waits for no answer: write `~>`');
+  if (accessOf({ operations }).has('read')) return refuse('S3 has no event for a read');
+  const other = border.outside(origin) ?? border.outside(target.origin);
+  if (other) {
+    context.note(border.outside(origin) ? callee : bucket, detachedText(other), 'broken');
+    return null;
+  }
+  if (context.behaviour.keepsManual(bucket, 'no notifications, which would replace your own')) return null;
+  context.note(bucket, `EventBridge passes its changes to \`${to}\`, at least once and in any order. \`cost()\` leaves these events out.`);
+  if (replicatesTo.length > 0)
+    context.note(bucket, 'Its replica sends no events, also after a failover: each copied object would be one.', 'action');
+  const later = rows.flatMap(rowsAfter).filter(({ call }) => call.to === bucket.id);
+  const writesBack =
+    later.some(({ call }) => isChange(call)) || (rows.length === 0 && context.callsFrom(to).some((edge) => edge.to === bucket.id));
+  if (writesBack)
+    context.note(
+      bucket,
+      `Only objects below \`${INCOMING}\` start \`${to}\`. Write the results elsewhere, or they start it again.`,
+      'action',
+    );
+  return {
+    key: context.newKey(`${origin.key}_${context.originOf(callee).key}_events`),
+    target: target.origin.key,
+    action,
+    prefix: writesBack ? INCOMING : null,
+    messageGroup: target.is === 'queue' && target.fifo ? origin.key : null,
+  };
+}
