@@ -48,6 +48,9 @@ const behindTheApi = [
   '^src/features/(edits/design-text|export/folder|import/update/update|optimize/optimize|review/(compare|review)|sweep/sweep)\\.ts$',
 ];
 
+// The program that exports contain. It runs on Node, with libraries of its own.
+const standIn = '^src/features/export/stand-in/program/';
+
 module.exports = {
   forbidden: [
     ...upward,
@@ -124,8 +127,14 @@ module.exports = {
       name: 'core-runs-in-a-browser',
       severity: 'error',
       comment: 'Only the hosts and src/platform/files may use modules of Node.',
-      from: { path: '^(src|language)/', pathNot: '^src/(platform|hosts)/' },
+      from: { path: '^(src|language)/', pathNot: ['^src/(platform|hosts)/', standIn] },
       to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'stand-in-is-only-exported',
+      severity: 'error',
+      from: { pathNot: standIn },
+      to: { path: standIn, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'worker-pool-runs-in-a-browser',
@@ -139,7 +148,7 @@ module.exports = {
     {
       name: 'resolvable',
       severity: 'error',
-      from: { path: '^(src|language)/' },
+      from: { path: '^(src|language)/', pathNot: `${standIn}clients/` },
       to: { couldNotResolve: true, pathNot: '^(vscode|sarif|constructs|aws-cdk-lib)(/|$)' },
     },
   ],

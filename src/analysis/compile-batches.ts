@@ -113,7 +113,7 @@ export function forAllItems(body: Step, callee: Component, visit: Visit, net: Ne
 }
 
 /** A batch is one object or one forwarded request. Without a known saving, each item takes the time of a call. */
-function furtherShare(callee: Component, call: CallStep): number {
+export function furtherShare(callee: Component, call: CallStep): number {
   if (isKind(callee, 'storage') || isProxy(callee)) return 0;
   return savesByBatch(callee, call) ? FURTHER_RECORD : 1;
 }

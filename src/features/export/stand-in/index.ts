@@ -1,18 +1,68 @@
-import type { Architecture } from '../../../model/index.js';
+import { isKind, type Architecture } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
 import { json } from '../text.js';
+import { PROGRAM } from './generated/program.js';
+import { PACKAGES } from './packages.js';
+import { sceneOf } from './scene.js';
+import { servicesOf } from './services.js';
+import type { StandInTarget } from './target.js';
+import { noteFlows } from './unplayed.js';
 import { isStandIn, STAND_IN } from './workloads.js';
 
-/** The facts of a target that the stand-ins depend on. */
-export interface StandInTarget {
-  /** Selects the clients: for the software of the containers, or for the services of AWS. */
-  readonly platform: 'containers' | 'aws';
-  /** The start of the variables for a component, in any case. Undefined when the target does not run it. */
-  readonly prefixOf: (id: string) => string | undefined;
-}
+export type { StandInTarget } from './target.js';
+
+/** The clients whose servers on AWS have a certificate of RDS, and those with a login in Secrets Manager. */
+const OF_RDS = ['postgres', 'mysql', 'mongodb'];
+const WITH_LOGIN = [...OF_RDS, 'redis', 'redis-queue', 'rabbitmq'];
 
 /** The folder of the stand-in program. It is empty when every program has an `image`. Each note starts with the ID of a component. */
 export function standInFiles(architecture: Architecture, target: StandInTarget): { files: ExportFile[]; notes: string[] } {
-  const services = architecture.components.filter(isStandIn).map(({ id }) => ({ id, prefix: target.prefixOf(id) }));
-  return { files: services.length === 0 ? [] : [{ path: `${STAND_IN.folder}/services.json`, text: json(services) }], notes: [] };
+  const standIns = architecture.components.filter((each) => isStandIn(each) && target.prefixOf(each.id) !== undefined);
+  if (standIns.length === 0) return { files: [], notes: [] };
+  const notes = new Set<string>();
+  const scene = sceneOf(architecture, target, (id, message) => notes.add(`${id}: ${message}`));
+  const services = servicesOf(standIns, scene);
+  noteFlows(scene);
+
+  const clients = new Set(services.flatMap(({ links }) => links.flatMap(({ client }) => client ?? [])));
+  const isAws = target.platform === 'aws';
+  const hasLambda = isAws && standIns.some((each) => isKind(each, 'function'));
+  if (hasLambda && WITH_LOGIN.some((client) => clients.has(client))) clients.add('secrets');
+  const needed = new Set([
+    STAND_IN.main,
+    'probe.js',
+    ...(hasLambda ? ['lambda.js'] : []),
+    ...[...clients].map((name) => `clients/${name}.js`),
+  ]);
+  for (const name of needed) for (const imported of PROGRAM[name]?.imports ?? []) needed.add(imported);
+  const dependencies = Object.fromEntries(Object.entries(PACKAGES).filter(([name]) => needed.has(name)));
+  const texts = {
+    'services.json': json(services),
+    'package.json': json({ name: 'stand-in', private: true, type: 'module', engines: { node: '>=20' }, dependencies }),
+    Dockerfile: dockerfile(isAws && OF_RDS.some((client) => clients.has(client))),
+    '.dockerignore': 'node_modules\n',
+    '.gitignore': 'node_modules\n',
+    ...Object.fromEntries(Object.entries(PROGRAM).flatMap(([name, { text }]) => (needed.has(name) ? [[name, text]] : []))),
+  };
+  return { files: Object.entries(texts).map(([name, text]) => ({ path: `${STAND_IN.folder}/${name}`, text })), notes: [...notes] };
+}
+
+function dockerfile(trustsRds: boolean): string {
+  return [
+    'FROM node:24-slim',
+    'WORKDIR /app',
+    ...(trustsRds
+      ? [
+          'ADD --chmod=444 https://truststore.pki.rds.amazonaws.com/global/global-bundle.pem rds.pem',
+          'ENV NODE_EXTRA_CA_CERTS=/app/rds.pem',
+        ]
+      : []),
+    'COPY package*.json ./',
+    'RUN npm install --no-audit --no-fund',
+    'COPY . .',
+    'ENV HOST=0.0.0.0',
+    'USER 1000:1000',
+    `ENTRYPOINT ["node", "/app/${STAND_IN.main}"]`,
+    '',
+  ].join('\n');
 }

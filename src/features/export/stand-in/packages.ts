@@ -1,0 +1,20 @@
+/** The libraries of the clients. test/export-tools/stand-in installs the same versions. */
+export const PACKAGES: Readonly<Record<string, string>> = {
+  '@aws-sdk/client-dynamodb': '3.1189.0',
+  '@aws-sdk/client-kinesis': '3.1186.0',
+  '@aws-sdk/client-lambda': '3.1184.0',
+  '@aws-sdk/client-s3': '3.1194.0',
+  '@aws-sdk/client-secrets-manager': '3.1189.0',
+  '@aws-sdk/client-sns': '3.1183.0',
+  '@aws-sdk/client-sqs': '3.1193.0',
+  '@confluentinc/kafka-javascript': '1.11.1',
+  '@smithy/node-http-handler': '4.14.2',
+  amqplib: '2.4.4',
+  'aws-msk-iam-sasl-signer-js': '1.0.3',
+  'cassandra-driver': '4.10.0',
+  ioredis: '6.2.0',
+  memjs: '1.3.2',
+  mongodb: '6.22.0',
+  mysql2: '3.27.0',
+  pg: '8.23.1',
+};

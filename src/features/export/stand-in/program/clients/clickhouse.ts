@@ -1,0 +1,17 @@
+import type { Open } from '../client.js';
+import { posterOf } from './rest.js';
+
+export const open: Open = async (_, settings) => {
+  const post = posterOf(settings);
+  const database = settings.get('DATABASE') ?? 'default';
+  const run = (query: string, key = ''): Promise<string> => post(`/?${new URLSearchParams({ database, param_id: key })}`, query);
+  await run('CREATE TABLE IF NOT EXISTS stand_in_records (id String, value String) ENGINE = ReplacingMergeTree ORDER BY id');
+  return {
+    connect: () => ({
+      read: (key) => run('SELECT value FROM stand_in_records WHERE id = {id:String} LIMIT 1', key),
+      write: (keys, value) =>
+        run(`INSERT INTO stand_in_records FORMAT JSONEachRow\n${keys.map((id) => JSON.stringify({ id, value })).join('\n')}`),
+      delete: (key) => run('DELETE FROM stand_in_records WHERE id = {id:String}', key),
+    }),
+  };
+};

@@ -1,0 +1,41 @@
+import { callRatesIn } from '../../../analysis/call-rates.js';
+import { compile, steadyDemands } from '../../../analysis/compile.js';
+import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
+import type { CallRow } from '../../../catalogue/contracts/call-table.js';
+import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+import type { Architecture, Component } from '../../../model/index.js';
+import type { Visits } from '../../../queueing/network/index.js';
+import { clientOf, hostOf } from './clients.js';
+import type { StandInTarget } from './target.js';
+
+/** A design with its offered load, in a target. */
+export interface Scene extends StandInTarget {
+  readonly architecture: Architecture;
+  readonly compiled: CompiledDesign;
+  readonly offered: Visits;
+  readonly find: (id: string) => Component | null;
+  /** Calls per second. */
+  readonly rateOf: (row: CallRow) => number;
+  /** Undefined for an imitated component. */
+  readonly clientOf: (component: Component) => string | undefined;
+  readonly note: (id: string, message: string) => void;
+}
+
+export function sceneOf(architecture: Architecture, target: StandInTarget, note: Scene['note']): Scene {
+  const compiled = compile(architecture);
+  const offered = steadyDemands(compiled.network);
+  const byCallee = callRatesIn(compiled, offered);
+  const rates = new Map([...callsByCallee(architecture)].flatMap(([id, rows]) => rows.map((row, index) => [row, byCallee[id]?.[index]])));
+  return {
+    ...target,
+    architecture,
+    compiled,
+    offered,
+    note,
+    find: (id) => componentAt(architecture, id),
+    rateOf: (row) => rates.get(row) ?? 0,
+    clientOf: (component) =>
+      target.prefixOf(hostOf(component, architecture).id) === undefined ? undefined : clientOf(component, architecture, target.platform),
+  };
+}

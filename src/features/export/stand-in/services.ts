@@ -1,0 +1,130 @@
+// The data of one stand-in: its machine, and its part of the flows.
+import { batchingsOf } from '../../../catalogue/contracts/batching.js';
+import { callGraph, callsByCallee } from '../../../catalogue/contracts/call-graph.js';
+import { pathTo, type CallRow } from '../../../catalogue/contracts/call-table.js';
+import { threadsOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
+import { waitTime } from '../../../catalogue/contracts/primitives/own-wait.js';
+import { rejectionStep } from '../../../catalogue/contracts/primitives/request-validation.js';
+import { distributionOf } from '../../../catalogue/contracts/primitives/service-time.js';
+import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import { viewAt, viewOf, viewsOf } from '../../../catalogue/contracts/view.js';
+import { serversOf } from '../../../catalogue/kinds/compute/app_server/behaviour.js';
+import { timeSlicesOf } from '../../../catalogue/kinds/compute/app_server/time-slices.js';
+import { healthCheckOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
+import { engineOf } from '../../../catalogue/kinds/edge/web_server/engines/index.js';
+import { isKind, parsePath, routeOf, type Component, type Flow } from '../../../model/index.js';
+import { conditionsOf } from '../monitoring/conditions.js';
+import { isApplication } from '../software.js';
+import { bytesOf, callId, itemTimeOf, networkOf, timeOf } from './calls.js';
+import { isProxy } from './clients.js';
+import { linkOf, replicasOf } from './links.js';
+import type { Entry, Schedule, Service } from './program/service.js';
+import type { Scene } from './scene.js';
+import { stepsOf, use, type Place } from './steps.js';
+import { noteProperties } from './unplayed.js';
+import { isStandIn } from './workloads.js';
+
+export function servicesOf(standIns: readonly Component[], scene: Scene): Service[] {
+  const { architecture } = scene;
+  const limits = [...new Set(conditionsOf(architecture).flatMap(({ metric, limit }) => (/^p\d+$/.test(metric) ? limit : [])))];
+  const checks = [
+    ...viewsOf(architecture, 'load_balancer').map(healthCheckOf),
+    ...viewsOf(architecture, 'dns').map((dns) => dns.health_check),
+  ];
+  // A check passes the proxies behind it, and the targets check `/` by default.
+  const healthPaths = [...new Set(['/', ...checks.flatMap((check) => (check ? parsePath(check.path).bare : []))])];
+  return standIns.map((self) => {
+    noteProperties(self, scene);
+    const uses: Place['uses'] = new Map();
+    const timeout = isKind(self, 'web_server') ? engineOf(self.properties).timeout : undefined;
+    const rows = callsByCallee(architecture).get(self.id) ?? [];
+    const entries = rows.map((row) => entryOf(row, { scene, self, flow: row.flow, uses, timeout }));
+    return {
+      id: self.id,
+      replicas: replicasOf(self),
+      ...machineOf(self, scene),
+      healthPaths,
+      limits,
+      entries,
+      links: [...uses].map(([callee, used]) => linkOf(self, callee, used, scene)),
+      schedules: callGraph(architecture)
+        .callers(self.id)
+        .flatMap((id) => scheduleOf(id, scene) ?? []),
+    };
+  });
+}
+
+function machineOf(self: Component, { platform }: Scene): Pick<Service, 'cores'> & Partial<Service> {
+  if (isKind(self, 'function')) {
+    if (platform === 'aws') return { cores: 1 };
+    const { concurrency_limit, cold_start, keep_warm: keepWarm, provisioned, timeout } = viewOf<'function'>(self);
+    const cores = Math.ceil(concurrency_limit / replicasOf(self));
+    return { cores, threads: cores, queue: 0, instances: { coldStart: distributionOf(cold_start), keepWarm, provisioned, timeout } };
+  }
+  const view = viewOf<'app_server'>(self);
+  const { authentication, unauthenticated } = view;
+  const open = { authentication, unauthenticated, authorization: 'none', unauthorized: 0, validate_requests: false, invalid: 0 };
+  const rejection = rejectionStep(isKind(self, 'web_server') ? viewOf<'web_server'>(self) : open);
+  return {
+    cores: serversOf(view),
+    threads: threadsOf(self),
+    slice: timeSlicesOf(view, 1).timeSlice,
+    queue: view.queue,
+    queueTimeout: view.queue_timeout,
+    dropsCancelled: view.drop_cancelled || undefined,
+    contention: view.contention || undefined,
+    coherency: view.coherency || undefined,
+    rejects: rejection?.do === 'refuse' ? rejection.probability : undefined,
+    startup: view.startup,
+  };
+}
+
+function scheduleOf(id: string, { architecture }: Scene): Schedule | null {
+  const view = viewAt(architecture, id, 'schedule');
+  if (!view?.every) return null;
+  const { every, at = 0, count, jitter, overlap } = view;
+  return { id, every, at, count, jitter: Math.min(jitter, every), skipsOverlap: overlap === 'skip' };
+}
+
+function requestOf(flow: Flow): Pick<Entry, 'method' | 'path'> {
+  const route = routeOf(flow);
+  if (!route?.path.startsWith('/')) return { method: route?.method ?? null, path: `/flows/${flow.name}` };
+  const parts = parsePath(route.path).segments.map((segment) => (segment.type === 'parameter' ? `:${segment.name}` : segment.text));
+  return { method: route.method, path: parts.join('/') };
+}
+
+function entryOf(row: CallRow, place: Place): Entry {
+  const { scene, self } = place;
+  const { call, flow } = row;
+  const isFrom = (test: (caller: Component) => boolean) => (each: CallRow) => {
+    const caller = scene.find(each.call.from);
+    return caller !== null && test(caller);
+  };
+  const path = pathTo(row, 'parent').sort((a, b) => a.index - b.index);
+  const sender = path.findLastIndex(isFrom((caller) => !isProxy(caller) && !hasTrait(caller, 'transparent')));
+  // No proxy plays `errors` and `network`, so the program behind it does.
+  const hops = path.slice(sender).filter((hop) => hop === row || !isFrom(isStandIn)(hop));
+  const networks = hops.flatMap((hop) => networkOf(hop.call) ?? []);
+  const queue = viewAt(scene.architecture, call.from, 'message_queue');
+  const schedule = scheduleOf(call.from, scene);
+  if (queue) use(queue.component, place);
+  return {
+    call: callId((queue ? row.parent : path.findLast(isFrom((caller) => !isProxy(caller)))) ?? row),
+    flow: flow.name,
+    ...requestOf(flow),
+    endpoint: call.endpoint,
+    trigger: (queue ?? schedule)?.id,
+    ...(viewAt(scene.architecture, flow.origin, 'schedule') && !path.some(isFrom(isApplication)) && { schedule: flow.origin }),
+    isFirst: !path.some(isFrom(isApplication)),
+    weight: scene.rateOf(row),
+    runs: schedule ? (scene.rateOf(row) * schedule.every) / schedule.count : row.times,
+    time: timeOf(call, self, scene),
+    items: batchingsOf(scene.architecture).carrying.get(row)?.size,
+    itemTime: itemTimeOf(row, self, scene),
+    ...(self.properties.wait !== undefined && { wait: waitTime(viewOf<'app_server'>(self), call) }),
+    ...(networks.length > 0 && { network: { type: 'sum', parts: networks } }),
+    errors: hops.reduce((share, hop) => share + (1 - share) * (hop.call.options.errors ?? 0), 0) || undefined,
+    response: bytesOf(row, self, scene).response,
+    steps: stepsOf(call.then, place),
+  };
+}

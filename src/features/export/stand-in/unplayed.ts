@@ -1,0 +1,104 @@
+// Notes for the stated facts that no stand-in plays. The lists have the played ones, so a new property gets a note.
+import { rowsOf } from '../../../catalogue/contracts/call-table.js';
+import { isExisting } from '../../../catalogue/contracts/existing.js';
+import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import { isKind, type CallStep, type Component } from '../../../model/index.js';
+import { isApplication } from '../software.js';
+import { isProxy } from './clients.js';
+import type { Link } from './program/service.js';
+import type { Scene } from './scene.js';
+import { isStandIn } from './workloads.js';
+
+function words(text: string): ReadonlySet<string> {
+  return new Set(text.split(/\s+/));
+}
+
+/** Properties that describe a program, or that its target deploys. */
+const DEPLOYED = words(`owner system tags cost description technology icon links fitted in replicas zones zone scaling instance encryption
+  public managed existing mtbf mttr instrument trace_sampling memory liveness readiness restart_backoff rollout spot image command port env
+  secrets writable runtime engine stateless idempotent tls`);
+
+const PLAYED = words(`time workload wait measured_on concurrency workers threads cpu_share queue queue_timeout drop_cancelled contention
+  coherency connection_pool pool_idle_timeout push_time startup unauthenticated unauthorized validate_requests invalid batch cold_start
+  concurrency_limit keep_warm provisioned`);
+
+const PLAYED_OPTIONS = words(`timeout retries backoff hedge_after circuit_breaker concurrency_limit retry_budget batch linger item_time size
+  request response keep_alive fan_out network errors units record insert read_from outbox`);
+
+const PLAYED_ON_ARRIVAL = words('network errors size request response record');
+
+/** Properties of a store or a queue that its clients would have to implement. */
+const OF_CLIENTS = words(
+  'isolation lock_timeout key_skew shard_key write_to flush_every compression ordered max_poll_interval session_timeout static_membership',
+);
+
+function listed(names: readonly string[]): string {
+  return names.map((name) => `\`${name}\``).join(', ');
+}
+
+function statedOf({ written, setByKind = [] }: Component): string[] {
+  return [...new Set([...written.map(({ name }) => name), ...setByKind])];
+}
+
+export function noteProperties(self: Component, { note }: Scene): void {
+  const names = statedOf(self).filter(
+    (name) => !DEPLOYED.has(name) && !PLAYED.has(name) && !(name === 'timeout' && isKind(self, 'function')),
+  );
+  if (names.length > 0) note(self.id, `Its stand-in does not play ${listed(names)}.`);
+  if (self.properties.scaling !== undefined)
+    note(self.id, 'Its stand-in leaves the processor idle, so it never reaches a CPU target of autoscaling.');
+}
+
+export function noteOptions(call: CallStep, self: Component, { note, find }: Scene, played = PLAYED_OPTIONS): void {
+  const locksRow = call.options.lock === true && find(call.to)?.lineage.includes('sql_database');
+  const names = Object.entries(call.options).flatMap(([name, value]) =>
+    value === false || played.has(name) || (name === 'lock' && locksRow) ? [] : name,
+  );
+  if (names.length > 0) note(self.id, `Its stand-in does not play ${listed(names)} of the call from ${call.from} to ${call.to}.`);
+}
+
+export function noteCallee(self: Component, callee: Component, { id, client, capacity, queue }: Link, scene: Scene): void {
+  const { note, architecture } = scene;
+  if (client === undefined) {
+    const isOutside = isKind(callee, 'external_service') || isExisting(architecture, callee);
+    const limits = capacity || isKind(callee, 'external_service') ? '' : ' The imitation has no limit on its load.';
+    note(
+      id,
+      `${isOutside ? 'Stand-ins imitate it, and never call it.' : `The stand-in of ${self.id} has no client or no way to it, and imitates it.`}${limits}`,
+    );
+    return;
+  }
+  if (isApplication(callee) || isProxy(callee)) return;
+  const { stampede, delivery } = callee.properties;
+  const names = statedOf(callee).filter(
+    (name) =>
+      OF_CLIENTS.has(name) ||
+      (name === 'concurrency' && !capacity) ||
+      (name === 'stampede' && stampede === 'early_refresh') ||
+      (name === 'delivery' && delivery === 'exactly_once') ||
+      (name === 'dead_letter' && !(client === 'sqs' && scene.platform === 'aws')),
+  );
+  if (names.length > 0) note(id, `Stand-ins do not play its ${listed(names)}.`);
+  if (client === 'kinesis' && queue?.consumer && !isKind(self, 'function'))
+    note(self.id, `Its stand-in does not read the stream ${id}. Only that of a function does.`);
+}
+
+/** Notes the calls that no program makes, and the distances. */
+export function noteFlows(scene: Scene): void {
+  const { architecture, find, note, platform } = scene;
+  for (const { call } of architecture.flows.flatMap(rowsOf)) {
+    const caller = find(call.from);
+    const callee = find(call.to);
+    if (!caller || !callee || isApplication(caller) || isKind(caller, 'cache')) continue;
+    const isQueue = isKind(caller, 'message_queue');
+    if ((isQueue || isKind(caller, 'schedule')) && isStandIn(callee)) noteOptions(call, callee, scene, PLAYED_ON_ARRIVAL);
+    const forwards = (each: Component): boolean => isProxy(each) || hasTrait(each, 'transparent');
+    const sends = isQueue ? scene.clientOf(caller) !== undefined : forwards(caller) || isKind(caller, 'source');
+    const isMade = sends && (isApplication(callee) || (!isQueue && forwards(callee)));
+    // The export for AWS builds such calls, or has its own note.
+    if (!isMade && (platform !== 'aws' || (isQueue && !sends))) note(caller.id, `No stand-in makes its call to ${callee.id}.`);
+  }
+  const regions = architecture.components.filter((each) => isKind(each, 'region'));
+  if (platform !== 'aws' && regions.length > 0)
+    note(architecture.name, 'Stand-ins add no delay for distances. Write `network` on a call that needs one.');
+}
