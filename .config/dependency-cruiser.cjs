@@ -65,6 +65,13 @@ module.exports = {
       to: { path: behindTheApi, dependencyTypesNot: ['type-only'] },
     },
     {
+      name: 'history-imports-a-rule',
+      severity: 'error',
+      comment: 'A run and its proofs must be able to contradict the rules. Facts about calls that both need belong in src/analysis/sites.',
+      from: { path: '^src/analysis/(records/|sites/|compile)' },
+      to: { path: '^src/analysis/(hazards|protections)/' },
+    },
+    {
       name: 'kind-imports-another-family',
       severity: 'error',
       comment: 'Code that kinds of several families share belongs in src/catalogue/contracts or src/catalogue/aws-resources.',

@@ -1,6 +1,6 @@
 // The rows that an outbox and an idempotency key add to a store, and the relay of the outbox.
 import type { NetworkBuilder } from '../catalogue/contracts/behaviour.js';
-import { callsIn, callsOf, changedCall, originalOf, ownCall } from '../catalogue/contracts/call-graph.js';
+import { callsIn, callsOf, changedCall, ownCall } from '../catalogue/contracts/call-graph.js';
 import { isChange } from '../catalogue/contracts/data-calls.js';
 import { NOTHING, sequence, spawn } from '../catalogue/contracts/primitives/steps.js';
 import { selector } from '../catalogue/contracts/selector.js';
@@ -8,7 +8,9 @@ import { viewAt } from '../catalogue/contracts/view.js';
 import type { Architecture, CallStep } from '../model/index.js';
 import { mapChildren, type Log, type Step } from '../queueing/network/index.js';
 import { headcountOf } from './callers/senders.js';
-import { callsBeforeOvertaking } from './records/pairs.js';
+import { messageRecordOf } from '../catalogue/kinds/messaging/message_queue/keys.js';
+import { carriersOf } from './records/carriers.js';
+import type { Recorder } from './records/steps.js';
 
 /** Seconds between two polls of a relay, and between two attempts to send a message. Our estimate. */
 const POLL_INTERVAL = 0.5;
@@ -21,6 +23,9 @@ const MAX_IN_FLIGHT = 10_000;
 /** Bytes of a key with its stored answer. Our estimate. */
 const KEY_SIZE = 256;
 
+/** A relay sends the messages of a record one after the other. A message without a record waits for none. */
+const BY_RECORD: Log['keys'] = { type: 'hashed', count: 2 ** 30, popularity: { type: 'uniform' }, of: 'records' };
+
 type Compile = (call: CallStep) => Step;
 
 function relayRole({ from, to }: CallStep): string {
@@ -28,12 +33,15 @@ function relayRole({ from, to }: CallStep): string {
 }
 
 /** Declares a log for the unsent messages between each caller and callee. The log of a database is the outbox of its change feed. */
-export function declareOutboxes(net: NetworkBuilder): void {
+export function declareOutboxes(net: NetworkBuilder, followsRecords: boolean): void {
+  const calls = net.architecture.flows.flatMap((flow) => callsIn(flow));
+  const ordered = new Set(followsRecords ? calls.filter((call) => needsOrder(call, net.architecture)).map(relayRole) : []);
   const declare = (call: CallStep, store: string, reader: string, inFlight: number): void => {
     if (net.lookup(store, relayRole(call)) !== null) return;
-    net.register(store, relayRole(call), net.log(outboxLog(store, reader, Math.min(MAX_IN_FLIGHT, Math.max(BATCH, Math.round(inFlight))))));
+    const log = outboxLog(store, reader, Math.min(MAX_IN_FLIGHT, Math.max(BATCH, Math.round(inFlight))));
+    net.register(store, relayRole(call), net.log(ordered.has(relayRole(call)) ? { ...log, keys: BY_RECORD } : log));
   };
-  for (const call of net.architecture.flows.flatMap((flow) => callsIn(flow))) {
+  for (const call of calls) {
     const { from, to, mode, options } = call;
     if (options.outbox !== undefined) {
       declare(call, options.outbox, from, BATCH * headcountOf(from, net.architecture));
@@ -43,7 +51,18 @@ export function declareOutboxes(net: NetworkBuilder): void {
     const database = mode === 'async' ? viewAt(net.architecture, from, 'sql_database') : null;
     // A call to another SQL database is replication, whose changes are lost with their source.
     if (database && !viewAt(net.architecture, to, 'sql_database')) declare(call, from, to, FEED_IN_FLIGHT * database.shards);
+    else if (followsRecords && messageRecordOf(call) && carriersOf(net.architecture).has(call)) declare(call, from, to, FEED_IN_FLIGHT);
   }
+}
+
+/** True for a message whose order can show in a store. */
+function needsOrder(message: CallStep, architecture: Architecture): boolean {
+  return (
+    message.mode === 'async' &&
+    [...callsOf([message])].some(
+      (call) => isChange(call) && call.options.record !== undefined && viewAt(architecture, call.to, 'data_store'),
+    )
+  );
 }
 
 function outboxLog(owner: string, name: string, consumers: number): Log {
@@ -69,20 +88,34 @@ function outboxLog(owner: string, name: string, consumers: number): Log {
  * The request inserts a row. After its next poll, the relay makes the call until it succeeds, and deletes the row. A change feed needs
  * neither rows nor polls. Null for other calls. `statement` compiles a call on a connection that is already open.
  */
-export function compileOutbox(call: CallStep, send: Step, statement: Compile, net: NetworkBuilder): Step | null {
-  const { outbox } = call.options;
-  const log = outbox === undefined && call.mode === 'sync' ? null : net.lookup(outbox ?? call.from, relayRole(call));
+export function compileOutbox(call: CallStep, send: Step, statement: Compile, net: NetworkBuilder, recorder?: Recorder): Step | null {
+  const relay = compileRelay(call, send, statement, net, recorder);
+  if (!relay) return null;
+  const row = outboxRow(call, statement);
+  return sequence(row, recorder?.posted(call, spawn(relay)) ?? (row ? spawn(relay) : relay));
+}
+
+/** The steps from the commit of a message until its delivery. */
+export function compileRelay(call: CallStep, send: Step, statement: Compile, net: NetworkBuilder, recorder?: Recorder): Step | null {
+  const log = call.mode === 'sync' ? null : net.lookup(call.options.outbox ?? call.from, relayRole(call));
   if (log === null) return null;
-  if (outbox === undefined) return { do: 'publish', log, deliveries: [{ group: 0, body: send }] };
-  const row = (): Step => withoutCommits(statement(ownCall(call.from, outbox, 'write', call)));
-  // A relay keeps the order of its rows. Independent waits would count as writes that overtake each other.
-  const keepsOrder = callsBeforeOvertaking(net.architecture).has(originalOf(call));
+  const publish = (body: Step): Step => sequence(recorder?.address(call) ?? null, { do: 'publish', log, deliveries: [{ group: 0, body }] });
+  const row = outboxRow(call, statement);
+  if (!row) return publish(send);
+  // A relay keeps the order of its rows, which independent waits would change.
   const poll: Step = {
     do: 'delay',
-    time: keepsOrder ? { type: 'constant', value: POLL_INTERVAL / 2 } : { type: 'uniform', min: 0, max: POLL_INTERVAL },
+    time: needsOrder(call, net.architecture)
+      ? { type: 'constant', value: POLL_INTERVAL / 2 }
+      : { type: 'uniform', min: 0, max: POLL_INTERVAL },
   };
   // A relay cannot read the messages of a failed store, so a deletion that fails does not send its message again and again.
-  return sequence(row(), spawn(sequence(poll, { do: 'publish', log, deliveries: [{ group: 0, body: sequence(send, spawn(row())) }] })));
+  return sequence(poll, publish(sequence(send, spawn(row))));
+}
+
+function outboxRow(call: CallStep, statement: Compile): Step | null {
+  const { outbox } = call.options;
+  return outbox === undefined ? null : withoutCommits(statement(ownCall(call.from, outbox, 'write', call)));
 }
 
 /** The write of an idempotency key, to the first data store that the call changes. Null without a key or without such a store. */

@@ -44,7 +44,8 @@ import { declareCallGuards, guardsOf, withConcurrencyLimit } from './callers/cal
 import { withProcesses } from './compile-processes.js';
 import { isChange } from '../catalogue/contracts/data-calls.js';
 import { withScheduling } from './compile-scheduling.js';
-import { compileKey, compileOutbox, declareOutboxes } from './compile-bookkeeping.js';
+import { compileKey, compileOutbox, compileRelay, declareOutboxes } from './compile-bookkeeping.js';
+import { compensated } from './records/compensated.js';
 import { ledgerOf } from './records/ledger.js';
 import { recorderOf, type Recorder } from './records/steps.js';
 import { retriesOf } from '../catalogue/contracts/async-invocation.js';
@@ -160,7 +161,7 @@ function build(architecture: Architecture, net: Collector, incremental: Incremen
   }
   computeNested(() => {
     declareCallGuards(net);
-    declareOutboxes(net);
+    declareOutboxes(net, extras.records);
   });
   incremental?.agrees(net.declared);
   const { flows } = architecture;
@@ -221,8 +222,10 @@ function compileByLocation(flow: Flow, net: Collector, extras: Extras): Step {
   const origin = net.component(flow.origin);
   const locations = origin && isKind(origin, 'users') ? locationsOf(origin) : [];
   const recorder = extras.records ? recorderOf(flow, net) : undefined;
-  const from = (location: string | null): Step =>
-    compileSteps(flow.steps, { redirect: null, location, origin: flow.origin, sites: extras.sites, recorder }, net);
+  const from = (location: string | null): Step => {
+    const body = compileSteps(flow.steps, { redirect: null, location, origin: flow.origin, sites: extras.sites, recorder }, net);
+    return recorder?.scoped(null, body) ?? body;
+  };
   if (locations.length < 2) return from(null);
   return choose(
     locations.map(({ location, weight }) => ({
@@ -239,17 +242,9 @@ function compileSteps(steps: readonly FlowStep[], place: Place, net: Collector):
 function compileStep(step: FlowStep, place: Place, net: Collector): Step {
   switch (step.step) {
     case 'call': {
-      const own = step.mode === 'async' ? { ...place, transactions: undefined } : place;
-      const send = (sent: CallStep, at: Place): Step =>
-        withSocketLimits(sent, place.admissions, (admissions) => compileCall(sent, { ...at, admissions }, net), net);
-      const call =
-        compileBatch(
-          step,
-          (sent, items) => send(sent, { ...own, items, recorder: undefined }),
-          (steps) => compileSteps(steps, own, net),
-          net,
-        ) ?? send(step, own);
-      return compileOutbox(step, call, (row) => compileStatement(row, place, net), net) ?? (step.mode === 'async' ? spawn(call) : call);
+      const call = compileSent(step, place, net);
+      const relayed = compileOutbox(step, call, (row) => compileStatement(row, place, net), net, place.recorder);
+      return relayed ?? (step.mode === 'async' ? spawn(call) : call);
     }
     case 'parallel': {
       const branches = step.branches.flatMap((branch) => concurrentSteps(branch, place, net));
@@ -261,7 +256,7 @@ function compileStep(step: FlowStep, place: Place, net: Collector): Step {
       const probability = Math.min(1, runsOf(step) * (request?.blocks.has(step.source) ? Number(request.isUnsafe) / request.share : 1));
       return choose([
         { weight: probability, step: compileSteps(step.steps, place, net) },
-        { weight: 1 - probability, step: NOTHING },
+        { weight: 1 - probability, step: place.recorder?.omission(step.steps) ?? NOTHING },
       ]);
     }
     case 'repeat': {
@@ -278,6 +273,25 @@ function compileStep(step: FlowStep, place: Place, net: Collector): Step {
       return place.recorder?.transaction(step, whole) ?? whole(false);
     }
   }
+}
+
+function compileSent(call: CallStep, place: Place, net: Collector): Step {
+  const own = call.mode === 'async' ? { ...place, transactions: undefined } : place;
+  const send = (sent: CallStep, at: Place): Step =>
+    withSocketLimits(sent, place.admissions, (admissions) => compileCall(sent, { ...at, admissions }, net), net);
+  const batch = compileBatch(
+    call,
+    (sent, items) => send(sent, { ...own, items, recorder: undefined }),
+    (steps) => compileSteps(steps, own, net),
+    net,
+  );
+  return batch ?? send(call, own);
+}
+
+/** Starts a message that a write has stored. */
+function compileCarried(message: CallStep, place: Place, net: Collector): Step | null {
+  const relay = compileRelay(message, compileSent(message, place, net), (row) => compileStatement(row, place, net), net, place.recorder);
+  return relay && spawn(relay);
 }
 
 function compileIteration(steps: readonly FlowStep[], place: Place, net: Collector): Step {
@@ -322,7 +336,7 @@ function compileCall(call: CallStep, place: Place, net: Collector): Step {
     ]);
   }
 
-  const onFailure = call.onFailure && compileSteps(call.onFailure, place, net);
+  const onFailure = call.onFailure && compensated(call, compileSteps(call.onFailure, place, net), net.architecture);
   const from = net.component(caller);
   const one = from ? sizeOf(call, from, callee, net.component(place.origin), net.architecture) : { request: 0, response: 0 };
   const { recorder, items = 1 } = place;
@@ -346,7 +360,11 @@ function compileCall(call: CallStep, place: Place, net: Collector): Step {
       const key = compileKey(call, (row) => compileStatement(row, place, net), net);
       const all = (own: Step): Step => forAllItems(own, callee, visit, net);
       const work = hasSocket
-        ? sequence(all(recorder?.handling(call, body) ?? body), key, ...commitsToRemoteCopies(callee.id, call, net.roles).map(all))
+        ? sequence(
+            all(recorder?.handling(call, body, (message) => compileCarried(message, place, net)) ?? body),
+            key,
+            ...commitsToRemoteCopies(callee.id, call, net.roles).map(all),
+          )
         : NO_SOCKET;
       const answered = compileAnsweredCall(callee, visit, work, handler, net, from && loadOf(call, from, callee, size));
       return withConcurrencyLimit(call, place.sites ? { ...answered, site: place.sites.push(call) - 1 } : answered, net);

@@ -3,7 +3,7 @@ import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js'
 import type { Architecture } from '../../model/index.js';
 import { ANOMALIES } from '../../queueing/network/index.js';
 import type { Hazard, Repeater } from '../hazards/hazard.js';
-import { hazardsAt } from '../records/possible.js';
+import { hazardsAt } from '../hazards/by-metric.js';
 import { writersText } from '../hazards/diverged-writes.js';
 
 const REPEATS: Readonly<Record<Repeater['by'], string>> = {

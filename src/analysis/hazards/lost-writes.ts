@@ -1,36 +1,15 @@
-import { groupBy } from '../../base/index.js';
-import { isInMemory } from '../../catalogue/contracts/deployment/in-memory.js';
-import { holdersOf, viewAt } from '../../catalogue/contracts/view.js';
-import { engineOf } from '../../catalogue/kinds/data/cache/engines/index.js';
-import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
-import { hasOnlyCopy } from '../../catalogue/kinds/data/cache/sources.js';
-import { isKind, type Architecture } from '../../model/index.js';
+import type { Architecture } from '../../model/index.js';
+import type { Site } from '../sites/sites.js';
+import { volatileWritesOf } from '../sites/volatile-writes.js';
 import type { LostWrite } from './hazard.js';
-import { sameRecordOf, type Site } from '../sites/sites.js';
 
-/** One hazard for each cache or in-memory store. */
 export function lostWrites(sites: readonly Site[], architecture: Architecture): LostWrite[] {
-  const writes = sites.filter(({ isWrite }) => isWrite);
-  const durable = groupBy(
-    writes.filter(({ callee }) => isKind(callee, 'data_store') && !isInMemory(callee)),
-    ({ flow }) => flow,
-  );
-  const isAlone = (site: Site): boolean => !durable.get(site.flow)?.some((other) => sameRecordOf(site, other) !== null);
-  return [...groupBy(writes, ({ store }) => store)].flatMap(([component, own]): LostWrite | [] => {
-    const after = lossOf(component, architecture);
-    const site = after && own.find(isAlone);
-    return site ? { anomaly: 'lost_write', component, flow: site.flow, write: site.call, sameRecord: 'implied', after } : [];
-  });
-}
-
-function lossOf(id: string, architecture: Architecture): LostWrite['after'] | null {
-  const cache = viewAt(architecture, id, 'cache');
-  if (cache) {
-    if (!hasOnlyCopy(cache, architecture)) return null;
-    if (hasStandby(cache)) return 'failover';
-    return cache.persistence && engineOf(cache).persists ? null : 'crash';
-  }
-  const store = viewAt(architecture, id, 'key_value_store');
-  if (!store || !isInMemory(store.component) || store.replicas < 2) return null;
-  return store.holds === undefined || holdersOf(architecture, store.holds).every(isInMemory) ? 'failover' : null;
+  return volatileWritesOf(sites, architecture).map(({ site: { store, flow, call }, after }) => ({
+    anomaly: 'lost_write',
+    component: store,
+    flow,
+    write: call,
+    sameRecord: 'implied',
+    after,
+  }));
 }

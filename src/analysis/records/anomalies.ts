@@ -3,8 +3,9 @@ import { ANOMALIES, type RecordEvent } from '../../queueing/network/index.js';
 import { measuredOf, type Run } from '../metrics/component.js';
 import { countOf, UNSEEN_CASES, unseenRatio } from './counts.js';
 import { recordPlanOf } from './plan.js';
-import { hazardsAt, isPossible, missingCause, presumedAt } from './possible.js';
-import type { Repeater } from '../hazards/hazard.js';
+import { isPossible, missingCause, presumedAt } from './possible.js';
+import { dropsDuplicates, repeatersOf, type Repeater } from '../sites/repetitions.js';
+import { pathOf, type Site } from '../sites/sites.js';
 
 /** The anomalies that a run has seen, and those that its design allows. */
 export function anomaliesOf(run: Run): AnomalyFigures[] {
@@ -41,6 +42,12 @@ const TEXTS: Readonly<Record<RecordEvent['type'], (version: string | null) => st
   removed: () => 'removes the value',
   repeated: () => 'the repeated write takes effect too',
   retried: () => 'times out or fails, and is sent again',
+  crashed: () => 'crashes',
+  staged: () => 'writes, and has not committed yet',
+  rolled_back: () => 'the write is rolled back',
+  undid: () => 'undoes the write',
+  leased: () => 'takes the lease',
+  expired: () => 'the lease expires or is lost',
   lost: () => 'loses the acknowledged write',
   served: (version) => `serves ${version} to a later request`,
 };
@@ -48,12 +55,17 @@ const TEXTS: Readonly<Record<RecordEvent['type'], (version: string | null) => st
 /** The repetitions that have no event of their own. */
 const SILENT: Partial<Record<Repeater['by'], string>> = { hedge: 'a hedged call', redelivery: 'a redelivery', relay: 'a redelivery' };
 
+/** The mechanisms that repeat a write, up to the nearest idempotent call. */
+function repeatersAround(write: Site): (Repeater & { readonly site: Site })[] {
+  const path = pathOf(write);
+  const end = path.findIndex(dropsDuplicates);
+  return (end < 0 ? path : path.slice(0, end)).flatMap((site) => repeatersOf(site, write).map((each) => ({ ...each, site })));
+}
+
 function stepsOf(events: readonly RecordEvent[], { architecture, network }: Run['compiled']): AnomalyStep[] {
   const { calls } = recordPlanOf(architecture);
   const repeated = calls[events.find(({ type }) => type === 'repeated')?.access ?? -1]?.site;
-  const repeaters = hazardsAt(repeated?.call.to ?? '', 'duplicate_effects', architecture).flatMap((hazard) =>
-    hazard.anomaly === 'duplicate_effect' && hazard.write === repeated?.call ? hazard.repeaters : [],
-  );
+  const repeaters = repeated ? repeatersAround(repeated) : [];
   // The last retry of the request may be that of another call.
   const retried = network.owners[events.find(({ type }) => type === 'retried')?.access ?? -1];
   const retry = repeaters.find(({ by, call }) => !SILENT[by] && call.to === retried);
@@ -61,8 +73,15 @@ function stepsOf(events: readonly RecordEvent[], { architecture, network }: Run[
   // A lookup comes first in its flow, and stores its value at the moment of the read.
   const ordered = events.toSorted((a, b) => a.at - b.at || Number(a.type === 'filled') - Number(b.type === 'filled'));
   const first = ordered.find(({ request }) => request > 0)?.request;
+  const callers = events
+    .flatMap(({ type, access }) => (type === 'wrote' || type === 'missing' ? (calls[access]?.site ?? []) : []))
+    .flatMap(pathOf);
+  const siteOf = (type: RecordEvent['type'], access: number): Site | undefined => {
+    if (type === 'crashed') return callers.find(({ call }) => call.to === network.owners[access]);
+    return type === 'retried' ? retry?.site : calls[access]?.site;
+  };
   return ordered.flatMap(({ at, request, access, type, version }): AnomalyStep | [] => {
-    const site = type === 'retried' ? retry && repeated && { ...repeated, call: retry.call } : calls[access]?.site;
+    const site = siteOf(type, access);
     if (!site) return [];
     const { from, to } = site.call;
     const after = type === 'repeated' && silent.length > 0 ? `, after ${silent.join(' or ')}` : '';

@@ -12,12 +12,13 @@ import { replicationOf } from '../../catalogue/kinds/registry.js';
 import { property, type Architecture } from '../../model/index.js';
 import type { Distribution, Estimate } from '../../queueing/network/index.js';
 import { lags } from '../sites/stores.js';
-import { pathOf, precedes, sitesOf, type Site } from '../sites/sites.js';
+import { pathOf, precedes, type Site } from '../sites/sites.js';
+import { dataCallsOf } from './program-order.js';
 import { changesCache, sourcesOfCaches } from './same-records.js';
 
 type Cache = View<'cache'>;
 
-export const sitesByStore = selector((architecture) => groupBy(sitesOf(architecture), ({ store }) => store));
+export const sitesByStore = selector((architecture) => groupBy(dataCallsOf(architecture), ({ store }) => store));
 
 interface Traffic {
   /** The reads of the misses, from stores that change. */
@@ -59,7 +60,11 @@ function getsAllChanges(view: Cache, { changes, bypasses }: Traffic): boolean {
       )
         return false;
       if (isFilling(put.call) && !bypassesCache(view, put.call)) return true;
-      return (invalidates(view) || !isFilling(put.call)) && precedes(write, put) && put.transactions.length === 0;
+      return (
+        (invalidates(view) || !isFilling(put.call)) &&
+        precedes(write, put) &&
+        !put.startedIn.some((each) => write.transactions.includes(each))
+      );
     })
   );
 }

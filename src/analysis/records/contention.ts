@@ -11,9 +11,9 @@ import { usesOptions } from './wanted.js';
 
 /** The stores at which requests compete for records. */
 const contendedStores = selector((architecture): readonly string[] => {
-  if (!usesOptions(architecture, ['record', 'lock', 'conditional'])) return [];
+  if (!usesOptions(architecture, ['record', 'lock', 'conditional', 'atomic'])) return [];
   const plan = recordPlanOf(architecture);
-  return [...new Set(plan.calls.flatMap((call) => (call.repeats || takesLock(call, plan) ? call.site.call.to : [])))];
+  return [...new Set(plan.calls.flatMap((call) => (call.repeats || call.lease || takesLock(call, plan) ? call.site.call.to : [])))];
 });
 
 /** No shortcut follows the records. */

@@ -13,8 +13,9 @@ import { measuredOf, type Run } from '../metrics/component.js';
 import { solvedStaleReads } from './cache-reads.js';
 import { omittedContention } from './contention.js';
 import { countOf, isMeasure, UNSEEN_CASES, unseenRatio } from './counts.js';
-import { hazardsAt, hazardsByComponent, isPossible, missingCause, presumedAt, readsOfSecondStore, sitesByCallee } from './possible.js';
-import { counterexampleOf, RULED_OUT } from './ruled-out.js';
+import { countedCasesAt, isPossible, missingCause, presumedAt, readsOfSecondStore, sitesByCallee } from './possible.js';
+import { openCasesAt, openCasesByComponent } from './proofs/index.js';
+import { RULED_OUT } from './ruled-out.js';
 
 const RATIOS = ['missed_own_writes', 'lost_updates', 'duplicate_effects', 'diverged_writes'] as const;
 
@@ -28,7 +29,7 @@ interface Subject {
 export function withAnomalies(metrics: Metrics, component: Component, run: Run): Metrics {
   const { id } = component;
   const { design } = run.compiled;
-  if (!metrics.missed_own_writes && !metrics.diverged_writes && !run.measurements.anomalies && !hazardsByComponent(design).has(id))
+  if (!metrics.missed_own_writes && !metrics.diverged_writes && !run.measurements.anomalies && !openCasesByComponent(design).has(id))
     return metrics;
   const subject: Subject = { id, run, measured: measuredOf(component, run) };
   const found: Record<string, Estimate | undefined> = {};
@@ -58,7 +59,7 @@ export function withAnomalies(metrics: Metrics, component: Component, run: Run):
 function byDesign({ id, run }: Subject, metric: AnomalyMetric, zero: Estimate): Estimate {
   const { design } = run.compiled;
   if (isPossible(id, metric, design)) return NEEDS_RECORDS;
-  const flow = counterexampleOf(id, metric, design);
+  const flow = openCasesAt(id, metric, design)[0]?.site.flow;
   return flow ? unknown(`it depends on whether two calls of ${flow.name} concern the same record; write \`record\` on both`) : zero;
 }
 
@@ -79,7 +80,7 @@ function solvedStale({ id, run: { compiled, experiment }, measured }: Subject, o
   if (sites.some(({ call: { options }, callee }) => options.record !== undefined && options.record !== property(callee, 'holds')))
     return NEEDS_RECORDS;
   const isSplit = experiment.dataFaults?.some(({ owner }) => owner === id) === true;
-  return isSplit || hazardsAt(id, 'stale_reads', design).length > 0 ? withLowerBound(NEEDS_RECORDS, own) : own;
+  return isSplit || countedCasesAt(id, 'stale_reads', design).length > 0 ? withLowerBound(NEEDS_RECORDS, own) : own;
 }
 
 /** The ratio of a run. Without a case, it is the value of a formula, or else an upper bound. */

@@ -2,18 +2,17 @@
 import { callsOf, changedCall } from '../../catalogue/contracts/call-graph.js';
 import { isChange } from '../../catalogue/contracts/data-calls.js';
 import { selector } from '../../catalogue/contracts/selector.js';
-import { viewOf } from '../../catalogue/contracts/view.js';
-import { updateConflictOf } from '../../catalogue/kinds/data/sql_database/isolation.js';
-import { isKind, type Architecture, type CallStep, type Flow, type FlowStep } from '../../model/index.js';
+import { leaseAround, leaseOf, type Lease } from '../../catalogue/contracts/leases.js';
+import type { Architecture, CallStep, Flow, FlowStep } from '../../model/index.js';
 import type { Access } from '../../queueing/network/index.js';
-import { deliveryOf, dropsDuplicates, overwrites } from '../sites/repetitions.js';
-import { hazardsOf } from '../hazards/index.js';
+import { dropsDuplicates } from '../sites/repetitions.js';
 import { groupsOf, pathOf, precedes, sitesOf, transactionOf, type Site } from '../sites/sites.js';
+import { effectsOf, isResent, repetitionOf } from './effects.js';
 import { commonLoopDepth, nestingIn, type Nesting } from './nesting.js';
-import { isCache, isLockingRead, isStore, keysNameOf, keySpaceOf, sameRecordsIn, sourcesOfCaches, type KeySpace } from './same-records.js';
-import { countedPairs } from './pairs.js';
+import { isCache, isProvider, isQueue, isStore, keepsData } from './program-order.js';
+import { isIsolated, isLockingRead, keysNameOf, keySpaceOf, sameRecordsIn, sourcesOfCaches, type KeySpace } from './same-records.js';
 
-export interface FollowedCall extends Pick<Access, 'ignores' | 'keyDepth' | 'times'> {
+export interface FollowedCall extends Pick<Access, 'repetition' | 'shield' | 'keyDepth'> {
   readonly site: Site;
   /** The index of its access. */
   readonly index: number;
@@ -24,16 +23,17 @@ export interface FollowedCall extends Pick<Access, 'ignores' | 'keyDepth' | 'tim
   readonly table: string | null;
   /** True for a call of a cache that copies a store. */
   readonly isCopy: boolean;
-  /** True for a write that takes effect at the end of its transaction. */
-  readonly isStaged: boolean;
+  readonly nesting: Nesting;
+  /** The lease that it takes, releases or runs under. It ends with the work of its `holder`, which is null for the origin of the flow. */
+  readonly lease: (Lease & { readonly holder: CallStep | null }) | undefined;
   /** The steps that a write repeats when its record has changed since the read. Null when it does not check that. */
   readonly repeats: readonly FlowStep[] | null;
 }
 
 export interface FlowPlan {
   readonly calls: ReadonlyMap<CallStep, FollowedCall>;
-  /** The idempotent calls behind which a write can be repeated all the same. */
-  readonly shields: ReadonlySet<CallStep>;
+  /** The calls whose tries have notes of their own: idempotent ones, repeated ones and the holders of leases. */
+  readonly scoped: ReadonlySet<CallStep | null>;
 }
 
 export interface RecordPlan {
@@ -53,9 +53,15 @@ export const recordPlanOf = selector((architecture): RecordPlan => {
     flows.set(flow, plan);
     calls.push(...plan.calls.values());
   }
-  const locking = calls.filter(({ site }) => isLockingRead(site) || (site.isWrite && isGuarded(site) && transactionOf(site)));
+  const locking = calls.filter(
+    ({ site }) => isLockingRead(site) || (site.isWrite && (isAtomic(site) || (isGuarded(site) && transactionOf(site)))),
+  );
   return { calls, flows, locked: new Set(locking.map(({ table }) => table)) };
 });
+
+export function isAtomic(site: Site): boolean {
+  return site.call.options.atomic === true && (isStore(site) || isCache(site));
+}
 
 function isGuarded({ call: { options } }: Site): boolean {
   return options.record !== undefined || options.conditional === true;
@@ -66,70 +72,65 @@ export function takesLock({ site, table, isCopy }: FollowedCall, { locked }: Rec
   return !isCopy && locked.has(table) && (site.isWrite || isLockingRead(site));
 }
 
-function isShield(site: Site): boolean {
-  return dropsDuplicates(site) || deliveryOf(site) === 'exactly_once';
-}
-
-export function keepsData(site: Site): boolean {
-  return isStore(site) || isCache(site) || isKind(site.callee, 'message_queue');
-}
-
-const repeatedWrites = selector(
-  (architecture) => new Set(hazardsOf(architecture).flatMap(({ anomaly, write }) => (anomaly === 'duplicate_effect' ? write : []))),
-);
-
-const pairedWrites = selector(
-  (architecture) => new Set([...countedPairs(architecture).values()].flatMap(({ first, write }) => [first.call, write.call])),
-);
-
 const copyingCaches = selector((architecture) => new Set([...sourcesOfCaches(architecture).keys()].map(({ store }) => store)));
 
 function flowPlanOf(flow: Flow, all: readonly Site[], first: number, architecture: Architecture): FlowPlan {
-  const repeated = repeatedWrites(architecture);
-  const distinct = [...new Map(all.map((site) => [site.call, site])).values()];
-  const sites = distinct.filter(
-    (site) =>
-      isStore(site) ||
-      isCache(site) ||
-      (site.isWrite && keepsData(site)) ||
-      repeated.has(site.call) ||
-      pairedWrites(architecture).has(site.call),
+  const byCall = new Map(all.map((site) => [site.call, site]));
+  const sites = [...byCall.values()].filter(
+    (site) => isStore(site) || isCache(site) || (site.isWrite && isProvider(site)) || effectsOf(architecture).has(site),
   );
-  const ancestors = sites.flatMap((site) => (repeated.has(site.call) ? pathOf(site).slice(1) : []));
-  const shields = new Set(ancestors.flatMap((site) => (dropsDuplicates(site) && !keepsData(site) ? site.call : [])));
-  const nestings = nestingIn(flow, shields);
-  const nestingOf = (step: FlowStep): Nesting => nestings.get(step) ?? { scopes: [], siblings: [], times: 1 };
+  const leases = new Map(sites.map((site) => [site, heldLease(site, byCall, architecture)]));
+  const scoped = new Set([...scopedCalls(sites, architecture), ...[...leases.values()].flatMap((lease) => (lease ? [lease.holder] : []))]);
+  const nestings = nestingIn(flow, scoped);
+  const nestingOf = ({ call }: Site): Nesting => nestings.get(call) ?? { scopes: [], siblings: [], times: 1 };
   const groups = sameRecordsIn(sites, architecture);
   const calls = sites.map((site, index): FollowedCall => {
     const group = groups.get(site) ?? [];
     const space = keySpaceOf(group, architecture);
-    const { scopes, times } = nestingOf(site.call);
-    const isCopy = copyingCaches(architecture).has(site.store);
+    const nesting = nestingOf(site);
+    const isLease = leaseOf(site.call, architecture) !== undefined;
+    const isCopy = !isLease && copyingCaches(architecture).has(site.store);
     const source = isCopy && keysNameOf(site) === space.name ? sourcesOfCaches(architecture).get(site) : undefined;
-    const owner = isCopy ? source?.find((each) => group.includes(each)) : isStore(site) || isCache(site) ? site : undefined;
-    const transaction = transactionOf(site);
-    const isHarmless = overwrites(site) || (!repeated.has(site.call) && pathOf(site).some(isShield));
+    const owner = isCopy ? source?.find((each) => group.includes(each)) : keepsData(site) ? site : undefined;
+    const shield = pathOf(site).find((each) => each !== site && scoped.has(each.call) && dropsDuplicates(each));
     return {
       site,
       index: first + index,
       group,
       space,
-      table: owner ? `${owner.store} ${space.name}` : null,
+      table: owner ? `${owner.store} ${space.name}${isLease ? ' leases' : ''}` : null,
       isCopy,
-      times,
-      keyDepth: group.some(({ call }) => call.options.record) ? 0 : commonLoopDepth(group.map(({ call }) => nestingOf(call))),
-      ignores: isHarmless ? 'all' : scopes.at(-1)?.step === 'call' ? 'outer' : 'none',
-      isStaged: site.isWrite && transaction !== undefined && nestingOf(transaction).scopes.length === scopes.length,
-      repeats: owner === site && site.isWrite ? repeatedSteps(site, group, nestingOf(site.call).siblings) : null,
+      nesting,
+      lease: leases.get(site),
+      keyDepth: group.some(({ call }) => call.options.record) ? 0 : commonLoopDepth(group.map(nestingOf)),
+      repetition: repetitionOf(site, architecture),
+      shield: shield ? { depth: nestingOf(shield).scopes.length + 1, times: nesting.times / nestingOf(shield).times } : null,
+      repeats: owner === site && site.isWrite && !isLease && !isQueue(site) ? repeatedSteps(site, group, nesting.siblings) : null,
     };
   });
-  return { calls: new Map(calls.map((each) => [each.site.call, each])), shields };
+  return { calls: new Map(calls.map((each) => [each.site.call, each])), scoped };
+}
+
+function heldLease({ call }: Site, byCall: ReadonlyMap<CallStep, Site>, architecture: Architecture): FollowedCall['lease'] {
+  const lease = leaseOf(call, architecture) ?? leaseAround(call, architecture);
+  if (!lease) return undefined;
+  const [toTake = [], toRelease = toTake] = [lease.take, lease.release].flatMap((each) => (each && byCall.get(each)) ?? []).map(pathOf);
+  return { ...lease, holder: toTake.slice(1).find((each) => toRelease.includes(each))?.call ?? null };
+}
+
+/** The idempotent calls with a write behind them, and the repeated ones with a read and a write. */
+function scopedCalls(sites: readonly Site[], architecture: Architecture): CallStep[] {
+  const around = (isWrite: boolean): Set<Site> => new Set(sites.flatMap((site) => (site.isWrite === isWrite ? pathOf(site).slice(1) : [])));
+  const reading = around(false);
+  return [...around(true)].flatMap((site) =>
+    !keepsData(site) && (dropsDuplicates(site) || (reading.has(site) && isResent(site, site, architecture))) ? site.call : [],
+  );
 }
 
 /** The read, the steps up to the write that change nothing, and the write. */
 function repeatedSteps(write: Site, group: readonly Site[], siblings: readonly FlowStep[]): FlowStep[] | null {
   const reads = group.filter((each) => !each.isWrite && each.store === write.store && precedes(each, write));
-  const read = write.call.options.conditional ? reads.at(-1) : reads.findLast((each) => isIsolated(each, write));
+  const read = write.call.options.conditional === true ? reads.at(-1) : reads.findLast((each) => isIsolated(each, write));
   if (!read) return null;
   const from = siblings.indexOf(read.call);
   const between = from < 0 ? [] : siblings.slice(from + 1, siblings.indexOf(write.call));
@@ -139,11 +140,4 @@ function repeatedSteps(write: Site, group: readonly Site[], siblings: readonly F
     ...between.filter((step) => ![...callsOf([step])].some((call) => isChange(call) || call.mode === 'async')),
     alone(write),
   ];
-}
-
-/** True when the isolation level rolls a transaction back in place of a lost update. */
-function isIsolated(read: Site, write: Site): boolean {
-  const transaction = transactionOf(write);
-  if (!transaction || transaction !== transactionOf(read) || !isKind(write.callee, 'sql_database')) return false;
-  return updateConflictOf(viewOf<'sql_database'>(write.callee)) !== 'lost_update';
 }

@@ -1,21 +1,15 @@
 // The calls of a request that share one key.
 import { recordsOf, type Records } from '../../catalogue/contracts/metrics/records.js';
+import { leaseOf } from '../../catalogue/contracts/leases.js';
 import { viewAt, viewOf } from '../../catalogue/contracts/view.js';
 import { isLookup } from '../../catalogue/kinds/data/cache/calls.js';
 import { contentOf } from '../../catalogue/kinds/data/cache/content.js';
 import { isKind, property, type Architecture } from '../../model/index.js';
-import { hazardsOf } from '../hazards/index.js';
+import { dataCallsOf, isCache, isStore } from './program-order.js';
+import { updateConflictOf } from '../../catalogue/kinds/data/sql_database/isolation.js';
 import { lags } from '../sites/stores.js';
-import { groupsOf, partnerOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from '../sites/sites.js';
+import { groupsOf, partnerOf, precedes, sameRecordOf, transactionOf, type Site } from '../sites/sites.js';
 import { selector } from '../../catalogue/contracts/selector.js';
-
-export function isCache({ callee }: Site): boolean {
-  return isKind(callee, 'cache');
-}
-
-export function isStore({ callee }: Site): boolean {
-  return isKind(callee, 'data_store');
-}
 
 export function changesCache(site: Site): boolean {
   return isCache(site) && !isLookup(site.call);
@@ -30,7 +24,7 @@ export function isLockingRead(site: Site): boolean {
  * of stores that change, one that lags counts.
  */
 export const sourcesOfCaches = selector((architecture): ReadonlyMap<Site, readonly Site[]> => {
-  const sites = sitesOf(architecture);
+  const sites = dataCallsOf(architecture);
   const changed = new Set(sites.flatMap((site) => (site.isWrite && isStore(site) ? site.store : [])));
   const flows = groupsOf(sites, () => null);
   const found = new Map<Site, readonly Site[]>();
@@ -80,13 +74,26 @@ export function sameRecordsIn(sites: readonly Site[], architecture: Architecture
     for (const source of sourcesOfCaches(architecture).get(site) ?? []) join(site, source);
     if (!site.isWrite) continue;
     const reads = sites.filter((each) => !each.isWrite && each.store === site.store && precedes(each, site));
-    join(site, partnerOf(site, conditional ? reads : reads.filter(isLockingRead))?.site);
+    join(site, partnerOf(site, conditional === true ? reads : reads.filter(isLockingRead))?.site);
   }
-  const byCall = new Map(sites.map((site) => [site.call, site]));
-  for (const hazard of hazardsOf(architecture))
-    if (hazard.anomaly === 'lost_update' || hazard.anomaly === 'missed_own_write')
-      join(byCall.get(hazard.read), byCall.get(hazard.write), true);
+  for (const site of sites) join(presumedPartnerOf(site, sites, architecture), site, true);
   return new Map(sites.map((site) => [site, groups.get(site) ?? []]));
+}
+
+/** Without a `record`, a run presumes that a handler updates the record that it has read, and that a read of a replica concerns the last write. */
+export function presumedPartnerOf(site: Site, sites: readonly Site[], architecture: Architecture): Site | undefined {
+  if (!isStore(site)) return undefined;
+  const before = sites.filter((each) => each.store === site.store && each.isWrite !== site.isWrite && precedes(each, site));
+  if (!site.isWrite) return before.length > 0 && lags(site, architecture) ? partnerOf(site, before)?.site : undefined;
+  const reads = before.filter((each) => sameRecordOf(each, site) === 'stated' || (each.parent === site.parent && each.fills.length === 0));
+  return reads.some((each) => isIsolated(each, site)) ? undefined : partnerOf(site, reads)?.site;
+}
+
+/** True when the isolation level rolls a transaction back in place of a lost update. */
+export function isIsolated(read: Site, write: Site): boolean {
+  const transaction = transactionOf(write);
+  if (!transaction || transaction !== transactionOf(read) || !isKind(write.callee, 'sql_database')) return false;
+  return updateConflictOf(viewOf<'sql_database'>(write.callee)) !== 'lost_update';
 }
 
 /** The records from which a key is drawn. */
@@ -107,7 +114,9 @@ export function keysNameOf({ callee }: Site): string {
 /** The records of the calls with one key: those of their dataset, else of their cache, else of their store. */
 export function keySpaceOf(group: readonly Site[], architecture: Architecture): KeySpace {
   const [named] = group.flatMap(({ call }) => call.options.record ?? []);
-  const cache = group.find((site) => isCache(site) && (named === undefined || named === keysNameOf(site)));
+  const cache = group.find(
+    (site) => isCache(site) && !leaseOf(site.call, architecture) && (named === undefined || named === keysNameOf(site)),
+  );
   if (cache) {
     const { keys: count, popularity } = contentOf(viewOf<'cache'>(cache.callee), architecture);
     const name = keysNameOf(cache);

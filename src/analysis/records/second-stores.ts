@@ -1,21 +1,106 @@
-// The stores that get a record after another store has it, such as a search index or a read model.
+// The way of a record through the stores, queues and providers of a request.
+import { compensationsOf } from '../../catalogue/contracts/compensations.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { property, type Architecture } from '../../model/index.js';
-import { groupsOf, precedes, sitesOf, type Site } from '../sites/sites.js';
-import { isStore } from './same-records.js';
+import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, type Site } from '../sites/sites.js';
+import { carriersOf, commitOf } from './carriers.js';
+import { areConcurrent, besides, dataCallsOf, isCache, isProvider, isQueue, isStore } from './program-order.js';
+
+/** A write, with the writes of its request that must last together with it. */
+export interface Lineage {
+  readonly write: Site;
+  /** All earlier writes to other systems that can concern its record. */
+  readonly earlier: readonly Site[];
+  /** The ones that a run compares: those with the same `record`, or else those of the same handler. */
+  readonly companions: readonly Site[];
+  /** The write whose order the write must keep. */
+  readonly source: Site | undefined;
+}
+
+export const lineagesOf = selector((architecture): ReadonlyMap<Site, Lineage> => {
+  const all = dataCallsOf(architecture).filter((site) => site.isWrite && !isCache(site));
+  const undoing = new Set(
+    all.flatMap((site) =>
+      compensationsOf(architecture).has(site.call) ? pathOf(site).filter((each) => isUndoing(each, site, architecture)) : [],
+    ),
+  );
+  const lineages = groupsOf(
+    all.filter((site) => !undoing.has(site)),
+    () => null,
+  ).flatMap((writes) => writes.map((write) => lineageOf(write, writes, architecture)));
+  return new Map(lineages.map((each) => [each.write, each]));
+});
+
+function isUndoing({ branches }: Site, compensation: Site, architecture: Architecture): boolean {
+  return branches.some(({ of, index }) => index > 0 && of === compensationsOf(architecture).get(compensation.call)?.after);
+}
+
+/** The write whose callee counts a difference: the later one, unless it goes to an outside provider. */
+export function holderOf(write: Site, earlier: readonly Site[]): Site | undefined {
+  return isProvider(write) ? (earlier.findLast(isStore) ?? earlier.findLast(isQueue)) : write;
+}
+
+function lineageOf(write: Site, writes: readonly Site[], architecture: Architecture): Lineage {
+  const path = pathOf(write);
+  const isStated = (each: Site): boolean => sameRecordOf(each, write) === 'stated';
+  const related = sinceCommit(
+    write,
+    writes.filter((each) => each !== write && sameRecordOf(each, write) !== null && separationOf(each, write) !== 'exclusive'),
+    architecture,
+  );
+  const first = related.find(isStated);
+  const earlier = related.filter((each) => {
+    if (each.index > write.index || each.store === write.store) return false;
+    // A message on the way only passes a record on, unless the record begins with it.
+    if (isQueue(each) && path.includes(each)) return each === first;
+    return isStore(each) || isStore(write) || isQueue(each) !== isQueue(write) || (isQueue(each) && isStated(each));
+  });
+  const stated = earlier.filter(isStated);
+  const near = isProvider(write) ? [] : earlier.filter((each) => each.parent === write.parent && !isProvider(each));
+  return {
+    write,
+    earlier,
+    companions: stated.length > 0 ? stated : near,
+    source: isStore(write) ? sourceOf(write, related.filter(isStated), architecture) : undefined,
+  };
+}
+
+/** A write that follows from a commit leaves the comparison with the calls around that commit to its store. */
+function sinceCommit(write: Site, others: readonly Site[], architecture: Architecture): readonly Site[] {
+  for (const { call } of pathOf(write)) {
+    const carrier = carriersOf(architecture).get(call);
+    if (carrier && others.some((each) => commitOf(each) === carrier.commit))
+      return others.filter((each) => commitOf(each) === carrier.commit || pathOf(each).includes(carrier.message));
+  }
+  return others;
+}
+
+function sourceOf(write: Site, others: readonly Site[], architecture: Architecture): Site | undefined {
+  const first = others.find((each) => isStore(each) && precedes(each, write));
+  if (first) return first.store === write.store ? undefined : first;
+  const beside = others.find((each) => isStore(each) && each.store !== write.store && areConcurrent(each, write));
+  const message = others.find((each) => isQueue(each) && pathOf(write).includes(each));
+  if (!message || (beside && !pathOf(beside).includes(message))) return beside;
+  // A consumer that updates or inserts a record takes no value from the order of the messages.
+  const { insert, conditional } = write.call.options;
+  const updates = besides(write, architecture).some(
+    (each) => !each.isWrite && each.store === write.store && precedes(each, write) && pathOf(each).includes(message),
+  );
+  return conditional !== 'newer' && (insert || updates) ? undefined : message;
+}
 
 function keyOf({ store, call, callee }: Site): string {
   return JSON.stringify([store, call.options.record ?? property(callee, 'holds')]);
 }
 
-const firstStores = selector((architecture): ReadonlyMap<string, string> => {
-  const writes = sitesOf(architecture).filter((site) => site.isWrite && site.call.options.record !== undefined && isStore(site));
-  return new Map(
-    groupsOf(writes, ({ call }) => call.options.record).flatMap(([first, ...others]) =>
-      others.flatMap((each) => (first && first.store !== each.store && precedes(first, each) ? [[keyOf(each), first.store] as const] : [])),
+const firstStores = selector(
+  (architecture) =>
+    new Map(
+      [...lineagesOf(architecture).values()].flatMap(({ write, source }) =>
+        source && isStore(source) && precedes(source, write) ? [[keyOf(write), source.store] as const] : [],
+      ),
     ),
-  );
-});
+);
 
 /** The store that gets the records of a call before its callee. */
 export function firstStoreOf(site: Site, architecture: Architecture): string | undefined {

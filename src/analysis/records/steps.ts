@@ -3,12 +3,16 @@ import { memoiseByObject } from '../../base/index.js';
 import type { NetworkBuilder } from '../../catalogue/contracts/behaviour.js';
 import { callsOf, originalOf } from '../../catalogue/contracts/call-graph.js';
 import { LOG } from '../../catalogue/contracts/primitives/log-roles.js';
-import { measuredAs, sequence } from '../../catalogue/contracts/primitives/steps.js';
-import type { CallStep, Flow, FlowStep, TransactionStep } from '../../model/index.js';
+import { choose, measuredAs, NOTHING, sequence } from '../../catalogue/contracts/primitives/steps.js';
+import type { Architecture, CallStep, Flow, FlowStep, TransactionStep } from '../../model/index.js';
 import { mapChildren, type RecordStep, type Step } from '../../queueing/network/index.js';
 import { lags } from '../sites/stores.js';
-import { messageRecordOf, transactionOf } from '../sites/sites.js';
-import { recordPlanOf, takesLock, type FlowPlan, type FollowedCall } from './plan.js';
+import { pathOf, transactionOf, type Site } from '../sites/sites.js';
+import { batchingsOf } from '../../catalogue/contracts/batching.js';
+import { runsOf } from '../../catalogue/contracts/call-table.js';
+import { messageRecordOf } from '../../catalogue/kinds/messaging/message_queue/keys.js';
+import { carriersOf, type Carrier } from './carriers.js';
+import { isAtomic, recordPlanOf, takesLock, type FlowPlan, type FollowedCall } from './plan.js';
 import { changesCache } from './same-records.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 
@@ -18,6 +22,14 @@ const AT_PRIMARY = -2;
 function record(action: RecordStep['action'], access: number, operand?: number): Step {
   return { do: 'record', action, access, ...(operand !== undefined && { operand }) };
 }
+
+/** The owner of the call that stands for a transaction, and keeps its locks and its writes. */
+export function keeperOf(database: string, net: NetworkBuilder): number {
+  return net.owner(database, 'records');
+}
+
+/** Compiles the step that starts a message of an outbox or a change feed. Null for a call without a relay. */
+type Relay = (message: CallStep) => Step | null;
 
 /** Undefined for a flow without a followed call. */
 export function recorderOf(flow: Flow, net: NetworkBuilder): Recorder | undefined {
@@ -44,12 +56,37 @@ export class Recorder {
   }
 
   /** The work of a callee, with its read or its write. */
-  handling(call: CallStep, body: Step): Step {
-    if (this.plan.shields.has(originalOf(call))) return sequence(record('enter', this.first), body);
+  handling(call: CallStep, body: Step, relay: Relay): Step {
     const own = this.followed(call);
-    if (!own || own.isCopy) return body;
-    const work = own.site.isWrite ? this.written(own, body) : this.read(own, body);
-    return this.locks(own) && transactionOf(own.site) ? sequence(record('lock', own.index, this.keeperOf(call.to)), work) : work;
+    return this.scoped(originalOf(call), !own || own.isCopy ? body : this.accessed(own, body, relay));
+  }
+
+  /** The work for a call, or with null that of the origin. Its leases end with it. */
+  scoped(call: CallStep | null, body: Step): Step {
+    if (!this.plan.scoped.has(call)) return body;
+    const held = [...this.plan.calls.values()].filter(({ site, lease }) => lease?.take === site.call && lease.holder === call);
+    return sequence(record('enter', this.first), body, ...held.map(({ index }) => record('release', index)));
+  }
+
+  /** The part of a percentage block that leaves its steps out. A write outside of the block decides about its own messages. */
+  omission(steps: readonly FlowStep[], carrier?: CallStep): Step {
+    const calls = [...callsOf(steps)].map(originalOf);
+    const isDecidedOutside = (call: CallStep): boolean => {
+      const write = calls.includes(call) ? this.carrierOf(call)?.write?.call : undefined;
+      return write !== undefined && write !== carrier && !calls.includes(write);
+    };
+    const writes = calls.flatMap((call) => this.followed(call) ?? []).filter(({ site, isCopy }) => site.isWrite && !isCopy);
+    return sequence(
+      ...writes.map(({ site, index }) => (pathOf(site).some(({ call }) => isDecidedOutside(call)) ? null : record('omit', index))),
+    );
+  }
+
+  /** The start of a message at its place in the text. It waits for its transaction, or is left to its write. Null for other messages. */
+  posted(message: CallStep, start: Step): Step | null {
+    const carrier = this.carrierOf(message);
+    // The ledger does not see the writes of a batch.
+    if (!carrier || (carrier.write && isBatched(carrier.write, this.net.architecture))) return null;
+    return carrier.write ? NOTHING : sequence(record('defer', this.first, keeperOf(message.options.outbox ?? '', this.net)), start);
   }
 
   /** The steps of a miss, after which a cache has the value. */
@@ -78,15 +115,23 @@ export class Recorder {
     const locks = calls.some((each) => this.locks(each));
     if (locks && viewAt(this.net.architecture, step.database, 'sql_database')?.lock_timeout !== undefined)
       this.net.note(`${step.database}: \`lock_timeout\` does not end the wait for a \`record\`; write a \`timeout\` on the call`);
-    const body = sequence(compile(locks), ...calls.map(({ isStaged, index }) => (isStaged ? record('settle', index) : null)));
-    return locks ? measuredAs(this.keeperOf(step.database), sequence(body, record('unlock', this.first))) : body;
+    const body = compile(locks);
+    const hasRows = [...callsOf(step.steps)].some(({ options }) => options.outbox === step.database);
+    if (!locks && !hasRows && !calls.some(({ site }) => site.isWrite)) return body;
+    const committed = measuredAs(keeperOf(step.database, this.net), sequence(body, record('settle', this.first)));
+    return sequence(committed, record('acknowledge', this.first, this.net.owner(step.from)));
+  }
+
+  private carrierOf(message: CallStep): Carrier | undefined {
+    return carriersOf(this.net.architecture).get(originalOf(message));
   }
 
   private followed(call: CallStep): FollowedCall | undefined {
     return this.plan.calls.get(originalOf(call));
   }
 
-  private address(message: CallStep): Step | null {
+  /** Gives the next message the key of its record. */
+  address(message: CallStep): Step | null {
     const name = messageRecordOf(message);
     const keyed = name && [...this.plan.calls.values()].find(({ site }) => site.call.options.record === name);
     return keyed ? record('address', keyed.index) : null;
@@ -96,8 +141,29 @@ export class Recorder {
     return takesLock(own, recordPlanOf(this.net.architecture));
   }
 
-  private keeperOf(database: string): number {
-    return this.net.owner(database, 'records');
+  private accessed(own: FollowedCall, body: Step, relay: Relay): Step {
+    const { site, index, lease } = own;
+    if (lease?.release === site.call) return sequence(body, record('release', index));
+    if (lease?.take === site.call) return sequence(body, record('lease', index, this.net.lookup(site.call.to, 'set') ?? undefined));
+    const work = site.isWrite ? this.written(own, body, relay) : this.read(own, body);
+    if (!this.locks(own)) return work;
+    if (transactionOf(site)) return sequence(record('lock', index, keeperOf(site.call.to, this.net)), work);
+    return isAtomic(site) ? sequence(record('lock', index), work, record('unlock', index)) : work;
+  }
+
+  /** The messages that a write stores. */
+  private carried({ site, index }: FollowedCall, relay: Relay): Step[] {
+    return [...carriersOf(this.net.architecture).values()].flatMap(({ message, write }) => {
+      const start = write?.call === site.call && relay(message.call);
+      if (!start) return [];
+      const share = message.chances
+        .slice(site.chances.length)
+        .reduce((product, block) => product * (block.step === 'chance' ? runsOf(block) : 1), 1);
+      return choose([
+        { weight: share, step: sequence(record('carry', index), start) },
+        { weight: 1 - share, step: this.omission([message.call], site.call) },
+      ]);
+    });
   }
 
   private read({ site, index }: FollowedCall, body: Step): Step {
@@ -107,11 +173,14 @@ export class Recorder {
     return marked ?? sequence(body, record('read', index, lags(site, this.net.architecture) ? undefined : AT_PRIMARY));
   }
 
-  private written(own: FollowedCall, body: Step): Step {
-    const { site, index, isStaged } = own;
+  private written(own: FollowedCall, body: Step, relay: Relay): Step {
+    const { site, index } = own;
+    const messages = this.carried(own, relay);
     const write = (before: Step | null, set?: number): Step => {
-      const steps = sequence(before, record(isStaged ? 'stage' : 'write', index, set));
-      return this.locks(own) && !transactionOf(site) ? sequence(record('lock', index), steps, record('unlock', index)) : steps;
+      const steps = sequence(before, record('write', index, set), ...messages);
+      return this.locks(own) && !transactionOf(site) && !isAtomic(site)
+        ? sequence(record('lock', index), steps, record('unlock', index))
+        : steps;
     };
     const marked = atLast(body, (step) => {
       if (step.do === 'publish' && step.log === this.net.lookup(site.call.to, LOG))
@@ -132,6 +201,10 @@ export class Recorder {
     });
     return keyed(whole);
   }
+}
+
+function isBatched({ call }: Site, architecture: Architecture): boolean {
+  return [...batchingsOf(architecture).carrying.keys()].some((row) => row.call === call);
 }
 
 /** Replaces the last matching step on each path through the own work of a callee. Null when none matches. */

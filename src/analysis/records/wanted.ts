@@ -12,6 +12,6 @@ export function usesOptions({ flows }: Architecture, names: readonly (keyof Call
 export function wantsRecords(architecture: Architecture, scenario: Scenario | null): boolean {
   return (
     (scenario ?? architecture).expectations.some(({ metric }) => METRICS.has(metric)) ||
-    usesOptions(architecture, ['record', 'idempotency_key', 'read_from', 'lock', 'conditional', 'outbox'])
+    usesOptions(architecture, ['record', 'idempotency_key', 'read_from', 'lock', 'conditional', 'atomic', 'outbox'])
   );
 }

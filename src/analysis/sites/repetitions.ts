@@ -16,7 +16,9 @@ export interface Repeater {
   readonly call: CallStep;
 }
 
-export function overwrites({ callee }: Site): boolean {
+export function overwrites({ call: { options }, callee }: Site): boolean {
+  if (options.atomic) return false;
+  if (options.conditional === 'newer' && isKind(callee, 'data_store')) return true;
   return OVERWRITING.some((kind) => isKind(callee, kind)) && !engineOfComponent(callee)?.keepsDuplicates;
 }
 

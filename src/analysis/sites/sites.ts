@@ -1,6 +1,5 @@
 // The calls of a flow with their order within one request.
 import { groupBy } from '../../base/index.js';
-import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { isChange } from '../../catalogue/contracts/data-calls.js';
 import { primaryOf } from '../../catalogue/contracts/followers.js';
 import { selector } from '../../catalogue/contracts/selector.js';
@@ -146,9 +145,4 @@ export function partnerOf(site: Site, others: readonly Site[]): { readonly site:
 /** The transaction whose connection a call uses. */
 export function transactionOf({ transactions, call }: Site): TransactionStep | undefined {
   return transactions.find(({ database }) => database === call.to);
-}
-
-/** The dataset whose record is the key of a message: its own `record`, or else the first one that its consumers name. */
-export function messageRecordOf(message: CallStep): string | undefined {
-  return [message, ...callsOf(message.then)].find(({ options }) => options.record !== undefined)?.options.record;
 }

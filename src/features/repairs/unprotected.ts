@@ -1,4 +1,4 @@
-import { hazardsAt } from '../../analysis/records/possible.js';
+import { hazardsAt } from '../../analysis/hazards/by-metric.js';
 import { protectionsOf } from '../../analysis/hazards/protections.js';
 import { diagnosisOf } from '../../analysis/protections/observed.js';
 import type { Protection } from '../../analysis/protections/protection.js';

@@ -5,6 +5,8 @@ export interface Ledger {
   readonly holders: readonly Holder[];
   /** The accesses of one flow are consecutive. */
   readonly accesses: readonly Access[];
+  /** The services that make the calls. A request that waits for a call ends when its replica fails. */
+  readonly callers: readonly { readonly owner: number; readonly station: number }[];
   /** Seconds until the caches have replaced their initial values, none of which is stale. */
   readonly settles: number;
 }
@@ -14,6 +16,8 @@ export interface Holder {
   readonly owner: string;
   /** The store of a cache. */
   readonly store: number | null;
+  /** The store of a cache that grants leases. */
+  readonly leaseStore: number | null;
   /** Without a replica set: the chance that a read reaches only replicas that lag, their number, and the lag of each. */
   readonly lagging: { readonly chance: number; readonly replicas: number; readonly lag: Distribution } | null;
 }
@@ -33,21 +37,57 @@ export interface Access {
   readonly reads: readonly number[];
   readonly writes: readonly number[];
   readonly puts: readonly number[];
-  /** The table that gets its records first, and the writes of the request to it. */
-  readonly original: { readonly table: number; readonly writes: readonly number[] } | null;
-  /** Number of times that a request is meant to make the call. */
+  /** For a write: the reads of its request from second stores of its table, and the writes that run beside it. */
+  readonly copyReads: readonly number[];
+  readonly rivals: readonly number[];
+  /**
+   * The table from which its value comes, with the writes of the request to it. The latest of the `sources` gives a write its version.
+   * `holder` counts the values that arrive out of order.
+   */
+  readonly original: {
+    readonly table: number;
+    readonly holder: number;
+    readonly writes: readonly number[];
+    readonly sources: readonly number[];
+  } | null;
+  /** For a read: the writes that its request has issued before it or beside it. */
+  readonly issued: readonly IssuedWrite[];
+  /** Number of times that a request is meant to make the call, and the depth of the scope of its innermost loop. */
   readonly times: number;
-  /** The repetitions that have no second effect: all, those of an enclosing scope, or none. */
-  readonly ignores: 'all' | 'outer' | 'none';
-  /** True for a write that has no effect when the record has changed since its read. */
-  readonly checksVersion: boolean;
-  /** True for a write that can replace a newer value of its `original`. */
-  readonly canOvertake: boolean;
-  /** The writes of its request that a read does not see before their commit. */
-  readonly uncommitted: readonly number[];
-  /** The writes to other holders that belong to this one. With `isOptional`, a request may also leave one out without a failure. With `isQueued`, a message leads to one. */
-  readonly pairs: readonly { readonly access: number; readonly holder: number; readonly isOptional: boolean; readonly isQueued: boolean }[];
+  readonly loopDepth: number;
+  readonly repetition: (typeof REPETITIONS)[number];
+  /** The nearest idempotent call around it: the depth of its scope, and the number of times that it is meant to make this call. */
+  readonly shield: { readonly depth: number; readonly times: number } | null;
+  readonly condition: (typeof CONDITIONS)[number];
+  /** True when the store computes the value. */
+  readonly isAtomic: boolean;
+  /** True for a write whose value a cache may lose. */
+  readonly isDisposable: boolean;
+  /** The owner of the enclosing call that stands for its transaction. */
+  readonly transaction: number | null;
+  /** The lease that it takes, releases or runs under: the access that takes it, the depth of its holder's scope, and its seconds. */
+  readonly lease: { readonly access: number; readonly depth: number; readonly duration: number | null } | null;
+  /** The write that it compensates. */
+  readonly undoes: number | null;
+  /** True for a write that a request without a failure can leave out, without an `omit` step. */
+  readonly isOptional: boolean;
+  /** The writes that can take its place. */
+  readonly alternatives: readonly number[];
+  /** The earlier writes of its record to other holders, and the holder that counts a difference. With `isQueued`, messages decide it. */
+  readonly companions: { readonly writes: readonly number[]; readonly holder: number; readonly isQueued: boolean } | null;
 }
+
+interface IssuedWrite {
+  readonly access: number;
+  /** The depth of the innermost loop around the write and the read. */
+  readonly depth: number;
+  /** True when an asynchronous call separates the two. */
+  readonly isDetached: boolean;
+}
+
+/** Both lists are in the order of the constants in the kernel's `record-codes.ts`. */
+export const REPETITIONS = ['adds', 'replaces', 'ignored'] as const;
+export const CONDITIONS = ['none', 'unchanged', 'newer', 'latest_holder'] as const;
 
 /** In the order of the constants in the kernel's `record-codes.ts`, which describes them. */
 export const RECORD_ACTIONS = [
@@ -56,7 +96,6 @@ export const RECORD_ACTIONS = [
   'leave',
   'read',
   'write',
-  'stage',
   'settle',
   'once',
   'lookup',
@@ -67,14 +106,20 @@ export const RECORD_ACTIONS = [
   'lock',
   'unlock',
   'address',
+  'defer',
+  'carry',
+  'acknowledge',
+  'omit',
+  'lease',
+  'release',
 ] as const;
 
-/** A step that tells the ledger what a request does. Only `lock` can take time or fail. */
+/** A step that tells the ledger what a request does. A lock, a lease and an acknowledgement can take time. */
 export interface RecordStep {
   readonly do: 'record';
   readonly action: (typeof RECORD_ACTIONS)[number];
   readonly access: number;
-  /** The replica set of the step before, or −2 for a read that cannot miss a write. For `lock`, the owner of the enclosing call that keeps the lock. */
+  /** The replica set of the step before, or −2 for a read that cannot miss a write. For `lock` and `defer`, the owner of the enclosing transaction. For `acknowledge`, that of the caller. */
   readonly operand?: number;
 }
 
@@ -113,13 +158,19 @@ export const RECORD_EVENTS = [
   'lost',
   'served',
   'retried',
+  'crashed',
+  'staged',
+  'rolled_back',
+  'undid',
+  'leased',
+  'expired',
 ] as const;
 
 export interface RecordEvent {
   readonly at: number;
   /** Identifies a request within one example. 0 for an event of the holder itself. */
   readonly request: number;
-  /** For `retried`, the owner of the call. */
+  /** For `retried`, the owner of the call. For `crashed`, that of the caller. */
   readonly access: number;
   readonly type: (typeof RECORD_EVENTS)[number];
   readonly version: number | null;

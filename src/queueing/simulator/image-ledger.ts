@@ -1,20 +1,18 @@
 import type { Writer } from './image-writer.js';
-import { IGNORES_ALL, IGNORES_NONE, IGNORES_OUTER, IS_OPTIONAL, IS_QUEUED } from './kernel/records/record-codes.js';
+import { CONDITIONS, REPETITIONS, type Access } from '../network/index.js';
 import { exponentOf } from './program/exponent.js';
 import type { Model } from './program/model.js';
-
-const IGNORES = { all: IGNORES_ALL, outer: IGNORES_OUTER, none: IGNORES_NONE } as const;
 
 /** Most records of a table. A key is a 32-bit integer. */
 const MAX_KEYS = 2e9;
 
 export function writeLedger(writer: Writer, { network, experiment, streams, holderSampler, storeSizes }: Model): void {
-  const { holders = [], accesses = [] } = network.ledger ?? {};
+  const { holders = [], accesses = [], callers = [] } = network.ledger ?? {};
   const spans = new Map<number, readonly [first: number, end: number]>();
   accesses.forEach(({ flow }, index) => spans.set(flow, [spans.get(flow)?.[0] ?? index, index + 1]));
   writer.int(Math.max(0, ...[...spans.values()].map(([first, end]) => end - first)));
   writer.int(1 + Math.max(0, ...accesses.map(({ table }) => table ?? 0)), holders.length);
-  holders.forEach(({ owner, store, lagging }, index) => {
+  holders.forEach(({ owner, store, leaseStore, lagging }, index) => {
     // A cache that is simulated at a smaller scale has other keys than its store.
     const followed = store !== null && storeSizes[store]?.scale === 1 ? store : -1;
     writer.int(streams.records[index] ?? 0, followed, holderSampler[index] ?? 0, lagging?.replicas ?? 0);
@@ -23,16 +21,52 @@ export function writeLedger(writer: Writer, { network, experiment, streams, hold
     writer.intList(faults.map(({ type }) => (type === 'loss' ? 1 : 0)));
     for (const field of ['at', 'end', 'share'] as const) writer.realList(faults.map((fault) => fault[field]));
     for (const end of [0, 1]) writer.realList(faults.map(({ exposure }) => exposure?.[end] ?? 0));
+    const flushes = experiment.disruptions.flatMap(({ at, effects }) =>
+      effects.flatMap((each) =>
+        each.effect === 'flush' && each.store === leaseStore ? { at, share: each.share ?? 1 / (each.node?.of ?? 1) } : [],
+      ),
+    );
+    for (const field of ['at', 'share'] as const) writer.realList(flushes.map((flush) => flush[field]));
   });
   writer.int(accesses.length);
-  for (const access of accesses) {
-    writer.int(streams.records[access.holder] ?? 0, ...(spans.get(access.flow) ?? []), access.holder, access.table ?? -1);
-    writer.int(access.keyOf, access.keyDepth, IGNORES[access.ignores], access.checksVersion ? 1 : 0, Math.min(MAX_KEYS, access.keys));
-    writer.real(access.times, exponentOf(access.popularity));
-    writer.int(access.original?.table ?? -1, access.canOvertake ? 1 : 0);
-    for (const list of [access.original?.writes ?? [], access.reads, access.writes, access.puts, access.uncommitted]) writer.intList(list);
+  accesses.forEach((access, index) => {
+    const [first, end] = spans.get(access.flow) ?? [0, 0];
+    writer.int(streams.records[access.holder] ?? 0, first, end);
+    writeAccess(writer, access);
     writer.intList(
-      access.pairs.flatMap((pair) => [pair.access, pair.holder, (pair.isOptional ? IS_OPTIONAL : 0) | (pair.isQueued ? IS_QUEUED : 0)]),
+      accesses
+        .slice(first, end)
+        .flatMap(({ issued }, at) => issued.flatMap((each) => (each.access === index && each.isDetached ? [first + at, each.depth] : []))),
     );
-  }
+  });
+  const mortal = callers.filter(
+    ({ station }) =>
+      network.stations[station]?.breakdowns !== undefined ||
+      network.processes?.some((each) => each.station === station) ||
+      experiment.disruptions.some(({ effects }) => effects.some((each) => each.effect === 'down' && each.station === station)),
+  );
+  for (const field of ['owner', 'station'] as const) writer.intList(mortal.map((caller) => caller[field]));
+  writer.int(streams.records[0] ?? 0);
+}
+
+function writeAccess(writer: Writer, access: Access): void {
+  const { original, shield, lease, companions } = access;
+  writer.int(access.holder, access.table ?? -1, access.keyOf, access.keyDepth, access.loopDepth, shield?.depth ?? -1);
+  writer.int(REPETITIONS.indexOf(access.repetition), CONDITIONS.indexOf(access.condition), access.transaction ?? -1);
+  writer.int(
+    lease?.access ?? -1,
+    lease?.depth ?? 0,
+    access.undoes ?? -1,
+    original?.table ?? -1,
+    original?.holder ?? -1,
+    companions?.holder ?? -1,
+  );
+  writer.int(
+    ...[access.isAtomic, access.isDisposable, access.isOptional, companions?.isQueued ?? false].map(Number),
+    Math.min(MAX_KEYS, access.keys),
+  );
+  writer.real(access.times, shield?.times ?? 0, lease?.duration ?? Infinity, exponentOf(access.popularity));
+  for (const list of [original?.writes, original?.sources, companions?.writes]) writer.intList(list ?? []);
+  for (const list of [access.reads, access.writes, access.puts, access.copyReads, access.rivals, access.alternatives]) writer.intList(list);
+  writer.intList(access.issued.flatMap((each) => [each.access, each.depth, Number(each.isDetached)]));
 }

@@ -245,6 +245,9 @@ export class Endings extends Skips {
       case timer.SEND_AGAIN:
         this.buffers[primitive]!.sendAgain(index);
         break;
+      case timer.LEASE_EXPIRES:
+        this.ledger.leases.expire(primitive, index);
+        break;
       case timer.QUEUE_TIMEOUT:
         this.stations.expire(primitive);
         break;

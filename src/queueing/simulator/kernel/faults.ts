@@ -9,6 +9,7 @@ import { newBytes, newInts, truncated } from './native.js';
 import type { Bytes, Ints, Reals } from './native.js';
 import type { Streams } from './random.js';
 import type { Ready } from './ready.js';
+import type { Crashes } from './records/crashes.js';
 import type { ReplicaResources } from './replica-resources.js';
 import type { ReplicaSetState } from './replicas.js';
 import type { Routing } from './routing.js';
@@ -63,6 +64,8 @@ export const POISON_FIXED = 27;
 
 /** Executes the scheduled actions: failures and repairs of servers, slow stations, flushed stores. */
 export class Faults {
+  /** Only in a run that follows the records. */
+  crashes: Crashes | null = null;
   private readonly steps: Step[] = [];
   private readonly stream: i32;
   /** By queue of a station with separate queues: number of failures that keep it down. */
@@ -236,9 +239,13 @@ export class Faults {
       return;
     }
     this.routing.integrateAll();
+    const serving = this.resources.serving[station]!;
+    const before = this.stations.replicasUp(station, serving);
     if (this.stations.perReplica[station]! === 0) this.failCentral(station, count);
     else this.failSeparate(station, replicas);
     this.resources.changed(station, true);
+    const crashes = this.crashes;
+    if (crashes !== null && before > 0) crashes.hit(station, 1 - this.stations.replicasUp(station, serving) / before);
   }
 
   /** Fails replicas that have their own queues. */

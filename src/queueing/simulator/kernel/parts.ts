@@ -173,7 +173,22 @@ export class Parts {
     this.hasProcesses = processes > 0;
     const residents = new Residents(tasks, this.calls, this.calling, stations, this.deadlines, events, ready);
     this.residents = residents;
-    this.ledger = new Ledger(image, samplers, streams, clock, tasks, this.calls, ready, this.caches, this.sets, this.logs);
+    this.ledger = new Ledger(
+      image,
+      samplers,
+      streams,
+      tasks,
+      timers,
+      residents,
+      this.code,
+      events,
+      this.calls,
+      ready,
+      this.caches,
+      this.sets,
+      this.logs,
+    );
+    if (hasLedger) faults.crashes = this.ledger.crashes;
     const shedders = image.int();
     for (let index = 0; index < shedders; index++) this.shedders.push(new Shedder(image, stations));
     const scalers = image.int();

@@ -78,6 +78,8 @@ export class Tasks {
   scopes: Ints = newInts(1024);
   /** The key of the record of each task's next message, or −1. Only with `hasScopes`. */
   messageKeys: Ints = newInts(1024);
+  /** 1 for a task whose replica has crashed. Only with `hasScopes`. */
+  crashed: Ints = newInts(1024);
   /** Loop counters and keys. Each task has the maximum number that any task needs. */
   private registers: Ints;
   private free: i32 = -1;
@@ -125,6 +127,11 @@ export class Tasks {
     if (!this.hasScopes) return;
     this.scopes[task] = parent < 0 ? -1 : this.scopes[parent]!;
     this.messageKeys[task] = -1;
+    this.crashed[task] = 0;
+  }
+
+  markCrashed(task: i32): void {
+    if (this.hasScopes) this.crashed[task] = 1;
   }
 
   /** The key of the record that a task publishes, or −1. @inline */
@@ -208,6 +215,7 @@ export class Tasks {
     this.links = doubledInts(this.links);
     if (this.hasScopes) this.scopes = doubledInts(this.scopes);
     if (this.hasScopes) this.messageKeys = doubledInts(this.messageKeys);
+    if (this.hasScopes) this.crashed = doubledInts(this.crashed);
     this.registers = doubledInts(this.registers);
   }
 }

@@ -22,6 +22,7 @@ export const QUEUE_TIMEOUT = 20;
 export const POOL_TIMEOUT = 21;
 export const LINGER_ENDS = 24;
 export const SEND_AGAIN = 25;
+export const LEASE_EXPIRES = 26;
 export const CHECK_IS_DUE = 27;
 export const CHECK_TIMES_OUT = 28;
 export const EJECTION_ENDS = 29;

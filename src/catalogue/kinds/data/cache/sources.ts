@@ -1,8 +1,9 @@
 // The stores from which a cache loads its values.
-import { isKind, type Architecture } from '../../../../model/index.js';
+import { isKind, type Architecture, type CallStep } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
-import { callsByCallee, callsIn, callsOf } from '../../../contracts/call-graph.js';
+import { callsByCallee, callsIn, callsOf, type CallIn } from '../../../contracts/call-graph.js';
 import { isChange } from '../../../contracts/data-calls.js';
+import { leaseOf } from '../../../contracts/leases.js';
 import { componentAt, holdersOf } from '../../../contracts/view.js';
 import { isFilling, isLookup, storesBehind } from './calls.js';
 
@@ -16,22 +17,34 @@ function sourcesOf({ id }: Cache, architecture: Architecture): string[] {
   return [...new Set(loads.flatMap((load) => (load.to === id || isChange(load) ? [] : load.to)))];
 }
 
+/** Seconds of a TTL below which a value without a `record` is a passing entry, such as a position or a counter. Our estimate. */
+const PASSING = 60;
+
 /** True when a flow writes a value to the cache that no store has. */
 export function hasOnlyCopy(view: Cache, architecture: Architecture): boolean {
+  return (callsByCallee(architecture).get(view.id) ?? []).some(onlyCopyTest(view, architecture));
+}
+
+export function isOnlyCopy(view: Cache, write: CallIn, architecture: Architecture): boolean {
+  return onlyCopyTest(view, architecture)(write);
+}
+
+function onlyCopyTest(view: Cache, architecture: Architecture): (write: CallIn) => boolean {
   const holders = view.content === undefined ? [] : holdersOf(architecture, view.content).map(({ id }) => id);
   const sources = new Set([...sourcesOf(view, architecture), ...holders]);
   const isStore = (id: string): boolean => {
     const component = componentAt(architecture, id);
     return component !== null && isKind(component, 'data_store');
   };
-  return (callsByCallee(architecture).get(view.id) ?? []).some(
-    ({ flow, call }) =>
-      isFilling(call) &&
-      storesBehind(call).length === 0 &&
-      !callsIn(flow).some(
-        (each) => sources.has(each.to) || (isChange(each) && isStore(each.to) && ![...callsOf(call.then)].includes(each)),
-      ),
-  );
+  return ({ flow, call }) => {
+    const { record } = call.options;
+    if (!isFilling(call) || storesBehind(call).length > 0) return false;
+    if (record === undefined ? (view.ttl ?? Infinity) < PASSING : leaseOf(call, architecture)) return false;
+    const hasValue = (each: CallStep): boolean => isChange(each) || (record !== undefined && each.options.record === record);
+    return !callsIn(flow).some(
+      (each) => sources.has(each.to) || (hasValue(each) && isStore(each.to) && ![...callsOf(call.then)].includes(each)),
+    );
+  };
 }
 
 /** True for a cache without a TTL that has the only copy of a `record`. A TTL would delete that data. */

@@ -73,6 +73,7 @@ export class Residents {
       if (this.homeOf(task) === home) this.leave(task);
       if (this.isCall(task) && ints[at + PARENT]! >= 0 && this.marked[ints[at + PARENT]!] === 1) this.close(task);
       if (this.marked[task] !== 1) continue;
+      this.tasks.markCrashed(task);
       // A task that waits for a time fails when that has passed.
       ints[at + FAILURE] = UNAVAILABLE;
       if (ints[at + PLACE]! !== 0) this.ready.wake(task);
@@ -106,7 +107,7 @@ export class Residents {
   }
 
   /** Gives up a call whose caller is killed. The callee works on. */
-  private close(task: i32): void {
+  close(task: i32): void {
     const ints = this.tasks.ints;
     const index = ints[task * STRIDE + ENTRY]!;
     const call = this.calls.at(index);

@@ -4,29 +4,46 @@ import { KeySampler } from '../key-sampler.js';
 import type { Ints } from '../native.js';
 import type { Stream } from '../random.js';
 
-/** A call that reads or changes a record. See `Access` of the network. */
+/** A call that reads or changes a record. See `Access` of the network. −1 stands for none. */
 export class Access {
   /** The accesses of its flow are those from `first` up to `end`. */
   readonly first: i32;
   readonly end: i32;
   readonly holder: i32;
-  /** −1 without versions. */
   readonly table: i32;
   readonly keyOf: i32;
   readonly keyDepth: i32;
-  readonly ignores: i32;
-  readonly checksVersion: boolean;
-  readonly times: number;
-  /** −1 when no other table gets its records first. */
+  readonly loopDepth: i32;
+  readonly shieldDepth: i32;
+  readonly repetition: i32;
+  readonly condition: i32;
+  readonly transaction: i32;
+  readonly lease: i32;
+  readonly leaseDepth: i32;
+  readonly undoes: i32;
   readonly original: i32;
-  readonly canOvertake: boolean;
+  readonly orderHolder: i32;
+  readonly outcomeHolder: i32;
+  readonly isAtomic: boolean;
+  readonly isDisposable: boolean;
+  readonly isOptional: boolean;
+  readonly isQueued: boolean;
+  readonly times: number;
+  readonly shieldTimes: number;
+  readonly leaseDuration: number;
   readonly originalWrites: Ints;
+  readonly sources: Ints;
+  readonly companions: Ints;
   readonly reads: Ints;
   readonly writes: Ints;
   readonly puts: Ints;
-  readonly uncommitted: Ints;
-  /** Three numbers for each pair: the other access, the holder, and its flags. */
-  readonly pairs: Ints;
+  readonly copyReads: Ints;
+  readonly rivals: Ints;
+  readonly alternatives: Ints;
+  /** Three numbers for each write: its access, the depth of the common loop, and 1 when it is detached. */
+  readonly issued: Ints;
+  /** Two numbers for each read that has this write as a detached one: its access, and the depth of the common loop. */
+  readonly detachedReads: Ints;
   private readonly nextKeys: KeyBatch;
 
   constructor(
@@ -40,22 +57,45 @@ export class Access {
     this.table = image.int();
     this.keyOf = image.int();
     this.keyDepth = image.int();
-    this.ignores = image.int();
-    this.checksVersion = image.int() === 1;
-    this.times = image.real();
-    this.nextKeys = new KeyBatch(new KeySampler(image.real(), image.int()), stream);
+    this.loopDepth = image.int();
+    this.shieldDepth = image.int();
+    this.repetition = image.int();
+    this.condition = image.int();
+    this.transaction = image.int();
+    this.lease = image.int();
+    this.leaseDepth = image.int();
+    this.undoes = image.int();
     this.original = image.int();
-    this.canOvertake = image.int() === 1;
+    this.orderHolder = image.int();
+    this.outcomeHolder = image.int();
+    this.isAtomic = image.int() === 1;
+    this.isDisposable = image.int() === 1;
+    this.isOptional = image.int() === 1;
+    this.isQueued = image.int() === 1;
+    this.times = image.real();
+    this.shieldTimes = image.real();
+    this.leaseDuration = image.real();
+    this.nextKeys = new KeyBatch(new KeySampler(image.real(), image.int()), stream);
     this.originalWrites = image.intList();
+    this.sources = image.intList();
+    this.companions = image.intList();
     this.reads = image.intList();
     this.writes = image.intList();
     this.puts = image.intList();
-    this.uncommitted = image.intList();
-    this.pairs = image.intList();
+    this.copyReads = image.intList();
+    this.rivals = image.intList();
+    this.alternatives = image.intList();
+    this.issued = image.intList();
+    this.detachedReads = image.intList();
   }
 
   drawKey(): i32 {
     if (this.nextKeys.isEmpty) this.nextKeys.refill();
     return this.nextKeys.take();
   }
+}
+
+export function isListed(list: Ints, value: i32): boolean {
+  for (let at = 0; at < list.length; at++) if (list[at]! === value) return true;
+  return false;
 }

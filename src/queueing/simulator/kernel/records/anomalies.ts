@@ -4,12 +4,29 @@ import { truncated } from '../native.js';
 import type { Reals } from '../native.js';
 import type { Streams } from '../random.js';
 import type { Samplers } from '../samplers.js';
+import type { Tasks } from '../tasks.js';
 import { Access } from './accesses.js';
 import { Cases, CASES } from './cases.js';
 import { Holder } from './holders.js';
 import * as code from './record-codes.js';
-import { AS_OF, EFFECTS, EVENT, EVENT_AT, FIRST_ACCESS, HAS_FAILED, LOST_AT, RECORD, RETRIED, ROOT, Scopes } from './scopes.js';
-import { VERSION, Versions, WRITER, WRITTEN_AT, WRITTEN_BY } from './versions.js';
+import {
+  AS_OF,
+  EFFECTS,
+  EVENT,
+  EVENT_AT,
+  FIRST_ACCESS,
+  CRASHED,
+  KEY,
+  LOST_AT,
+  PROGRESS,
+  STAGED,
+  STAGED_AT,
+  RECORD,
+  RETRIED,
+  ROOT,
+  Scopes,
+} from './scopes.js';
+import { ORIGINAL_AT, VERSION, Versions, WRITER, WRITTEN_AT, WRITTEN_BY } from './versions.js';
 
 /** The record of an access without versions, and the version of an event without one. */
 export const NO_RECORD: number = -1;
@@ -28,6 +45,7 @@ export class Anomalies {
     samplers: Samplers,
     streams: Streams,
     protected readonly clock: Reals,
+    protected readonly tasks: Tasks,
   ) {
     this.scopes = new Scopes(image.int());
     this.tableCount = image.int();
@@ -46,6 +64,21 @@ export class Anomalies {
   protected clearCounts(): void {
     for (let index = 0; index < this.cases.length; index++) this.cases[index]!.restart();
     for (let index = 0; index < this.holders.length; index++) this.holders[index]!.restart(this.clock[NOW]!);
+  }
+
+  protected markIncomplete(): void {
+    for (let index = 0; index < this.cases.length; index++) this.cases[index]!.isIncomplete = true;
+  }
+
+  protected keyOf(scope: i32, access: Access): number {
+    const scopes = this.scopes;
+    const at = scopes.at(scopes.around(scope, access.keyDepth), access.keyOf) + KEY;
+    if (scopes.notes[at]! === 0) scopes.notes[at] = access.drawKey() + 1;
+    return scopes.notes[at]! - 1;
+  }
+
+  protected recordOf(scope: i32, access: Access): number {
+    return access.table < 0 ? NO_RECORD : this.keyOf(scope, access) * this.tableCount + access.table;
   }
 
   /** @inline */
@@ -76,12 +109,25 @@ export class Anomalies {
     if (cases.beginExample(true)) this.showRequest(cases, scope, record);
   }
 
-  /** Counts a read of a record that its request has written, but not committed. */
-  protected countEarlyRead(scope: i32, access: Access, record: number): void {
-    const cases = this.casesOf(access.holder, code.MISSED_OWN_WRITES);
-    cases.chances++;
-    cases.count++;
-    if (cases.beginExample(true)) this.showRequest(cases, scope, record);
+  /** Counts reads that came before a write of their request took effect. */
+  protected countEarlyReads(scope: i32, read: Access, write: i32, count: number): void {
+    const cases = this.casesOf(read.holder, code.MISSED_OWN_WRITES);
+    cases.chances += count;
+    cases.count += count;
+    if (!cases.beginExample(true)) return;
+    const notes = this.scopes.notes;
+    const ticket = this.scopes.ticketOf(scope);
+    const at = this.scopes.at(scope, write);
+    if (notes[at + EFFECTS]! > 0) cases.add(notes[at + EVENT_AT]!, ticket, write, code.HAS_WRITTEN, NO_RECORD);
+    else
+      cases.add(
+        notes[at + STAGED_AT]!,
+        ticket,
+        write,
+        notes[at + PROGRESS]! === STAGED ? code.HAS_STAGED : code.WAS_ROLLED_BACK,
+        NO_RECORD,
+      );
+    this.showNote(cases, scope, read.index);
   }
 
   /** Counts a write that follows a read. `overwritten` is the write of another request between the two, or −1. */
@@ -107,6 +153,7 @@ export class Anomalies {
     const root = this.scopes.get(earlier, ROOT);
     const retried = this.scopes.get(root, RETRIED);
     if (retried >= 0) cases.add(this.scopes.retriedAt[root]!, ticket, retried, code.HAS_RETRIED, NO_RECORD);
+    this.showCrash(cases, root);
     cases.add(this.clock[NOW]!, ticket, access.index, code.HAS_REPEATED, NO_RECORD);
   }
 
@@ -115,69 +162,35 @@ export class Anomalies {
     const cases = this.casesOf(access.holder, code.LOST_WRITES);
     cases.chances++;
     if (byFailover > 0) cases.count++;
-    const lostAt = byFailover > 0 || isGivenUp ? byFailover : this.holders[access.holder]!.take(this.clock[NOW]!);
+    const lostAt = byFailover > 0 || isGivenUp || access.isDisposable ? byFailover : this.holders[access.holder]!.take(this.clock[NOW]!);
     this.scopes.notes[this.scopes.at(this.scopes.get(scope, ROOT), access.index) + LOST_AT] = lostAt;
     if (lostAt === 0 || !cases.beginExample(true)) return;
     cases.add(this.clock[NOW]!, this.scopes.ticketOf(scope), access.index, code.HAS_WRITTEN, NO_RECORD);
     cases.add(lostAt, 0, access.index, code.WAS_LOST, NO_RECORD);
   }
 
-  /** Counts a write to a second store that replaces a newer value. `own` and `newer` are the times of both in the first store. */
-  protected countOvertaken(scope: i32, access: Access, record: number, own: number, newer: number): void {
-    const cases = this.casesOf(access.holder, code.DIVERGED_WRITES);
-    cases.count++;
-    if (!cases.wantsExample) return;
-    const versions = this.versions;
-    const last = versions.last(record);
-    const other = this.accesses[truncated(versions.get(last, WRITTEN_BY))]!;
-    if (other.originalWrites.length === 0 || !cases.beginExample(true)) return;
-    const original = record - access.table + access.original;
-    this.showCopy(cases, this.scopes.ticketOf(scope), access, original, own, this.clock[NOW]!);
-    this.showCopy(cases, versions.get(last, WRITER), other, original, newer, versions.get(last, WRITTEN_AT));
-  }
-
-  private showCopy(cases: Cases, ticket: number, access: Access, original: number, firstAt: number, secondAt: number): void {
-    const version = this.versions.versionAt(original, firstAt);
-    cases.add(firstAt, ticket, access.originalWrites[0]!, code.HAS_WRITTEN, version);
-    cases.add(secondAt, ticket, access.index, code.HAS_WRITTEN, version);
-  }
-
-  /** Compares the writes that belong together, once no task of their request is left. Those with `IS_QUEUED` also wait for its messages. */
-  protected countPairs(root: i32, queued: i32): void {
-    const first = this.scopes.get(root, FIRST_ACCESS);
-    const end = this.accesses[first]!.end;
-    for (let index = first; index < end; index++) {
-      const pairs = this.accesses[index]!.pairs;
-      for (let at = 0; at < pairs.length; at += 3)
-        if ((pairs[at + 2]! & code.IS_QUEUED) === queued)
-          this.countPair(root, index, pairs[at]!, pairs[at + 1]!, (pairs[at + 2]! & code.IS_OPTIONAL) !== 0);
-    }
-  }
-
-  private countPair(root: i32, one: i32, other: i32, holder: i32, isOptional: boolean): void {
-    const notes = this.scopes.notes;
-    const first = this.scopes.at(root, one);
-    const second = this.scopes.at(root, other);
-    const hasFirst = notes[first + EFFECTS]! > 0;
-    const hasSecond = notes[second + EFFECTS]! > 0;
-    if (!hasFirst && !hasSecond) return;
-    if (hasFirst !== hasSecond && isOptional && this.scopes.get(root, HAS_FAILED) === 0) return;
-    const cases = this.casesOf(holder, code.DIVERGED_WRITES);
-    cases.chances++;
-    const keepsFirst = hasFirst && notes[first + LOST_AT]! === 0;
-    if (keepsFirst === (hasSecond && notes[second + LOST_AT]! === 0)) return;
+  /** Counts a write to a second store that replaces the newer value of another one. */
+  protected countOvertaken(access: Access, record: number, write: i32, newer: i32): void {
+    const cases = this.casesOf(access.orderHolder, code.DIVERGED_WRITES);
     cases.count++;
     if (!cases.beginExample(true)) return;
-    const ticket = this.scopes.ticketOf(root);
-    const keptAt = notes[(keepsFirst ? first : second) + EVENT_AT]!;
-    const lacking = keepsFirst ? other : one;
-    const at = keepsFirst ? second : first;
-    cases.add(keptAt, ticket, keepsFirst ? one : other, code.HAS_WRITTEN, NO_RECORD);
-    if (hasFirst !== hasSecond) cases.add(keptAt, ticket, lacking, code.MISSING, NO_RECORD);
-    else {
-      cases.add(notes[at + EVENT_AT]!, ticket, lacking, code.HAS_WRITTEN, NO_RECORD);
-      cases.add(notes[at + LOST_AT]!, 0, lacking, code.WAS_LOST, NO_RECORD);
-    }
+    this.showCopy(cases, write, record - access.table + access.original);
+    this.showCopy(cases, newer, record - access.table + access.original);
+  }
+
+  private showCopy(cases: Cases, copy: i32, original: number): void {
+    const versions = this.versions;
+    const source = versions.shownAt(original, versions.get(copy, ORIGINAL_AT));
+    if (source < 0) return;
+    const ticket = versions.get(copy, WRITER);
+    const version = versions.get(source, VERSION);
+    cases.add(versions.get(source, WRITTEN_AT), ticket, truncated(versions.get(source, WRITTEN_BY)), code.HAS_WRITTEN, version);
+    cases.add(versions.get(copy, WRITTEN_AT), ticket, truncated(versions.get(copy, WRITTEN_BY)), code.HAS_WRITTEN, version);
+  }
+
+  protected showCrash(cases: Cases, root: i32): void {
+    const owner = this.scopes.get(root, CRASHED);
+    if (owner >= 0) cases.add(this.scopes.crashedAt[root]!, 0, owner, code.HAS_CRASHED, NO_RECORD);
   }
 
   /** Offers the requests of a write and of a scope as the example. Returns true when it is taken. */
@@ -200,9 +213,28 @@ export class Anomalies {
     const first = this.scopes.get(root, FIRST_ACCESS);
     for (let access = first; access < this.accesses[first]!.end; access++) {
       const at = this.scopes.at(root, access);
-      if (notes[at + EVENT]! === 0 || notes[at + RECORD]! !== record) continue;
-      const version = this.versions.versionAt(record, notes[at + AS_OF]!);
-      cases.add(notes[at + EVENT_AT]!, this.scopes.ticketOf(root), access, truncated(notes[at + EVENT]!), version);
+      if (notes[at + EVENT]! === 0) continue;
+      const own = this.accesses[access]!;
+      if (own.lease === access) {
+        cases.add(notes[at + EVENT_AT]!, this.scopes.ticketOf(root), access, code.HAS_LEASED, NO_RECORD);
+        if (notes[at + LOST_AT]! <= this.clock[NOW]!) cases.add(notes[at + LOST_AT]!, 0, access, code.HAS_EXPIRED, NO_RECORD);
+      } else if (notes[at + RECORD]! === record || this.isReadOfCopy(own, at, record)) this.showNote(cases, root, access);
     }
+  }
+
+  private isReadOfCopy(access: Access, note: i32, record: number): boolean {
+    const notes = this.scopes.notes;
+    return (
+      access.original >= 0 &&
+      truncated(notes[note + EVENT]!) === code.HAS_READ &&
+      notes[note + RECORD]! - access.table + access.original === record
+    );
+  }
+
+  private showNote(cases: Cases, scope: i32, access: i32): void {
+    const notes = this.scopes.notes;
+    const at = this.scopes.at(scope, access);
+    const version = this.versions.versionAt(notes[at + RECORD]!, notes[at + AS_OF]!);
+    cases.add(notes[at + EVENT_AT]!, this.scopes.ticketOf(scope), access, truncated(notes[at + EVENT]!), version);
   }
 }

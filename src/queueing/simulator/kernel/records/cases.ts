@@ -21,6 +21,9 @@ export class Cases {
   chances: number = 0;
   ageSum: number = 0;
   isIncomplete: boolean = false;
+  /** The tickets of the last request whose outcome was a chance, and a case. */
+  lastChance: number = 0;
+  lastCase: number = 0;
   private tries: i32 = 0;
   private length: i32 = 0;
   private readonly example: Reals = newReals(MAX_EVENTS * EVENT_WIDTH);

@@ -24,6 +24,9 @@ export class Holder {
   private readonly shortest: Reals;
   private readonly longest: Reals;
   private readonly lost: Reals;
+  /** The times at which it loses leases, and their shares. */
+  private readonly flushes: Reals;
+  private readonly flushShares: Reals;
 
   constructor(
     image: Image,
@@ -40,6 +43,8 @@ export class Holder {
     this.shares = image.realList();
     this.shortest = image.realList();
     this.longest = image.realList();
+    this.flushes = image.realList();
+    this.flushShares = image.realList();
     this.lost = newReals(this.isLoss.length);
   }
 
@@ -70,6 +75,16 @@ export class Holder {
       return this.ends[fault]! < Infinity ? this.ends[fault]! : now;
     }
     return 0;
+  }
+
+  /** The time at which a new lease expires or is lost. */
+  leaseEnd(now: number, duration: number): number {
+    let end: number = now + duration;
+    for (let flush = 0; flush < this.flushes.length; flush++) {
+      const at = this.flushes[flush]!;
+      if (at > now && at < end && this.stream.uniform() < this.flushShares[flush]!) end = at;
+    }
+    return end;
   }
 
   /** The writes that the faults have lost so far. */

@@ -1,85 +1,119 @@
 import type { CallTable } from '../calls.js';
-import { NOW } from '../events.js';
+import { REJECTED } from '../causes.js';
+import { NOW, RESUME } from '../events.js';
+import type { EventList } from '../events.js';
 import type { Image } from '../image.js';
 import type { Log } from '../logs/log.js';
 import { truncated } from '../native.js';
-import type { Reals } from '../native.js';
+import type { Ints } from '../native.js';
 import { WIDTH } from '../opcodes.js';
+import type { Residents } from '../processes/residents.js';
 import type { Streams } from '../random.js';
 import type { Ready } from '../ready.js';
 import type { ReplicaSetState } from '../replicas.js';
 import type { Samplers } from '../samplers.js';
 import type { Cache } from '../store.js';
-import { KIND, PC, REQUEST, STRIDE } from '../tasks.js';
+import { DETACHED, ENTRY, KIND, PC, STRIDE } from '../tasks.js';
 import type { Tasks } from '../tasks.js';
+import type { Timers } from '../timers.js';
 import type { Access } from './accesses.js';
-import { Anomalies, NO_RECORD } from './anomalies.js';
+import { Crashes, enclosingCall } from './crashes.js';
+import { Leases } from './leases.js';
 import * as code from './record-codes.js';
 import { ALL_RECORDS, RecordLocks } from './record-locks.js';
-import { AS_OF, DEPTH, EFFECTS, EVENT, HAS_FAILED, KEY, LOST_AT, OUTER, PENDING, RETRIED, ROOT, TASK } from './scopes.js';
-import { WRITER, WRITTEN_AT, WRITTEN_BY } from './versions.js';
+import { RecordWrites } from './record-writes.js';
+import * as s from './scopes.js';
+import { EFFECT_ACCESS, EFFECT_ADDRESS, EFFECT_SCOPE, NEXT_EFFECT, StagedEffects } from './staged-effects.js';
 
-/** States of a write: it waits for its commit, or has met another version. */
-const STAGED: number = 1;
-const CONFLICTED: number = 2;
+/** Seconds from sending a commit until its answer. Our estimate. */
+const COMMIT_TIME: number = 0.001;
 
-/** Follows the records of requests. A value is the time at which its store had it, so it is stale when the record has a later write. */
-export class Ledger extends Anomalies {
+/** Runs the `RECORD` steps: it decides when a call waits, fails or takes effect. The classes that it extends judge the history. */
+export class Ledger extends RecordWrites {
+  readonly leases: Leases;
+  readonly crashes: Crashes;
   private readonly locks: RecordLocks;
+  private readonly staged: StagedEffects = new StagedEffects();
+  /** True when the store has taken the last write. */
+  private wasAccepted: boolean = false;
+  /** Number of the next requests for which there is no room. */
+  private unfollowed: i32 = 0;
 
   constructor(
     image: Image,
     samplers: Samplers,
     streams: Streams,
-    clock: Reals,
-    private readonly tasks: Tasks,
-    calls: CallTable,
-    ready: Ready,
+    tasks: Tasks,
+    timers: Timers,
+    residents: Residents,
+    private readonly program: Ints,
+    private readonly events: EventList,
+    private readonly calls: CallTable,
+    private readonly ready: Ready,
     private readonly caches: Cache[],
     private readonly sets: ReplicaSetState[],
     private readonly logs: Log[],
   ) {
-    super(image, samplers, streams, clock);
+    super(image, samplers, streams, events.clock, tasks);
     this.locks = new RecordLocks(tasks, calls, ready);
+    this.leases = new Leases(tasks, calls, ready, timers, events.clock, this.tableCount);
+    this.crashes = new Crashes(image, program, tasks, calls, residents, logs, streams);
   }
 
-  /** Runs a `RECORD` step. Returns 0 when the task continues, −1 when it waits, or a cause of failure. */
+  /** Returns 0 when the task continues, −1 when it waits, or a cause of failure. */
   act(task: i32, action: i32, index: i32, operand: i32): i32 {
     const access = this.accesses[index]!;
+    const scopes = this.scopes;
     const scope = this.tasks.scopes[task]!;
+    if (scope < 0 && action !== code.OPEN) return 0;
     switch (action) {
       case code.OPEN:
       case code.ENTER:
-        if (this.scopes.spareCount === 0) this.collect();
-        this.tasks.scopes[task] = this.scopes.open(scope, task, access.first, access.end);
+        if (this.makeRoom(scope < 0)) this.tasks.scopes[task] = scopes.open(scope, task, access.first, access.end);
         break;
       case code.LEAVE:
-        this.tasks.scopes[task] = this.scopes.get(scope, OUTER);
+        this.tasks.scopes[task] = scopes.get(scope, s.OUTER);
         break;
       case code.READ:
-        this.read(scope, access, operand);
+        this.readAt(scope, access, operand);
         break;
       case code.WRITE:
-      case code.STAGE:
-        this.stage(task, scope, access, operand >= 0 ? this.sets[operand]!.lostAt : 0);
-        if (action === code.WRITE) this.settle(task, scope, access);
-        break;
+        return this.write(task, scope, access, operand >= 0 ? this.sets[operand]!.lostAt : 0);
       case code.SETTLE:
-        this.settle(task, scope, access);
-        break;
+        return this.commit(task);
+      case code.ACKNOWLEDGE:
+        if (!this.crashes.canHit(operand)) break;
+        this.events.push(this.clock[NOW]! + COMMIT_TIME, (task << 3) | RESUME);
+        return -1;
       case code.ONCE:
-        if (this.isIgnored(scope, access)) this.tasks.ints[task * STRIDE + PC]! += WIDTH;
+        if (this.isIgnored(scope, access)) this.skipStep(task);
         break;
       case code.IF_SETTLED:
-        if (this.takePending(scope, access, CONFLICTED)) this.tasks.ints[task * STRIDE + PC]! += WIDTH;
+        if (scopes.notes[scopes.at(scope, index) + s.HAS_CONFLICT]! > 0) this.skipStep(task);
+        scopes.notes[scopes.at(scope, index) + s.HAS_CONFLICT] = 0;
         break;
       case code.ADDRESS:
         this.tasks.messageKeys[task] = truncated(this.keyOf(scope, access));
         break;
+      case code.DEFER:
+        this.defer(task, scope, operand);
+        break;
+      case code.CARRY:
+        if (!this.wasAccepted) this.skipStep(task);
+        else if (access.transaction >= 0) this.defer(task, scope, access.transaction);
+        break;
+      case code.OMIT:
+        scopes.increment(scopes.get(scope, s.ROOT), index, s.OMISSIONS);
+        break;
       case code.LOCK:
         return this.locks.acquire(task, operand, this.recordOf(scope, access));
       case code.UNLOCK:
-        this.locks.release(task, ALL_RECORDS);
+        this.locks.giveUp(task, this.recordOf(scope, access));
+        break;
+      case code.LEASE:
+        return this.lease(task, scope, access, operand >= 0 ? this.sets[operand]!.lostAt : 0);
+      case code.RELEASE:
+        this.release(scope, access);
         break;
       default:
         this.actAtCache(task, scope, access, action);
@@ -87,18 +121,32 @@ export class Ledger extends Anomalies {
     return 0;
   }
 
-  /** Notes the failure of a call, which releases its locks. */
+  /** Notes the failure of a call. It rolls its transaction back, and releases its leases unless it has crashed. */
   failed(task: i32): void {
-    const scope = this.tasks.scopes[task]!;
-    if (scope >= 0) this.scopes.set(this.scopes.get(scope, ROOT), HAS_FAILED, 1);
-    this.locks.release(task, ALL_RECORDS);
+    const scopes = this.scopes;
+    const inner = this.tasks.scopes[task]!;
+    if (inner < 0) return;
+    const root = scopes.get(inner, s.ROOT);
+    scopes.set(root, s.HAS_FAILED, 1);
+    this.rollBack(task);
+    const call = enclosingCall(this.tasks, this.calls, task);
+    if (call >= 0 && this.tasks.crashed[call]! === 1) {
+      scopes.set(root, s.CRASHED, this.calls.at(this.tasks.ints[call * STRIDE + ENTRY]!).owner);
+      scopes.crashedAt[root] = this.clock[NOW]!;
+      return;
+    }
+    const first = scopes.get(root, s.FIRST_ACCESS);
+    for (let index = first; index < this.accesses[first]!.end; index++) {
+      const access = this.accesses[index]!;
+      if (access.lease === index && scopes.get(scopes.around(inner, access.leaseDepth), s.TASK) === task) this.release(inner, access);
+    }
   }
 
   /** Notes that a task repeats its call of an owner. */
   retried(task: i32, owner: i32): void {
     if (this.tasks.scopes[task]! < 0) return;
-    const root = this.scopes.get(this.tasks.scopes[task]!, ROOT);
-    this.scopes.set(root, RETRIED, owner);
+    const root = this.scopes.get(this.tasks.scopes[task]!, s.ROOT);
+    this.scopes.set(root, s.RETRIED, owner);
     this.scopes.retriedAt[root] = this.clock[NOW]!;
   }
 
@@ -107,168 +155,156 @@ export class Ledger extends Anomalies {
     this.clearCounts();
   }
 
-  /** Ends the requests to which no task and no message refers. */
-  collect(): void {
+  /** Ends the requests to which no task and no message refers. Returns the number of references. */
+  collect(): i32 {
     const scopes = this.scopes;
     let references: i32 = this.tasks.bound;
-    for (let task = 0; task < this.tasks.bound; task++)
-      if (this.tasks.ints[task * STRIDE + KIND]! >= 0) scopes.mark(this.tasks.scopes[task]!);
-    for (let scope = 0; scope < scopes.capacity; scope++) if (scopes.becomesIdle(scope)) this.countPairs(scope, 0);
+    for (let task = 0; task < this.tasks.bound; task++) {
+      if (this.tasks.ints[task * STRIDE + KIND]! < 0) continue;
+      scopes.mark(this.tasks.scopes[task]!);
+      this.staged.markScopes(task, scopes);
+    }
+    for (let scope = 0; scope < scopes.capacity; scope++) if (scopes.becomesIdle(scope)) this.judge(scope, false);
     for (let log = 0; log < this.logs.length; log++)
       references += this.logs[log]!.partitions.markScopes(scopes) + this.logs[log]!.consumers.markScopes(scopes);
     for (let scope = 0; scope < scopes.capacity; scope++)
-      if (scopes.sweep(scope) && scopes.get(scope, OUTER) < 0) this.countPairs(scope, code.IS_QUEUED);
+      if (scopes.sweep(scope) && scopes.get(scope, s.OUTER) < 0) this.judge(scope, true);
+    return references;
+  }
+
+  /** Frees a scope. Returns false for a new request while a backlog fills the notes. */
+  private makeRoom(isRequest: boolean): boolean {
+    const scopes = this.scopes;
+    if (isRequest && this.unfollowed > 0) {
+      this.unfollowed--;
+      return false;
+    }
+    if (scopes.spareCount > 0) return true;
+    const references = this.collect();
     // Enough free scopes keep the work for each request constant.
-    if (scopes.spareCount * 4 < scopes.capacity || scopes.spareCount * 8 < references) scopes.grow();
-  }
-
-  private keyOf(inner: i32, access: Access): number {
-    const scopes = this.scopes;
-    let scope: i32 = inner;
-    while (scopes.get(scope, DEPTH) > access.keyDepth) scope = scopes.get(scope, OUTER);
-    const at = scopes.at(scope, access.keyOf) + KEY;
-    if (scopes.notes[at]! === 0) scopes.notes[at] = access.drawKey() + 1;
-    return scopes.notes[at]! - 1;
-  }
-
-  private recordOf(scope: i32, access: Access): number {
-    return access.table < 0 ? NO_RECORD : this.keyOf(scope, access) * this.tableCount + access.table;
-  }
-
-  /** `set` is the replica set of the read, −1 for a holder without one, and less for a read that cannot miss a write. */
-  private read(scope: i32, access: Access, set: i32): void {
-    const now = this.clock[NOW]!;
-    if (set >= -1 || access.original >= 0) this.casesOf(access.holder, code.STALE_READS).chances++;
-    if (access.table < 0) return;
-    const asOf = set >= 0 ? this.sets[set]!.shown : set === -1 ? this.holders[access.holder]!.shownAt(now) : now;
-    const record = this.recordOf(scope, access);
-    this.scopes.note(scope, access.index, asOf < now ? code.HAS_READ_REPLICA : code.HAS_READ, now, record, asOf);
-    if (this.precedesCommit(scope, access)) this.countEarlyRead(scope, access, record);
-    else if (access.writes.length > 0 && access.originalWrites.length === 0) this.countOwnRead(scope, access, record, asOf);
-    if ((access.original >= 0 && this.isBehindOriginal(scope, access, record, asOf)) || asOf >= now) return;
-    const missed = this.firstMissed(access, this.versions.last(record), asOf);
-    if (missed >= 0) this.countStale(scope, access, record, missed);
-  }
-
-  /** True while a write that a read needs waits for its commit, and after its rollback. */
-  private precedesCommit(inner: i32, access: Access): boolean {
-    for (let index = 0; index < access.uncommitted.length; index++)
-      for (let scope: i32 = inner; scope >= 0; scope = this.scopes.get(scope, OUTER))
-        if (this.scopes.notes[this.scopes.at(scope, access.uncommitted[index]!) + PENDING]! === STAGED) return true;
-    return false;
-  }
-
-  /** Counts a read of a second store against the writes of the first one. Meanwhile, its note has the record of that store. */
-  private isBehindOriginal(scope: i32, access: Access, record: number, asOf: number): boolean {
-    const now = this.clock[NOW]!;
-    const original = record - access.table + access.original;
-    const originalAt = this.versions.originalAt(record, asOf);
-    this.scopes.note(scope, access.index, code.HAS_READ, now, original, originalAt);
-    if (access.originalWrites.length > 0) this.countOwnRead(scope, access, original, originalAt);
-    const missed = this.firstMissed(access, this.versions.last(original), originalAt);
-    if (missed >= 0) this.countStale(scope, access, original, missed);
-    this.scopes.note(scope, access.index, code.HAS_READ, now, record, asOf);
-    return missed >= 0;
-  }
-
-  /** The time at which the first store had the value of a write. */
-  private originalOf(scope: i32, access: Access, record: number): number {
-    const note: i32 = access.original < 0 ? -1 : this.scopes.latest(scope, access.originalWrites, record - access.table + access.original);
-    if (note < 0) return Infinity;
-    const own = this.scopes.notes[note + AS_OF]!;
-    const present = this.versions.originalAt(record, Infinity);
-    if (present <= own || present === Infinity) return own;
-    if (!access.canOvertake) return present;
-    this.countOvertaken(scope, access, record, own, present);
-    return own;
-  }
-
-  private firstMissed(access: Access, last: i32, asOf: number): i32 {
-    if (last < 0 && asOf < this.versions.knownSince) this.casesOf(access.holder, code.STALE_READS).isIncomplete = true;
-    return this.versions.firstAfter(last, asOf);
-  }
-
-  /** The scope in which a write has had its effect already, or −1. */
-  private earlierEffect(scope: i32, access: Access): i32 {
-    const scopes = this.scopes;
-    const root = scopes.get(scope, ROOT);
-    if (scope !== root && scopes.notes[scopes.at(scope, access.index) + EFFECTS]! > 0) return scope;
-    return scopes.notes[scopes.at(root, access.index) + EFFECTS]! >= access.times ? root : -1;
-  }
-
-  private isIgnored(scope: i32, access: Access): boolean {
-    if (access.ignores === code.IGNORES_NONE) return false;
-    const earlier = this.earlierEffect(scope, access);
-    return earlier >= 0 && (access.ignores === code.IGNORES_ALL || earlier !== scope);
-  }
-
-  /** The last write of a record, when another request has made it since the value of a note. −1 otherwise. */
-  private writeSince(scope: i32, note: i32, record: number): i32 {
-    const last = this.versions.last(record);
-    if (last < 0 || this.versions.get(last, WRITTEN_AT) <= this.scopes.notes[note + AS_OF]!) return -1;
-    return this.versions.get(last, WRITER) === this.scopes.ticketOf(scope) ? -1 : last;
-  }
-
-  private stage(task: i32, scope: i32, access: Access, lostAt: number): void {
-    if (this.isIgnored(scope, access)) return;
-    const notes = this.scopes.notes;
-    const at = this.scopes.at(scope, access.index);
-    notes[at + PENDING] = STAGED;
-    notes[at + LOST_AT] = lostAt;
-    const aborts = this.casesOf(access.holder, code.ABORTS);
-    aborts.chances++;
-    if (!access.checksVersion) return;
-    const record = this.recordOf(scope, access);
-    const read = this.scopes.latest(scope, access.reads, record);
-    if (read < 0 || this.writeSince(scope, read, record) < 0) return;
-    aborts.count++;
-    notes[at + PENDING] = CONFLICTED;
-    this.locks.giveUp(task, record);
-  }
-
-  /** Ends a state of a write. Returns false when it has another one. */
-  private takePending(scope: i32, access: Access, state: number): boolean {
-    const at = this.scopes.at(scope, access.index) + PENDING;
-    if (this.scopes.notes[at]! !== state) return false;
-    this.scopes.notes[at] = 0;
+    if (scopes.spareCount * 4 >= scopes.capacity && scopes.spareCount * 8 >= references) return true;
+    if (scopes.isAtLimit) {
+      this.unfollowed = references + scopes.capacity;
+      this.markIncomplete();
+      if (isRequest || scopes.spareCount * 64 >= scopes.capacity) return !isRequest;
+    }
+    scopes.grow();
     return true;
   }
 
-  /** Gives a staged write its effect. */
-  private settle(task: i32, scope: i32, access: Access): void {
-    if (!this.takePending(scope, access, STAGED)) return;
-    const scopes = this.scopes;
+  /** @inline */
+  private skipStep(task: i32): void {
+    this.tasks.ints[task * STRIDE + PC]! += WIDTH;
+  }
+
+  /** `set` is the replica set of the read, −1 for a holder without one, and less for a read that cannot miss a write. */
+  private readAt(scope: i32, access: Access, set: i32): void {
     const now = this.clock[NOW]!;
-    const record = this.recordOf(scope, access);
-    this.countEffect(access, this.earlierEffect(scope, access));
-    this.countAcknowledged(scope, access, scopes.notes[scopes.at(scope, access.index) + LOST_AT]!, this.isGivenUp(task, access));
-    this.addEffect(scope, access);
-    scopes.note(scope, access.index, code.HAS_WRITTEN, now, record, now);
+    if (set >= -1 || access.original >= 0) this.casesOf(access.holder, code.STALE_READS).chances++;
     if (access.table < 0) return;
-    const read = scopes.latest(scope, access.reads, record);
-    const overwritten: i32 = read < 0 ? -1 : this.writeSince(scope, read, record);
-    this.versions.add(record, now, access.index, scopes.ticketOf(scope), this.originalOf(scope, access, record));
-    if (read >= 0) this.countUpdate(scope, access, record, overwritten);
-    // A cache that has taken the value before its store is not behind it.
-    for (let index = 0; index < access.puts.length; index++) {
-      const put = this.accesses[access.puts[index]!]!;
-      if (truncated(scopes.notes[scopes.at(scope, put.index) + EVENT]!) === code.HAS_PUT) this.holders[put.holder]!.copies.set(record, now);
-    }
+    this.passesFence(scope, access);
+    this.read(scope, access, set >= 0 ? this.sets[set]!.shown : set === -1 ? this.holders[access.holder]!.shownAt(now) : now);
   }
 
-  /** Only a holder with faults needs to know. @inline */
-  private isGivenUp(task: i32, access: Access): boolean {
-    return this.holders[access.holder]!.hasFaults && this.tasks.isGivenUp(task);
-  }
-
-  /** The outermost scope counts the first effect of each inner one. */
-  private addEffect(scope: i32, access: Access): void {
+  private write(task: i32, scope: i32, access: Access, lostAt: number): i32 {
     const scopes = this.scopes;
-    const root = scopes.get(scope, ROOT);
-    const at = scopes.at(scope, access.index) + EFFECTS;
-    const total = scopes.at(root, access.index) + EFFECTS;
-    if (scope !== root && scopes.notes[at]! === 0) scopes.notes[total]!++;
-    scopes.notes[at]!++;
+    const keeper = this.locks.keeperOf(task, access.transaction);
+    this.wasAccepted = false;
+    if (keeper < 0 || this.isIgnored(scope, access)) return 0;
+    const aborts = this.casesOf(access.holder, code.ABORTS);
+    aborts.chances++;
+    if (!this.passesFence(scope, access)) return REJECTED;
+    if (access.condition === code.IF_UNCHANGED && this.isOutdated(scope, access, this.recordOf(scope, access))) {
+      aborts.count++;
+      scopes.notes[scopes.at(scope, access.index) + s.HAS_CONFLICT] = 1;
+      if (this.staged.first(keeper) === 0 || access.writes.length === 0) this.locks.giveUp(task, this.recordOf(scope, access));
+    } else if (access.transaction < 0) this.wasAccepted = this.apply(task, scope, access, lostAt);
+    else {
+      this.wasAccepted = true;
+      this.staged.add(keeper, scope, access.index, 0, lostAt);
+      scopes.noteProgress(scope, access.index, s.PROGRESS, s.STAGED);
+      scopes.noteProgress(scope, access.index, s.STAGED_AT, this.clock[NOW]!);
+    }
+    return 0;
+  }
+
+  /** Leaves the next step, which starts a message, to the commit of a transaction. */
+  private defer(task: i32, scope: i32, transaction: i32): void {
+    const keeper = this.locks.keeperOf(task, transaction);
+    if (keeper >= 0) this.staged.add(keeper, scope, -1, this.program[this.tasks.ints[task * STRIDE + PC]! + 1]!, 0);
+    this.skipStep(task);
+  }
+
+  private commit(task: i32): i32 {
+    const staged = this.staged;
+    for (let effect: i32 = staged.first(task); effect > 0; effect = staged.get(effect, NEXT_EFFECT)) {
+      const write = staged.get(effect, EFFECT_ACCESS);
+      if (write >= 0 && !this.passesFence(staged.get(effect, EFFECT_SCOPE), this.accesses[write]!)) return REJECTED;
+    }
+    for (let effect: i32 = staged.first(task); effect > 0; effect = staged.get(effect, NEXT_EFFECT)) {
+      const write = staged.get(effect, EFFECT_ACCESS);
+      const scope = staged.get(effect, EFFECT_SCOPE);
+      if (write < 0) {
+        const message = this.tasks.take(DETACHED, staged.get(effect, EFFECT_ADDRESS), -1, -1);
+        this.tasks.scopes[message] = scope;
+        this.ready.wake(message);
+        continue;
+      }
+      this.scopes.noteProgress(scope, write, s.PROGRESS, 0);
+      if (!this.isIgnored(scope, this.accesses[write]!)) this.apply(task, scope, this.accesses[write]!, staged.lostAt[effect]!);
+    }
+    staged.clear(task);
+    this.locks.release(task, ALL_RECORDS);
+    return 0;
+  }
+
+  private rollBack(task: i32): void {
+    const staged = this.staged;
+    for (let effect: i32 = staged.first(task); effect > 0; effect = staged.get(effect, NEXT_EFFECT)) {
+      const write = staged.get(effect, EFFECT_ACCESS);
+      if (write >= 0) this.scopes.noteProgress(staged.get(effect, EFFECT_SCOPE), write, s.PROGRESS, s.ROLLED_BACK);
+    }
+    staged.clear(task);
+    this.locks.release(task, ALL_RECORDS);
+  }
+
+  /** The token of the lease of an access, or 0. The note of the call that has taken it has the token as its value. */
+  private tokenOf(scope: i32, access: Access): number {
+    const at = this.scopes.at(this.scopes.around(scope, access.leaseDepth), access.lease);
+    return this.scopes.notes[at + s.EVENT]! === 0 ? 0 : this.scopes.notes[at + s.AS_OF]!;
+  }
+
+  /** Shows the store the token of a call. Returns false when it refuses the call. */
+  private passesFence(scope: i32, access: Access): boolean {
+    if (access.lease < 0 || access.table < 0) return true;
+    if (this.leases.present(this.recordOf(scope, access), this.tokenOf(scope, access)) || access.condition !== code.IF_LATEST_HOLDER)
+      return true;
+    this.casesOf(access.holder, code.ABORTS).count++;
+    return false;
+  }
+
+  /** A task that has to wait repeats this step. */
+  private lease(task: i32, scope: i32, access: Access, lostAt: number): i32 {
+    const record = this.recordOf(scope, access);
+    const token = this.tokenOf(scope, access);
+    if (!this.leases.isFree(record) && !this.leases.isHeld(record, token)) {
+      this.tasks.ints[task * STRIDE + PC]! -= WIDTH;
+      this.leases.enqueue(task, record);
+      return -1;
+    }
+    const now = this.clock[NOW]!;
+    const end = Math.min(lostAt > now ? lostAt : Infinity, this.holders[access.holder]!.leaseEnd(now, access.leaseDuration));
+    this.scopes.note(scope, access.lease, code.HAS_LEASED, now, record, this.leases.grant(record, token, end));
+    this.scopes.noteProgress(scope, access.lease, s.LOST_AT, end);
+    return 0;
+  }
+
+  /** A holder releases only its own lease. */
+  private release(scope: i32, access: Access): void {
+    const record = this.recordOf(scope, access);
+    if (!this.leases.isHeld(record, this.tokenOf(scope, access))) return;
+    this.scopes.noteProgress(scope, access.lease, s.LOST_AT, Infinity);
+    this.leases.release(record);
   }
 
   private actAtCache(task: i32, scope: i32, access: Access, action: i32): void {
@@ -282,40 +318,5 @@ export class Ledger extends Anomalies {
     else if (action === code.HIT) this.hit(scope, access, this.recordOf(scope, access));
     else if (action === code.REMOVE) this.scopes.note(scope, access.index, code.HAS_REMOVED, now, this.recordOf(scope, access), now);
     else this.bring(scope, access, this.recordOf(scope, access), action === code.PUT);
-  }
-
-  private hit(scope: i32, access: Access, record: number): void {
-    const now = this.clock[NOW]!;
-    const copies = this.holders[access.holder]!.copies;
-    const last = this.versions.last(record);
-    const asOf = last < 0 && this.versions.knownSince < 0 ? now : copies.get(record);
-    if (asOf === -Infinity && copies.hasForgotten) this.casesOf(access.holder, code.STALE_READS).isIncomplete = true;
-    this.scopes.note(scope, access.index, code.HAS_HIT, now, record, asOf);
-    if (access.writes.length > 0) this.countOwnRead(scope, access, record, asOf);
-    const missed = this.firstMissed(access, last, asOf);
-    if (missed >= 0 && !this.isOnItsWay(missed, record)) this.countStale(scope, access, record, missed);
-  }
-
-  /** True while the request of a write is not answered and has yet to change a cache. */
-  private isOnItsWay(write: i32, record: number): boolean {
-    const puts = this.accesses[truncated(this.versions.get(write, WRITTEN_BY))]!.puts;
-    const root: i32 = puts.length === 0 ? -1 : this.scopes.scopeOf(this.versions.get(write, WRITER));
-    if (root < 0) return false;
-    const task = this.scopes.get(root, TASK);
-    if (this.tasks.ints[task * STRIDE + KIND]! !== REQUEST || this.tasks.scopes[task]! !== root) return false;
-    return puts.length > 1 || this.scopes.latest(root, puts, record) < 0;
-  }
-
-  /** Stores the value that a request has written, or else the one that it has read. */
-  private bring(scope: i32, access: Access, record: number, isPut: boolean): void {
-    const scopes = this.scopes;
-    const holder = this.holders[access.holder]!;
-    const written: i32 = isPut ? scopes.latest(scope, access.writes, record) : -1;
-    const source: i32 = written >= 0 ? written : scopes.latest(scope, access.reads, record);
-    const asOf = source < 0 ? this.clock[NOW]! : scopes.notes[source + AS_OF]!;
-    scopes.note(scope, access.index, isPut ? code.HAS_PUT : code.HAS_FILLED, this.clock[NOW]!, record, asOf);
-    holder.copies.set(record, asOf);
-    if (this.casesOf(access.holder, code.STALE_READS).wantsExample) holder.bringers.set(record, scopes.ticketOf(scope));
-    if (!isPut && access.writes.length > 0) this.countOwnRead(scope, access, record, asOf);
   }
 }

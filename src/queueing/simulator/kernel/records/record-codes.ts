@@ -1,26 +1,34 @@
-/** Actions of a `RECORD` step. A request opens its notes, and has a scope of its own for each run of a loop and of an idempotent call. */
+/** Actions of a `RECORD` step. A request opens its notes, and has a scope of its own for each run of a loop and of some calls. */
 export const OPEN = 0;
 export const ENTER = 1;
 export const LEAVE = 2;
 export const READ = 3;
 export const WRITE = 4;
-/** A write in a transaction, and its effect at the commit. */
-export const STAGE = 5;
-export const SETTLE = 6;
+/** The commit of a transaction, which gives all its writes and messages their effect. */
+export const SETTLE = 5;
 /** Skips the next step when the write is a repetition without an effect. */
-export const ONCE = 7;
+export const ONCE = 6;
 /** Actions at a cache. `LOOKUP`, `PUT` and `REMOVE` choose the key of the next step. */
-export const LOOKUP = 8;
-export const HIT = 9;
-export const FILL = 10;
-export const PUT = 11;
-export const REMOVE = 12;
-export const LOCK = 13;
-export const UNLOCK = 14;
+export const LOOKUP = 7;
+export const HIT = 8;
+export const FILL = 9;
+export const PUT = 10;
+export const REMOVE = 11;
+export const LOCK = 12;
+export const UNLOCK = 13;
 /** Gives the next message of a task the key of an access. */
-export const ADDRESS = 15;
+export const ADDRESS = 14;
+/** The next step starts a message. It is part of the enclosing transaction, or of the write just before it. */
+export const DEFER = 15;
+export const CARRY = 16;
+/** The answer to a commit, which takes time only for a caller that can crash. */
+export const ACKNOWLEDGE = 17;
+/** The request leaves a write out on purpose. */
+export const OMIT = 18;
+export const LEASE = 19;
+export const RELEASE = 20;
 /** Skips the next step after a write that has met another version. Only the compiler emits it. */
-export const IF_SETTLED = 16;
+export const IF_SETTLED = 21;
 
 /** The counts of a holder. */
 export const STALE_READS = 0;
@@ -46,12 +54,20 @@ export const WAS_LOST = 9;
 export const WAS_SERVED = 10;
 /** In the place of the access, this event has the owner whose call is retried. */
 export const HAS_RETRIED = 11;
+/** In the place of the access, this event has the owner that has crashed. */
+export const HAS_CRASHED = 12;
+export const HAS_STAGED = 13;
+export const WAS_ROLLED_BACK = 14;
+export const HAS_UNDONE = 15;
+export const HAS_LEASED = 16;
+export const HAS_EXPIRED = 17;
 
-/** Flags of a pair of writes. */
-export const IS_OPTIONAL = 1;
-export const IS_QUEUED = 2;
+/** The repetition of a write has another effect, replaces the value by the same one, or is ignored. */
+export const ADDS = 0;
+export const REPLACES = 1;
+export const IS_IGNORED = 2;
 
-/** The repetitions that a write ignores. */
-export const IGNORES_NONE = 0;
-export const IGNORES_OUTER = 1;
-export const IGNORES_ALL = 2;
+/** The conditions of a write, apart from 0 for none. */
+export const IF_UNCHANGED = 1;
+export const IF_NEWER = 2;
+export const IF_LATEST_HOLDER = 3;

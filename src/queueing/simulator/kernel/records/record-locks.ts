@@ -81,7 +81,7 @@ export class RecordLocks {
   }
 
   /** The enclosing call of an owner, or the task itself for −1. Returns −1 when that call has given the task up. */
-  private keeperOf(task: i32, transaction: i32): i32 {
+  keeperOf(task: i32, transaction: i32): i32 {
     if (transaction < 0) return task;
     const ints = this.tasks.ints;
     let each: i32 = task;

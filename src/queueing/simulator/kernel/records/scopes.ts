@@ -6,7 +6,7 @@ import type { Ints, Reals } from '../native.js';
 export const OUTER = 0;
 export const ROOT = 1;
 export const DEPTH = 2;
-/** The first access of its flow, the task of its request, and 1 once a call has failed. */
+/** The first access of its flow, the task that has opened it, and 1 once a call has failed. */
 export const FIRST_ACCESS = 3;
 export const TASK = 4;
 export const HAS_FAILED = 5;
@@ -15,7 +15,9 @@ const STATE = 7;
 /** 1 once the request has been without a task, and the owner of its last retried call or −1. */
 const WAS_IDLE = 8;
 export const RETRIED = 9;
-const FIELDS = 10;
+/** The owner that has crashed during the request, or −1. */
+export const CRASHED = 10;
+const FIELDS = 11;
 
 const FREE = 0;
 const USED = 1;
@@ -26,12 +28,27 @@ export const EVENT = 0;
 export const EVENT_AT = 1;
 export const RECORD = 2;
 export const AS_OF = 3;
-/** The drawn key plus 1, the number of effects, the time at which the last one is lost or 0, and the state of an unsettled write. */
+/** The drawn key plus 1, the number of effects, the time at which the last one is lost or 0, and 1 for a write that has met another version. */
 export const KEY = 4;
 export const EFFECTS = 5;
 export const LOST_AT = 6;
-export const PENDING = 7;
-const NOTE = 8;
+export const HAS_CONFLICT = 7;
+/** The state of a write without a lasting effect or 0, and the time at which it was staged. */
+export const PROGRESS = 8;
+export const STAGED_AT = 9;
+/** In the outermost scope: the number of times that the request has left the write out. */
+export const OMISSIONS = 10;
+const NOTE = 11;
+/** For a read, in the same places: its runs before a detached write, and the time at which the first store had its value. */
+export const EARLY_READS = 5;
+export const ORIGINAL_AS_OF = 6;
+
+export const STAGED: number = 1;
+export const ROLLED_BACK: number = 2;
+export const UNDONE: number = 3;
+
+/** Numbers in all notes above which new requests are not followed. They take 64 MB. */
+const MAX_NUMBERS = 1 << 23;
 
 /** Upper bound of the number of scopes in a ticket. */
 const PLACES: number = 67108864;
@@ -45,8 +62,9 @@ export class Scopes {
   private ints: Ints = newInts(FIRST_SCOPES * FIELDS);
   private spare: Ints = newInts(FIRST_SCOPES);
   notes: Reals;
-  /** By scope: the time of its last retry. */
+  /** By scope: the times of its last retry and of its crash. */
   retriedAt: Reals = newReals(FIRST_SCOPES);
+  crashedAt: Reals = newReals(FIRST_SCOPES);
   capacity: i32 = FIRST_SCOPES;
   spareCount: i32 = 0;
 
@@ -71,6 +89,29 @@ export class Scopes {
     return (scope * this.width + access - this.get(scope, FIRST_ACCESS)) * NOTE;
   }
 
+  /** The scope of a depth around another one, or that one itself. @inline */
+  around(inner: i32, depth: i32): i32 {
+    let scope: i32 = inner;
+    while (this.get(scope, DEPTH) > depth) scope = this.get(scope, OUTER);
+    return scope;
+  }
+
+  /** @inline */
+  increment(scope: i32, access: i32, field: i32): void {
+    const at = this.at(scope, access) + field;
+    this.notes[at]!++;
+  }
+
+  get isAtLimit(): boolean {
+    return this.notes.length > MAX_NUMBERS;
+  }
+
+  /** Sets a field of a write in a scope and in those around it, as far as it has no effect there. */
+  noteProgress(inner: i32, access: i32, field: i32, value: number): void {
+    for (let scope: i32 = inner; scope >= 0; scope = this.get(scope, OUTER))
+      if (this.notes[this.at(scope, access) + EFFECTS]! === 0) this.notes[this.at(scope, access) + field] = value;
+  }
+
   /** Takes a free scope for the accesses from `first` up to `end`. */
   open(outer: i32, task: i32, first: i32, end: i32): i32 {
     const scope = this.spare[--this.spareCount]!;
@@ -82,6 +123,7 @@ export class Scopes {
     this.set(scope, HAS_FAILED, 0);
     this.set(scope, WAS_IDLE, 0);
     this.set(scope, RETRIED, -1);
+    this.set(scope, CRASHED, -1);
     this.set(scope, SERIAL, this.get(scope, SERIAL) + 1);
     this.set(scope, STATE, USED);
     const notes = this.notes;
@@ -91,7 +133,9 @@ export class Scopes {
       notes[at + KEY] = 0;
       notes[at + EFFECTS] = 0;
       notes[at + LOST_AT] = 0;
-      notes[at + PENDING] = 0;
+      notes[at + HAS_CONFLICT] = 0;
+      notes[at + PROGRESS] = 0;
+      notes[at + OMISSIONS] = 0;
     }
     return scope;
   }
@@ -161,6 +205,7 @@ export class Scopes {
     this.ints = doubledInts(this.ints);
     this.spare = doubledInts(this.spare);
     this.retriedAt = doubledReals(this.retriedAt);
+    this.crashedAt = doubledReals(this.crashedAt);
     this.notes = doubledReals(this.notes);
     for (let scope = this.capacity; scope < this.capacity * 2; scope++) this.spare[this.spareCount++] = scope;
     this.capacity *= 2;

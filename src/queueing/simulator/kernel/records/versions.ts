@@ -14,9 +14,13 @@ export const WRITER = 3;
 /** Earlier writes of the record: the previous one, and the one whose version lacks the lowest bit, as in a Fenwick tree. */
 const PREVIOUS = 4;
 const FAR = 5;
-/** In a second store: the time at which the first one had the value. Infinity for any other write. */
-const ORIGINAL_AT = 6;
-const FIELDS = 7;
+/** Another table with the same value or −1, and the time at which that one got it. */
+export const ORIGINAL = 6;
+export const ORIGINAL_AT = 7;
+/** The latest such time among the writes of the record, and the number of older values that have replaced a newer one since then. */
+export const NEWEST_AT = 8;
+export const SETBACKS = 9;
+const FIELDS = 10;
 
 /** The writes of all records, numbered in the order of time. −1 stands for none. */
 export class Versions {
@@ -29,12 +33,28 @@ export class Versions {
     return this.cells[(write & (REMEMBERED - 1)) * FIELDS + field]!;
   }
 
+  /** @inline */
+  set(write: i32, field: i32, value: number): void {
+    this.cells[(write & (REMEMBERED - 1)) * FIELDS + field] = value;
+  }
+
+  /** Notes that another table got the value of a write at a time. */
+  link(write: i32, table: i32, time: number): void {
+    this.set(write, ORIGINAL, table);
+    this.set(write, ORIGINAL_AT, time);
+    this.set(write, NEWEST_AT, time);
+    this.set(write, SETBACKS, 0);
+  }
+
+  isLinked(write: i32, table: i32): boolean {
+    return write >= 0 && truncated(this.get(write, ORIGINAL)) === table;
+  }
+
   last(record: number): i32 {
     return this.known(this.latest.get(record));
   }
 
-  add(record: number, now: number, access: i32, ticket: number, originalAt: number): void {
-    const previous = this.last(record);
+  add(record: number, previous: i32, now: number, access: i32, ticket: number): i32 {
     const version: i32 = previous < 0 ? 1 : truncated(this.get(previous, VERSION)) + 1;
     let far: i32 = previous;
     while (far >= 0 && truncated(this.get(far, VERSION)) > (version & (version - 1))) far = this.known(this.get(far, FAR));
@@ -47,8 +67,9 @@ export class Versions {
     cells[at + WRITER] = ticket;
     cells[at + PREVIOUS] = previous;
     cells[at + FAR] = far;
-    cells[at + ORIGINAL_AT] = originalAt;
-    this.latest.set(record, this.count++);
+    cells[at + ORIGINAL] = -1;
+    this.latest.set(record, this.count);
+    return this.count++;
   }
 
   /** The first write after a time, among a write and the earlier ones of its record. */
@@ -63,12 +84,18 @@ export class Versions {
     }
   }
 
-  /** The time at which the first store had the value that a second one shows at a time. */
-  originalAt(record: number, time: number): number {
+  /** The last write of a record up to a time. */
+  shownAt(record: number, time: number): i32 {
     const last = this.last(record);
     const next = this.firstAfter(last, time);
-    const shown = next < 0 ? last : this.known(this.get(next, PREVIOUS));
-    return shown < 0 ? -Infinity : this.get(shown, ORIGINAL_AT);
+    return next < 0 ? last : this.known(this.get(next, PREVIOUS));
+  }
+
+  /** The time at which a first table had the value that a second one shows at a time. Infinity for a value from elsewhere. */
+  originalAt(record: number, time: number, table: i32): number {
+    const shown = this.shownAt(record, time);
+    if (shown < 0) return -Infinity;
+    return this.isLinked(shown, table) ? this.get(shown, ORIGINAL_AT) : Infinity;
   }
 
   versionAt(record: number, time: number): number {

@@ -217,17 +217,18 @@ export class FluidSystem {
   }
 
   /** A shortcut follows no records. It only counts the requests that could compete for them. */
-  private record({ action, access: index, operand }: Extract<Step, { do: 'record' }>, { bodies }: Scope): FluidStep {
+  private record({ action: own, access: index, operand }: Extract<Step, { do: 'record' }>, { bodies }: Scope): FluidStep {
     const { run, ledger } = this;
-    if (!ledger || !['lock', 'write', 'stage'].includes(action)) return new Sequence(run, []);
+    const action = own === 'lease' ? 'lock' : own;
+    if (!ledger || !['lock', 'write'].includes(action)) return new Sequence(run, []);
     const access = itemOf(ledger.accesses, index);
-    if (access.table === null && action !== 'lock' && !access.checksVersion) return new Sequence(run, []);
+    if (access.table === null && action !== 'lock' && access.condition !== 'unchanged') return new Sequence(run, []);
     const key = access.table ?? `${access.holder} ${access.keys}`;
     const table = this.tables.get(key) ?? run.add(new Contention(run, itemOf(ledger.holders, access.holder).owner, access));
     this.tables.set(key, table);
     const use = { rate: 0 };
     table.uses.push(use);
-    if (action === 'lock' || access.checksVersion)
+    if (action === 'lock' || access.condition === 'unchanged')
       (bodies.findLast(({ owner }) => action === 'lock' && owner === operand) ?? bodies[0])?.listeners.push((body) =>
         table.spans.push(body),
       );

@@ -1,0 +1,54 @@
+// Proofs that a read sees the writes of its request.
+import type { Architecture } from '../../../model/index.js';
+import { pathOf, precedes, sameRecordOf, separationOf, transactionOf, type Site } from '../../sites/sites.js';
+import { lags } from '../../sites/stores.js';
+import { viewAt } from '../../../catalogue/contracts/view.js';
+import { freshnessOf } from '../cache-reads.js';
+import { carriersOf, commitOf } from '../carriers.js';
+import { isResent } from '../effects.js';
+import { loopsOf } from '../nesting.js';
+import { besides, dataCallsOf, endsBefore, expects, isCache, isDetached, isStore, wayTo } from '../program-order.js';
+import { changesCache, presumedPartnerOf, sourcesOfCaches } from '../same-records.js';
+import { firstStoreOf } from '../second-stores.js';
+import { evidenceOf, type OpenCase } from './open-case.js';
+
+export function openOwnReads(architecture: Architecture): OpenCase[] {
+  return dataCallsOf(architecture).flatMap((read) => {
+    if (read.isWrite || changesCache(read) || !(isStore(read) || isCache(read))) return [];
+    const load = isCache(read) ? sourcesOfCaches(architecture).get(read)?.[0] : undefined;
+    const stores = load ? [load.store] : [read.store, firstStoreOf(read, architecture)];
+    const named = load && read.call.options.record === undefined ? load : read;
+    const writes = besides(read, architecture).filter(
+      (each) => each.isWrite && stores.includes(each.store) && sameRecordOf(each, named) !== null,
+    );
+    const presumed = presumedPartnerOf(read, writes, architecture);
+    return writes.flatMap((write): OpenCase | [] => {
+      const isAtSource = write.store === read.store && !lags(read, architecture);
+      if (isAtSource ? !expects(read, write) || followsCommit(read, write, architecture) : comesFirst(read, write, architecture)) return [];
+      const cache = load && viewAt(architecture, read.store, 'cache');
+      const isStale = cache && precedes(write, read) && freshnessOf(cache, architecture) === null;
+      return { metric: 'missed_own_writes', site: read, record: isStale ? 'certain' : evidenceOf(write, named, write === presumed) };
+    });
+  });
+}
+
+/** True when a read has ended before a write begins, and no loop or repetition makes it again. */
+function comesFirst(read: Site, write: Site, architecture: Architecture): boolean {
+  const shared = pathOf(read).filter((each) => pathOf(write).includes(each));
+  const sharesKey = sameRecordOf(read, write) === 'stated';
+  if (sharesKey && loopsOf(read).some((loop) => loopsOf(write).includes(loop))) return false;
+  if (shared.some((each) => isResent(each, write, architecture))) return false;
+  return endsBefore(read, write) || (separationOf(read, write) === 'exclusive' && read.index < write.index);
+}
+
+function followsCommit(read: Site, write: Site, architecture: Architecture): boolean {
+  const transaction = transactionOf(write);
+  if (transaction && transaction === transactionOf(read)) return true;
+  const carriers = wayTo(read, write).flatMap(({ call }) => carriersOf(architecture).get(call) ?? []);
+  if (carriers.some(({ commit }) => commit === commitOf(write))) return true;
+  // A message that a write stores leaves with that write.
+  const start = carriers.at(-1)?.write ?? read;
+  if (!endsBefore(write, start) || (transaction && start.startedIn.includes(transaction))) return false;
+  // After a handled failure, the write can still be on its way.
+  return wayTo(write, read).every(({ call }) => !call.onFailure) || (!transaction && !isDetached(read, write));
+}

@@ -1,0 +1,98 @@
+import type { CallTable } from '../calls.js';
+import { UNAVAILABLE } from '../causes.js';
+import type { Image } from '../image.js';
+import type { Log } from '../logs/log.js';
+import type { Ints } from '../native.js';
+import { CALL, RECORD, WIDTH } from '../opcodes.js';
+import type { Residents } from '../processes/residents.js';
+import type { Streams } from '../random.js';
+import { CONSUMING, ENTRY, FAILURE, HANDLING, HOME_STATION, KIND, PARENT, PC, PLACE, STRIDE, TRIES } from '../tasks.js';
+import type { Tasks } from '../tasks.js';
+import { isListed } from './accesses.js';
+import { ACKNOWLEDGE } from './record-codes.js';
+
+/** Ends the requests of failed replicas that wait for a call. The callee works on, so an effect can lack its acknowledgement. */
+export class Crashes {
+  /** The callers that can crash in this run, and their stations. */
+  private readonly owners: Ints;
+  private readonly stations: Ints;
+  private readonly stream: i32;
+
+  constructor(
+    image: Image,
+    private readonly code: Ints,
+    private readonly tasks: Tasks,
+    private readonly calls: CallTable,
+    private readonly residents: Residents,
+    private readonly logs: Log[],
+    private readonly streams: Streams,
+  ) {
+    this.owners = image.intList();
+    this.stations = image.intList();
+    this.stream = image.int();
+  }
+
+  canHit(owner: i32): boolean {
+    return isListed(this.owners, owner);
+  }
+
+  /** Call it after a share of the running replicas of a station has failed. */
+  hit(station: i32, share: number): void {
+    for (let index = 0; index < this.stations.length; index++)
+      if (this.stations[index]! === station) this.kill(this.owners[index]!, station, share);
+  }
+
+  private kill(owner: i32, station: i32, share: number): void {
+    const tasks = this.tasks;
+    const stream = this.streams.at(this.stream);
+    const salt = stream.below(1 << 30);
+    for (let task = 0; task < tasks.bound; task++) {
+      if (tasks.ints[task * STRIDE + KIND]! < 0 || !this.waitsAt(task, owner)) continue;
+      const call = enclosingCall(tasks, this.calls, task);
+      const request: i32 = call < 0 ? task : call;
+      const log = this.logOf(request, station);
+      if (log >= 0 ? this.logs[log]!.consumers.memberOf(request, 0) >= 0 : stream.uniformAt(salt + request) >= share) continue;
+      tasks.ints[task * STRIDE + FAILURE] = UNAVAILABLE;
+      tasks.markCrashed(task);
+      tasks.markCrashed(request);
+    }
+    for (let task = 0; task < tasks.bound; task++) {
+      const parent = tasks.ints[task * STRIDE + PARENT]!;
+      if (tasks.ints[task * STRIDE + KIND]! !== HANDLING || parent < 0 || tasks.crashed[parent]! === 0) continue;
+      if (this.calls.at(tasks.ints[task * STRIDE + ENTRY]!).from === owner) this.residents.close(task);
+    }
+  }
+
+  /** True for a task of an owner that waits for an answer, for its next try or for the acknowledgement of a commit. */
+  private waitsAt(task: i32, owner: i32): boolean {
+    const ints = this.tasks.ints;
+    const code = this.code;
+    const pc = ints[task * STRIDE + PC]!;
+    if (ints[task * STRIDE + TRIES]! > 0) return code[pc]! === CALL && this.calls.at(code[pc + 1]!).from === owner;
+    const last = pc - WIDTH;
+    return (
+      last >= 0 &&
+      ints[task * STRIDE + PLACE]! === 0 &&
+      code[last]! === RECORD &&
+      code[last + 1]! === ACKNOWLEDGE &&
+      code[last + 3]! === owner
+    );
+  }
+
+  /** The log whose consumer at a station runs a task, or −1. The log decides which of its consumers have died. */
+  private logOf(task: i32, station: i32): i32 {
+    const ints = this.tasks.ints;
+    let top: i32 = task;
+    while (ints[top * STRIDE + PARENT]! >= 0) top = ints[top * STRIDE + PARENT]!;
+    return ints[top * STRIDE + KIND]! === CONSUMING && ints[top * STRIDE + HOME_STATION]! === station ? ints[top * STRIDE + ENTRY]! : -1;
+  }
+}
+
+/** The nearest handling of a call between two components, among a task and those that wait for it. −1 without one. */
+export function enclosingCall(tasks: Tasks, calls: CallTable, task: i32): i32 {
+  const ints = tasks.ints;
+  let each: i32 = task;
+  while (each >= 0 && (ints[each * STRIDE + KIND]! !== HANDLING || calls.at(ints[each * STRIDE + ENTRY]!).from < 0))
+    each = ints[each * STRIDE + PARENT]!;
+  return each;
+}

@@ -1,0 +1,154 @@
+import { NOW } from '../events.js';
+import { truncated } from '../native.js';
+import { isListed } from './accesses.js';
+import type { Access } from './accesses.js';
+import * as code from './record-codes.js';
+import { RecordReads } from './record-reads.js';
+import { AS_OF, EFFECTS, EVENT, ORIGINAL_AS_OF, OUTER, PROGRESS, ROOT, UNDONE } from './scopes.js';
+import { NEWEST_AT, ORIGINAL_AT, SETBACKS, WRITER, WRITTEN_AT, WRITTEN_BY } from './versions.js';
+
+/** Gives writes their effects and their versions. */
+export class RecordWrites extends RecordReads {
+  /** Returns false when the store skips the write. `lostAt` is the time at which a failover takes it, or 0. */
+  protected apply(task: i32, scope: i32, access: Access, lostAt: number): boolean {
+    const scopes = this.scopes;
+    const versions = this.versions;
+    const now = this.clock[NOW]!;
+    const record = this.recordOf(scope, access);
+    const last: i32 = access.table < 0 ? -1 : versions.last(record);
+    const source: i32 = access.original < 0 ? -1 : this.sourceOf(scope, access, record);
+    if (
+      access.condition === code.IF_NEWER &&
+      source >= 0 &&
+      versions.isLinked(last, access.original) &&
+      versions.get(last, ORIGINAL_AT) > versions.get(source, WRITTEN_AT)
+    ) {
+      // A newer value includes an older one, but not a delta.
+      if (!access.isAtomic) this.noteWrite(scope, access, record, versions.get(last, WRITTEN_AT));
+      return false;
+    }
+    const earlier = this.earlierEffect(scope, access);
+    if (earlier < 0 || this.isRedone(scope, access)) this.countEffect(access, -1);
+    else if (access.repetition !== code.REPLACES) this.countEffect(access, earlier);
+    this.countAcknowledged(scope, access, lostAt, this.isGivenUp(task, access));
+    this.noteWrite(scope, access, record, now);
+    if (access.table < 0) return true;
+    const basis: number = access.isAtomic ? Infinity : this.basisOf(scope, access, record);
+    const overwritten = this.writeSince(scope, access, last, basis);
+    const write = versions.add(record, last, now, access.index, scopes.ticketOf(scope));
+    if (source >= 0) this.copy(access, record, write, last, source);
+    if (basis < Infinity) this.countUpdate(scope, access, record, overwritten);
+    // A cache that has taken the value before its store is not behind it.
+    for (let index = 0; index < access.puts.length; index++) {
+      const put = this.accesses[access.puts[index]!]!;
+      if (truncated(scopes.notes[scopes.at(scope, put.index) + EVENT]!) === code.HAS_PUT) this.holders[put.holder]!.copies.set(record, now);
+    }
+    return true;
+  }
+
+  /** True for a repetition that the callee or an idempotent call around it recognises. */
+  protected isIgnored(scope: i32, access: Access): boolean {
+    if (access.repetition === code.IS_IGNORED) return this.earlierEffect(scope, access) >= 0;
+    if (access.shieldDepth < 0 || this.earlierEffect(scope, access) < 0) return false;
+    if (access.loopDepth > access.shieldDepth && this.effectsIn(this.scopes.around(scope, access.loopDepth), access) > 0) return false;
+    return this.effectsIn(this.scopes.around(scope, access.shieldDepth), access) < access.shieldTimes;
+  }
+
+  /** True when the record has changed since the read on which a write is based. */
+  protected isOutdated(scope: i32, access: Access, record: number): boolean {
+    return this.writeSince(scope, access, this.versions.last(record), this.basisOf(scope, access, record)) >= 0;
+  }
+
+  /** Only a holder with faults needs to know. @inline */
+  protected isGivenUp(task: i32, access: Access): boolean {
+    return this.holders[access.holder]!.hasFaults && this.tasks.isGivenUp(task);
+  }
+
+  /** The scopes around a loop count the first effect of each of its runs. */
+  protected addEffect(inner: i32, access: Access): void {
+    const scopes = this.scopes;
+    const loop = scopes.around(inner, access.loopDepth);
+    const end: i32 = this.effectsIn(loop, access) > 0 ? scopes.get(loop, OUTER) : -1;
+    for (let scope: i32 = inner; scope !== end; scope = scopes.get(scope, OUTER)) scopes.increment(scope, access.index, EFFECTS);
+  }
+
+  private noteWrite(scope: i32, access: Access, record: number, asOf: number): void {
+    const scopes = this.scopes;
+    const root = scopes.get(scope, ROOT);
+    this.addEffect(scope, access);
+    scopes.note(scope, access.index, code.HAS_WRITTEN, this.clock[NOW]!, record, asOf);
+    scopes.notes[scopes.at(root, access.index) + PROGRESS] = 0;
+    if (access.undoes >= 0) scopes.notes[scopes.at(root, access.undoes) + PROGRESS] = UNDONE;
+    this.overtakenByReads(scope, access);
+  }
+
+  /** True for a write after its compensation, and for a compensation after another such write. */
+  private isRedone(scope: i32, access: Access): boolean {
+    const at = this.scopes.at(this.scopes.get(scope, ROOT), access.undoes < 0 ? access.index : access.undoes);
+    const isUndone = this.scopes.notes[at + PROGRESS]! === UNDONE;
+    return access.undoes < 0 ? isUndone : !isUndone;
+  }
+
+  /** @inline */
+  private effectsIn(scope: i32, access: Access): number {
+    return this.scopes.notes[this.scopes.at(scope, access.index) + EFFECTS]!;
+  }
+
+  /** The scope in which a write has had its effect already, or −1. */
+  private earlierEffect(scope: i32, access: Access): i32 {
+    const root = this.scopes.get(scope, ROOT);
+    const loop = this.scopes.around(scope, access.loopDepth);
+    if (loop !== root && this.effectsIn(loop, access) > 0) return loop;
+    return this.effectsIn(root, access) >= access.times ? root : -1;
+  }
+
+  /** The time at which the store had the value that the request has read before a write. Infinity without a read. */
+  private basisOf(scope: i32, access: Access, record: number): number {
+    const scopes = this.scopes;
+    const read = scopes.latest(scope, access.reads, record);
+    if (read >= 0) return scopes.notes[read + AS_OF]!;
+    for (let index = 0; index < access.copyReads.length; index++) {
+      const note = scopes.latest(scope, access.copyReads, record - access.table + this.accesses[access.copyReads[index]!]!.table);
+      if (note >= 0) return scopes.notes[note + ORIGINAL_AS_OF]!;
+    }
+    return Infinity;
+  }
+
+  /** The last write of a record, when another request or a concurrent branch has made it after a time. −1 otherwise. */
+  private writeSince(scope: i32, access: Access, last: i32, time: number): i32 {
+    const versions = this.versions;
+    if (last < 0 || versions.get(last, WRITTEN_AT) <= time) return -1;
+    return versions.get(last, WRITER) !== this.scopes.ticketOf(scope) || isListed(access.rivals, truncated(versions.get(last, WRITTEN_BY)))
+      ? last
+      : -1;
+  }
+
+  /** The write of the first store whose value a write copies, or −1. */
+  private sourceOf(scope: i32, access: Access, record: number): i32 {
+    const original = record - access.table + access.original;
+    const note = this.scopes.latest(scope, access.sources, original);
+    return note < 0 ? -1 : this.versions.shownAt(original, this.scopes.notes[note + AS_OF]!);
+  }
+
+  /** Compares the orders of the writes in two stores. A replay that ends with the newest value takes its cases back. */
+  private copy(access: Access, record: number, write: i32, last: i32, source: i32): void {
+    const versions = this.versions;
+    const own = versions.get(source, WRITTEN_AT);
+    if (versions.isLinked(source, -1)) versions.link(source, access.table, this.clock[NOW]!);
+    versions.link(write, access.original, own);
+    if (!versions.isLinked(last, access.original)) return;
+    const newest = versions.get(last, NEWEST_AT);
+    const setbacks = versions.get(last, SETBACKS);
+    if (own > newest) return;
+    if (access.isAtomic) versions.link(write, access.original, newest);
+    else if (own === newest) {
+      const cases = this.casesOf(access.orderHolder, code.DIVERGED_WRITES);
+      cases.count = Math.max(0, cases.count - setbacks);
+    } else {
+      const isSetback = versions.get(last, ORIGINAL_AT) > own;
+      versions.set(write, NEWEST_AT, newest);
+      versions.set(write, SETBACKS, isSetback ? setbacks + 1 : setbacks);
+      if (isSetback) this.countOvertaken(access, record, write, last);
+    }
+  }
+}
