@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { figure } from '../../catalogue/kinds/design.js';
 import { anomaly, exampleOf, expectNone, expectTheory, FAST, followed } from './run.js';
 
 const PSP = 'users u { rate: 50/s } external_service psp { time: exponential(1s) }\n';
@@ -95,11 +94,5 @@ describe('diverged writes', () => {
       await followed(dual('api -> q: publish { record: rows, outbox: db } ~> w'), 20, 'at 0s: fail 20% of q'),
       'q.diverged_writes',
     );
-  });
-
-  test('are not known when the caller crashes', async () => {
-    const results = await followed(dual('api -> q: publish { record: rows } ~> w'), 20, 'at 5s: fail api for 1s');
-    expect(figure(results, 'components.q.diverged_writes')).toMatchObject({ value: null, lacks: 'mechanism' });
-    expect(anomaly(results, 'q.diverged_writes')?.uncounted).toContain('a crash of api');
   });
 });

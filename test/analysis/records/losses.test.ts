@@ -7,7 +7,6 @@ const FAILOVER = 'failover: { detect: 6s, promote: 4s }  lag: constant(1s)';
 
 test.each([
   ['ttl: 1d', 'fail x for 10s', 60],
-  ['ttl: 20s', 'fail x for 10s', 20],
   ['shards: 4', 'fail x.shard(1)', 15],
   ['replicas: 2', 'flush 10% of x', 6],
   ['persistence: on', 'fail x for 10s', 0.5],
@@ -15,6 +14,17 @@ test.each([
   const results = await followed(`cache x { ${own} } ${WRITES}`, 80, `at 60s: ${fault}`);
   expectTheory(results, 'x.lost_writes', 100 * seconds);
   expect(exampleOf(results, 'x.lost_writes')).toEqual(['1 x: the write takes effect', '- x: loses the acknowledged write']);
+});
+
+test('a value with a short TTL is a lost write only with a record', async () => {
+  const run = (writes: string): ReturnType<typeof followed> => followed(`cache x { ttl: 20s } ${writes}`, 40, 'at 30s: fail x for 5s');
+  expectTheory(await run(WRITES.replace('timeout', 'record: rows, timeout')), 'x.lost_writes', 100 * 20);
+  expect(value(await run(WRITES), 'components.x.lost_writes')).toBe(0);
+});
+
+test('the entries that a store has are no lost writes, also beside values that it lacks', async () => {
+  const copies = 'sql_database db users v { rate: 100/s } flow g { v -> api -> db: write  api -> x: write }';
+  expectTheory(await followed(`cache x ${WRITES} ${copies}`, 12, 'at 10s: flush x'), 'x.lost_writes', 100 * 10);
 });
 
 test('a write-back cache loses half of a flush interval', async () => {

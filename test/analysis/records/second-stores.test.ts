@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { figure, value } from '../../catalogue/kinds/design.js';
+import { value } from '../../catalogue/kinds/design.js';
 import { exampleOf, expectTheory, FAST, followed } from './run.js';
 
 /** Each record is written once a second. */
@@ -17,9 +17,18 @@ test('a request misses its write behind an outbox', async () => {
   expect(value(results, 'components.copy.missed_own_writes')).toBeGreaterThan(0.99);
 });
 
-test('a read before an asynchronous write to the same store is not ruled out', async () => {
-  const results = await followed(stores('1ms', 'api ~> db: write { record: rows }  api -> db: read { record: rows }'), 1);
-  expect(figure(results, 'components.db.missed_own_writes').value).toBeNull();
+test.each(['CALLS', 'repeat 3 { CALLS }'])('a read wins half of the races with an asynchronous write: %s', async (block) => {
+  const calls = 'api ~> inner -> db: write { record: rows }  api -> inner -> db: read { record: rows }';
+  const text = `users u { rate: 50/s } app_server inner { time: 20ms  concurrency: 100 } sql_database db { ${FAST} }
+    flow f { u -> api  ${block.replace('CALLS', calls)} }`;
+  expectTheory(await followed(text, 20), 'db.missed_own_writes', 0.5);
+});
+
+test('parallel writes to two stores can end in different orders', async () => {
+  const text = `users u { rate: 100/s } app_server inner { time: 20ms  concurrency: 100 } sql_database db { ${FAST} } sql_database copy { ${FAST} }
+    flow f { u -> api  parallel { api -> inner -> db: write { record: rows }  api -> inner -> copy: write { record: rows } } }`;
+  // A request that begins t later comes first at a store with p = exp(−t / 20 ms) / 2. The integral of 2 p (1 − p) is 15 ms.
+  expectTheory(await followed(text, 60), 'copy.diverged_writes', 0.015);
 });
 
 // A later write begins within a wait of 20 ms with the chance 0.02, and then ends first in half of the cases.
