@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
 import { design, simulated, value } from '../catalogue/kinds/design.js';
+import { resultsOf } from '../../src/analysis/metrics/results-of.js';
+import { prepareRun } from '../../src/analysis/simulate.js';
+import { FLUID, simulate } from '../../src/queueing/simulator/index.js';
+import { largestScale } from '../../src/queueing/simulator/shortcuts/scaling/distortion.js';
 
 function text(queue: string, fault: string, worker = 'replicas: 2  startup: 10s'): string {
   return `dataset rows { objects: 10 } users u { rate: 20/s } users readers { rate: 20/s }
@@ -81,6 +85,42 @@ test.each([
 ])('with "%s", the gap of "%s" is: %s', async (queue, fault, reason) => {
   const { faults } = await run(queue, fault, 'replicas: 2');
   expect(faults[0].notSimulated?.reason).toEqual(reason && expect.stringContaining(reason));
+});
+
+const prepared = async (source: string) => prepareRun(await design(source), { scenario: 's', seed: 1, replications: 2 }) ?? expect.fail();
+
+test.each([
+  'partitions: 3  key: hash  partition_threads: 2',
+  'partitions: 6  key: skewed  static_membership: on',
+  'partitions: 7  consumers: { w: 7 }',
+  'engine: sqs  key: hash',
+  'engine: rabbitmq  consumers: { w: 7 }',
+  'engine: redis',
+])('both kernels recover alike from crashes with %s', async (queue) => {
+  const { compiled, experiment, options } = await prepared(
+    text(queue, 'poison q crashing w for 40s', 'replicas: 3  startup: 5s  batch: 3'),
+  );
+  const measured = simulate(compiled.network, experiment, options);
+  expect(simulate(compiled.network, experiment, { ...options, compiled: false }).logs).toEqual(measured.logs);
+  for (const { lags } of measured.faultRuns!) expect(lags[0][0].at(-1)).toBeLessThan(2);
+});
+
+test('no shortcut passes a poison message', async () => {
+  const own = await prepared(`users u { rate: 20/s } message_queue q { engine: sqs  visibility_timeout: 2m } worker w { time: 1ms }
+    flow f { u -> q ~> w } scenario s { duration: 2h  at 30m: poison q\nexpect oldest_age(q) < 9m }`);
+  const { compiled, experiment, options } = own;
+  const [fluid, sampled] = [FLUID, { scale: 1, sampleEvents: 2000 }].map((shortcut) =>
+    resultsOf(compiled, simulate(compiled.network, experiment, { ...options, shortcut }), { ...own, seed: 1 }),
+  );
+  expect(fluid.expectations.some(({ passed }) => passed)).toBe(false);
+  expect(sampled.run?.shortcut?.simulatedTime).toBeLessThan(0.5);
+  expect(value(sampled, 'components.q.oldest_age')).toBeCloseTo(5 * 120, 0);
+  expect(largestScale({ network: compiled.network, experiment, hitRatios: [] }, 7200)).toBe(1);
+});
+
+test('a scenario without a duration outlasts the deliveries of SQS', async () => {
+  const results = await simulated(text('engine: sqs', 'poison q').replace('duration: 200s', ''), { scenario: 's', replications: 2 });
+  expect(value(results, 'components.q.dead_letters')).toBe(1);
 });
 
 test('its words remain names', async () => {

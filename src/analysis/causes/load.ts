@@ -8,6 +8,7 @@ import { calleesOf } from './errors.js';
 import { faultAt, hitRatioIn, largest, type Observation } from './observation.js';
 import { described, holdersOf, HOT, queueOn } from './resources.js';
 import { routeTo } from './route.js';
+import { hottestKey, recordKeysOf } from '../../queueing/network/key-shares.js';
 
 /** Number of flows that are named, and the least share of the work of each. */
 const FLOWS = 3;
@@ -69,6 +70,8 @@ export function lagCause(queue: string, seen: Observation, groups = groupsOf(que
   if (fault !== undefined && (size === 0 || !isOverloaded(group))) return { ...cause, fault };
   const busy = queueOn(bodies, seen);
   if (busy && (busy.component !== group.component || busy.pool !== null)) return { ...cause, busy };
+  const records = competing ? recordKeysOf(log) : null;
+  if (records && hottestKey(records) * size >= HOT) return { ...cause, limit: { by: 'record', share: hottestKey(records) } };
   if (!competing && skew >= HOT && group.demand < size) return { ...cause, limit: { by: 'skew', skew: Math.min(skew, partitions) } };
   return size < consumers ? { ...cause, limit: { by: 'partitions', partitions, consumers } } : cause;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { figure, simulated, solved, value } from './design.js';
+import { figure, findings, repaired, simulated, solved, value } from './design.js';
 
 const RUN = { duration: 200, replications: 3 };
 
@@ -9,7 +9,7 @@ describe('consumers that read and write the record of their message', () => {
       worker w { replicas: 2  concurrency: 8  time: 1ms } sql_database db { holds: rows  time: 10ms  concurrency: 16 }
       flow f { u -> q: publish { record: rows }\nq ~> w -> db: read { record: rows }\nw -> db: write { record: rows } }`;
     const lost = figure(await simulated(text, { duration: 60, replications: 2 }), 'components.db.lost_updates');
-    return lost.value ?? (lost.method.includes('not seen in') ? 0 : NaN);
+    return lost.value ?? (lost.method.includes('not seen in') ? 0 : expect.fail(lost.method));
   };
 
   test.each([
@@ -47,6 +47,14 @@ describe('a popular record', () => {
     expect(value(await simulated(text, RUN), 'components.w.throughput')).toBeCloseTo(16.5, 0);
   });
 
+  test('is named by a rule that offers no further consumers', async () => {
+    const lag = (await findings(design('objects: 3  popularity: zipf(2)', 'partitions: 64', 24.5))).find(
+      ({ code }) => code === 'queue/lag-grows',
+    );
+    expect(lag?.message).toContain('its most popular record gives one consumer 73.5% of the messages');
+    expect(lag?.fixes ?? []).toEqual([]);
+  });
+
   // M/D/1 at a load of 0.5 waits for half a service.
   test('is a queue of its own in a FIFO queue', async () => {
     const text = design('objects: 10', 'engine: sqs', 50);
@@ -65,4 +73,14 @@ test.each([
     flow f { u -> q: publish\nq ~> w }`;
   for (const results of [await solved(text), await simulated(text, { duration: 60, replications: 2 })])
     expect(value(results, 'components.w.throughput') / rate).toBeCloseTo(1, 1);
+});
+
+test('rules and sizes count the threads of a partition', async () => {
+  const text = `users u { rate: 100/s } message_queue q { partition_threads: 4  ordered: on } worker w { concurrency: 4  time: 100ms }
+    flow f { u -> q: publish\nq ~> w }`;
+  const codes = (await findings(text)).map(({ code }) => code);
+  expect(codes).toContain('queue/order-lost');
+  expect(codes).not.toContain('queue/idle-consumers');
+  // Ten busy consumers at 70 % need 15 threads.
+  expect(await repaired(text, (all) => all.find(({ code }) => code === 'queue/lag-grows')?.fixes?.[0])).toContain('partitions: 4');
 });

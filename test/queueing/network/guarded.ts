@@ -61,6 +61,7 @@ const log: fc.Arbitrary<Log> = fc.record({
   keys: fc.constantFrom<Log['keys'][]>(
     { type: 'in_turn' },
     { type: 'hashed', count: 50, popularity: { type: 'zipf', exponent: 0.9 } },
+    { type: 'hashed', count: 3, popularity: { type: 'uniform' }, of: 'records' },
     { type: 'hashed', count: 7, popularity: { type: 'uniform' } },
   ),
   competing: fc.boolean(),
@@ -122,6 +123,7 @@ const effect: fc.Arbitrary<Effect> = fc.oneof(
   fc
     .record({ station: fc.nat(2), replicas: fc.option(fc.array(fc.nat(3), { maxLength: 3 })) })
     .map((each): Effect => ({ effect: 'pause', ...each })),
+  fc.constant<Effect>({ effect: 'poison', log: 0, group: 0, crashes: false }),
   fc.nat(2).map((broker): Effect => ({ effect: 'broker_down', log: 0, broker })),
   fc.record({ station: fc.nat(2), replicas: fc.array(fc.nat(3), { maxLength: 3 }) }).map((each): Effect => ({ effect: 'away', ...each })),
 );

@@ -1,10 +1,13 @@
 import { periodEnd, type Scenario } from '../../../model/index.js';
 
+/** Seconds for the deliveries of a poison message without `for`. */
+const POISON = 540;
+
 /** Simulated duration of a scenario in seconds: its `duration`, or until a minute after its last event and to the end of its periods. Null without events. */
 export function durationOf(scenario: Scenario | null): number | null {
   const written = scenario?.properties.duration;
   if (typeof written === 'number' && written > 0) return written;
   if (!scenario || scenario.events.length === 0) return null;
-  const end = Math.max(...scenario.events.map((event) => event.at + (event.duration ?? 0))) + 60;
+  const end = Math.max(...scenario.events.map((event) => event.at + (event.duration ?? (event.fault === 'poison' ? POISON : 0)))) + 60;
   return Math.max(end, ...scenario.expectations.map(({ period }) => (period ? periodEnd(period, end) : 0)));
 }

@@ -73,18 +73,18 @@ const earlyJob: Variant<Run> = (isRepaired) => ({
   metrics: { 'components.db.missed_own_writes': shareOf('wrong') },
 });
 
-/** A write is wrong when it leaves the copy with an older version than the newest one that has reached it. */
+/** A write is wrong when it replaces a newer version. */
 const reorder: Variant<Run> = (isRepaired) => ({
   ...SIZE,
   software: WITH_QUEUE,
   async setUp(lab) {
-    const pool = await database(lab, 10, 'create table copies as select id, n, n newest from t where id <= 10');
-    const copy = `update copies set n = $2, newest = greatest(newest, $2) where id = $1 ${isRepaired ? 'and n < $2' : ''} returning n, newest`;
+    const pool = await database(lab, 10, 'create table copies as select id, n, n replaced from t where id <= 10');
+    const copy = `update copies set n = $2, replaced = n where id = $1 ${isRepaired ? 'and n < $2' : ''} returning n, replaced`;
     const outcomes: Outcome[] = [];
     const publish = await queueOf(lab, outcomes, async (change: [id: number, version: number]) => {
       await sleep(exponential(0.2));
-      const rows = (await pool.query(copy, change)).rows as { n: number; newest: number }[];
-      return rows.some(({ n, newest }) => n < newest) ? 'wrong' : 'right';
+      const rows = (await pool.query(copy, change)).rows as { n: number; replaced: number }[];
+      return rows.some(({ n, replaced }) => n < replaced) ? 'wrong' : 'right';
     });
     return () => outcomesOf(lab, outcomes, async (id = oneTo(10)) => publish([id, await numberOf(pool, INCREMENT, id)]));
   },

@@ -266,7 +266,7 @@ describe('every fault', () => {
     const offered = await labels(`${design}<|>\n}`);
     expect(new Set(offered)).toEqual(new Set([...FAULTS, 'fail 20% of', 'flush 25% of', 'throttle 20% of']));
     for (const fault of offered) {
-      const { diagnostics } = await editor(await accepted(`${design}<|>\n}`, fault));
+      const { diagnostics } = await editor(await accepted(`message_queue jobs\n${design}<|>\n}`, fault));
       // A partition needs a second region, which this design does not have.
       const wrong = diagnostics.filter(
         ({ severity, message }) => severity === 1 && !(typeof message === 'string' && message.includes('`other`')),
@@ -288,6 +288,9 @@ describe('every fault', () => {
     }
     expect(await labels(`${design}partition <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
     expect(await labels(`${design}deploy <|>\n}`)).toEqual(['entry', 'api', 'keep']);
+    expect(await labels(`message_queue jobs\n${design}poison <|>\n}`)).toEqual(['jobs']);
+    expect(await labels(`message_queue jobs\n${design}poison jobs <|>\n}`)).toEqual(['for', 'crashing']);
+    expect(await labels(`message_queue jobs\n${design}poison jobs crashing <|>\n}`)).toEqual(['api']);
     expect(await labels(`${design}fill <|>\n}`)).toEqual(['store']);
     expect(await labels(`${design}corrupt <|>\n}`)).toEqual(['pages', 'store']);
     expect(await labels(`schedule nightly { every: 1h }\n${design}surge <|>\n}`)).toEqual(['people']);

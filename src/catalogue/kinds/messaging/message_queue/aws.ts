@@ -45,6 +45,7 @@ export const messageQueueOnAws = cloudKind<'message_queue'>({
     enhanced_fan_out: 'is a setting of the consumers',
     prefetch: 'is a setting of the consumers',
     max_poll_interval: 'is a setting of the consumers',
+    partition_threads: 'is a setting of the consumers',
     static_membership: 'is a setting of the consumers',
   },
   unsupported: {

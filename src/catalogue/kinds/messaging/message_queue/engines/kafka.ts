@@ -103,7 +103,8 @@ export const kafka: QueueEngine = {
     notModelled: [
       'The default of 500 for `max.poll.records`: set `batch` of the worker.',
       'The processor time of batches that are not full, and of idle partitions. Brokers with many publishers or little load are busier than shown.',
-      'Commits by interval, cooperative rebalancing and static membership. Each rebalance stops the group for 3 s.',
+      'Commits by interval and cooperative rebalancing. Each rebalance stops the group for 3 s.',
+      'The shared queue and offset of `partition_threads`. Each thread has its own, and can run on any replica.',
       'Bursts of small instance types above their baseline bandwidths.',
       'Disk reads of consumers that are far behind, and the traffic with which a broker catches up.',
       'Client quotas, `retention.bytes`, compaction and tiered storage.',
