@@ -31,6 +31,8 @@ export interface Deployment extends DeployedDesign {
   readonly place: string;
   /** The IDs of the components that it lacks. Their expectations are not known. */
   readonly leftOut: readonly string[];
+  /** True for a model on one machine. Its judgement predicts a load test, and leaves out the scenarios. */
+  readonly isForLoadTest?: true;
 }
 
 export function designWith(design: Architecture, valuesOf: (component: Component) => Values): DeployedDesign {

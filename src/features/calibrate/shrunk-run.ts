@@ -1,6 +1,7 @@
 // Measurements of a system that an export has shrunk.
 import { shrunk } from '../../analysis/capacity/shrunk.js';
 import type { DesignText } from '../edits/design-text.js';
+import { withoutEdge } from '../export/compose/without-edge.js';
 import type { Measurements } from './measurements.js';
 import { summaryOf } from './sources.js';
 
@@ -19,14 +20,14 @@ export function shrinkOf(sources: readonly Measurements[], stated: number | unde
   return { error: `${other.source} is from a system ${size}, not from one shrunk by ${factor ?? 1}. Calibrate with one size at a time` };
 }
 
-/** Every text is read as its shrunk design. Edits still go into the text at full size. */
+/** Every text is read as the design that Compose runs. Edits still go into the text at full size. */
 export function shrunkText(design: DesignText, factor: number): DesignText {
   return {
     ...design,
-    architecture: shrunk(design.architecture, factor),
+    architecture: withoutEdge(shrunk(design.architecture, factor)),
     load: async (changes, set) => {
       const loaded = await design.load(changes, set);
-      return loaded.architecture ? { ...loaded, architecture: shrunk(loaded.architecture, factor) } : loaded;
+      return loaded.architecture ? { ...loaded, architecture: withoutEdge(shrunk(loaded.architecture, factor)) } : loaded;
     },
   };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { shrunk } from '../../../src/analysis/capacity/shrunk.js';
 import { solveArchitecture } from '../../../src/analysis/solve.js';
-import { startExport } from '../../../src/api/export.js';
+import { exportDesign, startExport } from '../../../src/api/export.js';
 import type { Measurements } from '../../../src/features/calibrate/measurements.js';
 import { readMeasurements } from '../../../src/features/calibrate/read/index.js';
 import { exportArchitecture, reconcile } from '../../../src/features/export/index.js';
@@ -41,6 +41,15 @@ describe('a shrunk design', () => {
     // Each key is read once in a TTL, after the read that missed.
     expect(components.pages.metrics.hit_ratio.value).toBeCloseTo(0.5, 2);
   });
+});
+
+test('Compose names the utilisation and the verdict that rounding changes', async () => {
+  // 8 of 14 cores are busy, and then 0.8 of 1.
+  const architecture = await design(`${shop('replicas: 14')} expect utilisation(api) < 70%`);
+  const { notes, consequences } = await exportDesign({ architecture }, { target: 'compose', previous: null, decisions: { shrink: 10 } });
+  expect(notes.join()).toContain('The utilisation of `api` is 80% here, and 57% as designed.');
+  expect(notes.join()).toContain('`throughput(look) > 15/s` holds as deployed (20/s)');
+  expect(consequences).toMatchObject([{ message: expect.stringMatching(/< 70%` holds as designed .* fails as deployed .*`replicas: 1`/) }]);
 });
 
 test('k6 sends the smaller load, tags it, and names an expectation that it cannot check', async () => {

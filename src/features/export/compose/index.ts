@@ -8,6 +8,7 @@ import { partHost } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
 import { addComponents, containersOf } from './components.js';
+import { deploymentOf } from './deployed.js';
 import { contractIn, keepMinio, keptOnVolumes } from './earlier-folder.js';
 import { PROJECT_FILE, withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
 import { portOffsetOf, publishPorts } from './ports.js';
@@ -79,6 +80,7 @@ function projectFiles(design: Architecture, previous: string | null, { projectNa
       { path: 'README.md', text: readme(project, ports, remarks, notes) },
     ],
     protects: protectsInCompose(proxies),
+    deployment: () => deploymentOf(design, project),
     notes,
     warnings,
     kept: { ...NO_PREVIOUS_EXPORT, extras: [...onVolumes.values()], contract: project.contract.entries() },

@@ -8,6 +8,7 @@ import type { ExportFile } from '../files.js';
 import { hostNames, type ExportedPart } from '../host-names.js';
 import type { Protects } from '../protections/stated.js';
 import { keptIn, textsIn } from '../manifest.js';
+import type { Deployment } from '../../../catalogue/plan/deployed-design.js';
 import type { Decisions } from '../edits/decisions.js';
 import type { DataLoss } from '../edits/data-loss.js';
 
@@ -28,6 +29,7 @@ export interface ComposeExport {
   readonly planOf?: (other: Architecture) => object;
   readonly kept?: PreviousExport;
   readonly protects?: Protects;
+  readonly deployment?: () => Deployment;
 }
 
 /** Builds a project with the names of the last export, and reports the volumes that it no longer reads. */

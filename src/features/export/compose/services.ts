@@ -139,7 +139,7 @@ export function settingText(value: Setting): string {
 }
 
 /** Limits the memory of a cache, and of a queue or a store in memory. Other components stay as they are. */
-function withLimitedMemory(component: Component): Component {
+export function withLimitedMemory(component: Component): Component {
   if (isInMemory(component) && memoryLimitOf(component) > MAX_CACHE_MEMORY) return withProperty(component, 'storage', MAX_CACHE_MEMORY);
   const isLarge = isKind(component, 'cache') && capacityOf(viewOf<'cache'>(component)) > MAX_CACHE_MEMORY;
   return isLarge ? withProperty(component, 'capacity', MAX_CACHE_MEMORY) : component;

@@ -21,6 +21,8 @@ import { judgedTarget, type JudgedTarget } from './judged-target.js';
 
 /** The share of its requests that a flow without an expectation may lose. */
 const LOST = 0.01;
+/** A smaller change of a utilisation is not named. */
+const SAME_UTILISATION = 0.02;
 /** An added cost is small within the accuracy of a bill, or below these US dollars per month. */
 const SMALL = { share: 0.1, usd: 10 };
 
@@ -31,6 +33,8 @@ export interface AsDeployed {
   readonly verdicts: readonly ExpectationResult[];
   /** A sentence for each expectation that does not hold as deployed, and that already fails as designed. */
   readonly failedBefore: readonly string[];
+  /** Sentences with the results that a load test should have. */
+  readonly predictions: readonly string[];
   /** The scenarios that no difference reaches. `verdicts` lacks theirs. */
   readonly unaffected: readonly string[];
 }
@@ -57,7 +61,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const before = solvedOnce(design);
   const after = isSame ? before : solveArchitecture(deployed.architecture);
   const pair: Pair = { ...target, design, before, after };
-  const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0);
+  const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0 && !deployed.isForLoadTest);
   // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.
   const unaffected = isSame ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each))) : [];
   const isAffected = (scenario: Scenario | null): boolean => scenario === null || !unaffected.includes(scenario);
@@ -75,8 +79,19 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
     changes: deployed.changes,
     verdicts,
     failedBefore: affected.flatMap((each) => each.failedBefore),
+    predictions: deployed.isForLoadTest ? predictionsOf(pair, verdicts) : [],
     unaffected: unaffected.map(({ name }) => name),
   };
+}
+
+function predictionsOf({ design, before, after }: Pair, verdicts: Verdicts): string[] {
+  const utilisations = design.components.flatMap(({ id }) => {
+    const [was = NaN, is = NaN] = [before, after].map((each) => (each.peak ?? each).components[id]?.metrics.utilisation?.value ?? NaN);
+    return Math.abs(is - was) > SAME_UTILISATION
+      ? `The utilisation of \`${id}\` is ${formatQuantity(is, 'percent', 2)} here, and ${formatQuantity(was, 'percent', 2)} as designed.`
+      : [];
+  });
+  return [...verdicts.flatMap((each) => (each.passed ? `\`${each.text}\` ${verdictText(each, 'deployed')}.` : [])), ...utilisations];
 }
 
 async function verdictsOfEach(

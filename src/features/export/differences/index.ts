@@ -82,6 +82,7 @@ export function withDifferences(
       ...exported.notes,
       ...[
         ...(judged?.failedBefore ?? []),
+        ...(judged?.predictions ?? []),
         ...unaffectedNotes(judged),
         ...uncheckedNotes(protections),
         ...missingNotes(missing),
@@ -106,9 +107,10 @@ function firstSection(design: Architecture, consequences: readonly Consequence[]
   if (judged) {
     const condition = consequences.some(({ about }) => about === 'flow') ? ', once the flows above are repaired' : '';
     if (judged.verdicts.length > 0) items.push(`- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`);
-    else if (judged.unaffected.length === 0) items.push('- The design has no expectations to judge.');
+    else if (design.scenarios.every(({ expectations }) => expectations.length === 0))
+      items.push('- The design has no expectations to judge.');
     items.push(
-      ...judged.failedBefore.map((sentence) => `  - ${markdownSentence(sentence)}`),
+      ...[...judged.failedBefore, ...judged.predictions].map((sentence) => `  - ${markdownSentence(sentence)}`),
       ...unaffectedNotes(judged).map((sentence) => `- ${markdownSentence(sentence)}`),
     );
   }

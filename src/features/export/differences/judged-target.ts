@@ -23,7 +23,13 @@ export interface JudgedTarget {
 
 export function judgedTarget(design: Architecture, built: Plan | Deployment): JudgedTarget {
   if ('place' in built)
-    return { plan: null, deployed: built, gaps: [], added: null, lacksPrice: 'the export does not choose the machines' };
+    return {
+      plan: null,
+      deployed: built,
+      gaps: built.isForLoadTest ? unplayedScenarios(design) : [],
+      added: null,
+      lacksPrice: 'the export does not choose the machines',
+    };
   const deployed = deployedDesign(design, built);
   const { unpriced } = costOf(built, design);
   return {
@@ -33,6 +39,12 @@ export function judgedTarget(design: Architecture, built: Plan | Deployment): Ju
     added: addedCostOf(built, design),
     lacksPrice: unpriced.length > 0 ? `the price list lacks ${shortList(unpriced)}` : null,
   };
+}
+
+function unplayedScenarios({ scenarios }: Architecture): Consequence[] {
+  const names = scenarios.filter(({ expectations }) => expectations.length > 0).map(({ name }) => `\`${name}\``);
+  const message = `The expectations in ${shortList(names)} are not known as deployed: one machine has no zones and no standbys, so scenarios are not judged.`;
+  return names.length === 0 ? [] : [{ about: 'unknown', harm: 'outage', message, isBlocking: true }];
 }
 
 /** Scenarios do not count the time of people, so no verdict shows this change. */

@@ -8,6 +8,7 @@ import { haproxy, type Addresses, type ProxySettings } from '../compose/haproxy.
 import { addressOf, type Project } from '../compose/project.js';
 import { replicaProxy, type Proxy } from '../compose/proxy.js';
 import { isVolume } from '../software.js';
+import { clientOf } from '../stand-in/clients.js';
 import { isStandIn } from '../stand-in/workloads.js';
 import { json } from '../text.js';
 import { SCRIPT } from './generated/script.js';
@@ -84,7 +85,7 @@ function replicasOf({ project, ports, places }: Site, { component, name, runs, i
     ...Object.fromEntries(Object.entries(environment).map(([variable, value]) => [variable, local(value)])),
     ...(isScheduled && { STAND_IN_SCHEDULES: String(replicas) }),
   };
-  const stores = links.filter(({ to }) => project.plan.stores.has(to.id));
+  const stores = links.filter(({ to }) => project.plan.stores.has(to.id) && clientOf(to.component, project.architecture, 'containers'));
   const settings = stores.flatMap(({ to }) => [variableName(to.name, 'ADDRESS'), ...(project.containers.get(to.id)?.secrets ?? [])]);
   return replicaNames(name, replicas).map((replica) => ({
     name: replica,

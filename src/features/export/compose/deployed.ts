@@ -1,0 +1,39 @@
+// The design that runs on one machine. Stand-ins imitate the times and the cores of their stores.
+import { isDeepEqual } from '../../../base/index.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+import { designWith, type Deployment, type Values } from '../../../catalogue/plan/deployed-design.js';
+import { runsNothing } from '../../../catalogue/plan/index.js';
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
+import { isVolume } from '../software.js';
+import { isRunning, type Project } from './project.js';
+import { withLimitedMemory } from './services.js';
+import { withoutEdge } from './without-edge.js';
+
+/** `design` has the full size. */
+export function deploymentOf(design: Architecture, project: Project): Deployment {
+  const { plan } = project;
+  const { architecture } = designWith(withoutEdge(project.architecture), (component) => storeValues(project, component));
+  const changes = design.components.flatMap((component) => {
+    const { properties } = componentAt(architecture, component.id) ?? component;
+    return Object.keys({ ...component.properties, ...properties })
+      .filter((property) => !isDeepEqual(component.properties[property], properties[property]))
+      .map((property) => ({ component, property, value: properties[property] }));
+  });
+  const leftOut = [...plan.parts.values()].filter(
+    (part) =>
+      !isRunning(project, part.brokers ?? part.id) && !isVolume(part.component) && (isRecovery(part.component) || !runsNothing(plan, part)),
+  );
+  return { architecture, changes, place: 'In Compose', leftOut: leftOut.map(({ id }) => id), isForLoadTest: true };
+}
+
+function isRecovery(component: Component): boolean {
+  return isKind(component, 'backup') || isKind(component, 'disaster_recovery');
+}
+
+/** A program of the user meets the one node that runs. */
+function storeValues({ plan }: Project, component: Component): Values {
+  const hasOwnCaller = plan.stores.get(component.id)?.incoming.some(({ from }) => plan.workloads.get(from ?? '')?.program.image);
+  if (!hasOwnCaller) return {};
+  const { capacity, storage } = withLimitedMemory(component).properties;
+  return { capacity, storage, shards: 1, read_from: 'primary', read_preference: 'primary', pooler: false };
+}
