@@ -50,7 +50,7 @@ export function accessesOf(holders: readonly string[], net: NetworkBuilder): Acc
           ? null
           : {
               table: tables.indexOf(original),
-              holder: holders.indexOf((source.index > site.index ? source : site).call.to),
+              holder: holders.indexOf((source.index > site.index && !companions.includes(source) ? source : site).call.to),
               writes: those(original, isStoreWrite),
               sources: those(original, (each) => isStoreWrite(each) || (isEarlierRead(each) && expects(each.site, source))),
             },

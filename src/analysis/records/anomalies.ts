@@ -1,6 +1,6 @@
 import type { AnomalyFigures, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
 import { ANOMALIES, type RecordEvent } from '../../queueing/network/index.js';
-import { measuredOf, type Run } from '../metrics/component.js';
+import type { Run } from '../metrics/component.js';
 import { countOf, UNSEEN_CASES, unseenRatio } from './counts.js';
 import { recordPlanOf } from './plan.js';
 import { isPossible, missingCause, presumedAt } from './possible.js';
@@ -19,8 +19,7 @@ export function anomaliesOf(run: Run): AnomalyFigures[] {
       const common = { metric, component, ...(presumedAt(component, metric, design) && { presumed: true as const }) };
       if (typeof found === 'string') return { ...common, count: 0, chances: 0, rate: null, uncounted: found };
       const { count, chances, seconds } = found;
-      const holder = run.compiled.builder.component(component);
-      const cause = !isSeen && holder && missingCause(component, metric, design, measuredOf(holder, run));
+      const cause = !isSeen && missingCause(component, metric, design);
       if (cause) return { ...common, count, chances, rate: null, uncounted: `the model lacks ${cause}` };
       const ratio = unseenRatio(component, metric, found, run);
       const atMost = { ratio, rate: Math.max(UNSEEN_CASES, ratio * chances) / seconds };

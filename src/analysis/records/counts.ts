@@ -9,11 +9,16 @@ import { meetsBatches } from './possible.js';
 /** n chances without a case mean a ratio below 3 / n, with a confidence of 95 % (Hanley & Lippman-Hand, JAMA 1983). */
 export const UNSEEN_CASES = 3;
 
+/** The cases that a run has seen, also where they give no ratio. */
+export function casesOf(id: string, anomaly: (typeof ANOMALIES)[number], { compiled, measurements }: Run): AnomalyMeasure | undefined {
+  const holder = compiled.network.ledger?.holders.findIndex(({ owner }) => owner === id) ?? -1;
+  return measurements.anomalies?.[holder]?.[ANOMALIES.indexOf(anomaly)];
+}
+
 /** The count of a run. Null when it has not followed the records, and a reason when its count says nothing. */
-export function countOf(id: string, anomaly: (typeof ANOMALIES)[number], { compiled, measurements }: Run): AnomalyMeasure | string | null {
-  const { architecture, network } = compiled;
-  const holder = network.ledger?.holders.findIndex(({ owner }) => owner === id) ?? -1;
-  const found = measurements.anomalies?.[holder]?.[ANOMALIES.indexOf(anomaly)];
+export function countOf(id: string, anomaly: (typeof ANOMALIES)[number], run: Run): AnomalyMeasure | string | null {
+  const { architecture } = run.compiled;
+  const found = casesOf(id, anomaly, run);
   if (!found) return null;
   if (meetsBatches(id, architecture)) return 'the simulator does not follow the records in batches';
   if (found.isIncomplete) return 'the run has more records than the simulator remembers';

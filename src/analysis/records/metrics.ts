@@ -12,7 +12,7 @@ import { lags } from '../sites/stores.js';
 import { measuredOf, type Run } from '../metrics/component.js';
 import { solvedStaleReads } from './cache-reads.js';
 import { omittedContention } from './contention.js';
-import { countOf, isMeasure, UNSEEN_CASES, unseenRatio } from './counts.js';
+import { casesOf, countOf, isMeasure, UNSEEN_CASES, unseenRatio } from './counts.js';
 import { countedCasesAt, isPossible, missingCause, presumedAt, readsOfSecondStore, sitesByCallee } from './possible.js';
 import { openCasesAt, openCasesByComponent } from './proofs/index.js';
 import { RULED_OUT } from './ruled-out.js';
@@ -86,7 +86,9 @@ function solvedStale({ id, run: { compiled, experiment }, measured }: Subject, o
 /** The ratio of a run. Without a case, it is the value of a formula, or else an upper bound. */
 function counted({ id, run }: Subject, metric: AnomalyMetric, solved: Estimate): Estimate {
   const count = countOf(id, metric, run);
-  if (!isMeasure(count)) return count !== null && solved.lacks === 'simulation' ? unknown(count) : solved;
+  const cases = casesOf(id, metric, run);
+  const isDisproved = solved.value === 0 && metric !== 'stale_reads' && cases?.isIncomplete === true && cases.count > 0;
+  if (!isMeasure(count)) return count !== null && (isDisproved || solved.lacks === 'simulation') ? unknown(count) : solved;
   if (count.count > 0) return count.ratio;
   if (solved.value === 0 && solved.accuracy === 'exact') return solved;
   if (solved.lacks !== 'simulation' && (solved.value || !isPossible(id, metric, run.compiled.design))) return solved;
@@ -108,7 +110,7 @@ function settled({ id, run }: Subject, found: Estimate, solved: Estimate): Estim
 }
 
 /** Takes back a value that rests on a presumed record, or that lacks a cause. `certain` holds without the presumption. */
-function qualified({ id, run, measured }: Subject, metric: AnomalyMetric, found: Estimate, certain: Estimate = NEEDS_RECORDS): Estimate {
+function qualified({ id, run }: Subject, metric: AnomalyMetric, found: Estimate, certain: Estimate = NEEDS_RECORDS): Estimate {
   const { design } = run.compiled;
   const presumed = presumedAt(id, metric, design);
   if (presumed) {
@@ -116,7 +118,7 @@ function qualified({ id, run, measured }: Subject, metric: AnomalyMetric, found:
     const method = `${value} two calls of ${presumed.flow.name} concern the same record, which is only presumed; write \`record\` on both`;
     return withLowerBound({ ...unknown(method), lacks: 'mechanism' }, certain);
   }
-  const cause = missingCause(id, metric, design, measured);
+  const cause = missingCause(id, metric, design);
   return cause === null ? found : notModelled(cause, found);
 }
 

@@ -1,6 +1,5 @@
 // The possibility of an anomaly at a component, by the design and the scenario alone.
 import { groupBy } from '../../base/index.js';
-import type { Measured } from '../../catalogue/contracts/behaviour.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { viewAt, viewOf } from '../../catalogue/contracts/view.js';
@@ -16,7 +15,6 @@ import { firstStoreOf } from './second-stores.js';
 import { responseCacheOf } from './cached-responses.js';
 import { batchingsOf } from '../../catalogue/contracts/batching.js';
 import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
-import { leaseAround } from '../../catalogue/contracts/leases.js';
 
 export const sitesByCallee = selector((architecture) => groupBy(sitesOf(architecture), ({ call }) => call.to));
 
@@ -51,17 +49,14 @@ export function isPossible(id: string, metric: AnomalyMetric, architecture: Arch
 }
 
 /** A cause of an anomaly that the simulator lacks, so that its count is too low. Null without one. */
-export function missingCause(id: string, metric: AnomalyMetric, architecture: Architecture, measured: Measured): string | null {
+export function missingCause(id: string, metric: AnomalyMetric, architecture: Architecture): string | null {
   if (meetsBatches(id, architecture) && isPossible(id, metric, architecture)) return 'the records in the batches of calls';
   const sites = sitesByCallee(architecture).get(id) ?? [];
   const cache = responseCacheOf(sites, metric, architecture);
   if (cache) return `the old records in the cached responses of ${cache}`;
   const open = countedCasesAt(id, metric, architecture).map(({ site }) => site);
-  if (metric === 'lost_updates') {
-    if (open.some(({ callee }) => mergesLater(callee))) return `locks and version checks that hold at only one primary of ${id}`;
-    const paused = open.find(({ call }) => leaseAround(call, architecture) && measured.isDisrupted(call.from, ['pause']));
-    return paused ? `a pause of ${paused.call.from} while it holds a lease` : null;
-  }
+  if (metric === 'lost_updates' && open.some(({ callee }) => mergesLater(callee)))
+    return `locks and version checks that hold at only one primary of ${id}`;
   const loads = metric === 'stale_reads' ? sites.flatMap((site) => sourcesOfCaches(architecture).get(site) ?? []) : [];
   const read = [...open, ...loads].find((site) => lags(site, architecture) && isSynchronous(site.callee));
   return read ? `the time until a synchronous replica of ${read.call.to} shows a write that it has acknowledged` : null;

@@ -4,7 +4,7 @@ import { selector } from '../../catalogue/contracts/selector.js';
 import { property, type Architecture } from '../../model/index.js';
 import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, type Site } from '../sites/sites.js';
 import { carriersOf, commitOf } from './carriers.js';
-import { areConcurrent, besides, dataCallsOf, isCache, isProvider, isQueue, isStore } from './program-order.js';
+import { areConcurrent, besides, dataCallsOf, isCache, isProvider, isQueue, isStore, wayTo, endsBefore } from './program-order.js';
 
 /** A write, with the writes of its request that must last together with it. */
 export interface Lineage {
@@ -43,14 +43,20 @@ export function holderOf(write: Site, earlier: readonly Site[]): Site | undefine
 function lineageOf(write: Site, writes: readonly Site[], architecture: Architecture): Lineage {
   const path = pathOf(write);
   const isStated = (each: Site): boolean => sameRecordOf(each, write) === 'stated';
+  const isRelayedFromOwnStore = (each: Site): boolean =>
+    wayTo(each, write).some(({ call }) => carriersOf(architecture).has(call) && (call.options.outbox ?? call.from) === write.store);
   const related = sinceCommit(
     write,
-    writes.filter((each) => each !== write && sameRecordOf(each, write) !== null && separationOf(each, write) !== 'exclusive'),
+    writes.filter(
+      (each) =>
+        each !== write && sameRecordOf(each, write) !== null && separationOf(each, write) !== 'exclusive' && !isRelayedFromOwnStore(each),
+    ),
     architecture,
   );
-  const first = related.find(isStated);
+  const first =
+    related.find((each) => isStated(each) && each.index > write.index && leadsTo(each, write, architecture)) ?? related.find(isStated);
   const earlier = related.filter((each) => {
-    if (each.index > write.index || each.store === write.store) return false;
+    if ((each.index > write.index && !leadsTo(each, write, architecture)) || each.store === write.store) return false;
     // A message on the way only passes a record on, unless the record begins with it.
     if (isQueue(each) && path.includes(each)) return each === first;
     return isStore(each) || isStore(write) || isQueue(each) !== isQueue(write) || (isQueue(each) && isStated(each));
@@ -65,6 +71,11 @@ function lineageOf(write: Site, writes: readonly Site[], architecture: Architect
   };
 }
 
+/** True when a write comes before another one: in the text, or because the other one waits for its commit. */
+function leadsTo(first: Site, write: Site, architecture: Architecture): boolean {
+  return precedes(first, write) || pathOf(write).some(({ call }) => carriersOf(architecture).get(call)?.commit === commitOf(first));
+}
+
 /** A write that follows from a commit leaves the comparison with the calls around that commit to its store. */
 function sinceCommit(write: Site, others: readonly Site[], architecture: Architecture): readonly Site[] {
   for (const { call } of pathOf(write)) {
@@ -76,7 +87,7 @@ function sinceCommit(write: Site, others: readonly Site[], architecture: Archite
 }
 
 function sourceOf(write: Site, others: readonly Site[], architecture: Architecture): Site | undefined {
-  const first = others.find((each) => isStore(each) && precedes(each, write));
+  const first = others.find((each) => isStore(each) && leadsTo(each, write, architecture));
   if (first) return first.store === write.store ? undefined : first;
   const beside = others.find((each) => isStore(each) && each.store !== write.store && areConcurrent(each, write));
   const message = others.find((each) => isQueue(each) && pathOf(write).includes(each));
@@ -97,13 +108,18 @@ const firstStores = selector(
   (architecture) =>
     new Map(
       [...lineagesOf(architecture).values()].flatMap(({ write, source }) =>
-        source && isStore(source) && precedes(source, write) ? [[keyOf(write), source.store] as const] : [],
+        source && isStore(source) && leadsTo(source, write, architecture) ? [[keyOf(write), source.store] as const] : [],
       ),
     ),
 );
 
-/** The store that gets the records of a call before its callee. */
+/** The store that gets the records of a call before its callee. A read on which the update of the second store is based has none. */
 export function firstStoreOf(site: Site, architecture: Architecture): string | undefined {
   const stores = firstStores(architecture);
-  return stores.size > 0 ? stores.get(keyOf(site)) : undefined;
+  const store = stores.size > 0 ? stores.get(keyOf(site)) : undefined;
+  const isUpdate = (write: Site): boolean => {
+    const source = lineagesOf(architecture).get(write)?.source;
+    return source !== undefined && write.store === site.store && endsBefore(site, write) && leadsTo(source, site, architecture);
+  };
+  return store === undefined || besides(site, architecture).some(isUpdate) ? undefined : store;
 }

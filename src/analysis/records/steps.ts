@@ -96,9 +96,11 @@ export class Recorder {
   }
 
   /** A whole call: at a cache with the key of its request, and after a conflict with the repeated steps. */
-  call(call: CallStep, step: Step, compile: (steps: readonly FlowStep[]) => Step): Step {
+  call(call: CallStep, whole: Step, compile: (steps: readonly FlowStep[]) => Step): Step {
     const own = this.followed(call);
-    if (own?.isCopy) return this.withKey(own, step);
+    if (own?.isCopy) return this.withKey(own, whole);
+    const isUpdate = own?.site.isWrite && call.mode === 'sync' && call.options.record !== undefined && own.group[0] !== own.site;
+    const step = isUpdate ? sequence(record('proceed', own.index), whole) : whole;
     if (!own?.repeats || this.isRepeating) return step;
     this.isRepeating = true;
     const body = compile(own.repeats);

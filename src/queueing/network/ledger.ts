@@ -112,9 +112,10 @@ export const RECORD_ACTIONS = [
   'omit',
   'lease',
   'release',
+  'proceed',
 ] as const;
 
-/** A step that tells the ledger what a request does. A lock, a lease and an acknowledgement can take time. */
+/** A step that tells the ledger what a request does. A lock, a lease, a pause and an acknowledgement can take time. */
 export interface RecordStep {
   readonly do: 'record';
   readonly action: (typeof RECORD_ACTIONS)[number];

@@ -43,7 +43,9 @@ export function writeLedger(writer: Writer, { network, experiment, streams, hold
     ({ station }) =>
       network.stations[station]?.breakdowns !== undefined ||
       network.processes?.some((each) => each.station === station) ||
-      experiment.disruptions.some(({ effects }) => effects.some((each) => each.effect === 'down' && each.station === station)),
+      experiment.disruptions.some(({ effects }) =>
+        effects.some((each) => (each.effect === 'down' || each.effect === 'pause') && each.station === station),
+      ),
   );
   for (const field of ['owner', 'station'] as const) writer.intList(mortal.map((caller) => caller[field]));
   writer.int(streams.records[0] ?? 0);

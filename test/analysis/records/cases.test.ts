@@ -58,7 +58,11 @@ describe('reordered changes', () => {
   // The next change of a record begins within 50 ms, and ends first in half of the cases.
   const OVERTAKEN = (0.5 * 0.05) / 2;
 
-  test.each([OUTBOX, 'api -> q: publish { record: rows }'])('come from a thread pool behind a partition: %s', async (start) => {
+  test.each([
+    OUTBOX,
+    `transaction db { api -> q: publish { record: rows, outbox: db }  api -> db: ${write()} }`,
+    'api -> q: publish { record: rows }',
+  ])('come from a thread pool behind a partition: %s', async (start) => {
     expectTheory(await followed(copied(POOL, '', start), 150), 'copy.diverged_writes', OVERTAKEN);
     expectNone(await followed(copied(POOL, 'conditional: newer', start), 20), 'copy.diverged_writes');
   });
@@ -131,6 +135,19 @@ describe('a lease', () => {
     const results = await followed(leased('on', 'constant(2s)'), 20, 'at 10s: flush locks');
     expect(exampleOf(results, 'db.lost_updates')).toContain('- locks: the lease expires or is lost');
     expect(value(results, 'components.locks.lost_writes')).toBe(0);
+  });
+
+  // Half of the 10 holders are paused. Within 20 s, the other replica changes the record of each with the chance 1 − exp(−0.1/s × 20 s).
+  test('expires during a pause of its holder', async () => {
+    const run = (options: string): ReturnType<typeof followed> =>
+      followed(
+        `app_server web { replicas: 2  ${FAST} } ${leased('2s', 'constant(1s)', options).replaceAll('api', 'web')}`,
+        30,
+        'at 5s: pause web.replica(1) for 20s',
+      );
+    const expected = 8 * 5 * (1 - Math.exp(-2));
+    expect(Math.abs((anomaly(await run(''), 'db.lost_updates')?.count ?? 0) - expected)).toBeLessThan(4 * Math.sqrt(expected));
+    expectNone(await run('conditional: fenced'), 'db.lost_updates');
   });
 
   test('is released after a failure, but not after a crash', async () => {

@@ -22,7 +22,7 @@ export function openCopies(architecture: Architecture): OpenCase[] {
     const unordered = [...(source ? [source] : []), ...unstated].filter((each) => !isOrdered(each, write, architecture));
     return [...loose(lineage, architecture), ...unordered].flatMap((other): OpenCase | [] => {
       const isCompared = companions.includes(other);
-      const site = other.index > write.index ? other : holderOf(write, isCompared ? companions : [other]);
+      const site = other.index > write.index && !earlier.includes(other) ? other : holderOf(write, isCompared ? companions : [other]);
       return site ? { metric: 'diverged_writes', site, record: evidenceOf(other, write, isCompared) } : [];
     });
   });

@@ -5,7 +5,7 @@ import { lags } from '../../sites/stores.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { freshnessOf } from '../cache-reads.js';
 import { carriersOf, commitOf } from '../carriers.js';
-import { isResent } from '../effects.js';
+import { arrivesOnce, isResent } from '../effects.js';
 import { loopsOf } from '../nesting.js';
 import { besides, dataCallsOf, endsBefore, expects, isCache, isDetached, isStore, wayTo } from '../program-order.js';
 import { changesCache, presumedPartnerOf, sourcesOfCaches } from '../same-records.js';
@@ -32,11 +32,16 @@ export function openOwnReads(architecture: Architecture): OpenCase[] {
   });
 }
 
-/** True when a read has ended before a write begins, and no loop or repetition makes it again. */
+/** True when a read has ended before a write begins, and no loop, conflict or repetition makes it again. */
 function comesFirst(read: Site, write: Site, architecture: Architecture): boolean {
   const shared = pathOf(read).filter((each) => pathOf(write).includes(each));
   const sharesKey = sameRecordOf(read, write) === 'stated';
   if (sharesKey && loopsOf(read).some((loop) => loopsOf(write).includes(loop))) return false;
+  const readsAgain = (each: Site): boolean =>
+    each.call.options.conditional === true &&
+    precedes(read, each) &&
+    (each === write ? loopsOf(write).length > 0 || !arrivesOnce(write, architecture) : !endsBefore(each, write));
+  if (besides(read, architecture).some(readsAgain)) return false;
   if (shared.some((each) => isResent(each, write, architecture))) return false;
   return endsBefore(read, write) || (separationOf(read, write) === 'exclusive' && read.index < write.index);
 }

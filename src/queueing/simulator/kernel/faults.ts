@@ -357,6 +357,9 @@ export class Faults {
       stations.hold(queue, still >= up ? held : held - frozen);
     }
     this.events.delayServed(this.marked, seconds);
+    const crashes = this.crashes;
+    const paused: number = replicas === null ? count : replicas.length;
+    if (crashes !== null) crashes.pause(station, paused / this.resources.serving[station]!, this.events.now, this.events.now + seconds);
   }
 
   /** Marks the requests in service at a queue. Returns their number. */

@@ -13,7 +13,7 @@ export const EXAMPLE = 5;
 export const EVENT_WIDTH = 5;
 const MAX_EVENTS = 16;
 /** Number of cases among which one with all steps of both requests is looked for. */
-const MAX_TRIES = 1000;
+const MAX_TRIES = 20000;
 
 /** The cases of one anomaly at one holder. */
 export class Cases {

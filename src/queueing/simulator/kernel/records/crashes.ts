@@ -2,21 +2,25 @@ import type { CallTable } from '../calls.js';
 import { UNAVAILABLE } from '../causes.js';
 import type { Image } from '../image.js';
 import type { Log } from '../logs/log.js';
-import type { Ints } from '../native.js';
+import { doubledReals } from '../doubled.js';
+import { newReals } from '../native.js';
+import type { Ints, Reals } from '../native.js';
 import { CALL, RECORD, WIDTH } from '../opcodes.js';
 import type { Residents } from '../processes/residents.js';
 import type { Streams } from '../random.js';
-import { CONSUMING, ENTRY, FAILURE, HANDLING, HOME_STATION, KIND, PARENT, PC, PLACE, STRIDE, TRIES } from '../tasks.js';
+import { BEGAN, TIMES, CONSUMING, ENTRY, FAILURE, HANDLING, HOME_STATION, KIND, PARENT, PC, PLACE, STRIDE, TRIES } from '../tasks.js';
 import type { Tasks } from '../tasks.js';
 import { isListed } from './accesses.js';
 import { ACKNOWLEDGE } from './record-codes.js';
 
 /** Ends the requests of failed replicas that wait for a call. The callee works on, so an effect can lack its acknowledgement. */
 export class Crashes {
-  /** The callers that can crash in this run, and their stations. */
+  /** The callers that can crash or pause in this run, and their stations. */
   private readonly owners: Ints;
   private readonly stations: Ints;
   private readonly stream: i32;
+  /** By task: the start and the end of the last pause that has hit it. */
+  private pauses: Reals = newReals(2);
 
   constructor(
     image: Image,
@@ -40,6 +44,32 @@ export class Crashes {
   hit(station: i32, share: number): void {
     for (let index = 0; index < this.stations.length; index++)
       if (this.stations[index]! === station) this.kill(this.owners[index]!, station, share);
+  }
+
+  /** Stops a share of the requests that wait at a station from going on to their next write. */
+  pause(station: i32, share: number, now: number, until: number): void {
+    const tasks = this.tasks;
+    while (this.pauses.length < tasks.bound * 2) this.pauses = doubledReals(this.pauses);
+    for (let index = 0; index < this.stations.length; index++) {
+      if (this.stations[index]! !== station) continue;
+      for (let task = 0; task < tasks.bound; task++) {
+        if (
+          tasks.ints[task * STRIDE + KIND]! !== HANDLING ||
+          this.calls.at(tasks.ints[task * STRIDE + ENTRY]!).owner !== this.owners[index]!
+        )
+          continue;
+        if (tasks.ints[task * STRIDE + PLACE]! !== 0 || this.streams.at(this.stream).uniform() >= share) continue;
+        this.pauses[task * 2] = now;
+        this.pauses[task * 2 + 1] = until;
+      }
+    }
+  }
+
+  /** The end of the pause of the request of a task, or 0. */
+  pausedUntil(task: i32): number {
+    const call = enclosingCall(this.tasks, this.calls, task);
+    if (call < 0 || call * 2 >= this.pauses.length) return 0;
+    return this.tasks.times[call * TIMES + BEGAN]! > this.pauses[call * 2]! ? 0 : this.pauses[call * 2 + 1]!;
   }
 
   private kill(owner: i32, station: i32, share: number): void {

@@ -82,9 +82,9 @@ export class Ledger extends RecordWrites {
       case code.SETTLE:
         return this.commit(task);
       case code.ACKNOWLEDGE:
-        if (!this.crashes.canHit(operand)) break;
-        this.events.push(this.clock[NOW]! + COMMIT_TIME, (task << 3) | RESUME);
-        return -1;
+        return this.crashes.canHit(operand) ? this.waitUntil(task, this.clock[NOW]! + COMMIT_TIME) : 0;
+      case code.PROCEED:
+        return this.waitUntil(task, this.crashes.pausedUntil(task));
       case code.ONCE:
         if (this.isIgnored(scope, access)) this.skipStep(task);
         break;
@@ -190,6 +190,12 @@ export class Ledger extends RecordWrites {
     }
     scopes.grow();
     return true;
+  }
+
+  private waitUntil(task: i32, time: number): i32 {
+    if (time <= this.clock[NOW]!) return 0;
+    if (time < Infinity) this.events.push(time, (task << 3) | RESUME);
+    return -1;
   }
 
   /** @inline */

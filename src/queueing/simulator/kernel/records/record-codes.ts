@@ -27,8 +27,10 @@ export const ACKNOWLEDGE = 17;
 export const OMIT = 18;
 export const LEASE = 19;
 export const RELEASE = 20;
+/** Waits before a write until a pause of its caller has ended. */
+export const PROCEED = 21;
 /** Skips the next step after a write that has met another version. Only the compiler emits it. */
-export const IF_SETTLED = 21;
+export const IF_SETTLED = 22;
 
 /** The counts of a holder. */
 export const STALE_READS = 0;
