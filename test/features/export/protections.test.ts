@@ -121,10 +121,13 @@ test('a budget that already fails allows no added cost', async () => {
   expect(notes.join()).toContain('`cost() < $1/mo` fails as designed');
 });
 
-test.each(['compose'] as const)('%s says that it is not judged', async (target) => {
-  const { file, consequences } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1s', target);
+test('Compose says that its scenarios are not judged', async () => {
+  const { file, consequences } = await exported(
+    'flow f { u -> app }  scenario s { at 1s: slow app by 2x  expect mean(f) < 1s }',
+    'compose',
+  );
   expect(consequences).toMatchObject([{ about: 'unknown', isBlocking: true }]);
-  expect(file('README.md')).toContain('1 expectation is not known as deployed');
+  expect(file('README.md')).toContain('The expectations in `s` are not known as deployed');
   expect(file('README.md')).not.toContain('None.');
 });
 

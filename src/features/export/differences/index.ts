@@ -38,11 +38,7 @@ export function namingNotes(design: Architecture, { exported, plan, protects }: 
 }
 
 /** Adds the differences from the design to an export and to its README. Missing protections and broken flows need no judgement. */
-export function withDifferences(
-  design: Architecture,
-  { target, exported, plan, deployment, protects }: Draft,
-  judgement?: Judgement,
-): Exported {
+export function withDifferences(design: Architecture, { exported, plan, deployment, protects }: Draft, judgement?: Judgement): Exported {
   const protections = protects ? protectionsOf(plan ? design : withoutStandbys(design), protects) : [];
   if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
   const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
@@ -60,7 +56,6 @@ export function withDifferences(
     })),
     ...(judged?.consequences ?? (plan ? brokenFlows(design, plan) : [])),
     ...skipped,
-    ...(protects && !plan && !deployment && target !== 'monitoring' ? [notJudged(design)] : []),
   ]);
   const remarks = [
     ...(plan && values.unused.some(({ name }) => name === 'encryption')
@@ -93,13 +88,6 @@ export function withDifferences(
     // A host shows these while the judgement runs.
     consequences: judgement ? consequences : consequences.filter((each) => each !== SKIPPED),
   };
-}
-
-function notJudged(design: Architecture): Consequence {
-  const count = [design, ...design.scenarios].flatMap(({ expectations }) => expectations).length;
-  const subject = count > 0 ? `${counted(count, 'expectation')} ${count > 1 ? 'are' : 'is'}` : 'its capacity and availability are';
-  const message = `Spandrel does not judge this target, so ${subject} not known as deployed.`;
-  return { about: 'unknown', harm: 'outage', message, isBlocking: count > 0 };
 }
 
 function firstSection(design: Architecture, consequences: readonly Consequence[], judged: AsDeployed | null): string[] {

@@ -15,17 +15,19 @@ import type { Terminal } from '../output/terminal.js';
 import { withRuntime } from '../simulation-pool.js';
 import { addedTo, blockingOf } from '../../../features/export/differences/consequence.js';
 
+const DEPLOYING = ['terraform', 'cdk', 'kubernetes', 'compose'];
+
 /** `spandrel export TARGET FILE -o DIR`: writes an export to a folder. Nothing is written when one of its files is in conflict. */
 export async function exportTo(target: string, file: string, options: ExportOptions, host: Host, terminal: Terminal): Promise<number> {
   requireTarget(target);
-  if ((options.notDeployed ?? options.acceptLoss) && !['terraform', 'cdk', 'kubernetes', 'compose'].includes(target))
+  if ((options.notDeployed ?? options.acceptLoss) && !DEPLOYING.includes(target))
     throw new CommandError('--not-deployed and --accept-loss apply only to terraform, cdk, kubernetes and compose');
   if (options.strict && (isNotation(target) || target === 'k6'))
     throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
   const { system, simulate, strict } = options;
   const isText = options.format !== 'json';
-  const judges = simulate !== false && (target === 'terraform' || target === 'cdk');
+  const judges = simulate !== false && DEPLOYING.includes(target);
   const makeAndWarn = async (previous: string | null): Promise<Unfinished<Exported>> => {
     const { draft, finish } = await startExport(design, { target, previous, decisions: options, system, simulate, strict });
     if (isText) printWarnings(draft, terminal);
