@@ -7,9 +7,7 @@ import { textsIn } from '../../../src/features/export/manifest.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { at } from '../../features/export/cluster.js';
 import { harmsBetween, type Harm } from './harms.js';
-import { eventually, itemsIn, type ControlPlane } from './servers.js';
-
-const APPLY = ['apply', '--server-side', '--force-conflicts', '--validate=strict', '-o', 'json', '-k'];
+import { eventually, itemsIn, APPLY, type ControlPlane } from './servers.js';
 
 export class Deployment {
   objects: KubernetesObject[] = [];
@@ -97,11 +95,18 @@ export class Deployment {
   }
 
   private apply(exported: Exported, secret?: string): Harm[] {
-    const results = this.write(exported).flatMap(
-      (folder) => this.plane?.attempt([...APPLY, folder]) ?? [],
-    );
+    const results = this.write(exported).flatMap((folder) => this.plane?.attempt([...APPLY, '-k', folder]) ?? []);
     const refusals = results.flatMap(({ error }) =>
-      error === null ? [] : { owner: '', text: `refused: ${error.replace(/^Warning.*/gm, '').replace(/\s+/g, ' ').slice(0, 300)}`, needs: null },
+      error === null
+        ? []
+        : {
+            owner: '',
+            text: `refused: ${error
+              .replace(/^Warning.*/gm, '')
+              .replace(/\s+/g, ' ')
+              .slice(0, 300)}`,
+            needs: null,
+          },
     );
     this.isRefused = refusals.length > 0;
     if (this.isRefused) return refusals;
@@ -122,7 +127,7 @@ export class Deployment {
         );
         return [];
       }
-      const namespace = `${path.basename(this.folder)}-${name.includes('/') ? path.dirname(name) : kept?.clusters?.[0]}`;
+      const namespace = `${path.basename(this.folder)}-${name.includes('/') ? path.dirname(name).replaceAll('/', '-') : kept?.clusters?.[0]}`;
       this.namespaces.add(namespace);
       writeFileSync(file, text.replace(/^namespace: .*/m, `namespace: ${namespace}`));
       return path.dirname(file);

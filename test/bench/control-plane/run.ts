@@ -34,7 +34,10 @@ if (designs.length < names.length) throw new Error(`The designs are ${all.map(([
 // As the first process of its namespaces, the script takes the servers with it when it ends.
 if (!isSmallest && process.env.CONTROL_PLANE_ISOLATED === undefined) {
   const command = ['--map-root-user', '--net', '--pid', '--kill-child', process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const { status, error } = spawnSync('unshare', command, { stdio: 'inherit', env: { ...process.env, CONTROL_PLANE_ISOLATED: '1' } });
+  const { status, error } = spawnSync('unshare', command, {
+    stdio: 'inherit',
+    env: { ...process.env, CONTROL_PLANE_ISOLATED: '1', GOGC: '300' },
+  });
   if (error) throw error;
   process.exit(status ?? 1);
 }

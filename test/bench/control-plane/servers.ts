@@ -9,6 +9,9 @@ import type { KubernetesObject } from '../../../src/features/export/kubernetes/o
 const CONTROLLERS = 'deployment,replicaset,statefulset,job,serviceaccount,horizontalpodautoscaling,disruption';
 const FAST = '--leader-elect=false --secure-port=0 --kube-api-qps=500 --kube-api-burst=1000 --kubeconfig=config';
 
+/** A server-side apply refuses unknown fields itself. The validation of kubectl would load all schemas for each apply. */
+export const APPLY = ['apply', '--server-side', '--force-conflicts', '--validate=false', '-o', 'json'];
+
 export async function eventually(holds: () => boolean, seconds = 120): Promise<boolean> {
   for (const end = Date.now() + 1000 * seconds; Date.now() < end; await sleep(500)) if (holds()) return true;
   return false;
@@ -37,6 +40,14 @@ export class ControlPlane {
     this.kubectl(['create', '-R', '-f', definitions]);
     this.kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
     this.kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...nodes(), ...storageClasses()] }));
+    const unknown = JSON.stringify({
+      apiVersion: 'rabbitmq.com/v1beta1',
+      kind: 'RabbitmqCluster',
+      metadata: { name: 'a' },
+      spec: { typo: 1 },
+    });
+    if (!this.attempt([...APPLY, '-f', '-'], unknown).error?.includes('typo'))
+      throw new Error('The API server has not refused an unknown field.');
   }
 
   stop(): void {

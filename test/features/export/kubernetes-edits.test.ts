@@ -254,3 +254,35 @@ test('An upgrade warns of changed settings with both values, and of an Ingress t
   expect(warned).toContain('kubectl label namespace ingress-nginx spandrel/gateway=true');
   expect((await into(SLOW.replace('30s', '20s'))).warned).toBe('');
 });
+
+test.each([
+  ['sql_database it { storage: #GiB }', 80, 40, 'size: 80Gi'],
+  ['sql_database it { version: "#" }', 18, 16, 'postgresql:18-'],
+  ['message_queue it { storage: #GiB }', 80, 40, 'size: 80Gi'],
+  ['message_queue it { partitions: # }', 8, 4, 'partitions: 8'],
+  ['message_queue it { engine: rabbitmq  replicas: # }', 5, 3, 'replicas: 5'],
+  ['search_engine it { engine: solr  storage: #GiB }', 40, 80, 'storage: 40Gi'],
+  ['key_value_store it { storage: #GiB }', 2, 16, 'storage: 20Gi'],
+  ['block_storage it { disk_size: #GiB }  worker w  w -> it', 80, 40, 'storage: 80Gi'],
+  ['block_storage it  worker w { replicas: # }  w -> it', 1, 2, 'ReadWriteOnce'],
+])('`%s` keeps the field that cannot go from %d to %d, unless it was not deployed', async (text, before, after, field) => {
+  const into = folder();
+  const edited = text.replace('#', String(after));
+  await into(text.replace('#', String(before)));
+  for (const result of [await into(edited), await into(edited)]) {
+    expect(result.text('it.yaml')).toContain(field);
+    expect(result.warned).toMatch(/^it: It (?:keeps|stays)/);
+  }
+  expect((await into(edited, { notDeployed: ['it'] })).text('it.yaml')).not.toContain(field);
+});
+
+test.each([
+  ['worker it { scaling: { min: 6, max: 9 } }', 'worker it', /leaves it 1 pod, while its autoscaler runs up to 9/],
+  ['cache it', 'cache it { capacity: 2GiB }', /starts empty/],
+  ['sql_database it', 'sql_database it { storage: 1TiB }', /^$/],
+])('The edit of `%s` to `%s` warns of the pods that it stops', async (before, after, warning) => {
+  const into = folder();
+  await into(before);
+  expect((await into(after)).warned).toMatch(warning);
+  expect((await into(after)).warned).toBe('');
+});

@@ -52,9 +52,11 @@ export class Clusters extends Notes {
     const { id, kind, nameSource } = component;
     const name = this.nameOf(id);
     const region = this.regionOf(id);
+    const earlier = this.earlier.objectsOf(id, name);
     return {
       named: { id, kind, name, source: fileName(nameSource.file) },
-      encrypts: encryptsVolumes(component, this.earlier.objectsOf(id, name)),
+      earlier,
+      encrypts: encryptsVolumes(component, earlier),
       keepsSize: () => this.sizes.keeps(id, slug(name), 'size'),
       zones: region ? viewOf<'region'>(region).zones : null,
       note: (message, warning, harm) => {

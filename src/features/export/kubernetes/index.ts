@@ -17,12 +17,12 @@ import { standInFolder } from './stand-ins.js';
 
 /** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `manifest` is that of the last export. */
 export function kubernetesFiles(architecture: Architecture, manifest: string | null, decisions: Decisions): KubernetesExport {
-  return afterLastExport(architecture, manifest, decisions, (design, earlier, names) =>
-    manifestsOf(new Clusters(neutralPlan(design, names), earlier, decisions.standIns === true)),
+  return afterLastExport(architecture, manifest, decisions, (design, earlier, names, isTrial = false) =>
+    manifestsOf(new Clusters(neutralPlan(design, names), earlier, decisions.standIns === true), isTrial),
   );
 }
 
-function manifestsOf(clusters: Clusters): KubernetesExport {
+function manifestsOf(clusters: Clusters, isTrial: boolean): KubernetesExport {
   const { plan, earlier, notes, warnings, note } = clusters;
   const { architecture } = plan;
   const { paths, namespace } = earlier;
@@ -37,7 +37,8 @@ function manifestsOf(clusters: Clusters): KubernetesExport {
   const sharesSecret = earlier.sharesSecret(sites, (message) => {
     note(architecture.name, message);
   });
-  const standIns = standInFolder(clusters);
+  // The stand-ins read every value, which would hide those that no manifest has.
+  const standIns = isTrial ? [] : standInFolder(clusters);
   return {
     protects: protectsInClusters(architecture, sites),
     deployment: () => deploymentOf(clusters),

@@ -13,6 +13,7 @@ import type { DataLoss } from '../edits/data-loss.js';
 import { EarlierFolder } from './earlier-folder.js';
 import { inventoryOf, partsOf, type AppliedText } from './inventory.js';
 import { leftoversOf } from './leftovers.js';
+import { interruptionsOf } from './interruptions.js';
 
 /** Names of files and policies of the export itself. */
 const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monitors', 'default_deny', 'names'];
@@ -29,8 +30,13 @@ export interface KubernetesExport {
   readonly protects?: Protects;
 }
 
-/** `names` has the name of each component by its ID. */
-type Build = (architecture: Architecture, earlier: EarlierFolder, names: ReadonlyMap<string, string>) => KubernetesExport;
+/** `names` has the name of each component by its ID. A trial is only compared with others. */
+type Build = (
+  architecture: Architecture,
+  earlier: EarlierFolder,
+  names: ReadonlyMap<string, string>,
+  isTrial?: boolean,
+) => KubernetesExport;
 
 /** Builds manifests with the names of the last export, and reports the objects and the data that they leave behind. */
 export function afterLastExport(architecture: Architecture, manifest: string | null, decisions: Decisions, build: Build): KubernetesExport {
@@ -51,12 +57,12 @@ export function afterLastExport(architecture: Architecture, manifest: string | n
   const clusters = built.kept?.clusters ?? [];
   const objects = manifest === null ? [] : objectsIn(built);
   const { warnings, losses, kept } = leftoversOf(earlier, { objects, clusters, components }, decisions);
-  const edits = [...warnings, ...renamed];
+  const edits = [...warnings, ...interruptionsOf(earlier, objects, names), ...renamed];
   if (earlier.namespace !== namespace)
     edits.push({ component: architecture.name, message: `It keeps the namespace \`${earlier.namespace}\`, which has its data.` });
   return {
     ...built,
-    planOf: (other) => ({ ...build(other, earlier, names), kept: null }),
+    planOf: (other) => ({ ...build(other, earlier, names, true), kept: null }),
     notes: [...edits.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
     warnings: [...(built.warnings ?? []), ...edits.filter(({ warning }) => warning)],
     losses,

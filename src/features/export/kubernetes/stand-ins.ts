@@ -1,7 +1,8 @@
-import { isKind, type Component } from '../../../model/index.js';
+import type { Component } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
 import { standInFiles } from '../stand-in/index.js';
 import { STAND_IN, standInVariables } from '../stand-in/workloads.js';
+import { clientOf } from '../stand-in/clients.js';
 import type { Clusters } from './clusters.js';
 import type { Workload } from './workload.js';
 
@@ -9,29 +10,27 @@ import type { Workload } from './workload.js';
 const IMAGE = 'stand--in';
 
 export function asStandIn(workload: Workload, component: Component): Workload {
-  const { environment, lifecycle } = workload;
-  const { readiness } = lifecycle;
   return {
     ...workload,
     image: IMAGE,
     designedImage: `registry.example.com/${STAND_IN.folder}:1.0.0`,
     args: [],
-    environment: { ...environment, ...standInVariables(component) },
-    // Its port opens before its stores answer.
-    lifecycle: { ...lifecycle, readiness: readiness.by === 'port' ? { ...readiness, by: { path: STAND_IN.healthPath } } : readiness },
+    environment: { ...workload.environment, ...standInVariables(component) },
   };
 }
 
 /** True for a callee that a stand-in imitates. It gets neither its address nor a network policy for it. */
 export function isImitated({ plan }: Clusters, id: string): boolean {
   const part = plan.parts.get(id);
-  return part !== undefined && (part.isExisting || isKind(part.component, 'external_service'));
+  // Its client for a stream in containers is that of Kafka, which only Compose runs in its place.
+  return !part || plan.stores.get(id)?.resource === 'stream' || clientOf(part.component, plan.architecture, 'containers') === undefined;
 }
 
 export function standInFolder(clusters: Clusters): ExportFile[] {
-  const { architecture, parts } = clusters.plan;
+  const { architecture, parts, entries } = clusters.plan;
   if (![...clusters.workloads.values()].some(({ image }) => image === IMAGE)) return [];
-  const isReached = (id: string): boolean => !isImitated(clusters, id) && !clusters.leftOut.includes(id);
+  // A load balancer in front of several Services has no address inside the cluster.
+  const isReached = (id: string): boolean => !isImitated(clusters, id) && (!entries.has(id) || clusters.behind(id).length === 1);
   const { files, notes } = standInFiles(architecture, {
     platform: 'containers',
     prefixOf: (id) => (isReached(id) ? parts.get(id)?.name : undefined),

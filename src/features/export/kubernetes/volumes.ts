@@ -7,6 +7,7 @@ import { metadata, protectedFromPruning, variablesOf, type KubernetesObject, typ
 import { volumeClaim } from './stores/store.js';
 import type { Surroundings } from './surroundings.js';
 import { ENCRYPTED_CLASS } from './storage-class.js';
+import { keptBytes } from './kept-fields.js';
 
 /** The storage class of volumes that pods on several nodes mount. Default classes seldom allow that. */
 export const SHARED_CLASS = 'shared-files';
@@ -51,13 +52,20 @@ function volume(component: Component, users: readonly VolumeUser[], { architectu
   const view = viewOf<'storage'>(component);
   const pods = users.reduce((sum, { maxPods }) => sum + maxPods, 0);
   const isDisk = isKind(component, 'block_storage');
-  const isShared = !isDisk || pods > 1;
+  // The access mode of a claim cannot change.
+  const deployed = context.earlier.find(({ type }) => type === 'persistentvolumeclaim');
+  const isShared = deployed ? deployed.text.includes('ReadWriteMany') : !isDisk || pods > 1;
   if (isExisting(architecture, component)) {
     note(`It exists already. Its pods mount the PersistentVolumeClaim \`${named.name}\` of their namespace.`);
     return { ...named, isShared, users: users.map(({ id }) => id), claim: null };
   }
   if (!isShared) note('Only one node can mount it, so an update stops its pod before it starts the next.');
-  else if (isDisk) note(`Up to ${pods} pods mount it, but a disk serves one node. It is a shared file system here.`, 'action');
+  else if (isDisk && pods > 1) note(`Up to ${pods} pods mount it, but a disk serves one node. It is a shared file system here.`, 'action');
+  if (!isShared && pods > 1)
+    note(
+      `It stays the disk of the last export, so of up to ${pods} pods only those on one node start. Add a \`file_storage\`, and copy the data.`,
+      'broken',
+    );
   note('Its storage class decides on its IOPS, bandwidth and replication. Snapshots are not exported.');
   const size = volumeGibibytes(view, {
     find: (id) => (id === undefined ? null : componentAt(architecture, id)),
@@ -66,7 +74,10 @@ function volume(component: Component, users: readonly VolumeUser[], { architectu
     },
   });
   const storageClassName = context.encrypts ? `${SHARED_CLASS}-${ENCRYPTED_CLASS}` : SHARED_CLASS;
-  const spec = { ...volumeClaim(size * 2 ** 30, context), ...(isShared && { accessModes: ['ReadWriteMany'], storageClassName }) };
+  const spec = {
+    ...volumeClaim(keptBytes(context, 'PersistentVolumeClaim', 'volume', size * 2 ** 30), context),
+    ...(isShared && { accessModes: ['ReadWriteMany'], storageClassName }),
+  };
   const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: protectedFromPruning(metadata(named)), spec };
   return { ...named, isShared, users: users.map(({ id }) => id), claim };
 }

@@ -4,6 +4,7 @@ import { variableName } from '../../application/contract.js';
 import { metadata, protectedFromPruning, resources, selector, variablesOf, type KubernetesObject, type PodSize } from '../objects.js';
 import { podSecurity, UNPRIVILEGED_CONTAINER } from '../security.js';
 import { disruptionBudget, OWN_USER } from '../workload.js';
+import { keptBytes } from '../kept-fields.js';
 import { setupJob } from './setup-job.js';
 import { spreadOut, storeSize, volumeClaim, type Context, type OperatedStore } from './store.js';
 
@@ -70,7 +71,7 @@ export function etcd(view: Store, { image }: Software, context: Context): Operat
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',
           metadata: { name: 'member', labels: pods },
-          spec: volumeClaim(Math.max(MIN_VOLUME, 2.5 * view.storage), context),
+          spec: volumeClaim(keptBytes(context, 'StatefulSet', 'claimTemplate', Math.max(MIN_VOLUME, 2.5 * view.storage)), context),
         },
       ],
     },

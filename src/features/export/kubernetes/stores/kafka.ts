@@ -12,6 +12,7 @@ import {
 } from '../objects.js';
 import { spreadOut, storeSize, volumeSize, wantsTls, ZONE, type Context, type OperatedStore, type Operator } from './store.js';
 import { classField } from '../storage-class.js';
+import { keptBytes, keptNumber } from '../kept-fields.js';
 
 const OPERATOR: Operator = {
   name: 'Strimzi',
@@ -43,7 +44,7 @@ export function kafka(view: Queue, context: Context, topics: readonly Topic[]): 
   const user = `${name}-app`;
   const members = [
     nodePool(context, 'controller', CONTROLLERS),
-    nodePool(context, 'broker', { ...size, replicas, storage: view.storage }),
+    nodePool(context, 'broker', { ...size, replicas, storage: keptBytes(context, 'KafkaNodePool', 'brokerVolume', view.storage) }),
     member(name, 'KafkaUser', { ...named, name: user }, { authentication: { type: 'scram-sha-512' } }),
     ...topics.map((topic) => member(name, 'KafkaTopic', topic.context.named, topicSpec(topic, replicas))),
   ];
@@ -141,7 +142,7 @@ function topicSpec({ view, context }: Topic, brokers: number): object {
   if (replicas < view.replication)
     context.note(`Its \`replication\` is ${replicas} instead of ${view.replication}, because there are no more brokers.`);
   return {
-    partitions: view.partitions,
+    partitions: keptNumber(context, 'KafkaTopic', 'partitions', view.partitions),
     replicas,
     config: {
       'min.insync.replicas': String(Math.min(replicas, view.min_in_sync)),

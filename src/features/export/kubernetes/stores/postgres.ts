@@ -5,6 +5,7 @@ import { noteShards, spreadOut, storeSize, volumeSize, wantsTls, type Context, t
 import { classField } from '../storage-class.js';
 import { commitModeOf } from '../../../../catalogue/contracts/deployment/commit-mode.js';
 import type { Values } from '../../../../catalogue/plan/deployed-design.js';
+import { keptBytes, keptNumber } from '../kept-fields.js';
 
 const OPERATOR: Operator = {
   name: 'CloudNativePG',
@@ -30,14 +31,15 @@ export function postgres(view: Database, context: Context): OperatedStore {
   const size = storeSize(view.component, context);
   const replicas = 1 + view.replicas;
   noteDifferences(view, context);
+  const version = keptNumber(context, 'Cluster', 'version', Number(majorVersion(view, context)));
   const cluster: KubernetesObject = {
     apiVersion: API,
     kind: 'Cluster',
     metadata: protectedFromPruning(metadata(named)),
     spec: {
       instances: replicas,
-      imageName: `ghcr.io/cloudnative-pg/postgresql:${majorVersion(view, context)}-standard-trixie`,
-      storage: { size: volumeSize(view.storage), ...classField(context, 'storageClass') },
+      imageName: `ghcr.io/cloudnative-pg/postgresql:${version}-standard-trixie`,
+      storage: { size: volumeSize(keptBytes(context, 'Cluster', 'volume', view.storage)), ...classField(context, 'storageClass') },
       resources: resources(size),
       topologySpreadConstraints: spreadOut(pods),
       // The disruption budget of a single instance would block the drain of its node.

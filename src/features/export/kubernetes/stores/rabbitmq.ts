@@ -3,6 +3,7 @@ import { metadata, protectedFromPruning, resources, variablesOf, selector, type 
 import { disruptionBudget } from '../workload.js';
 import { spreadOut, storeSize, volumeSize, type Context, type OperatedStore, type Operator } from './store.js';
 import { classField } from '../storage-class.js';
+import { keptBytes, keptNumber } from '../kept-fields.js';
 
 const OPERATOR: Operator = {
   name: 'RabbitMQ Cluster Operator',
@@ -20,7 +21,7 @@ export function rabbitmq(view: View<'message_queue'>, context: Context): Operate
   const { named } = context;
   const pods = selector(named);
   const size = storeSize(view.component, context);
-  const replicas = Math.max(1, view.replicas);
+  const replicas = keptNumber(context, 'RabbitmqCluster', 'nodes', Math.max(1, view.replicas));
   const of = `${named.name}-default-user`;
   const cluster: KubernetesObject = {
     apiVersion: 'rabbitmq.com/v1beta1',
@@ -28,7 +29,7 @@ export function rabbitmq(view: View<'message_queue'>, context: Context): Operate
     metadata: protectedFromPruning(metadata(named)),
     spec: {
       replicas,
-      persistence: { storage: volumeSize(view.storage), ...classField(context) },
+      persistence: { storage: volumeSize(keptBytes(context, 'RabbitmqCluster', 'volume', view.storage)), ...classField(context) },
       resources: resources(size),
       rabbitmq: { additionalConfig: 'default_queue_type = quorum' },
       override: { statefulSet: { spec: { template: { spec: { containers: [], topologySpreadConstraints: spreadOut(pods) } } } } },

@@ -2,6 +2,7 @@ import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject, type Labels, type Variables } from '../objects.js';
+import { keptBytes } from '../kept-fields.js';
 import { setupJob } from './setup-job.js';
 import { spreadOut, storeSize, volumeClaim, type Context, type OperatedStore, type Operator } from './store.js';
 
@@ -43,6 +44,7 @@ export function solr(view: Search, context: Context): OperatedStore {
     PASSWORD: { secret: 'admin', of: `${name}-solrcloud-security-bootstrap` },
     DATABASE: COLLECTION,
   };
+  const storage = keptBytes(context, 'SolrCloud', 'claimTemplate', view.storage);
   const cloud: KubernetesObject = {
     apiVersion: API,
     kind: 'SolrCloud',
@@ -54,7 +56,7 @@ export function solr(view: Search, context: Context): OperatedStore {
       solrOpts: `-Dsolr.autoSoftCommit.maxTime=${Math.max(1, Math.round(view.refresh_interval * 1000))}`,
       solrAddressability: { commonServicePort: PORT },
       solrSecurity: { authenticationType: 'Basic' },
-      dataStorage: { persistent: { reclaimPolicy: 'Retain', pvcTemplate: { spec: volumeClaim(view.storage, context) } } },
+      dataStorage: { persistent: { reclaimPolicy: 'Retain', pvcTemplate: { spec: volumeClaim(storage, context) } } },
       customSolrKubeOptions: {
         podOptions: { resources: resources(size), topologySpreadConstraints: spreadOut({ ...pods, technology: 'solr-cloud' }) },
       },

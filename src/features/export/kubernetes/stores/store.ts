@@ -8,6 +8,7 @@ import { isDeepEqual } from '../../../../base/index.js';
 import { DEFAULT_TASK, taskSizeOfClass, type TaskSize } from '../../../../catalogue/plan-parts/container-sizes.js';
 import type { Values } from '../../../../catalogue/plan/deployed-design.js';
 import { classField } from '../storage-class.js';
+import type { AppliedText } from '../inventory.js';
 
 /** The parts of the design that the objects of a component depend on. */
 export interface Context {
@@ -15,6 +16,8 @@ export interface Context {
   /** Number of zones in its region; null without a region. */
   readonly zones: number | null;
   readonly note: (message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
+  /** Its deployed objects. */
+  readonly earlier: readonly AppliedText[];
   /** True if its volumes need a storage class that encrypts. */
   readonly encrypts: boolean;
   /** True if its pods keep the size of an earlier export. Ask only when the design has another. */
