@@ -38,7 +38,11 @@ export function namingNotes(design: Architecture, { exported, plan, protects }: 
 }
 
 /** Adds the differences from the design to an export and to its README. Missing protections and broken flows need no judgement. */
-export function withDifferences(design: Architecture, { exported, plan, deployment, protects }: Draft, judgement?: Judgement): Exported {
+export function withDifferences(
+  design: Architecture,
+  { target, exported, plan, deployment, protects }: Draft,
+  judgement?: Judgement,
+): Exported {
   const protections = protects ? protectionsOf(plan ? design : withoutStandbys(design), protects) : [];
   if (exported.files.length === 0) return { ...exported, consequences: refusalsOf(protections) };
   const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
