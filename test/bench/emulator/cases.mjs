@@ -22,3 +22,25 @@ export const CASES = {
     shows: hasTasks(5),
   },
 };
+
+/** The cases for `--earlier`. The owner edits a file that the earlier version has exported. */
+export const UPGRADES = {
+  first: {
+    ...CASES.first,
+    ownerEdit: {
+      file: 'data.tf',
+      before: /(backup_retention_period +=) 7/,
+      after: '$1 21',
+      shows: (resource) => resource.backup_retention_period === 21,
+    },
+  },
+  serverless: {
+    ...CASES.serverless,
+    ownerEdit: {
+      file: 'edge.tf',
+      before: /(throttling_burst_limit +=) \d+/,
+      after: '$1 77',
+      shows: (resource) => resource.default_route_settings?.[0].throttling_burst_limit === 77,
+    },
+  },
+};

@@ -21,7 +21,7 @@ function adaptCaches(folder) {
 }
 
 /** The values for those variables that a module declares. The others have the values of its example file. */
-function valuesFor(folder, known, certificate) {
+export function valuesFor(folder, known, certificate) {
   const texts = fs
     .readdirSync(folder)
     .filter((file) => file.endsWith('.tf'))
@@ -30,7 +30,7 @@ function valuesFor(folder, known, certificate) {
   return Object.fromEntries(names.map((name) => [name, name.endsWith('_certificate_arn') ? certificate : known[name]]));
 }
 
-function useExample(folder, name) {
+export function useExample(folder, name) {
   const file = path.join(folder, name);
   if (fs.existsSync(`${file}.example`)) fs.copyFileSync(`${file}.example`, file);
 }

@@ -5,9 +5,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { CASES } from './cases.mjs';
+import { CASES, UPGRADES } from './cases.mjs';
 import { deploy } from './deployment.mjs';
 import { ENDPOINT, environmentFor, PORT } from './terraform.mjs';
+import { upgrade } from './upgrade.mjs';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -15,14 +16,16 @@ const { values, positionals } = parseArgs({
     python: { type: 'string' },
     provider: { type: 'string' },
     cli: { type: 'string', default: path.join(import.meta.dirname, '../../../dist/cli.js') },
+    earlier: { type: 'string' },
     jobs: { type: 'string', default: '4' },
   },
 });
-const waiting = positionals.length > 0 ? [...new Set(positionals)] : Object.keys(CASES);
-const hasFiles = [values.python, values.provider, values.cli].every((file) => file && fs.existsSync(file));
-if (!hasFiles || !(Number(values.jobs) >= 1) || !waiting.every((name) => Object.hasOwn(CASES, name))) {
+const cases = values.earlier ? UPGRADES : CASES;
+const waiting = positionals.length > 0 ? [...new Set(positionals)] : Object.keys(cases);
+const hasFiles = [values.python, values.provider, values.cli, values.earlier ?? values.cli].every((file) => file && fs.existsSync(file));
+if (!hasFiles || !(Number(values.jobs) >= 1) || !waiting.every((name) => Object.hasOwn(cases, name))) {
   console.error(
-    `Usage: run.mjs --python FILE --provider FILE [--cli FILE] [--jobs N] [${Object.keys(CASES).join(' ')}]\nThe files must exist.`,
+    `Usage: run.mjs --python FILE --provider FILE [--cli FILE] [--earlier FILE] [--jobs N] [${Object.keys(cases).join(' ')}]\nThe files must exist.`,
   );
   process.exit(2);
 }
@@ -62,7 +65,14 @@ async function work() {
   for (let name = waiting.shift(); name; name = waiting.shift()) {
     const report = (text) => console.log(`${name}, ${text}`);
     try {
-      await deploy(CASES[name], { root: path.join(home, name), cli: path.resolve(values.cli), environment, report });
+      const earlier = values.earlier && path.resolve(values.earlier);
+      await (earlier ? upgrade : deploy)(cases[name], {
+        root: path.join(home, name),
+        earlier,
+        cli: path.resolve(values.cli),
+        environment,
+        report,
+      });
     } catch (error) {
       failures++;
       report(`FAILED: ${error.message}`);

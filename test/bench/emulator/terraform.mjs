@@ -65,6 +65,14 @@ export function run(program, args, cwd, env) {
   });
 }
 
+/** Plans a folder that `apply` has prepared, and returns the changes of its resources. */
+export async function plan(folder, env) {
+  await run('terraform', ['init', '-no-color'], folder, env);
+  await run('terraform', ['plan', '-no-color', '-input=false', '-refresh=false', '-out=upgrade.tfplan'], folder, env);
+  const shown = JSON.parse(await run('terraform', ['show', '-json', 'upgrade.tfplan'], folder, env));
+  return shown.resource_changes.filter(({ mode }) => mode === 'managed');
+}
+
 /** Applies the module in a folder, and returns the numbers of changed resources, the outputs and the resources in the state. */
 export async function apply(folder, env, values, ...options) {
   const hasProvider = fs.existsSync(path.join(folder, 'providers.tf'));

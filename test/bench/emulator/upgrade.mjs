@@ -1,0 +1,45 @@
+// Applies the export of an earlier version with edits of its owner, exports again with this version, and plans.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { useExample, valuesFor } from './deployment.mjs';
+import { apply, plan, run } from './terraform.mjs';
+
+const OWN_RESOURCE = 'resource "aws_sqs_queue" "own" {\n  name_prefix = "own-"\n}\n';
+
+function replaceIn(file, before, after) {
+  const text = fs.readFileSync(file, 'utf8');
+  assert.notEqual(text.replace(before, after), text, `${file} lacks ${before}`);
+  fs.writeFileSync(file, text.replace(before, after));
+}
+
+export async function upgrade({ design, region, ownerEdit }, { root, cli, earlier, environment, report }) {
+  const env = { ...environment, AWS_REGION: region };
+  const account = path.join(root, 'account');
+  const folder = path.join(root, 'terraform');
+  fs.cpSync(path.join(import.meta.dirname, '../../../examples', design), path.join(root, design));
+  fs.cpSync(path.join(import.meta.dirname, 'account.tf'), path.join(account, 'main.tf'));
+  const { certificate } = (await apply(account, env, { zones: [] })).outputs;
+  const write = (program) => run(process.execPath, [program, 'export', 'terraform', design, '-o', folder, '--keep-data'], root, env);
+  const check = async (name) => {
+    const changes = await plan(folder, env);
+    const named = (...actions) =>
+      changes.filter(({ change }) => change.actions.some((each) => actions.includes(each))).map(({ address }) => address);
+    const moved = changes.filter((each) => each.previous_address).length;
+    report(`${name}: ${moved} moved; added: ${named('create').join(', ') || 'none'}; changed: ${named('update').join(', ') || 'none'}`);
+    assert.deepEqual(named('delete', 'forget'), [], `${name} replaces or destroys ${named('delete', 'forget').join(', ')}`);
+    return changes.map(({ change }) => change.after);
+  };
+
+  await write(earlier);
+  const { file, before, after, shows } = ownerEdit;
+  const edited = path.join(folder, file);
+  replaceIn(edited, before, after);
+  fs.appendFileSync(edited, `\n${OWN_RESOURCE}`);
+  useExample(folder, 'terraform.tfvars');
+  const applied = await apply(folder, env, valuesFor(folder, { monthly_budget: null }, certificate));
+  report(`earlier version: ${applied.added} added`);
+
+  await write(cli);
+  assert.ok((await check('upgrade')).some(shows), 'The upgrade loses the edit');
+}
