@@ -243,7 +243,7 @@ describe('The CDK detects', () => {
   ] as const;
   const typed = [
     ['an unknown property', 'lib/app-stack.ts', 'desiredCount:', 'desireCount:'],
-    ['an unknown member', 'lib/app-stack.ts', 'elbv2.SslPolicy.TLS13_RES', 'elbv2.SslPolicy.TLS13_BEST'],
+    ['an unknown member', 'lib/constructs/load-balancer.ts', 'elbv2.SslPolicy.TLS13_RES', 'elbv2.SslPolicy.TLS13_BEST'],
     ['a missing property', 'lib/data-stack.ts', /^ *multiAz: .*\n/m, ''],
     ['an unknown service', 'lib/app-stack.ts', 'config.images.web', 'config.images.wed'],
   ] as const;

@@ -26,6 +26,7 @@ import { lastExportIn, withChanges } from './edits/upgrade.js';
 import type { Decisions } from './edits/decisions.js';
 import type { DataLoss } from './edits/data-loss.js';
 import { withLinkVariables } from './application/aws-links.js';
+import { layoutOf, roleNotes } from './cdk/roles.js';
 
 export interface AwsExport {
   readonly plan: Plan;
@@ -83,18 +84,20 @@ export function awsExport(
   const planned = withLinkVariables(fitted, withoutStandbys(architecture), earlier, decisions);
   const sections = [costSection(planned, architecture), ...documentationSection(withoutStandbys(architecture))].join('\n\n');
   const plans = { plan: planned, planOf: (other: Architecture): object => printedPart(plan(other, earlier), tool) };
-  const finished = (files: readonly ExportFile[], kept: PreviousExport): AwsExport => {
+  const finished = (files: readonly ExportFile[], kept: PreviousExport, more: readonly PlanNote[] = []): AwsExport => {
     const { notes, ...upgraded } = withChanges(architecture, { files, kept }, manifest, earlier, decisions);
-    return { ...plans, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes]), losses };
+    return { ...plans, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes, ...more]), losses };
   };
-  if (division)
-    return finished(cdkFiles(planned, sections, division), {
-      ...withDivision(planned.kept, division),
-      ...edit.kept,
-      retained: [],
-      places: [],
-      providers: [],
-    });
+  if (division) {
+    const layout = layoutOf(decisions.cdk ?? {}, manifest);
+    const project = cdkFiles(planned, sections, division, layout);
+    const kept = { ...withDivision(planned.kept, division), ...edit.kept, retained: [], places: [], providers: [] };
+    const exported = (files: readonly ExportFile[]): AwsExport => finished(files, kept, roleNotes(planned.name, layout, project, manifest));
+    if (layout.isFlat === layout.wasFlat) return exported(project);
+    // Only texts of one layout show the changed settings.
+    const compared = exported(cdkFiles(planned, sections, division, { ...layout, isFlat: layout.wasFlat }));
+    return { ...compared, files: [...project.filter(isCdkCode), ...compared.files.filter((file) => !isCdkCode(file))] };
+  }
   const { files, ...lists } = terraformModule(planned, sections, {
     retained: earlier.retained ?? [],
     places: earlier.places ?? [],
@@ -104,6 +107,10 @@ export function awsExport(
     components: earlier.components,
   });
   return finished(files, { ...planned.kept, ...edit.kept, ...lists });
+}
+
+function isCdkCode({ path }: ExportFile): boolean {
+  return path.startsWith('lib/') || path === 'package.json';
 }
 
 /** `planOf` of an export into an empty folder. */

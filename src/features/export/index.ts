@@ -94,7 +94,7 @@ export function draftOf(
   const refusal = otherSystem(previous, system);
   if (refusal !== null) throw new ExportRefused(refusal);
   const choices = choicesFor(target, given, choicesIn(previous));
-  const decisions: Decisions = { notDeployed: given.notDeployed, acceptLoss: given.acceptLoss, ...choices };
+  const decisions: Decisions = { notDeployed: given.notDeployed, acceptLoss: given.acceptLoss, cdk: given.cdk, ...choices };
   const {
     files,
     notes,

@@ -184,7 +184,7 @@ test('A small environment has small instances, with alarms for their memory', as
   expect(terraform).toMatch(/threshold += var\.small \? 214748000 : 6871950000/);
   const cdk = await all('cdk');
   expect(cdk).toContain("new ec2.InstanceType(props.config.small ? 't4g.medium' : 'r7g.4xlarge')");
-  expect(cdk).toContain('threshold: config.small ? 214748000 : 6871950000');
+  expect(cdk).toContain("'<', config.small ? 214748000 : 6871950000");
 });
 
 test('A small environment has fewer tasks and replicas, and a small design has no such option', async () => {

@@ -15,7 +15,9 @@ export function ownText(files: readonly ExportFile[], target: Target, name: stri
   if (target !== 'cdk') return texts(new RegExp(`(^|/)${name}[./]|loki|tempo`)).join('\n');
   const statements = texts(/^lib\/[\w-]+\.ts$/)
     .flatMap((text) => text.split(';\n'))
-    .filter((each) => new RegExp(`new (?!Connected)[\\w.]+\\(this,\\s+'${name}\\w*'|\\b${name}\\w*\\.add(?!ress)`, 'i').test(each));
+    .filter((each) =>
+      new RegExp(`new (?!Connected|Watch)[\\w.]+\\(this,\\s+'${name}\\w*'|\\b${name}\\w*\\.add(?!ress|\\()`, 'i').test(each),
+    );
   const classes = statements.flatMap((each) => /new (\w+)\(/.exec(each)?.[1] ?? []);
   return [...statements, ...texts(/^lib\/constructs/).filter((text) => classes.some((each) => text.includes(`class ${each} `)))].join('\n');
 }
@@ -31,11 +33,11 @@ const ALWAYS_TLS = {
 const ALWAYS_ENCRYPTED = {
   terraform:
     /"aws_(lb|apigatewayv2_api|cloudfront_distribution|cognito_user_pool|keyspaces_keyspace|emrserverless_application|grafana_workspace)"|"FARGATE"|"memcached"/,
-  cdk: /new (elbv2\.\w+LoadBalancer|Gateway|Cdn|UserPool|Keyspace|Spark|Boards|Service|Memcached)\(/,
+  cdk: /new (\w+Balancer|Gateway|Cdn|UserPool|Keyspace|Spark|Boards|Service|Memcached)\(/,
 };
 
 const TERRAFORM_TLS = [/protocol += "(HTTPS|TLS)"/, /"redirect-to-https"/, ALWAYS_TLS.terraform];
-const CDK_TLS = [/sslPolicy: /, /REDIRECT_TO_HTTPS/, ALWAYS_TLS.cdk];
+const CDK_TLS = [/Balancer\([^;]*certificate: xCertificate/, /REDIRECT_TO_HTTPS/, ALWAYS_TLS.cdk];
 
 /** One of the patterns shows a written line. A line without patterns must not count as exported. */
 export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
@@ -64,13 +66,13 @@ export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {
     'versioning: on': [/versioning_configuration \{\s+status += "Enabled"/],
   },
   cdk: {
-    'authentication: oidc': [/issuer: config\.tokenIssuers\.x/, /xSignIn\.before/],
+    'authentication: oidc': [/issuer: config\.tokenIssuers\.x/, /signIn: xSignIn/],
     'authentication: session': [/authorizerArn: config\.authorizers\.x/],
     'authentication: mtls': [/VERIFY,[^;]*config\.trustStores\.x/],
     'mfa: on': [/mfa: true/],
     'tls: terminate': CDK_TLS,
-    'tls: reencrypt': [/TargetGroup\([^;]*?port: \d+,\s+protocol: elbv2\.\w+\.(HTTPS|TLS)/],
-    'tls: passthrough': [/port: 443,\s+protocol: elbv2\.Protocol\.TCP/],
+    'tls: reencrypt': [/port: \d+,\s+encrypted: true/],
+    'tls: passthrough': [/new NetworkBalancer\([^;]*port: 443,\s+targets:/],
     'encryption: in_transit': [
       ...CDK_TLS,
       /(transitEncryptionEnabled|enforceHttps|enforceSSL): true|clientBroker: 'TLS'|aws:SecureTransport/,

@@ -30,7 +30,7 @@ describe('A gateway with OIDC and without an identity provider', () => {
     const { file } = await exported(text, 'cdk');
     const empty = { door: '' };
     expect(JSON.parse(file('cdk.json'))).toMatchObject({ context: { tokenIssuers: empty, tokenAudiences: empty, tokenScopes: empty } });
-    expect(file('lib/config.ts')).toContain('tokenIssuers: /^https:\\/\\/\\S+$/');
+    expect(file('lib/config.ts')).toContain("texts('tokenIssuers', ['door'], '^https://\\\\S+$')");
   });
 });
 

@@ -13,10 +13,26 @@ import {
 import { edgeAlarms } from '../../../catalogue/aws-resources/edge-alarms.js';
 import { smallThreshold } from '../small-environment.js';
 import { balancerName } from './balancer.js';
-import { call, comment, constant, GAP, inline, create, object, path, perform, sum, type Given, type Statement } from './code.js';
+import {
+  call,
+  comment,
+  constant,
+  GAP,
+  inline,
+  create,
+  object,
+  path,
+  perform,
+  sum,
+  fields,
+  type Code,
+  type Given,
+  type Statement,
+} from './code.js';
 import { managedName } from './managed.js';
 import { camel, sourceComment, pascal, tagged, type Scope } from './scope.js';
 import { bySize } from './environment-size.js';
+import { groupBy } from '../../../base/index.js';
 
 const OPERATORS = {
   GreaterThanThreshold: 'GREATER_THAN_THRESHOLD',
@@ -58,10 +74,10 @@ export function alarmStatements(scope: Scope, region: RegionPlan): Statement[] {
           ),
         ]
       : []),
-    ...alarms.flatMap((alarm) => statementsOf(scope, region, alarm, false)),
+    ...callsOf(scope, region, alarms, false),
     ...(atEdge.length > 0 ? [GAP, constant('edgeAlarms', create('EdgeAlarms', path('this'), path('config')))] : []),
     ...severitiesOf({ ...region, alarms: atEdge }, null).flatMap((severity) => topicStatements(severity, true)),
-    ...atEdge.flatMap((alarm) => statementsOf(scope, region, alarm, true)),
+    ...callsOf(scope, region, atEdge, true),
   ];
 }
 
@@ -82,6 +98,66 @@ function topicStatements(severity: Severity, isAtEdge: boolean): Statement[] {
   ];
 }
 
+/** One construct for the alarms that share their resource and their topic. The flat layout has one for each alarm. */
+function callsOf(scope: Scope, region: RegionPlan, alarms: readonly AlarmPlan[], isAtEdge: boolean): Statement[] {
+  if (scope.isFlat) return alarms.flatMap((alarm) => statementsOf(scope, region, alarm, isAtEdge));
+  const groups = groupBy(alarms, ({ origin, watches, severity, reading, part, parts }) =>
+    JSON.stringify([origin.key, watches, severity, reading.namespace, part, parts]),
+  );
+  const counts = new Map<string, number>();
+  return [...groups.values()].flatMap((own) => {
+    const [first] = own;
+    if (!first) return [];
+    const { origin, watches } = first;
+    const count = (counts.get(origin.key) ?? 0) + 1;
+    const end = count > 1 ? `Watch${count}` : 'Watch';
+    const name = camel(origin.key) + end;
+    counts.set(origin.key, count);
+    for (const { key } of own) scope.recordConstruct(origin, `${pascal(key)}Alarm`);
+    const props = object([
+      ['topic', path(topicName(first.severity, isAtEdge))],
+      ['namespace', first.reading.namespace],
+      [first.parts === null ? 'dimensions' : 'parts', dimensionsCode(region, first)],
+      ['tags', path(`TAGS.${camel(origin.key)}`)],
+    ]);
+    return [
+      GAP,
+      ...(isAtEdge ? [] : scope.createNestedStack(watches)),
+      constant(name, create('Watch', isAtEdge ? path('edgeAlarms') : scope.scopeOf(watches), `${pascal(origin.key)}.${end}`, props)),
+      ...own.map((alarm) => perform(call(`${name}.add`, pascal(alarm.key), alarm.description, conditionOf(region, alarm)))),
+    ];
+  });
+}
+
+function conditionOf(region: RegionPlan, alarm: AlarmPlan): Code {
+  const { reading, comparison, threshold, periods, periodSeconds } = alarm;
+  const sign = (comparison.startsWith('Less') ? '<' : '>') + (comparison.includes('Equal') ? '=' : '');
+  return inline([
+    ['when', [valueOf(reading), sign, bySize('config', smallThreshold(region, alarm), threshold)]],
+    ['periods', periods === 5 ? undefined : periods],
+    ['seconds', periodSeconds === 60 ? undefined : periodSeconds],
+    ['firesWithoutData', alarm.firesWithoutData],
+  ]);
+}
+
+function valueOf(reading: AlarmPlan['reading']): Given {
+  switch (reading.is) {
+    case 'metric':
+      return `${reading.name}:${reading.statistic}`;
+    case 'share':
+      return inline([['share', fields({ part: reading.part, of: reading.of })]]);
+    case 'sum':
+      return inline([['sum', reading.part]]);
+    case 'query':
+      return inline([['query', reading.query]]);
+  }
+}
+
+function dimensionsCode(region: RegionPlan, alarm: AlarmPlan): Code {
+  if (alarm.parts === null) return inline(dimensions(region, alarm, alarm.part));
+  return object(alarm.parts.map((part) => [part, inline(dimensions(region, alarm, part))] as const));
+}
+
 function statementsOf(scope: Scope, region: RegionPlan, alarm: AlarmPlan, isAtEdge: boolean): Statement[] {
   const { reading, origin } = alarm;
   const name = `${camel(alarm.key)}Alarm`;
@@ -91,12 +167,7 @@ function statementsOf(scope: Scope, region: RegionPlan, alarm: AlarmPlan, isAtEd
     ['topic', path(topicName(alarm.severity, isAtEdge))],
     ['description', alarm.description],
     ['namespace', reading.namespace],
-    [
-      'dimensions',
-      parts === null
-        ? inline(dimensions(region, alarm, alarm.part))
-        : object(parts.map((part) => [part, inline(dimensions(region, alarm, part))] as const)),
-    ],
+    ['dimensions', dimensionsCode(region, alarm)],
     [
       'metric',
       reading.is === 'metric'

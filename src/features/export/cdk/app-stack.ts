@@ -48,6 +48,7 @@ import { leaseStatements } from './leases.js';
 import { fargateWeights, usesFargateSpot } from '../../../catalogue/aws-resources/spot-capacity.js';
 import type { MachinePlan } from '../../../catalogue/plan-parts/container-sizes.js';
 import { eventStatements } from './bucket-events.js';
+import { balancerCall, targetCalls } from './balancer-call.js';
 
 /** True if a region has anything for the stack `app`: services, load balancers, functions or alarms. */
 export function hasApp(region: RegionPlan): boolean {
@@ -92,7 +93,11 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ]),
     ...externalStatements(region),
     // Containers need the addresses of load balancers, gateways and CDNs, and these forward to services. So they come first, and their targets later.
-    ...region.balancers.flatMap((balancer) => [GAP, sourceComment(balancer.origin), ...createBalancer(scope, region, balancer)]),
+    ...region.balancers.flatMap((balancer) => [
+      GAP,
+      sourceComment(balancer.origin),
+      ...(scope.isFlat ? createBalancer : balancerCall)(scope, region, balancer),
+    ]),
     ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...createGateway(scope, each)]),
     ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
     ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
@@ -102,7 +107,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ...region.services.flatMap(({ origin, after }) =>
       after.map((first) => perform(call(`${camel(origin.key)}Service.service.node.addDependency`, path(`${camel(first)}Service.service`)))),
     ),
-    ...region.balancers.flatMap((balancer) => [
+    ...(scope.isFlat ? region.balancers : []).flatMap((balancer) => [
       GAP,
       sourceComment(balancer.origin),
       ...signInStatements(scope.plan, balancer),
@@ -158,6 +163,9 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ['DistantDatabase', `${scope.pathToLib(region)}constructs/distant-database`],
       ['Bucket', `${scope.pathToLib(region)}constructs/bucket`],
       ['BucketEvents', `${scope.pathToLib(region)}constructs/bucket-events`],
+      ['LoadBalancer', `${scope.pathToLib(region)}constructs/load-balancer`],
+      ['NetworkBalancer', `${scope.pathToLib(region)}constructs/network-balancer`],
+      ['Watch', `${scope.pathToLib(region)}constructs/watch`],
       ['Budget', `${scope.pathToLib(region)}constructs/budget`],
       ['clusterOf', `${scope.pathToLib(region)}constructs/cluster`],
       ['Cdn', `${scope.pathToLib(region)}constructs/cdn`],
@@ -308,6 +316,8 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
     ['secretKeys', secretKeys(region, service)],
     ['grants', grants.length > 0 ? grants : undefined],
     ['logins', loginsOf(region, service)],
+    ['writable', service.program.writable.length > 0 ? service.program.writable : undefined],
+    ['writableRoot', service.program.hasWritableRoot || undefined],
     ['mounts', mounts.length > 0 ? mounts : undefined],
   ]);
   return [
@@ -316,5 +326,6 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
     constant(name, create('Service', scope.scopeOf(origin.key), pascal(origin.key), props)),
     tagged(name, origin),
     ...leaseStatements(region, service),
+    ...(scope.isFlat ? [] : targetCalls(region, origin.key)),
   ];
 }

@@ -16,15 +16,20 @@ export function balancerName({ origin, type }: BalancerPlan): string {
   return `${camel(origin.key)}${type === 'application' ? 'Alb' : 'Nlb'}`;
 }
 
+export function recordBalancer(scope: Scope, balancer: BalancerPlan): void {
+  const { origin } = balancer;
+  scope.recordConstruct(origin, pascal(origin.key));
+  if (balancer.certificate?.from === 'domains') scope.recordConstruct(origin, `${pascal(origin.key)}Certificate`);
+  for (const { key } of balancer.targets) scope.recordConstruct(origin, `${pascal(key)}Targets`);
+  if (balancer.firewall) scope.recordConstruct(origin, `${pascal(origin.key)}Firewall`);
+}
+
 /** Statements for a load balancer without listeners and targets. Other components need its address. */
 export function createBalancer(scope: Scope, region: RegionPlan, balancer: BalancerPlan): Statement[] {
   const { origin } = balancer;
   const application = balancer.type === 'application';
   const name = balancerName(balancer);
-  scope.recordConstruct(origin, pascal(origin.key));
-  if (balancer.certificate?.from === 'domains') scope.recordConstruct(origin, `${pascal(origin.key)}Certificate`);
-  for (const { key } of balancer.targets) scope.recordConstruct(origin, `${pascal(key)}Targets`);
-  if (balancer.firewall) scope.recordConstruct(origin, `${pascal(origin.key)}Firewall`);
+  recordBalancer(scope, balancer);
   const group = path(`groups.${camel(origin.key)}`);
   const props = object([
     ['vpc', path('network.vpc')],
@@ -146,7 +151,7 @@ function weightedForward(targets: readonly TargetPlan[]): Code {
   );
 }
 
-function certificateStatements({ origin, certificate }: BalancerPlan): Statement[] {
+export function certificateStatements({ origin, certificate }: BalancerPlan): Statement[] {
   if (!certificate) return [];
   const name = `${camel(origin.key)}Certificate`;
   if (certificate.from === 'given') {
@@ -219,7 +224,7 @@ function targetStatements({ services }: RegionPlan, balancer: BalancerPlan, targ
   ];
 }
 
-function firewallStatements(balancer: BalancerPlan): Statement[] {
+export function firewallStatements(balancer: BalancerPlan): Statement[] {
   const { origin, firewall } = balancer;
   if (!firewall) return [];
   const { rate } = firewall;

@@ -1,5 +1,7 @@
 import type { ExportFile } from '../files.js';
 import { CONSTRUCTS } from './generated/library.js';
+import { constructPath, replaced, type Replacement } from './roles.js';
+import { withoutUnusedCode } from './unused-code.js';
 
 /** `import { Service } from './constructs/service';` in a stack. The names may be on lines of their own. */
 const STACK_IMPORT = /^(?:import|\}) .*from '\.\.?\/constructs\/([\w-]+)';$/gm;
@@ -9,15 +11,24 @@ const CONSTRUCT_IMPORT = /^(?:import|\}) .*from '\.\/([\w-]+)';$/gm;
 const importsIn = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, name = '']) => name);
 
 /** The library files that stacks import, directly or through other library files. */
-export function constructFiles(stacks: readonly ExportFile[]): ExportFile[] {
+export function constructFiles(stacks: readonly ExportFile[], replacements: readonly Replacement[]): ExportFile[] {
   const texts = new Map<string, string>(Object.entries(CONSTRUCTS));
-  // `lib/config.ts` imports `account`.
-  const names = new Set(['account', ...stacks.flatMap(({ text }) => importsIn(text, STACK_IMPORT))]);
+  const all = [...stacks, ...importedFiles(stacks, texts)];
+  for (const each of replacements) {
+    const pattern = new RegExp(`\\{([^{}]*)\\} from '[^']*/${each.file}';`, 'g');
+    const imported = all.flatMap(({ text }) => importsIn(text, pattern)).flatMap((list) => list.match(/\w+/g) ?? []);
+    texts.set(each.file, withoutUnusedCode(replaced(texts.get(each.file) ?? '', each), new Set([each.name, ...imported])));
+  }
+  return importedFiles(stacks, texts);
+}
+
+function importedFiles(stacks: readonly ExportFile[], texts: ReadonlyMap<string, string>): ExportFile[] {
+  const names = new Set(stacks.flatMap(({ text }) => importsIn(text, STACK_IMPORT)));
   // The loop also visits the names that it adds.
   for (const name of names) for (const other of importsIn(texts.get(name) ?? '', CONSTRUCT_IMPORT)) names.add(other);
   return [...names].sort().map((name) => {
     const text = texts.get(name);
     if (text === undefined) throw new Error(`src/features/export/cdk/library/constructs has no file ${name}.ts`);
-    return { path: `lib/constructs/${name}.ts`, text };
+    return { path: constructPath(name), text };
   });
 }

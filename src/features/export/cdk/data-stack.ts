@@ -83,15 +83,15 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
       tagged(`${camel(cache.origin.key)}Cache`, cache.origin),
     ]),
     GAP,
-    ...(databases.length > 0 ? databaseBasics(isolated) : []),
+    ...(databases.length > 0 ? databaseBasics(scope, isolated) : []),
     ...databases.flatMap((database) => [
       GAP,
       sourceComment(database.origin),
       constant(
         `${camel(database.origin.key)}Database`,
         database.follows
-          ? replicaCode(database, database.follows)
-          : databaseCode(database, [
+          ? replicaCode(scope, database, database.follows)
+          : databaseCode(scope, database, [
               ...(follower && database.replicatesTo.length > 0 ? [secretCopy(follower, 'recoveryKey')] : []),
               ...callingRegions(scope.plan, { databases: [database] }).map(({ region: caller, key }) => secretCopy(caller, key)),
             ]),
@@ -173,6 +173,7 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
       ['Memcached', `${scope.pathToLib(region)}constructs/memcached`],
       ['Database', `${scope.pathToLib(region)}constructs/database`],
       ['DatabaseFollower', `${scope.pathToLib(region)}constructs/database-follower`],
+      ['databaseBasics', `${scope.pathToLib(region)}constructs/database-basics`],
       ['GlobalTable', `${scope.pathToLib(region)}constructs/global-table`],
       ['ReplicasStack', './replicas-stack'],
       [network.className, network.module],
@@ -232,7 +233,8 @@ function cacheCode(cache: CachePlan): Code {
   return create(cacheClass(cache), path('this'), pascal(key), props);
 }
 
-function databaseBasics(isolated: Code): Statement[] {
+function databaseBasics({ isFlat }: Scope, isolated: Code): Statement[] {
+  if (!isFlat) return [constant('common', call('databaseBasics', path('this'), path('network'), path('props.config')))];
   const policy = 'service-role/AmazonRDSEnhancedMonitoringRole';
   return [
     constant(
@@ -295,6 +297,14 @@ function instanceTypeOf(instanceClass: string): string {
   return instanceClass.replace(/^db\./, '');
 }
 
+/** The props that `databaseBasics` of the library returns. */
+const COMMON = new Set(['vpc', 'subnetGroup', 'key', 'monitoringRole', 'logsKey', 'logRetention', 'deletionProtection']);
+
+function ownProps({ isFlat }: Scope, database: DatabasePlan): Parameters<typeof object>[0] {
+  const all = instanceProps(database);
+  return isFlat ? all : [{ spread: path('common') }, ...all.filter(([name]) => !COMMON.has(name))];
+}
+
 /** Common properties of primary databases and cross-region replicas. */
 function instanceProps(database: DatabasePlan): readonly (readonly [string, Given | undefined])[] {
   return [
@@ -323,14 +333,14 @@ function instanceProps(database: DatabasePlan): readonly (readonly [string, Give
   ];
 }
 
-function replicaCode(database: DatabasePlan, source: Followed): Code {
+function replicaCode(scope: Scope, database: DatabasePlan, source: Followed): Code {
   const { key } = database.origin;
   const followed = ['source', path(`props.source.databases.${camel(source.key)}`)] as const;
-  return create('DatabaseFollower', path('this'), pascal(key), object([followed, ...instanceProps(database)]));
+  return create('DatabaseFollower', path('this'), pascal(key), object([followed, ...ownProps(scope, database)]));
 }
 
 /** `secretReplicas` are the other regions that read its secrets. */
-function databaseCode(database: DatabasePlan, secretReplicas: readonly Code[]): Code {
+function databaseCode(scope: Scope, database: DatabasePlan, secretReplicas: readonly Code[]): Code {
   const { key } = database.origin;
   const firstShard = database.layout === 'sharded' ? 'Shard1' : 'Primary';
   return create(
@@ -338,7 +348,7 @@ function databaseCode(database: DatabasePlan, secretReplicas: readonly Code[]): 
     path('this'),
     pascal(key),
     object([
-      ...instanceProps(database),
+      ...ownProps(scope, database),
       ['licenseModel', database.engine.startsWith('sqlserver') ? path('rds.LicenseModel.LICENSE_INCLUDED') : undefined],
       ['databaseName', database.databaseName ?? undefined],
       ['username', database.username],

@@ -26,10 +26,12 @@ import { externalSettings } from './external-services.js';
 import { testFile } from './test-file.js';
 import { authenticationSteps } from './authentication.js';
 import { oidcSteps } from './sign-in.js';
+import { packagesOf, type Layout } from './roles.js';
+import { settingsFile } from './settings-file.js';
 
 /** Prints a plan as an AWS CDK project in TypeScript. `sections` are those on cost and on the design for its README, and `division` assigns components to stacks. */
-export function cdkFiles(plan: Plan, sections: string, division: Division): ExportFile[] {
-  const scope = new Scope(plan, division);
+export function cdkFiles(plan: Plan, sections: string, division: Division, layout: Layout): ExportFile[] {
+  const scope = new Scope(plan, division, layout.isFlat);
   const stacks = [
     ...(plan.domains.length > 0 ? [namesStack(scope)] : []),
     ...plan.regions.flatMap((region) => [
@@ -43,18 +45,20 @@ export function cdkFiles(plan: Plan, sections: string, division: Division): Expo
     ...(plan.regions.some(usesEdge) ? [edgeStack(scope)] : []),
   ];
   const wiring = [stacksFile(scope), ...connectionsFiles(plan)];
+  const config = layout.isFlat ? configFile(plan) : settingsFile(plan);
+  const constructs = constructFiles([config, ...wiring, ...stacks], layout.replacements);
   return [
-    packageFile(plan),
+    packageFile(plan, packagesOf(layout, constructs)),
     contextFile(plan),
     tsconfigFile(),
     ...(plan.system === undefined ? [appFile(plan)] : systemFiles(plan, plan.system)),
     ...wiring,
     ...(backupRegions(plan).size > 0 ? [{ path: 'lib/copies-stack.ts', text: STACKS['copies-stack'] }] : []),
     ...(plan.peerings.length > 0 ? [{ path: 'lib/peering-stack.ts', text: STACKS['peering-stack'] }] : []),
-    configFile(plan),
+    config,
     tagsFile(originsOf(plan)),
     ...stacks,
-    ...constructFiles([...wiring, ...stacks]),
+    ...constructs,
     testFile(plan),
     GITIGNORE,
     {

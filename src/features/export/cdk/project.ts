@@ -43,7 +43,7 @@ function printed(value: Json, depth: number): string {
   return `{\n${entries.map(([key, each]) => `${pad}${JSON.stringify(key)}: ${printed(each, depth + 1)}`).join(',\n')}\n${'  '.repeat(depth)}}`;
 }
 
-export function packageFile(plan: Plan): ExportFile {
+export function packageFile(plan: Plan, own: Readonly<Record<string, string>>): ExportFile {
   return {
     path: 'package.json',
     text: json({
@@ -57,7 +57,7 @@ export function packageFile(plan: Plan): ExportFile {
         diff: 'cdk diff --all',
         deploy: 'cdk deploy --all',
       },
-      dependencies: { 'aws-cdk-lib': VERSIONS.cdk, 'cdk-nag': VERSIONS.nag, constructs: VERSIONS.constructs },
+      dependencies: { ...own, 'aws-cdk-lib': VERSIONS.cdk, 'cdk-nag': VERSIONS.nag, constructs: VERSIONS.constructs },
       devDependencies: { '@types/node': VERSIONS.node, 'aws-cdk': VERSIONS.cli, tsx: VERSIONS.tsx, typescript: VERSIONS.typescript },
       prettier: { printWidth: 120, singleQuote: true, trailingComma: 'all' },
     }),
@@ -107,7 +107,7 @@ const REQUIRE_COMMANDS = `  const unset = HEALTH.find((name) => Object(context('
   }
 `;
 
-function inputsOf(plan: Plan): Inputs {
+export function inputsOf(plan: Plan): Inputs {
   return {
     images: plan.regions.flatMap(({ services, managed }) =>
       [...services, ...managed.filter(({ is }) => is === 'function')].map(({ origin }) => camel(origin.key)),
@@ -207,14 +207,14 @@ function textLines(plan: Plan): Readonly<Record<'names' | 'fields' | 'patterns' 
 }
 
 /** Length limit of a given prefix. Replica buckets and the vaults for copies of backups have fixed names, with little room. */
-function prefixLength({ regions }: Plan): number {
+export function prefixLength({ regions }: Plan): number {
   const hasFixedNames = regions.some(
     (region) => replicaBuckets(region).length > 0 || region.managed.some((each) => each.is === 'backup' && each.copyTo !== null),
   );
   return hasFixedNames ? PROJECT_LENGTH.short : PROJECT_LENGTH.full;
 }
 
-/** `lib/config.ts`, which reads and validates the context. */
+/** `lib/config.ts` of the flat layout, which reads and validates the context. */
 export function configFile(plan: Plan): ExportFile {
   const { images, health, domains, zones, certificates, cidrs, standby } = inputsOf(plan);
   const texts = textLines(plan);

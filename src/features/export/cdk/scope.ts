@@ -42,6 +42,8 @@ export class Scope {
   constructor(
     readonly plan: Plan,
     private readonly division: Division,
+    /** True for the stacks of earlier versions, which their owners may have edited. Both layouts have the same templates. */
+    readonly isFlat: boolean,
   ) {}
 
   /** Number of the network and data stacks of a component. */

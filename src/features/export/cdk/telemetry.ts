@@ -5,7 +5,7 @@ import { managedPath } from './callers.js';
 import { choice, inline, method, object, path, sum, type Code } from './code.js';
 import { camel } from './scope.js';
 
-const settingOf = ({ origin }: TelemetryStore): string => `${camel(origin.key)}Endpoint`;
+export const settingOf = ({ origin }: TelemetryStore): string => `${camel(origin.key)}Endpoint`;
 const urlOf = (store: TelemetryStore): Code => path(`config.${settingOf(store)}`);
 
 /** The property `telemetry` of a service. */

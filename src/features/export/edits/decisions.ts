@@ -1,4 +1,5 @@
 import type { Choices } from '../choices.js';
+import type { CdkSettings } from '../cdk/roles.js';
 
 /** Statements of the user about the deployment. */
 export interface Decisions extends Choices {
@@ -6,4 +7,5 @@ export interface Decisions extends Choices {
   readonly notDeployed?: readonly string[] | undefined;
   /** These components may lose their data. */
   readonly acceptLoss?: readonly string[] | undefined;
+  readonly cdk?: CdkSettings | undefined;
 }

@@ -5,6 +5,7 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
 import { TASK_HEALTH } from '../../../../catalogue/aws-resources/task-lifecycle.js';
+import { ENVIRONMENT_LENGTH } from '../../../../catalogue/plan-parts/names.js';
 
 export { CORS as CORS_SETTINGS } from '../../../../catalogue/aws-plan/security-defaults.js';
 export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
@@ -12,6 +13,7 @@ export { LOGIN_VARIABLES } from '../../application/contract.js';
 export { COLLECTOR_IMAGE, LOG_ROUTER_IMAGE } from '../../application/sidecar-images.js';
 export { SECRET_PATTERN } from '../../external-services.js';
 
+export const ENVIRONMENT_PATTERN = `^[a-z][a-z0-9]{0,${ENVIRONMENT_LENGTH - 1}}$`;
 export const KEY_DELETION_DAYS = BASELINE.recoveryDays;
 export const PASSWORD_LENGTH = BASELINE.passwordLength;
 

@@ -1,14 +1,14 @@
 import * as events from 'aws-cdk-lib/aws-events';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface BucketEventsProps {
-  readonly bucket: Managed;
+  readonly bucket: ManagedRole;
   /** Start of the names of the objects. Default: all objects. */
   readonly prefix?: string;
   /** A function, a queue, a topic or a stream. */
-  readonly target: Managed;
+  readonly target: ManagedRole;
   /** IAM action on the target. */
   readonly action: string;
   /** Message group ID, for a FIFO queue. */

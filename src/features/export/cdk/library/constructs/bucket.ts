@@ -3,7 +3,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import type { Construct } from 'constructs';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface BucketProps {
   readonly key: kms.IKey;
@@ -26,8 +26,14 @@ export interface BucketProps {
   readonly replicateTo?: { readonly bucket: string; readonly keyArn: string };
 }
 
+/** The interface of the role `bucket`. Its variable for callers is `BUCKET`. */
+export interface BucketRole extends ManagedRole {
+  /** Regional domain name, for CloudFront. */
+  readonly domainName: string;
+}
+
 /** An S3 bucket: private, encrypted and versioned. */
-export class Bucket extends Managed {
+export class Bucket extends Managed implements BucketRole {
   override readonly holdsObjects = true;
   /** Domain name of the bucket as a CloudFront origin. */
   readonly domainName: string;

@@ -27,8 +27,17 @@ export interface CacheProps {
   readonly snapshotDays: number;
 }
 
+/** The interface of the role `cache`. */
+export interface CacheRole extends Construct {
+  /** Host name, without the port. */
+  readonly address: string;
+  /** ID of the replication group, for alarms. */
+  readonly groupId: string;
+  readonly token: secretsmanager.ISecret;
+}
+
 /** An encrypted Valkey replication group. Clients authenticate with a token. */
-export class Cache extends Construct {
+export class Cache extends Construct implements CacheRole {
   readonly address: string;
   /** ID of the replication group. The IDs of its nodes begin with it. */
   readonly groupId: string;

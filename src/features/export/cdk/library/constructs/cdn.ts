@@ -6,12 +6,12 @@ import type * as logs from 'aws-cdk-lib/aws-logs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import type { Construct } from 'constructs';
 import { DEFAULT_ROOT_OBJECT, FAILOVER_STATUS_CODES, MAX_TTL_SECONDS } from '../constants';
-import type { Bucket } from './bucket';
+import type { BucketRole } from './bucket';
 import { LogBucket } from './log-bucket';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface CdnOrigin {
-  readonly bucket?: Bucket;
+  readonly bucket?: BucketRole;
   /** Domain name of the replica bucket in another region. It serves requests that fail at the first bucket. */
   readonly replicaDomain?: string;
   /** Domain name of an API gateway, or that on the certificate of a load balancer. */
@@ -53,8 +53,13 @@ class PrivateBucket extends cloudfront.OriginBase {
   }
 }
 
+/** The interface of the role `cdn`. */
+export interface CdnRole extends ManagedRole {
+  readonly distribution: cloudfront.Distribution;
+}
+
 /** A CloudFront distribution with HTTPS and access logs. */
-export class Cdn extends Managed {
+export class Cdn extends Managed implements CdnRole {
   readonly distribution: cloudfront.Distribution;
 
   constructor(scope: Construct, id: string, props: CdnProps) {

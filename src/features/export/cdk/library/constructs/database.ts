@@ -100,8 +100,25 @@ export function copiedSecrets(scope: Construct, database: Pick<Database, 'secret
   return database.secrets.map((secret, index) => copiedSecret(scope, 'Secret' + String(index + 1), secret));
 }
 
+/** The interface of the role `sql_database`. Lists are in the order of the shards. */
+export interface DatabaseRole extends Construct {
+  readonly primaries: rds.DatabaseInstance[];
+  readonly hosts: string[];
+  readonly identifiers: string[];
+  readonly arns: string[];
+  /** Resource IDs of all instances, for logins with IAM tokens. */
+  readonly resourceIds: string[];
+  /** The read replicas, or the primaries without any. */
+  readonly readerHosts: string[];
+  readonly readerIdentifiers: string[];
+  /** JSON with `username` and `password`. */
+  readonly secrets: secretsmanager.ISecret[];
+  /** The secrets as `PREFIX_CREDENTIALS`, or as `PREFIX_1_CREDENTIALS` and so on for several shards. */
+  secretsAs(prefix: string): Record<string, secretsmanager.ISecret>;
+}
+
 /** A relational database: a primary and its read replicas for each shard. */
-export class Database extends Construct {
+export class Database extends Construct implements DatabaseRole {
   readonly primaries: rds.DatabaseInstance[] = [];
   readonly hosts: string[] = [];
   readonly identifiers: string[] = [];

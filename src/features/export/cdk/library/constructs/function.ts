@@ -8,7 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import type * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import type { Construct } from 'constructs';
-import { allowDecryption, allowLogin, type Grant, type Logins, Managed } from './managed';
+import { allowDecryption, allowLogin, type Grant, type Logins, Managed, type ManagedRole } from './managed';
 import { Program, type ProgramProps } from './program';
 
 /** An SQS queue, or a topic in the Kafka cluster of the source. */
@@ -65,8 +65,15 @@ export interface ImageFunctionProps {
   readonly logRetention: logs.RetentionDays;
 }
 
+/** The interface of the role `function`. Its variable for callers is `FUNCTION_ARN`. */
+export interface ImageFunctionRole extends ManagedRole {
+  readonly functionName: string;
+  /** ARN for callers: of the function, or of an alias. */
+  readonly calledArn: string;
+}
+
 /** A Lambda function from a container image, with the permissions that the flows of the design need. */
-export class ImageFunction extends Managed {
+export class ImageFunction extends Managed implements ImageFunctionRole {
   readonly functionName: string;
   /** ARN for callers: of the function, or of the alias with provisioned concurrency. */
   readonly calledArn: string;

@@ -9,7 +9,7 @@ import * as logs from 'aws-cdk-lib/aws-logs';
 import type { Construct } from 'constructs';
 import { ACCESS_LOG_FORMAT, CORS_SETTINGS } from '../constants';
 import { accountInFindings } from './account';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 /** A target with its routes. */
 export interface Route {
@@ -44,8 +44,17 @@ export interface GatewayProps {
   readonly logRetention: logs.RetentionDays;
 }
 
+/** The interface of the role `gateway`. Its variable for callers is `URL`. */
+export interface GatewayRole extends ManagedRole {
+  /** Default domain name. */
+  readonly host: string;
+  readonly api: apigateway.CfnApi;
+  addRoutes(routes: Route[]): void;
+  addDomain(id: string, domainName: string, certificate: acm.ICertificate): apigateway.IDomainName;
+}
+
 /** An HTTP API with its VPC link, routes and access log. The L2 constructs do not accept ARNs of listeners in other stacks. */
-export class Gateway extends Managed {
+export class Gateway extends Managed implements GatewayRole {
   /** Default domain name. */
   readonly host: string;
   private readonly mapped: { readonly apiId: string; readonly stage: string };

@@ -7,7 +7,7 @@ import { accountInFindings } from './account';
 
 /** Actions that a caller may perform on a resource. */
 export interface Grant {
-  readonly on: Managed;
+  readonly on: ManagedRole;
   readonly actions: string[];
 }
 
@@ -31,8 +31,29 @@ export function allowDecryption(role: iam.Role, keyArns: string[] = []): void {
   if (resources.length > 0) role.addToPolicy(new iam.PolicyStatement({ actions: ['kms:Decrypt'], resources }));
 }
 
+/** A cdk-nag finding, with the reason why it is accepted. */
+export interface Acknowledgement {
+  readonly id: string;
+  readonly reason: string;
+}
+
+/** The part of a managed service that its callers use. */
+export interface ManagedRole extends Construct {
+  /** ARNs for backups and for jobs that read it. */
+  readonly resources: string[];
+  readonly holdsObjects: boolean;
+  /** The value of one variable for callers, by the suffix of its name. */
+  link(suffix: string): string;
+  /** All of these variables, as `PREFIX_SUFFIX`. */
+  linksAs(prefix: string): Record<string, string>;
+  /** One of the ARNs for grants, without its end. The first is that of the resource. */
+  arnAt(index: number, end: string): string;
+  /** Allows a role these IAM actions, and the use of the key. */
+  allow(role: iam.Role, actions: string[]): Acknowledgement[];
+}
+
 /** Base class of managed services. Callers get the addresses from environment variables, and the permissions from `grant`. */
-export abstract class Managed extends Construct {
+export abstract class Managed extends Construct implements ManagedRole {
   /** Environment variables for callers, by the suffix of their names. */
   protected readonly links: Record<string, string> = {};
   protected readonly secrets: Record<string, secretsmanager.ISecret> = {};
@@ -77,29 +98,26 @@ export abstract class Managed extends Construct {
   }
 
   /** Adds permissions to a role. Returns the cdk-nag findings to acknowledge on it. */
-  static grant(role: iam.Role, grants: Grant[]): { id: string; reason: string }[] {
-    for (const { on, actions } of grants) {
-      if (actions.length === 0 || on.arns.length === 0) continue;
-      on.attach(role, new iam.PolicyStatement({ actions, resources: on.arns }));
-      if (on.key) {
-        role.addToPolicy(new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [on.key.keyArn] }));
-      }
-      if (on.passedRole && actions.includes(on.passedRole.action)) {
-        role.addToPolicy(
-          new iam.PolicyStatement({
-            actions: ['iam:PassRole'],
-            resources: [on.passedRole.role.roleArn],
-            conditions: { StringEquals: { 'iam:PassedToService': on.passedRole.to } },
-          }),
-        );
-      }
+  static grant(role: iam.Role, grants: Grant[]): Acknowledgement[] {
+    return grants.flatMap(({ on, actions }) => on.allow(role, actions));
+  }
+
+  allow(role: iam.Role, actions: string[]): Acknowledgement[] {
+    if (actions.length === 0 || this.arns.length === 0) return [];
+    this.attach(role, new iam.PolicyStatement({ actions, resources: this.arns }));
+    if (this.key) {
+      role.addToPolicy(new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [this.key.keyArn] }));
     }
-    return grants.flatMap(({ on }) =>
-      Object.entries(on.wildcards).map(([name, reason]) => ({
-        id: 'AwsSolutions-IAM5[Resource::' + name + ']',
-        reason,
-      })),
-    );
+    if (this.passedRole && actions.includes(this.passedRole.action)) {
+      role.addToPolicy(
+        new iam.PolicyStatement({
+          actions: ['iam:PassRole'],
+          resources: [this.passedRole.role.roleArn],
+          conditions: { StringEquals: { 'iam:PassedToService': this.passedRole.to } },
+        }),
+      );
+    }
+    return Object.entries(this.wildcards).map(([name, reason]) => ({ id: 'AwsSolutions-IAM5[Resource::' + name + ']', reason }));
   }
 
   /** Gives a role a statement about this service. */

@@ -51,8 +51,19 @@ export class LogsKey extends kms.Key {
   }
 }
 
+/** The interface of the role `network`. */
+export interface NetworkRole extends Construct {
+  /** It has the subnet groups `public`, `private` and `isolated` in the zones of the design. */
+  readonly vpc: ec2.IVpc;
+  readonly isolatedSubnetIds: string[];
+  readonly dataKey: kms.IKey;
+  readonly logsKey: kms.IKey;
+  /** The zone that stands for a zone of the design. */
+  realZone(zone: string): string;
+}
+
 /** A VPC with public, private and isolated subnets in each zone, flow logs, and the KMS keys of its region. Existing ones take their place. */
-export class Network extends Construct {
+export class Network extends Construct implements NetworkRole {
   readonly dataKey: kms.IKey;
   readonly logsKey: kms.IKey;
   private readonly place?: { readonly vpc: ec2.IVpc; readonly zones: string[] };

@@ -2,7 +2,7 @@ import { Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
 import type { Construct } from 'constructs';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface QueueProps {
   readonly key: kms.IKey;
@@ -12,15 +12,23 @@ export interface QueueProps {
   /** Receives of a message before it goes to the dead-letter queue. */
   readonly maxReceives: number;
   /** Dead-letter queue. Without it, one is created. */
-  readonly deadLetterQueue?: Queue;
+  readonly deadLetterQueue?: QueueRole;
   /** Keeps the created dead-letter queue and its messages beside `deadLetterQueue`. */
   readonly keepDeadLetters?: boolean;
 }
 
+/** The interface of the role `queue`. Its variable for callers is `QUEUE_URL`. */
+export interface QueueRole extends ManagedRole {
+  readonly queue: sqs.IQueue;
+  readonly deadLetters: sqs.IQueue;
+  /** ARN of the queue. */
+  readonly sourceArn: string;
+}
+
 /** An encrypted SQS queue with a dead-letter queue. */
-export class Queue extends Managed {
+export class Queue extends Managed implements QueueRole {
   readonly queue: sqs.Queue;
-  readonly deadLetters: sqs.Queue;
+  readonly deadLetters: sqs.IQueue;
 
   constructor(scope: Construct, id: string, props: QueueProps) {
     super(scope, id);

@@ -5,7 +5,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as scheduler from 'aws-cdk-lib/aws-scheduler';
 import { Construct } from 'constructs';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface ScheduleProps {
   /** For example `rate(5 minutes)`. */
@@ -18,7 +18,7 @@ export interface ScheduleProps {
 }
 
 interface ManagedTarget {
-  readonly target: Managed;
+  readonly target: ManagedRole;
   readonly targetArn: string;
   readonly action: string;
   /** Message group ID, for a FIFO queue or topic. */

@@ -69,6 +69,9 @@ export interface ServiceProps {
   readonly logins?: Logins;
   /** KMS keys of the secrets that other deployments own. */
   readonly secretKeys?: string[];
+  /** Paths with an empty volume, beside /tmp. */
+  readonly writable?: string[];
+  readonly writableRoot?: boolean;
   /** Mounted file systems. */
   readonly mounts?: {
     readonly name: string;
@@ -80,8 +83,19 @@ export interface ServiceProps {
   readonly logRetention: logs.RetentionDays;
 }
 
+/** The interface of the role `service`. */
+export interface ServiceRole extends Construct {
+  /** Its props, for a schedule that starts its tasks. */
+  readonly props: Pick<ServiceProps, 'cluster' | 'availabilityZones' | 'securityGroups' | 'capacityProvider'>;
+  readonly service: ecs.FargateService;
+  readonly task: ecs.TaskDefinition;
+  readonly taskRole: iam.Role;
+  /** Undefined without autoscaling. */
+  readonly tasks?: ecs.ScalableTaskCount;
+}
+
 /** An ECS service. Its task role has the permissions that the flows of the design need. */
-export class Service extends Construct {
+export class Service extends Construct implements ServiceRole {
   readonly service: ecs.FargateService;
   readonly taskRole: iam.Role;
   readonly task: ecs.TaskDefinition;
@@ -124,6 +138,7 @@ export class Service extends Construct {
     const environment = { PORT: String(props.port), ...props.environment };
     program.checkNames([...Object.keys(environment), ...secrets.map(([name]) => name)]);
     if (secrets.length > 0) props.dataKey.grantDecrypt(executionRole);
+    const writable = (props.writable ?? []).map((path, index) => ({ name: 'writable-' + String(index + 1), path }));
     const task = new ecs.TaskDefinition(this, 'Task', {
       compatibility: props.capacityProvider ? ecs.Compatibility.MANAGED_INSTANCES : ecs.Compatibility.FARGATE,
       networkMode: ecs.NetworkMode.AWS_VPC,
@@ -137,6 +152,7 @@ export class Service extends Construct {
       },
       volumes: [
         { name: 'tmp' },
+        ...writable.map(({ name }) => ({ name })),
         ...(props.mounts ?? []).map(({ name, files }) => ({
           name,
           efsVolumeConfiguration: {
@@ -150,7 +166,7 @@ export class Service extends Construct {
     const container = task.addContainer(props.name, {
       image: ecs.ContainerImage.fromRegistry(program.releasedImage ?? props.image),
       command: props.program.command,
-      readonlyRootFilesystem: true,
+      readonlyRootFilesystem: !props.writableRoot,
       stopTimeout: props.stopTimeout,
       healthCheck: props.healthCommand
         ? {
@@ -168,7 +184,7 @@ export class Service extends Construct {
     });
     if (props.telemetry) addSidecars(container, logGroup, props.telemetry);
     container.addMountPoints({ sourceVolume: 'tmp', containerPath: WRITABLE_PATH, readOnly: false });
-    for (const { name, path } of props.mounts ?? []) {
+    for (const { name, path } of [...writable, ...(props.mounts ?? [])]) {
       container.addMountPoints({ sourceVolume: name, containerPath: path, readOnly: false });
     }
     allowDecryption(executionRole, props.secretKeys);

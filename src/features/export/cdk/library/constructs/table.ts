@@ -2,7 +2,7 @@ import { RemovalPolicy } from 'aws-cdk-lib';
 import * as dynamodb from 'aws-cdk-lib/aws-dynamodb';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import type { Construct } from 'constructs';
-import { Managed } from './managed';
+import { Managed, type ManagedRole } from './managed';
 
 export interface TableProps {
   readonly key: kms.IKey;
@@ -14,8 +14,11 @@ export interface TableProps {
   readonly capacity?: { readonly read: number; readonly write: number };
 }
 
+/** The interface of the role `table`. Its variable for callers is `TABLE`. */
+export type TableRole = ManagedRole;
+
 /** An encrypted DynamoDB table with point-in-time recovery for 35 days. */
-export class Table extends Managed {
+export class Table extends Managed implements TableRole {
   constructor(scope: Construct, id: string, props: TableProps) {
     super(scope, id);
     const table = new dynamodb.Table(this, 'Table', {

@@ -3,17 +3,22 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import type { Construct } from 'constructs';
-import { Managed } from './managed';
-import type { Queue } from './queue';
+import { Managed, type ManagedRole } from './managed';
+import type { QueueRole } from './queue';
 
 export interface TopicProps {
   readonly key: kms.IKey;
   readonly fifo: boolean;
-  readonly queues: Queue[];
+  readonly queues: QueueRole[];
+}
+
+/** The interface of the role `topic`. Its variable for callers is `TOPIC_ARN`. */
+export interface TopicRole extends ManagedRole {
+  readonly topicArn: string;
 }
 
 /** An encrypted SNS topic that copies each message, unchanged, to the queue of each consumer. */
-export class Topic extends Managed {
+export class Topic extends Managed implements TopicRole {
   readonly topicArn: string;
 
   constructor(scope: Construct, id: string, props: TopicProps) {
