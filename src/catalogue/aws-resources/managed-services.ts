@@ -3,7 +3,7 @@
  * rest of the plan, the data is plain: names give the unit of a duration, and storage is in GiB.
  */
 import type { RequestMatch } from '../plan-parts/request-match.js';
-import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
+import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, StandInImage } from './plan-parts.js';
 import type { Program } from '../contracts/program.js';
 import type { TableKey } from '../plan-parts/table-keys.js';
 
@@ -258,6 +258,8 @@ export interface FunctionPlan extends Managed {
   /** True if it calls only APIs of AWS and the internet. It then has no subnets and no security group. */
   readonly outsideVpc?: boolean;
   readonly program: Program;
+  /** Set if it runs the stand-in. */
+  readonly standIn?: StandInImage;
   /** True if its variables have no room for the names that all targets share. */
   readonly lacksCommonNames?: boolean;
   readonly zones: readonly string[];

@@ -69,3 +69,10 @@ export interface FirewallPlan {
   /** True to allow bodies of any size, for uploads. */
   readonly uploads: boolean;
 }
+
+/** The image of the stand-in in ECR. Its tag is the version and the CPU architecture. */
+export interface StandInImage {
+  readonly region: string;
+  readonly repository: string;
+  readonly version: string;
+}

@@ -1,6 +1,6 @@
 import type { ManagedPlan, UsePlan } from './managed-services.js';
 import type { PreviousExport } from '../plan-parts/previous-export.js';
-import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter } from './plan-parts.js';
+import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, StandInImage } from './plan-parts.js';
 import type { ConnectPlan } from './service-connect.js';
 import type { TelemetryPlan } from './telemetry.js';
 import type { Program } from '../contracts/program.js';
@@ -252,6 +252,8 @@ export interface AccessRule {
 export interface ServicePlan {
   readonly origin: Origin;
   readonly program: Program;
+  /** Set if it runs the stand-in. */
+  readonly standIn?: StandInImage;
   readonly port: number;
   /** CPU units: 1024 per vCPU. */
   readonly cpu: number;

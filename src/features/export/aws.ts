@@ -27,6 +27,7 @@ import type { Decisions } from './edits/decisions.js';
 import type { DataLoss } from './edits/data-loss.js';
 import { withLinkVariables } from './application/aws-links.js';
 import { layoutOf, roleNotes } from './cdk/roles.js';
+import { withStandIns } from './aws-stand-ins/index.js';
 
 export interface AwsExport {
   readonly plan: Plan;
@@ -49,11 +50,14 @@ export function awsExport(
 ): AwsExport {
   refuseOtherProviders(architecture);
   const {
-    plan: resources,
+    plan: assessed,
     earlier,
     losses,
     ...edit
   } = assess(architecture, tool, { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) }, decisions);
+  const { plan: resources, files: standIns } = decisions.standIns
+    ? withStandIns(assessed, withoutStandbys(architecture), tool)
+    : { plan: assessed, files: [] };
   // A network without components would cost money and serve nothing.
   if (isEmpty(resources)) {
     const reason = resources.unbuilt ? 'is left to build' : 'has a counterpart';
@@ -85,7 +89,7 @@ export function awsExport(
   const sections = [costSection(planned, architecture), ...documentationSection(withoutStandbys(architecture))].join('\n\n');
   const plans = { plan: planned, planOf: (other: Architecture): object => printedPart(plan(other, earlier), tool) };
   const finished = (files: readonly ExportFile[], kept: PreviousExport, more: readonly PlanNote[] = []): AwsExport => {
-    const { notes, ...upgraded } = withChanges(architecture, { files, kept }, manifest, earlier, decisions);
+    const { notes, ...upgraded } = withChanges(architecture, { files: [...files, ...standIns], kept }, manifest, earlier, decisions);
     return { ...plans, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes, ...more]), losses };
   };
   if (division) {

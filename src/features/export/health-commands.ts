@@ -10,7 +10,7 @@ const REQUEST = 'wget -q -O /dev/null http://localhost:$PORT/ || exit 1';
 export function healthCommandsOf({ regions }: Plan): { readonly origin: Origin; readonly proposal: string | null }[] {
   return regions.flatMap((region) =>
     region.services
-      .filter((service) => lifecycleOf(region, service).health !== null)
+      .filter((service) => !service.standIn && lifecycleOf(region, service).health !== null)
       .map((service) => ({ origin: service.origin, proposal: isCalledOnlyByName(region, service) ? REQUEST : null })),
   );
 }

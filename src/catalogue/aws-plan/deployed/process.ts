@@ -21,10 +21,11 @@ function livenessOf(region: RegionPlan, service: ServicePlan, note: Note): Proce
   const written = service.process?.liveness;
   const health = written && lifecycleOf(region, service).health;
   if (!written || !health) return undefined;
-  note(
-    `\`liveness\` needs a command that the image has. Set it as \`${service.origin.key}_health_command\` in Terraform, or under \`healthCommands\` in the CDK. An empty command disables the probe.`,
-    'action',
-  );
+  if (!service.standIn)
+    note(
+      `\`liveness\` needs a command that the image has. Set it as \`${service.origin.key}_health_command\` in Terraform, or under \`healthCommands\` in the CDK. An empty command disables the probe.`,
+      'action',
+    );
   let probe = { ...written, interval: health.interval, timeout: health.timeout, failures: health.retries };
   if (probe.interval !== written.interval || probe.timeout !== written.timeout || probe.failures !== written.failures)
     note(

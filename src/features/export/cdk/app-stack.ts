@@ -30,7 +30,7 @@ import { externalStatements } from './external-services.js';
 import { functionStatements, scheduleStatements } from './functions.js';
 import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
 import { telemetryProps } from './telemetry.js';
-import { connectProps, programProps } from './program.js';
+import { connectProps, healthCommandCode, imageCode, programProps } from './program.js';
 import { usesEdge } from './edge-stack.js';
 import { cdnsOf, eventsOf, functionsOf, gatewaysOf, isRunning, schedulesOf } from './managed.js';
 import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf, TASK_HEALTH } from '../../../catalogue/aws-resources/task-lifecycle.js';
@@ -166,6 +166,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ['LoadBalancer', `${scope.pathToLib(region)}constructs/load-balancer`],
       ['NetworkBalancer', `${scope.pathToLib(region)}constructs/network-balancer`],
       ['Watch', `${scope.pathToLib(region)}constructs/watch`],
+      ['standInImage', `${scope.pathToLib(region)}constructs/stand-in`],
       ['Budget', `${scope.pathToLib(region)}constructs/budget`],
       ['clusterOf', `${scope.pathToLib(region)}constructs/cluster`],
       ['Cdn', `${scope.pathToLib(region)}constructs/cdn`],
@@ -280,9 +281,9 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
   const props = object([
     { spread: path('common') },
     ['name', kebab(origin.key)],
-    ['image', path(`config.images.${camel(origin.key)}`)],
+    ['image', imageCode(service)],
     ['port', service.port],
-    ['healthCommand', health ? path(`config.healthCommands.${camel(origin.key)}`) : undefined],
+    ['healthCommand', health ? healthCommandCode(service) : undefined],
     ['health', health && !isDeepEqual(health, TASK_HEALTH) ? inline(Object.entries(health)) : undefined],
     ['cpu', service.cpu],
     ['memory', service.memory],

@@ -6,7 +6,7 @@ import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { mountPath, mountsOf } from '../file-system-mounts.js';
 import { groupsOf } from '../security-group-members.js';
 import { grantsOf, loginsOf, managedPath, secretsOf } from './callers.js';
-import { programProps } from './program.js';
+import { imageCode, programProps } from './program.js';
 import { call, constant, fields, inline, create, object, path, type Code, type Given, type Statement } from './code.js';
 import { managedName } from './managed.js';
 import { sourceNumber } from './source-order.js';
@@ -27,7 +27,7 @@ export function functionStatements(scope: Scope, region: RegionPlan, plan: Funct
   );
   const [files] = mountsOf(region, plan);
   const props = object([
-    ['image', path(`config.images.${camel(origin.key)}`)],
+    ['image', imageCode(plan)],
     ['cpuArchitecture', path('config.cpuArchitecture')],
     ['memory', plan.memory],
     ['timeout', call('Duration.seconds', plan.timeoutSeconds)],

@@ -16,7 +16,7 @@ import { storeCode } from './managed.js';
 import { namesStack } from './names-stack.js';
 import { networkStacks } from './network-stack.js';
 import { lastNetworkStack } from './stack-parts.js';
-import { configFile, contextFile, GITIGNORE, packageFile, tagsFile, tsconfigFile } from './project.js';
+import { configFile, contextFile, ignoreFile, packageFile, tagsFile, tsconfigFile } from './project.js';
 import { canBeSmall } from '../small-environment.js';
 import { replicaBuckets, replicasStack } from './recovery.js';
 import { camel, Scope, type Division, pascal } from './scope.js';
@@ -60,7 +60,7 @@ export function cdkFiles(plan: Plan, sections: string, division: Division, layou
     ...stacks,
     ...constructs,
     testFile(plan),
-    GITIGNORE,
+    ignoreFile(plan),
     {
       path: 'README.md',
       text: readme(plan, {

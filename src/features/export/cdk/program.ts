@@ -8,6 +8,8 @@ import { call, choice, code, inline, method, object, path, sum, type Code } from
 import { camel } from './scope.js';
 import { leaseVariables } from './leases.js';
 import { generatedVariables } from '../terraform/program.js';
+import { fixedArchitecture } from '../aws-stand-ins/steps.js';
+import { STAND_IN } from '../stand-in/workloads.js';
 
 /** The properties `program` and `environment` of a construct. */
 export function programProps(whole: Plan, region: RegionPlan, caller: ProgramPlan): [string, Code][] {
@@ -26,12 +28,22 @@ export function programProps(whole: Plan, region: RegionPlan, caller: ProgramPla
     ['env', env.length > 0 ? object(env) : undefined],
     ['secrets', secrets.length > 0 ? secrets : undefined],
     ['aliases', aliases.size > 0 ? object([...aliases]) : undefined],
-    ['settings', path(`config.programs.${camel(caller.origin.key)}`)],
+    ['settings', caller.standIn ? object([]) : path(`config.programs.${camel(caller.origin.key)}`)],
   ]);
   return [
     ['program', program],
     ['environment', object([...common, ...(isFunction(caller) ? [] : leaseVariables(region, caller)), ...own])],
   ];
+}
+
+export function imageCode(program: ProgramPlan): Code {
+  if (!program.standIn) return path(`config.images.${camel(program.origin.key)}`);
+  const fixed = fixedArchitecture(program);
+  return call('standInImage', path('this'), path(fixed === null ? 'config.cpuArchitecture' : `ecs.CpuArchitecture.${fixed}`));
+}
+
+export function healthCommandCode({ origin, standIn }: ServicePlan): Code {
+  return standIn ? code(STAND_IN.healthCommand.join(' ')) : path(`config.healthCommands.${camel(origin.key)}`);
 }
 
 function appendToEach(hosts: Code, text: string): Code {
@@ -50,7 +62,12 @@ export function connectProps({ discoverable, connect: { protocol, idleTimeout, r
 
 /** The images of the design, by their name in the context. Programs without one have an empty text. */
 export function imageContext({ regions }: Plan): Record<string, string> {
-  return Object.fromEntries(regions.flatMap(programsOf).map(({ origin, program }) => [camel(origin.key), program.image ?? '']));
+  return Object.fromEntries(
+    regions
+      .flatMap(programsOf)
+      .filter(({ standIn }) => !standIn)
+      .map(({ origin, program }) => [camel(origin.key), program.image ?? '']),
+  );
 }
 
 /** The context for the `secrets` of the design. Their ARNs are empty, or examples. Null without secrets. */

@@ -15,6 +15,8 @@ import { cdnsOf } from './managed.js';
 import { hasAccountInputs } from '../../../catalogue/aws-plan/network-needs.js';
 import { replicaBuckets } from './recovery.js';
 import { camel } from './scope.js';
+import { programsOf } from '../application/aws-endpoints.js';
+import { STAND_IN } from '../stand-in/workloads.js';
 
 /** Package versions, as in the tests of the exporter. */
 const VERSIONS = {
@@ -109,9 +111,7 @@ const REQUIRE_COMMANDS = `  const unset = HEALTH.find((name) => Object(context('
 
 export function inputsOf(plan: Plan): Inputs {
   return {
-    images: plan.regions.flatMap(({ services, managed }) =>
-      [...services, ...managed.filter(({ is }) => is === 'function')].map(({ origin }) => camel(origin.key)),
-    ),
+    images: Object.keys(imageContext(plan)),
     health: healthCommandsOf(plan).map(({ origin }) => camel(origin.key)),
     domains: domainsOf(plan),
     zones: plan.domains.map(({ origin }) => camel(origin.key)),
@@ -385,11 +385,7 @@ export function tag(construct: IConstruct, tags: Readonly<Record<string, string>
   };
 }
 
-export const GITIGNORE: ExportFile = {
-  path: '.gitignore',
-  text: `node_modules/
-cdk.out/
-*.js
-*.d.ts
-`,
-};
+export function ignoreFile({ regions }: Plan): ExportFile {
+  const sources = regions.flatMap(programsOf).some(({ standIn }) => standIn) ? `!${STAND_IN.folder}/**/*.js\n` : '';
+  return { path: '.gitignore', text: `node_modules/\ncdk.out/\n*.js\n*.d.ts\n${sources}` };
+}

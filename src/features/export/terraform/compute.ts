@@ -11,7 +11,7 @@ import { grantsOf, secretsOf } from './links.js';
 import { forwarderOf } from './edge.js';
 import { healthCheck } from './health.js';
 import { loginsOf } from './logins.js';
-import { containerVariables, imageOf, printProgram } from './program.js';
+import { containerVariables, imageInput, imageOf, printProgram } from './program.js';
 import { printLogGroup } from './log-group.js';
 import { printSidecars, telemetryGrants } from './telemetry.js';
 import { subnetIds } from './network.js';
@@ -67,7 +67,7 @@ const ECR_IMAGE = '^(\\d{12})\\.dkr\\.ecr\\.([a-z0-9-]+)\\.amazonaws\\.com/([^:@
 function printTrust(scope: Scope): void {
   if (scope.isPrinted('task_trust')) return;
   const images = scope.plan.regions.flatMap(({ services }) =>
-    services.map(({ origin: { key } }) => [key, ref(`var.${key}_image`)] as const),
+    services.map((service) => [service.origin.key, imageInput(service)] as const),
   );
   const found = (index: number): Expression => ref(`found[${index}]`);
   const repository = template('arn:aws:ecr:', found(1), ':', found(0), ':repository/', found(2));
@@ -181,7 +181,7 @@ function printTask(scope: Scope, region: RegionPlan, service: ServicePlan): void
     ['essential', true],
     ['readonlyRootFilesystem', !service.program.hasWritableRoot],
     ['stopTimeout', service.stopTimeout],
-    ...(health ? [['healthCheck', healthCheck(key, health)] as const] : []),
+    ...(health ? [['healthCheck', healthCheck(service, health)] as const] : []),
     [
       'portMappings',
       list([

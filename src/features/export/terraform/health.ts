@@ -1,5 +1,7 @@
 import type { TaskHealth } from '../../../catalogue/aws-resources/task-lifecycle.js';
 import { binary, choice, list, object, ref, type Expression } from './hcl.js';
+import type { ServicePlan } from '../../../catalogue/aws-resources/plan.js';
+import { STAND_IN } from '../stand-in/workloads.js';
 
 /** The name of the variable for the health check command of a service. */
 export function healthVariable(key: string): string {
@@ -7,8 +9,8 @@ export function healthVariable(key: string): string {
 }
 
 /** The health check of a container, by a command in its image. An empty command disables it. */
-export function healthCheck(key: string, { interval, timeout, retries, startPeriod }: TaskHealth): Expression {
-  const command = ref(`var.${healthVariable(key)}`);
+export function healthCheck({ origin, standIn }: ServicePlan, { interval, timeout, retries, startPeriod }: TaskHealth): Expression {
+  const command = standIn ? STAND_IN.healthCommand.join(' ') : ref(`var.${healthVariable(origin.key)}`);
   const check = object([
     ['command', list(['CMD-SHELL', command])],
     ['interval', interval],
@@ -16,5 +18,5 @@ export function healthCheck(key: string, { interval, timeout, retries, startPeri
     ['retries', retries],
     ['startPeriod', startPeriod],
   ]);
-  return choice(binary(command, '==', ''), null, check);
+  return standIn ? check : choice(binary(command, '==', ''), null, check);
 }

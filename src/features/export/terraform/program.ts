@@ -12,6 +12,7 @@ import { environmentOf, secretsOf, serviceEnvironmentOf, type SecretLink, type V
 import { policy, statement } from './policy.js';
 import type { Scope } from './scope.js';
 import { keyArn } from './security.js';
+import { fixedArchitecture } from '../aws-stand-ins/steps.js';
 
 const FILE = 'compute.tf';
 
@@ -88,7 +89,7 @@ export function programInputs(plan: Plan, region: RegionPlan, caller: ProgramPla
   return [
     {
       name: `${key}_release_parameter`,
-      description: `Name of an SSM parameter in ${region.code} in which a pipeline stores the released image of ${component}. With null, ${key}_image runs.`,
+      description: `Name of an SSM parameter in ${region.code} in which a pipeline stores the released image of ${component}. With null, ${caller.standIn ? 'the stand-in' : `${key}_image`} runs.`,
       type: 'string',
       default: null,
     },
@@ -142,8 +143,20 @@ export function printProgram(scope: Scope, region: RegionPlan, { origin: { key }
 }
 
 /** The released image, or else that of the input. */
-export function imageOf({ origin: { key } }: ProgramPlan): Expression {
-  return call('coalesce', call('one', ref(`data.aws_ssm_parameter.${key}_release[*].insecure_value`)), ref(`var.${key}_image`));
+export function imageOf(program: ProgramPlan): Expression {
+  return call('coalesce', call('one', ref(`data.aws_ssm_parameter.${program.origin.key}_release[*].insecure_value`)), imageInput(program));
+}
+
+/** The variable with the image, or the image of the stand-in. */
+export function imageInput(program: ProgramPlan): Expression {
+  if (!program.standIn) return ref(`var.${program.origin.key}_image`);
+  const { region, repository, version } = program.standIn;
+  const account = ref('data.aws_caller_identity.current.account_id');
+  return template(
+    account,
+    `.dkr.ecr.${region}.amazonaws.com/${repository}:${version}-`,
+    fixedArchitecture(program) ?? ref('var.cpu_architecture'),
+  );
 }
 
 interface ContainerVariables {

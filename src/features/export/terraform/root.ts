@@ -240,6 +240,10 @@ function inputsOf(scope: Scope): Input[] {
     const functions = region.managed.filter((each) => each.is === 'function');
     for (const each of [...region.services, ...functions]) {
       const { origin } = each;
+      if (each.standIn) {
+        inputs.push(...programInputs(plan, region, each));
+        continue;
+      }
       const name = `${origin.key}_image`;
       // docs.aws.amazon.com/lambda/latest/dg/images-create.html
       const isFunction = functions.some((one) => one === each);

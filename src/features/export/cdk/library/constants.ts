@@ -6,6 +6,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
 import { TASK_HEALTH } from '../../../../catalogue/aws-resources/task-lifecycle.js';
 import { ENVIRONMENT_LENGTH } from '../../../../catalogue/plan-parts/names.js';
+import { STAND_IN } from '../../stand-in/workloads.js';
 
 export { CORS as CORS_SETTINGS } from '../../../../catalogue/aws-plan/security-defaults.js';
 export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
@@ -14,6 +15,8 @@ export { COLLECTOR_IMAGE, LOG_ROUTER_IMAGE } from '../../application/sidecar-ima
 export { SECRET_PATTERN } from '../../external-services.js';
 
 export const ENVIRONMENT_PATTERN = `^[a-z][a-z0-9]{0,${ENVIRONMENT_LENGTH - 1}}$`;
+/** From `lib/constructs`. */
+export const STAND_IN_FOLDER = `/../../${STAND_IN.folder}`;
 export const KEY_DELETION_DAYS = BASELINE.recoveryDays;
 export const PASSWORD_LENGTH = BASELINE.passwordLength;
 

@@ -1,6 +1,7 @@
 import { type Duration, RemovalPolicy, Stack, Validations } from 'aws-cdk-lib';
 import type * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as ecr from 'aws-cdk-lib/aws-ecr';
+import type { DockerImageAsset } from 'aws-cdk-lib/aws-ecr-assets';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
@@ -16,7 +17,7 @@ type DeadLetters = { readonly queueArn: string } | { readonly topicName: string;
 
 export interface ImageFunctionProps {
   /** Image in ECR, with a tag or digest. */
-  readonly image: string;
+  readonly image: string | DockerImageAsset;
   readonly program: ProgramProps;
   readonly cpuArchitecture: ecs.CpuArchitecture;
   readonly memory: number;
@@ -116,15 +117,7 @@ export class ImageFunction extends Managed implements ImageFunctionRole {
         }),
       );
     }
-    const [, account, region, repositoryName = '', tagOrDigest] =
-      /^(\d{12})\.dkr\.ecr\.([a-z0-9-]+)\.amazonaws\.com\/([^:@]+)[:@](.+)$/.exec(props.image) ?? [];
-    if (region !== Stack.of(this).region) {
-      throw new Error('Lambda needs an image from ECR in its own region, not ' + props.image);
-    }
-    const repository = ecr.Repository.fromRepositoryAttributes(this, 'Images', {
-      repositoryName,
-      repositoryArn: 'arn:aws:ecr:' + region + ':' + account + ':repository/' + repositoryName,
-    });
+    const { repository, imageTag: tagOrDigest } = typeof props.image === 'string' ? imageInEcr(this, props.image) : props.image;
     const code = new lambda.DockerImageFunction(this, 'Function', {
       code: lambda.DockerImageCode.fromEcr(repository, { tagOrDigest, cmd: props.program.command }),
       architecture: props.cpuArchitecture === ecs.CpuArchitecture.ARM64 ? lambda.Architecture.ARM_64 : lambda.Architecture.X86_64,
@@ -207,4 +200,17 @@ function allowDeadLetters(role: iam.Role, to: DeadLetters): string {
   const [action, arn] = 'queueArn' in to ? ['sqs:SendMessage', to.queueArn] : ['kafka-cluster:WriteData', to.topicArn];
   role.addToPolicy(new iam.PolicyStatement({ actions: [action], resources: [arn] }));
   return 'queueArn' in to ? to.queueArn : 'kafka://' + to.topicName;
+}
+
+function imageInEcr(scope: Construct, image: string): { repository: ecr.IRepository; imageTag?: string } {
+  const [, account, region, repositoryName = '', imageTag] =
+    /^(\d{12})\.dkr\.ecr\.([a-z0-9-]+)\.amazonaws\.com\/([^:@]+)[:@](.+)$/.exec(image) ?? [];
+  if (region !== Stack.of(scope).region) {
+    throw new Error('Lambda needs an image from ECR in its own region, not ' + image);
+  }
+  const repository = ecr.Repository.fromRepositoryAttributes(scope, 'Images', {
+    repositoryName,
+    repositoryArn: 'arn:aws:ecr:' + region + ':' + account + ':repository/' + repositoryName,
+  });
+  return { repository, imageTag };
 }

@@ -1,5 +1,6 @@
 import { CfnOutput, Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
 import type * as ec2 from 'aws-cdk-lib/aws-ec2';
+import type { DockerImageAsset } from 'aws-cdk-lib/aws-ecr-assets';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import type * as kms from 'aws-cdk-lib/aws-kms';
@@ -23,7 +24,7 @@ export interface ServiceProps {
   /** ARN of the namespace for Service Connect. Default: that of the cluster. */
   readonly namespace?: string;
   readonly name: string;
-  readonly image: string;
+  readonly image: string | DockerImageAsset;
   readonly program: ProgramProps;
   readonly telemetry?: Telemetry;
   readonly cpuArchitecture: ecs.CpuArchitecture;
@@ -117,8 +118,10 @@ export class Service extends Construct implements ServiceRole {
     this.taskRole = new iam.Role(this, 'TaskRole', { assumedBy });
     const executionRole = new iam.Role(this, 'ExecutionRole', { assumedBy });
     executionRole.addToPolicy(new iam.PolicyStatement({ actions: ['ecr:GetAuthorizationToken'], resources: ['*'] }));
+    const image = typeof props.image === 'string' ? props.image : props.image.imageUri;
+    if (typeof props.image !== 'string') props.image.repository.grantPull(executionRole);
     // Only images in ECR need permissions.
-    const [, account, registry, repository] = /^(\d{12})\.dkr\.ecr\.([a-z0-9-]+)\.amazonaws\.com\/([^:@]+)/.exec(props.image) ?? [];
+    const [, account, registry, repository] = /^(\d{12})\.dkr\.ecr\.([a-z0-9-]+)\.amazonaws\.com\/([^:@]+)/.exec(image) ?? [];
     if (repository) {
       executionRole.addToPolicy(
         new iam.PolicyStatement({
@@ -164,7 +167,7 @@ export class Service extends Construct implements ServiceRole {
       ],
     });
     const container = task.addContainer(props.name, {
-      image: ecs.ContainerImage.fromRegistry(program.releasedImage ?? props.image),
+      image: ecs.ContainerImage.fromRegistry(program.releasedImage ?? image),
       command: props.program.command,
       readonlyRootFilesystem: !props.writableRoot,
       stopTimeout: props.stopTimeout,
