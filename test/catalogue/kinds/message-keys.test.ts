@@ -9,7 +9,7 @@ describe('consumers that read and write the record of their message', () => {
       worker w { replicas: 2  concurrency: 8  time: 1ms } sql_database db { holds: rows  time: 10ms  concurrency: 16 }
       flow f { u -> q: publish { record: rows }\nq ~> w -> db: read { record: rows }\nw -> db: write { record: rows } }`;
     const lost = figure(await simulated(text, { duration: 60, replications: 2 }), 'components.db.lost_updates');
-    return lost.value ?? (lost.method.includes('not seen in') ? 0 : expect.fail(lost.method));
+    return lost.value ?? expect.fail(lost.method);
   };
 
   test.each([

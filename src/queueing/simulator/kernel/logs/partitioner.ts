@@ -53,7 +53,8 @@ export class Partitioner {
     else this.key = this.relation === RECORDS ? record : keys.quantile(GOLDEN * record - Math.floor(GOLDEN * record));
     const stored = hash32(this.key) % this.lastLanes.length;
     if (this.lanes === 1) return stored;
-    this.lastLanes[stored] = (this.lastLanes[stored]! + 1) % this.lanes;
-    return stored * this.lanes + this.lastLanes[stored]!;
+    const lane = (this.lastLanes[stored]! + 1) % this.lanes;
+    this.lastLanes[stored] = lane;
+    return stored * this.lanes + lane;
   }
 }

@@ -36,8 +36,8 @@ export class Poisons {
 
   /** Notes the task of an attempt. Returns true when its message is poison. */
   meets(group: i32, partition: i32, offset: i32, task: i32): boolean {
-    let poison = this.find(group, partition, offset);
-    if (poison === null) poison = this.find(group, -1, -1);
+    const isKnown = this.find(group, partition, offset) !== null;
+    const poison = isKnown ? this.find(group, partition, offset) : this.find(group, -1, -1);
     if (poison === null) return false;
     poison.partition = partition;
     poison.offset = offset;
