@@ -2,7 +2,7 @@ import { groupBy } from '../../base/index.js';
 import { compensationsOf } from '../../catalogue/contracts/compensations.js';
 import { leaseOf } from '../../catalogue/contracts/leases.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
-import { isKind, type Architecture, type Component } from '../../model/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
 import { deliveryOf } from '../sites/repetitions.js';
 import { canHoldOutbox } from '../sites/stores.js';
 import type { DivergedWrite, SameRecord } from './hazard.js';

@@ -28,9 +28,12 @@ export function tolerance({ value, halfWidth }: Estimate, unit: Unit): number {
   return Math.max(halfWidth, unit === 'ratio' ? Math.max(0.002, 0.2 * Math.min(value, 1 - value)) : 0.2 * value);
 }
 
-/** A simulated metric by its path. `peak.PATH` is the maximum of a time series. */
+/** A simulated metric by its path. `peak.PATH` is the maximum of a time series. An anomaly without a case counts with its upper bound. */
 export function simulatedMetric(results: Results, metric: string): { value: number | null; unit: Unit } {
-  if (!metric.startsWith('peak.')) return figure(results, metric);
+  if (!metric.startsWith('peak.')) {
+    const { value, bounds, unit, method } = figure(results, metric);
+    return { value: value ?? (method.includes('not seen in') ? (bounds?.high ?? null) : null), unit };
+  }
   const series = metric.slice('peak.'.length);
   return { value: Math.max(...results.timeline!.series[series].map((value) => value ?? 0)), unit: figure(results, series).unit };
 }
