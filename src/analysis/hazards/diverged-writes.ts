@@ -13,7 +13,7 @@ import { engineOf } from '../../catalogue/kinds/messaging/message_queue/engines/
 import { keepsRecordOrder } from '../../catalogue/kinds/messaging/message_queue/partitioning.js';
 
 /** A write, and an earlier one of its request to another system. */
-export interface WritePair {
+interface WritePair {
   readonly first: Site;
   readonly write: Site;
   /** The write whose callee has the metric: the second one, unless it goes to an outside provider. */
@@ -21,12 +21,10 @@ export interface WritePair {
   readonly sameRecord: SameRecord;
   /** Null when the design delivers both writes, in their order. */
   readonly gap: DivergedWrite['gap'] | null;
-  /** True when the second writes of a record cannot overtake each other. */
-  readonly isOrdered: boolean;
   readonly canOvertake?: true;
 }
 
-export const writePairsOf = selector((architecture): readonly WritePair[] => {
+const writePairsOf = selector((architecture): readonly WritePair[] => {
   const writes = sitesOf(architecture).filter(
     (site) =>
       site.isWrite &&
@@ -89,7 +87,7 @@ function canPair(first: Site, write: Site): boolean {
 }
 
 /** Two writes are linked when both follow from one commit or from one message. */
-function linkOf(first: Site, write: Site, architecture: Architecture): Pick<WritePair, 'gap' | 'isOrdered' | 'canOvertake'> {
+function linkOf(first: Site, write: Site, architecture: Architecture): Pick<WritePair, 'gap' | 'canOvertake'> {
   const committedIn = ({ call, store }: Site): string => {
     const outbox = componentAt(architecture, call.options.outbox ?? '');
     return outbox && canHoldOutbox(outbox) ? outbox.id : store;
@@ -108,15 +106,13 @@ function linkOf(first: Site, write: Site, architecture: Architecture): Pick<Writ
     const apart = between.some(({ queue }) => queue.delivery === 'at_most_once') ? 'dropped' : 'calls';
     return {
       gap: isOneHandler ? 'handler' : apart,
-      isOrdered: between.length > 0 && isOrdered,
       ...(!isOrdered && isStore(first) && { canOvertake: true }),
     };
   }
-  if (!isOrdered) return { gap: 'reordered', isOrdered };
+  if (!isOrdered) return { gap: 'reordered' };
   const needed = deliveries.filter(({ site }) => ofWrite.slice(0, common + 1).some((origin) => origin === site.parent));
   return {
     gap: needed.some(({ site, queue }) => maxDeliveries(queue, engineOf(queue), site.callee) !== null) ? 'dropped' : null,
-    isOrdered,
   };
 }
 

@@ -7,6 +7,7 @@ import type { Hazard } from './hazard.js';
 import { missedOwnWrites, staleFills } from './lagging-reads.js';
 import { lostUpdates } from './lost-updates.js';
 import { lostWrites } from './lost-writes.js';
+import { messageWrites } from './message-writes.js';
 import { withoutSingleWriters } from './single-writers.js';
 import { sitesOf } from '../sites/sites.js';
 import { uncommittedReads } from './early-reads.js';
@@ -19,10 +20,11 @@ export const hazardsOf = selector((architecture): readonly Hazard[] => {
   return [
     ...duplicateEffects(sites),
     ...missedOwnWrites(sites, architecture),
-    ...uncommittedReads(architecture),
+    ...uncommittedReads(sites),
     ...staleFills(sites, architecture),
     ...earlyRemovals(sites, architecture),
     ...divergedWrites(architecture),
+    ...messageWrites(sites, architecture),
     ...withoutSingleWriters(lostUpdates(sites), sites, architecture),
     ...lostWrites(sites, architecture),
   ];

@@ -5,14 +5,13 @@ import { isKind } from '../../model/index.js';
 import type { LostUpdate } from './hazard.js';
 import { groupsOf, partnerOf, precedes, sameRecordOf, transactionOf, type Site } from '../sites/sites.js';
 
-/** `belongTogether` chooses the reads on which a write depends. */
-export function lostUpdates(sites: readonly Site[], belongTogether = isUpdate): LostUpdate[] {
+export function lostUpdates(sites: readonly Site[]): LostUpdate[] {
   return groupsOf(sites, ({ store }) => store).flatMap((group) => {
     const reads = group.filter(({ isWrite }) => !isWrite);
     return group.flatMap((write): LostUpdate | [] => {
       const { flow, call } = write;
       if (!write.isWrite) return [];
-      const before = reads.filter((each) => precedes(each, write) && belongTogether(each, write));
+      const before = reads.filter((each) => precedes(each, write) && isUpdate(each, write));
       const read = partnerOf(write, before);
       const isGuarded =
         call.options.conditional === true || call.options.atomic === true || before.some((each) => isProtected(each, write));

@@ -7,7 +7,7 @@ import { formatQuantity, isKind, type Architecture } from '../../model/index.js'
 import { sitesByFlow, sitesOf, type Site } from '../sites/sites.js';
 import { lags } from '../sites/stores.js';
 import { againstMissingWrite } from './of-pairs.js';
-import { againstEarlyCall, againstLag, againstOldEntry, startsBeforeCommit } from './of-reads.js';
+import { againstEarlyCall, againstLag, againstLateWrite, againstOldEntry, startsBeforeCommit } from './of-reads.js';
 import { againstLoss, againstLostUpdate, againstReordering, againstRepetition } from './of-writes.js';
 import { TRADE_OFFS, type Protection } from './protection.js';
 
@@ -137,6 +137,11 @@ function oldVersion(seen: Case): Diagnosis | null {
   const write = steps.find(isWrite);
   const read = steps.findLast((step) => isRead(step) && (isCache ? step.at >= (write?.at ?? Infinity) : step.to === component));
   if (!read) return isCache ? oldEntry(seen) : null;
+  if (write && write.at > read.at)
+    return {
+      cause: `\`${read.from}\` reads from \`${read.to}\` ${between(read, write)} before the write of \`${write.from}\` takes effect`,
+      protections: againstLateWrite(read.site, write.site),
+    };
   const place = `${read.event === 'read_replica' ? 'a replica of ' : ''}\`${read.to}\``;
   const when = write ? ` ${between(write, read)} after the write to \`${write.to}\`` : '';
   return {

@@ -60,3 +60,12 @@ export function againstEarlyCall(early: Site, write: Site): Protection[] {
   // With an outbox, a cache would serve the old value until the relay has called it.
   return isKind(early.callee, 'cache') ? [moved, ...invalidationOf(early.store, write)] : [...outboxOf(start, write), moved];
 }
+
+/** A request cannot wait for the consumer of a queue, or for a relay. */
+export function againstLateWrite(read: Site, write: Site): Protection[] {
+  const path = branchTo(write, read);
+  const [late, ...others] = path.filter(({ call }) => call.mode === 'async');
+  if (!late || others.length > 0 || write.index > read.index) return [];
+  if (path.some(({ call, callee }) => call.options.outbox !== undefined || isKind(callee, 'message_queue'))) return [];
+  return [{ name: 'awaited-write', title: `Wait for ${callText(late.call)}`, edit: { type: 'wait', call: late.call } }];
+}

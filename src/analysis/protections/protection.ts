@@ -16,6 +16,7 @@ export const TRADE_OFFS = {
   outbox: { cost: 'two more writes, and the delay of the relay', risk: 'the relay can send a call twice' },
   compensation: { cost: 'one more call after a failure', risk: 'it can fail too, a crash skips it, and a timeout can undo a success' },
   'after-commit': { cost: 'the call starts later', risk: 'a crash after the commit loses the call' },
+  'awaited-write': { cost: 'the request waits for the write', risk: 'the request fails with the write' },
   invalidation: { cost: 'one more call, and a miss after each write', risk: 'a crash after the commit leaves the old value' },
   redelivery: { cost: 'a failing message stays longer in its queue', risk: 'a message can take effect twice' },
   'primary-read': { cost: 'more load on the primary', risk: 'the read fails during a failover' },
@@ -28,6 +29,7 @@ type Edit =
   | { readonly type: 'option'; readonly call: CallStep; readonly option: string; readonly value: string }
   | { readonly type: 'property'; readonly component: string; readonly property: string; readonly value: string }
   | { readonly type: 'callee'; readonly call: CallStep; readonly to: string }
+  | { readonly type: 'wait'; readonly call: CallStep }
   | { readonly type: 'move'; readonly call: CallStep; readonly after: TransactionStep }
   | { readonly type: 'invalidation'; readonly cache: string; readonly write: CallStep; readonly after: CallStep | TransactionStep }
   /** `path` leads from the caller of `failed` to the write that is undone. */

@@ -64,6 +64,10 @@ function changesOf({ name, edit }: Protection, design: Design): readonly Change[
       const { source, to } = edit.call;
       return text === undefined ? [] : [{ change: 'replace', source, text: renamed(textIn(source, { text }), new Map([[to, edit.to]])) }];
     }
+    case 'wait': {
+      const { source } = edit.call;
+      return [{ change: 'replace', source: { ...source, end: { ...source.start, character: source.start.character + 2 } }, text: '->' }];
+    }
     case 'move':
       return text === undefined ? [] : moved(edit.call, edit.after.source, text);
     case 'invalidation': {

@@ -155,9 +155,9 @@ export function anomalySections(anomalies: readonly Anomaly[], titles?: Titles):
     });
   const rows = anomalies.flatMap((each) => [
     [sentenceText(titles, anomalyText(each))],
-    ...[caseText(each), ...repairLines(each).slice(0, SHOWN_REPAIRS)]
+    ...[sentenceText(titles, caseText(each)), ...repairLines(each).slice(0, SHOWN_REPAIRS)]
       .filter(Boolean)
-      .map((line) => [{ text: sentenceText(titles, line), tone: 'detail' as const }]),
+      .map((text) => [{ text, tone: 'detail' as const }]),
   ]);
   return [{ title: 'Anomalies', head: ['Frequency, cause and repair'], align: ['left'], rows }, ...examples];
 }

@@ -11,6 +11,8 @@ import { isIdle } from './triggers.js';
 
 /** Cases in a replication from which a scenario has one with any seed. A crash only meets the requests in progress. */
 const CERTAIN = { usual: 3, crash: 0.5 };
+/** Cases of which a tenth is above the bound of a run without any. */
+const MANY = 50;
 /** Share of stale reads that the race between a miss and a write does not explain. Our estimate. */
 const NOTABLY_STALE = 0.01;
 /** The anomalies whose damage outlasts a fault. */
@@ -25,8 +27,7 @@ export function wrongData({ stage: { architecture }, probe: { trigger }, run }: 
     if (!(isIdle(trigger) || LASTING.includes(metric)) || count < certain * (run.run?.replications ?? 1)) return [];
     const accepted = architecture.expectations.find((each) => each.metric === metric && each.subject === component)?.limit;
     if (atLeast <= (accepted ?? 0) || (accepted === undefined && !isDamage(anomaly, architecture))) return [];
-    // A repaired cache still has the rare race between a miss and a write.
-    const percent = metric === 'stale_reads' ? Number((30 * atLeast).toPrecision(1)) : 0;
+    const percent = Number((100 * remainderOf(anomaly) * atLeast).toPrecision(1));
     const limit = { text: `${metric}(${component}) <= ${percent}%`, comparison: '<=', limit: percent / 100 } as const;
     return {
       mechanism: 'wrong-data',
@@ -36,6 +37,12 @@ export function wrongData({ stage: { architecture }, probe: { trigger }, run }: 
       witnesses: [{ ...limit, metric, subject: component, subjectKind: 'component', source }],
     };
   });
+}
+
+/** The share of the cases that the scenario allows. A repaired cache keeps a rare race, and a compensation has only a bound. */
+function remainderOf({ metric, during }: Anomaly): number {
+  if (metric === 'stale_reads') return 0.3;
+  return metric === 'diverged_writes' && (during?.cases ?? 0) >= MANY ? 0.1 : 0;
 }
 
 /** A design accepts the lag of its replicas and the TTL of its caches. A repeated message counts at its consumers. */

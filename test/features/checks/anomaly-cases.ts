@@ -33,11 +33,13 @@ const FENCED = leased(', conditional: fenced');
 const OTHER_WRITER = ' flow reset { u -> api -> db: write { record: rows } }';
 const posted = (queue: string): string =>
   `${API} dataset rows sql_database db message_queue q { engine: kafka  partitions: 4  ${queue} } worker w { replicas: 4 } flow post { u -> q: publish { record: rows } ~> w -> db: read { record: rows }  w -> db: write { record: rows } }`;
+const streamed = (more: string): string => posted(`key: hash${more}`).replace('-> db: read { record: rows }  w ', '');
 const buy = (more: string): string =>
   `${API} dataset orders external_service psp sql_database db flow buy { u -> api -> psp: write { record: orders }  api -> db: write { record: orders }${more} }`;
 const count = (options: string): string => `${API} key_value_store db flow add { u -> api -> db: write { retries: 1${options} } }`;
 
 export const ANOMALY_CASES: readonly Case[] = [
+  quiet('data/reordered-writes', 'with one thread for each partition', streamed('  partition_threads: 4'), streamed('')),
   fixed('data/lost-update', 'fence a lease', leased(''), FENCED),
   quiet('data/lost-update', 'when all writers hold the lease', FENCED + OTHER_WRITER, FENCED),
   quiet('data/lost-update', 'with an atomic update', replace(', conditional: newer'), replace(', atomic: on')),
