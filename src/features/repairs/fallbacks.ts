@@ -4,7 +4,7 @@ import { pathTo, rowsAfter, type CallRow } from '../../catalogue/contracts/call-
 import { isWrite } from '../../catalogue/contracts/data-calls.js';
 import { unusedName } from '../../catalogue/contracts/design-index.js';
 import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
-import { isKind, providerOf, quantityLiteral, type CallStep, type Change, type Component, type FlowStep } from '../../model/index.js';
+import { isKind, providerOf, quantityLiteral, type Change, type Component, type FlowStep } from '../../model/index.js';
 import { BREAKER } from './limits.js';
 import { insertion, onCalls, type Lever, type Option } from './option.js';
 import { choices, hasKind, isService, joined, metricOf, ownCalls, rowsTo, type Site } from './site.js';

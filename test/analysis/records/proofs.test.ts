@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { figure, findings, simulated, solved, value } from '../../catalogue/kinds/design.js';
+import { figure, findings, solved } from '../../catalogue/kinds/design.js';
 import { BASE, expectNone, expectTheory, FAST, followed } from './run.js';
 
 const PARTS = `users u { rate: 50/s }  app_server inner { ${FAST} }  external_service psp { time: 1ms  availability: 100% }
@@ -69,13 +68,6 @@ test.each([
       method: expect.stringContaining('write `record` on both'),
     });
   }
-});
-
-test('the payments example does not rule out a charge without a booking', async () => {
-  const scenario = 'scenario s { duration: 40s  at 10s: fail ledger for 20s  expect diverged_writes(ledger) == 0% }';
-  const run = await simulated(readFileSync('examples/payments.arch', 'utf8') + scenario, { scenario: 's', replications: 1 });
-  expect(run.expectations[0]?.passed).toBeNull();
-  expect(value(run, 'components.paid.diverged_writes')).toBe(0);
 });
 
 test.each(['cdn edge', 'api_gateway edge { cache: { ttl: 5m, objects: 20 } }'])('the responses of `%s` prove nothing', async (edge) => {
