@@ -71,6 +71,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Requests in exports](reference/export-traffic.md): routes, timeouts, protocols, rate limits and their alarms
 - [Queues, schedules and tables on AWS](reference/export-events.md): event sources, topics, scheduled tasks, keys and RabbitMQ
 - [The application in an export](reference/export-application.md): image, variables, secrets, releases and sidecars
+- [Stand-ins](reference/export-stand-ins.md): the program that plays a service without an image
 - [Exports into an existing account](reference/export-account.md): VPC, cluster, key, role and prefix
 - [Compose and monitoring exports](reference/export-compose.md): services, signals and checks
 - [Export a part of a design](reference/export-parts.md): existing components, and one system as a module

@@ -34,7 +34,7 @@ export async function runOnce(player: Player, { id, count, jitter }: Schedule, s
 export async function runOnTimer(player: Player, schedule: Schedule, share: number, stopped: AbortSignal): Promise<void> {
   const { every, at, skipsOverlap } = schedule;
   let running = 0;
-  for (let next = now() + every - ((Date.now() / 1000 - at) % every); ; next += every) {
+  for (let next = now() + every - ((performance.timeOrigin / 1000 + now() - at) % every); ; next += every) {
     await sleepUntil(next);
     if (stopped.aborted) return;
     if (skipsOverlap && running > 0) continue;

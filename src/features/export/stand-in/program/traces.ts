@@ -1,7 +1,7 @@
-import { randomBytes } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { statusOf } from './failure.js';
 import { encoded, post, receiverOf, resourceOf, timestamp, type Attributes } from './otlp.js';
+import { below } from './random.js';
 import type { Call, Entry, Link } from './service.js';
 import type { Variables } from './settings.js';
 import { now } from './time.js';
@@ -16,6 +16,14 @@ export interface SpanId {
 type Work<T> = (span: SpanId) => Promise<T>;
 
 const KIND = { internal: 1, server: 2, client: 3, producer: 4, consumer: 5 };
+
+function newId(digits: number): string {
+  return Array.from({ length: digits / 4 }, () =>
+    below(2 ** 16)
+      .toString(16)
+      .padStart(4, '0'),
+  ).join('');
+}
 
 /** Spans with the semantic conventions of OpenTelemetry, for a receiver and for the file in `STAND_IN_TRACES`. */
 export class Traces {
@@ -60,13 +68,13 @@ export class Traces {
   }
 
   private newTrace(): Omit<SpanId, 'spanId'> {
-    const traceId = randomBytes(16).toString('hex');
+    const traceId = newId(32);
     const isSampled = this.threshold !== null && traceId.slice(-14) >= this.threshold;
     return { traceId, isSampled, traceState: isSampled ? `ot=th:${this.threshold}` : undefined };
   }
 
   private async span<T>(name: string, kind: number, attributes: Attributes, parent: SpanId | undefined, work: Work<T>): Promise<T> {
-    const span = { ...(parent ?? this.newTrace()), spanId: randomBytes(8).toString('hex') };
+    const span = { ...(parent ?? this.newTrace()), spanId: newId(16) };
     const { isSampled, ...ids } = span;
     if (!isSampled || !(this.receiver ?? this.variables.STAND_IN_TRACES)) return work(span);
     const start = now();

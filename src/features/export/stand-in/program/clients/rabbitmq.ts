@@ -55,7 +55,7 @@ export const open: OpenQueue = async ({ id, queue }, settings) => {
         // The broker has cancelled the consumer.
         else channel.close().catch(reporter(id));
       });
-      await once(channel, 'close', { signal: stopped }).catch(() => channel.cancel(consumerTag));
+      await once(channel, 'close', { signal: stopped }).catch(() => Promise.allSettled([channel.cancel(consumerTag)]));
     },
     close: async () => (await current)?.close(),
   };
