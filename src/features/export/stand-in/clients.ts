@@ -44,9 +44,13 @@ export function clientOf(component: Component, architecture: Architecture, platf
   if ([component, hostOf(component, architecture)].some((each) => isExisting(architecture, each))) return undefined;
   if (platform === 'aws' && isKind(component, 'function')) return 'invoke';
   if (isApplication(component) || isProxy(component)) return 'http';
-  const client = PROTOCOLS[softwareOf(component, 'store')?.port ?? 0]?.[platform];
+  const software = softwareOf(component, 'store');
+  const client = PROTOCOLS[software?.port ?? 0]?.[platform === 'aws' ? 'aws' : 'containers'];
+  // A search container with a login has a demo certificate, which no caller can verify.
+  if (client === 'search' && platform === 'containers' && software?.account) return undefined;
   if (client === 'redis' && isKind(component, 'message_queue')) return 'redis-queue';
-  if (client === 'msk' && engineOfComponent(component)?.isRegionalApi) return 'kinesis';
+  if ((client === 'kafka' || client === 'msk') && platform !== 'containers' && engineOfComponent(component)?.isRegionalApi)
+    return 'kinesis';
   // A number cannot have the prefix that separates the items of a stand-in from real ones.
   return client === 'dynamodb' && component.properties.partition_key_type === 'numeric' ? undefined : client;
 }

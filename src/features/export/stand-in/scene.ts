@@ -4,6 +4,7 @@ import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
 import type { CallRow } from '../../../catalogue/contracts/call-table.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
+import { trafficOf } from '../../../catalogue/plan/traffic.js';
 import type { Architecture, Component } from '../../../model/index.js';
 import type { Visits } from '../../../queueing/network/index.js';
 import { clientOf, hostOf } from './clients.js';
@@ -19,6 +20,8 @@ export interface Scene extends StandInTarget {
   readonly rateOf: (row: CallRow) => number;
   /** Undefined for an imitated component. */
   readonly clientOf: (component: Component) => string | undefined;
+  /** True when the targets give a program the variables of a component. */
+  readonly isLinked: (from: Component, to: Component) => boolean;
   readonly note: (id: string, message: string) => void;
 }
 
@@ -27,6 +30,7 @@ export function sceneOf(architecture: Architecture, target: StandInTarget, note:
   const offered = steadyDemands(compiled.network);
   const byCallee = callRatesIn(compiled, offered);
   const rates = new Map([...callsByCallee(architecture)].flatMap(([id, rows]) => rows.map((row, index) => [row, byCallee[id]?.[index]])));
+  const links = new Set(trafficOf(architecture).edges.map(({ from, to }) => `${from} ${to}`));
   return {
     ...target,
     architecture,
@@ -34,6 +38,7 @@ export function sceneOf(architecture: Architecture, target: StandInTarget, note:
     offered,
     note,
     find: (id) => componentAt(architecture, id),
+    isLinked: (from, to) => links.has(`${from.id} ${hostOf(to, architecture).id}`),
     rateOf: (row) => rates.get(row) ?? 0,
     clientOf: (component) =>
       target.prefixOf(hostOf(component, architecture).id) === undefined ? undefined : clientOf(component, architecture, target.platform),

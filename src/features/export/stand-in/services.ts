@@ -39,17 +39,18 @@ export function servicesOf(standIns: readonly Component[], scene: Scene): Servic
     const timeout = isKind(self, 'web_server') ? engineOf(self.properties).timeout : undefined;
     const rows = callsByCallee(architecture).get(self.id) ?? [];
     const entries = rows.map((row) => entryOf(row, { scene, self, flow: row.flow, uses, timeout }));
+    const callers = callGraph(architecture).callers(self.id);
+    const schedules = callers.flatMap((id) => scheduleOf(id, scene) ?? []);
     return {
       id: self.id,
       replicas: replicasOf(self),
       ...machineOf(self, scene),
+      isJob: !isKind(self, 'function') && callers.length > 0 && callers.length === schedules.length,
       healthPaths,
       limits,
       entries,
       links: [...uses].map(([callee, used]) => linkOf(self, callee, used, scene)),
-      schedules: callGraph(architecture)
-        .callers(self.id)
-        .flatMap((id) => scheduleOf(id, scene) ?? []),
+      schedules,
     };
   });
 }

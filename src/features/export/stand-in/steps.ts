@@ -62,8 +62,8 @@ export function stepsOf(steps: readonly FlowStep[], place: Place): Step[] {
 }
 
 /** Returns true when the stand-in really calls the component. */
-export function use(callee: Component, { uses, scene, isImitated }: Place, row?: CallRow): boolean {
-  const isReal = !isImitated && scene.clientOf(callee) !== undefined;
+export function use(callee: Component, { uses, scene, self, isImitated }: Place, row?: CallRow): boolean {
+  const isReal = !isImitated && scene.isLinked(self, callee) && scene.clientOf(callee) !== undefined;
   const known = uses.get(callee) ?? { rows: new Set(), isReal };
   known.isReal ||= isReal;
   if (row) known.rows.add(row);
@@ -117,7 +117,9 @@ function callOf(row: CallRow, callee: Component, place: Place): Call {
   const { scene } = place;
   const { call } = row;
   const { options } = call;
-  const isReal = use(callee, place, row);
+  const polls = call.operation === 'consume';
+  if (polls) scene.note(place.self.id, `Its stand-in only imitates \`consume\`. Write \`${call.to} ~> ${call.from}\` for a consumer.`);
+  const isReal = use(callee, polls ? { ...place, isImitated: true } : place, row);
   const action = actionOf(row, callee, scene);
   const hasKeys = isReal && action !== 'request' && action !== 'publish';
   const batching = batchingsOf(scene.architecture).collecting.get(row);

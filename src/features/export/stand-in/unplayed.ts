@@ -76,11 +76,11 @@ export function noteCallee(self: Component, callee: Component, { id, client, cap
       (name === 'concurrency' && !capacity) ||
       (name === 'stampede' && stampede === 'early_refresh') ||
       (name === 'delivery' && delivery === 'exactly_once') ||
-      (name === 'dead_letter' && !(client === 'sqs' && scene.platform === 'aws')),
+      (name === 'dead_letter' && !(client === 'sqs' && scene.platform !== 'containers')),
   );
   if (names.length > 0) note(id, `Stand-ins do not play its ${listed(names)}.`);
-  if (client === 'kinesis' && queue?.consumer && !isKind(self, 'function'))
-    note(self.id, `Its stand-in does not read the stream ${id}. Only that of a function does.`);
+  if (client === 'kinesis' && queue?.consumer && !(scene.platform === 'aws' && isKind(self, 'function')))
+    note(self.id, `Its stand-in does not read the stream ${id}. Only Lambda delivers its records.`);
 }
 
 /** Notes the calls that no program makes, and the distances. */

@@ -3,7 +3,7 @@ import { consumerOf } from '../../../../src/features/export/stand-in/program/con
 import { drawKey } from '../../../../src/features/export/stand-in/program/keys.js';
 import { playEvent } from '../../../../src/features/export/stand-in/program/lambda-events.js';
 import { sample } from '../../../../src/features/export/stand-in/program/random.js';
-import { runOnce, runOnTimer } from '../../../../src/features/export/stand-in/program/schedules.js';
+import { runOnTimer } from '../../../../src/features/export/stand-in/program/schedules.js';
 import { now, sleep } from '../../../../src/features/export/stand-in/program/time.js';
 import { finished } from './clock.js';
 import { mean, stage, useSeed } from './stage.js';
@@ -244,19 +244,17 @@ describe('A consumer', () => {
   });
 });
 
-test('A schedule runs once, on a timer, or by a request', async () => {
+test('A schedule runs by a request, or on a timer', async () => {
   const { players, log, one } = await stage(
     `${API}\n${DB}\nschedule tick { every: 1m  count: 4  jitter: 8s }\nflow f { tick -> api -> db: read }`,
   );
   const [player] = players.api;
-  expect(await finished(runOnce(player, player.service.schedules[0]))).toBe(0);
-  expect(now()).toBeCloseTo(6, 1);
   await one('/', { method: 'POST', headers: { 'x-schedule': 'tick' } });
-  expect(log).toHaveLength(5);
+  expect(log).toHaveLength(1);
   const stop = new AbortController();
   setTimeout(() => stop.abort(), 150_000);
   await finished(runOnTimer(player, player.service.schedules[0], 0.5, stop.signal));
-  expect(log).toHaveLength(5 + 2 * 2);
+  expect(log).toHaveLength(1 + 2 * 2);
 });
 
 test('A function answers the events of Lambda', async () => {

@@ -125,9 +125,9 @@ describe('The exported program', () => {
     expect(await run({ STAND_IN: 'real' }).ended).toEqual({ code: 1, output: 'Set STAND_IN to one of: api, old.\n' });
   });
 
-  test('reports the failures of a scheduled run', async () => {
+  test('of a job plays one request, and exits with its result', async () => {
     const run = await program('worker api\nschedule tick { every: 1h  count: 2 }\nflow f { tick -> api { errors: 100% } }');
-    expect(await run({ STAND_IN_RUN: 'tick' }).ended).toEqual({ code: 1, output: 'The run of tick has ended. Failed requests: 2\n' });
+    expect(await run({}).ended).toEqual({ code: 1, output: 'f has failed\n' });
   });
 
   test('speaks the runtime API of Lambda', async () => {

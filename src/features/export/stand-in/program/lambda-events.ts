@@ -3,7 +3,6 @@ import { hintsOf } from './context.js';
 import type { Player } from './player.js';
 import { byWeight } from './random.js';
 import { answer } from './routes.js';
-import { runOnce } from './schedules.js';
 
 /** The events of API Gateway, a load balancer, SQS, Kinesis, Kafka and RabbitMQ. */
 export interface LambdaEvent {
@@ -58,10 +57,6 @@ export async function playEvent(player: Player, event: LambdaEvent): Promise<obj
   if (messages.length > 0) return { batchItemFailures };
   // Any other event comes from a schedule, a bucket or a real program.
   const entry = byWeight(player.service.entries.filter(({ trigger = '' }) => !player.callees.has(trigger)));
-  const schedule = player.service.schedules.find(({ id }) => id === entry?.trigger);
-  const hasFailed = schedule
-    ? (await runOnce(player, { ...schedule, jitter: 0 })) > 0
-    : !entry || (await player.play(entry, hintsOf())) !== 200;
-  if (hasFailed) throw new Error('The invocation has failed');
+  if (!entry || (await player.play(entry, hintsOf())) !== 200) throw new Error('The invocation has failed');
   return {};
 }

@@ -1,11 +1,12 @@
 // Plays the service that STAND_IN names: as a server, as one run of a schedule, or as a Lambda function.
 import { once, setMaxListeners } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { hintsOf } from './context.js';
 import { reporter } from './failure.js';
 import type { Player } from './player.js';
+import { byWeight } from './random.js';
 import { startReplica } from './replica.js';
 import { answer } from './routes.js';
-import { runOnce } from './schedules.js';
 import { listen } from './server.js';
 import { SetupError } from './settings.js';
 import { connectedPlayer, selectedService } from './setup.js';
@@ -39,20 +40,22 @@ async function serve(player: Player): Promise<number> {
   return 0;
 }
 
+/** A scheduler starts a job once for each request of a run. */
 async function runJob(player: Player, id: string): Promise<number> {
-  const schedule = player.service.schedules.find((each) => each.id === id);
-  if (!schedule) throw new SetupError(`STAND_IN_RUN must name a schedule that calls ${player.service.id}.`);
-  setInterval(() => void player.traces.flush().catch(reporter('traces')), 1000);
-  const failed = await runOnce(player, schedule);
-  console.log(`The run of ${id} has ended. Failed requests: ${failed}`);
-  return Number(failed > 0);
+  const entry = byWeight(player.service.entries.filter(({ trigger }) => trigger === id));
+  if (!entry) throw new SetupError(`STAND_IN_RUN must name a schedule that calls ${player.service.id}.`);
+  const hasFailed = (await player.play(entry, hintsOf())) !== 200;
+  console.log(`${entry.flow} has ${hasFailed ? 'failed' : 'succeeded'}`);
+  return Number(hasFailed);
 }
 
 try {
   for (const signal of SIGNALS) process.on(signal, interrupt);
   if (variables.AWS_LAMBDA_RUNTIME_API) await (await import('./lambda.js')).serveInvocations(variables.AWS_LAMBDA_RUNTIME_API);
   const player = await connectedPlayer(selectedService(variables), variables);
-  const code = await (variables.STAND_IN_RUN ? runJob(player, variables.STAND_IN_RUN) : serve(player));
+  const { isJob, entries } = player.service;
+  const schedule = variables.STAND_IN_RUN ?? (isJob && !variables.STAND_IN_SCHEDULES ? byWeight(entries)?.trigger : undefined);
+  const code = await (schedule ? runJob(player, schedule) : serve(player));
   await player.drain(GRACE);
   await player.traces.flush().catch(reporter('traces'));
   await Promise.race([Promise.allSettled([...player.callees.values()].map(async ({ client }) => client?.close?.())), sleep(3)]);

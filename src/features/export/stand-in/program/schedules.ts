@@ -8,26 +8,23 @@ import { now, sleep, sleepUntil } from './time.js';
 /** A run can have more requests than fit in memory. */
 const MOST_AT_ONCE = 10_000;
 
-/** Plays a share of one run, and returns the number of failed requests. */
-export async function runOnce(player: Player, { id, count, jitter }: Schedule, share = 1, stopped?: AbortSignal): Promise<number> {
+/** Plays a share of one run. */
+async function runOnce(player: Player, { id, count, jitter }: Schedule, share: number, stopped: AbortSignal): Promise<void> {
   const entries = player.service.entries.filter(({ trigger }) => trigger === id);
   const requests = rounded(count * share);
   const slots = new Slots(MOST_AT_ONCE);
   const start = now();
-  let failed = 0;
   const request = async (): Promise<void> => {
     const hints = hintsOf();
-    for (const entry of entries)
-      for (let runs = rounded(entry.runs); runs > 0; runs--) if ((await player.play(entry, hints)) !== 200) failed++;
+    for (const entry of entries) for (let runs = rounded(entry.runs); runs > 0; runs--) await player.play(entry, hints);
     slots.release();
   };
-  for (let sent = 0; sent < requests && !stopped?.aborted; sent++) {
+  for (let sent = 0; sent < requests && !stopped.aborted; sent++) {
     await sleepUntil(start + (jitter * sent) / requests);
     await slots.take();
     void request();
   }
   while (slots.held > 0) await sleep(0.01);
-  return failed;
 }
 
 /** Takes the place of a scheduler. `at` is in UTC. */

@@ -23,6 +23,8 @@ export interface Service {
   readonly startup?: number | undefined;
   /** Of a function that runs as a server. */
   readonly instances?: { readonly coldStart: Time; readonly keepWarm: number; readonly provisioned: number; readonly timeout: number };
+  /** True when only schedules call it. It then plays one request and exits. */
+  readonly isJob: boolean;
   readonly healthPaths: readonly string[];
   /** Further bounds of the latency histogram. */
   readonly limits: readonly number[];

@@ -10,7 +10,8 @@ export function optionsOf({ onAws }: Link, settings: Settings): object {
     maxAttempts: 1,
     requestHandler: { httpAgent: agent, httpsAgent: { ...agent, ...settings.tls } },
     region: settings.get('REGION') ?? (onAws ? process.env.AWS_REGION : 'us-east-1'),
-    ...(!onAws && { endpoint: settings.get('ENDPOINT') ?? settings.urls()[0] }),
+    // The login of a local server never goes to an endpoint of AWS.
+    ...(!onAws && { endpoint: settings.get('ENDPOINT') ?? (accessKeyId && settings.urls()[0]) }),
     ...(accessKeyId && { credentials: { accessKeyId, secretAccessKey: settings.need('PASSWORD') } }),
   };
 }

@@ -5,7 +5,8 @@ import { except, optionsOf } from './aws.js';
 export const open: Open = async (link, settings) => {
   const Bucket = settings.need('BUCKET');
   const s3 = new S3({ ...optionsOf(link, settings), forcePathStyle: !link.onAws });
-  if (!link.onAws && !(await s3.headBucket({ Bucket }).catch(except('NotFound'))))
+  // A local server has a login, and starts empty.
+  if (settings.get('USER') && !(await s3.headBucket({ Bucket }).catch(except('NotFound'))))
     await s3.createBucket({ Bucket }).catch(except('BucketAlreadyOwnedByYou'));
   return {
     connect: () => ({

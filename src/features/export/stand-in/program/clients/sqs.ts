@@ -11,7 +11,8 @@ const POLLS = 200;
 
 export const open: OpenQueue = (link, settings) => {
   const sqs = new SQS({ ...optionsOf(link, settings), useQueueUrlAsEndpoint: false });
-  const sns = new SNS(optionsOf(link, settings));
+  // The endpoint in the variables is that of the queue.
+  const sns = new SNS({ ...optionsOf(link, settings), endpoint: undefined });
   const TopicArn = settings.get('TOPIC_ARN');
   const QueueUrl = TopicArn && !link.queue.consumer ? '' : settings.need('QUEUE_URL');
   const order = (target: string, key: string): object =>
@@ -38,8 +39,8 @@ export const open: OpenQueue = (link, settings) => {
           { abortSignal: stopped },
         );
         for (const { Body = '', ReceiptHandle, Attributes } of Messages) {
-          // A failed message returns after its visibility timeout. On AWS, the redrive policy ends that.
-          const isLast = !link.onAws && Number(Attributes?.ApproximateReceiveCount) >= (attempts ?? Infinity);
+          // A failed message returns after its visibility timeout. A local server has a login, and no redrive policy that ends this.
+          const isLast = settings.get('USER') && Number(Attributes?.ApproximateReceiveCount) >= (attempts ?? Infinity);
           await take(Body, (succeeded) => (succeeded || isLast) && sqs.deleteMessage({ QueueUrl, ReceiptHandle }), 1);
         }
       };
