@@ -50,7 +50,7 @@ export async function startExport(design: Design, options: ExportOptions): Promi
   if (flow !== undefined && !isNotation(target))
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
   if (!isNotation(target)) {
-    const built = draftOf(architecture, target, previous, decisions, system);
+    const built = draftOf(architecture, target, previous, { ...decisions, terraform: decisions?.terraform ?? {} }, system);
     const draft = withDifferences(architecture, built);
     if (draft.files.length === 0) return finished(draft);
     return {

@@ -93,9 +93,9 @@ describe('the files come first', () => {
     ['was not judged', true],
   ])('an edit of "%s" during the judgement stays, also with `force`', async (line, isConflict) => {
     const { files, run, edit } = folder();
-    const meanwhile = () => edit(README, line, 'Mine').set('compute.tf', '# Mine\n');
+    const meanwhile = () => edit(README, line, 'Mine').set('main.tf', '# Mine\n');
     const { readmeWarning } = await run(SITE, { force: true, meanwhile });
-    expect([files.get(README), files.get('compute.tf')]).toEqual([expect.stringContaining('Mine'), '# Mine\n']);
+    expect([files.get(README), files.get('main.tf')]).toEqual([expect.stringContaining('Mine'), '# Mine\n']);
     expect([readmeWarning !== undefined, files.get(README)!.includes(HOLDS)]).toEqual([isConflict, !isConflict]);
   });
 

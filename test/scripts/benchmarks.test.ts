@@ -18,6 +18,7 @@ const PARTS = [
   ...['control-plane/deployment.ts', 'control-plane/edits.ts', 'control-plane/harms.ts', 'control-plane/servers.ts'],
   ...['agents/judge.ts', 'agents/prompt.ts', 'agents/task.ts', 'agents/work.ts', 'telemetry/containers.ts', 'repairs/designs.mjs'],
   'repairs/folder.mjs',
+  ...['terraform-modules/compare.ts', 'terraform-modules/wrapper.ts'],
   ...['timed-command.mjs', 'import-score.ts', 'import-size/repository.mjs', 'import-size/systems.mjs', 'sizer/search.mjs'],
   ...['drafts/assist.mjs', 'drafts/editor.mjs', 'drafts/judge.mjs', 'drafts/steps.mjs', 'drafts/values.mjs'],
   ...['layout/designs.mjs', 'layout/measures.mjs', 'layout/peers.mjs', 'traces/spans.mjs'],

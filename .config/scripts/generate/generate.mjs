@@ -11,6 +11,7 @@ const CHAINS = [
     '.config/scripts/generate/generate-snippets.ts',
     '.config/scripts/generate/generate-constructs.ts',
     '.config/scripts/generate/generate-stand-in.ts',
+    '.config/scripts/generate/generate-modules.ts',
     '.config/scripts/generate/generate-examples.ts',
     '.config/scripts/generate/generate-local-run.ts',
   ],

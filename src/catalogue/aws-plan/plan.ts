@@ -62,7 +62,7 @@ import { withOriginNames } from './origin-names.js';
  */
 export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVIOUS_EXPORT): Plan {
   const planner = new Planner(architecture, kept);
-  return kept.system === undefined ? planner.plan() : inGivenNetwork(planner.plan());
+  return kept.system === undefined && !kept.hasGivenVpc ? planner.plan() : inGivenNetwork(planner.plan());
 }
 
 type Plans = { [B in NonNullable<PlannedResource> as B['as']]: B['plan'] };

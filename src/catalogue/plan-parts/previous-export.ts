@@ -35,6 +35,10 @@ export interface PreviousExport {
   readonly networks?: readonly string[];
   /** The earlier and current places of the callers of Terraform modules, as `service:KEY=api,module.api`. A folder without the list stays flat. */
   readonly modules?: readonly string[];
+  /** The roles, settings and earlier addresses of a Terraform folder with a module call for each component. Each entry is a kind with its words. */
+  readonly calls?: readonly string[];
+  /** Set if the folder creates no VPC. */
+  readonly hasGivenVpc?: true;
   /** The types in place of default machine types, as `KEY@REGION:SERVICE:DEFAULT=TYPE`. Releases without a table of types did not list them. */
   readonly types?: readonly string[];
   /** The extras that the folder keeps, as `KEY=EXTRA`. Version 0.1 built all of them, and did not list them. */
@@ -136,10 +140,12 @@ export function readPreviousExport(value: unknown): PreviousExport {
     ...(history.length > 0 && { history }),
     fixed: textsOf(value, 'fixed', /^\w+=\w+$/),
     sources: textsOf(value, 'sources', /^\w+=\w+$/),
-    retained: textsOf(value, 'retained', /^aws_\w+\.[a-z]\w*$/),
+    retained: textsOf(value, 'retained', /^(?:module\.[a-z][\w-]*\.)?aws_\w+\.[a-z]\w*$/),
     places: textsOf(value, 'places', /^\w+@[\w-]+$/),
     providers: textsOf(value, 'providers', /^[a-z]\w*@[\w-]+$/),
     ...(Array.isArray(networks) && { networks: textsOf(value, 'networks', /^\w+=\w+$/) }),
+    ...('calls' in Object(value) && { calls: textsOf(value, 'calls', CALL_ENTRY) }),
+    ...('hasGivenVpc' in Object(value) && { hasGivenVpc: true }),
     ...(Array.isArray(modules) && { modules: textsOf(value, 'modules', /^\w+:\w+(?:[=,](?:module\.)?[a-z]\w*)+$/) }),
     ...('types' in Object(value) && { types: textsOf(value, 'types', /^\w+@[\w.:-]+=[a-z\d.]{1,40}$/) }),
     ...('contract' in Object(value) && { contract: textsOf(value, 'contract', /^\w+=\w+$/) }),
@@ -176,3 +182,8 @@ function isWithin(value: unknown, min: number, max: number): value is number {
 function isKey(text: unknown): text is string {
   return typeof text === 'string' && /^[a-z][a-z0-9_]{0,59}$/.test(text);
 }
+
+const ADDRESS = String.raw` [a-z]\w*(?:\.[a-z][\w-]*|\[(?:\d+|"[\w-]+")\])+`;
+const CALL_ENTRY = new RegExp(
+  String.raw`^(?:(?:roles|expose|sources|store)(?: [\w*]+)+|(?:labels|variants) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
+);

@@ -2,13 +2,16 @@ import { parse, type ObjectNode, type ValueNode } from '@humanwhocodes/momoa';
 import { nearest } from '../../base/index.js';
 import type { Finding, Severity } from '../../model/index.js';
 import { severitySetting, SEVERITY_SETTINGS, type SeveritySetting, type Severities } from './severities.js';
+import { readTerraformSettings } from './terraform-settings.js';
+import type { TerraformSettings } from '../../model/terraform-settings.js';
 
-/** The name of the file that sets the severity of findings in its folder and in the folders below it. */
+/** The name of the file that sets the severity of findings and the layout of exports in its folder and in the folders below it. */
 export const CONFIGURATION_FILE = '.archrc.json';
 
 /** The content of a configuration file. */
 export interface Configuration {
   readonly severities: Severities;
+  readonly terraform?: TerraformSettings;
   /** Problems in the file with their places. After an error, the file sets nothing. A warning only drops one entry. */
   readonly findings: readonly Finding[];
 }
@@ -53,7 +56,8 @@ class Reader {
       const { start, end } = root.loc;
       return { severities: {}, findings: [this.finding('error', 'Expected an object: `{ … }`', start.offset, end.offset)] };
     }
-    const checks = this.entries(root, ['$schema', 'checks']).get('checks');
+    const settings = this.entries(root, ['$schema', 'checks', 'terraform']);
+    const checks = settings.get('checks');
     const severity = checks && this.entriesOfObject('checks', checks, ['severity']).get('severity');
     const entries = severity ? this.entriesOfObject('severity', severity) : new Map<string, ValueNode>();
     const severities = [...entries].flatMap(([code, value]): [string, SeveritySetting][] => {
@@ -63,7 +67,13 @@ class Reader {
       this.warn(value, `\`${written}\` is not a severity; write one of ${SEVERITY_SETTINGS.map((each) => `\`"${each}"\``).join(', ')}`);
       return [];
     });
-    return { severities: Object.fromEntries(severities), findings: this.findings };
+    const warnings = this.findings.length;
+    const node = settings.get('terraform');
+    const terraform = node && readTerraformSettings(node, this);
+    // An export without one of its settings would deploy other resources.
+    const findings = this.findings.map((each, index): Finding => (index < warnings ? each : { ...each, severity: 'error' }));
+    if (findings.length > warnings) return { severities: {}, findings };
+    return { severities: Object.fromEntries(severities), ...(terraform && { terraform }), findings };
   }
 
   finding(severity: Severity, message: string, start: number, end: number): Finding {
@@ -85,11 +95,11 @@ class Reader {
     return this.finding('error', `Unexpected \`${found}\`${hintFor(found, this.text.slice(0, offset))}`, offset, offset + found.length);
   }
 
-  private warn({ loc }: ValueNode, message: string): void {
+  warn({ loc }: ValueNode, message: string): void {
     this.findings.push(this.finding('warning', message, loc.start.offset, loc.end.offset));
   }
 
-  private entriesOfObject(name: string, value: ValueNode, known?: readonly string[]): Map<string, ValueNode> {
+  entriesOfObject(name: string, value: ValueNode, known?: readonly string[]): Map<string, ValueNode> {
     if (value.type === 'Object') return this.entries(value, known);
     this.warn(value, `\`${name}\` is an object: \`{ … }\``);
     return new Map();

@@ -15,9 +15,7 @@ import { assess } from './edits/assessment.js';
 import type { Tool } from './edits/stores.js';
 import { ExportRefused } from './export-lock.js';
 import type { ExportFile } from './files.js';
-import { pathsIn } from './manifest.js';
 import { quotaNotes } from './resource-quotas.js';
-import { terraformModule } from './terraform/index.js';
 import { plan } from '../../catalogue/aws-plan/plan.js';
 import { callLimitNotes } from '../../catalogue/aws-plan/call-limits.js';
 import { vpcLinkNotes } from './cdk/gateways.js';
@@ -28,6 +26,8 @@ import type { DataLoss } from './edits/data-loss.js';
 import { withLinkVariables } from './application/aws-links.js';
 import { layoutOf, roleNotes } from './cdk/roles.js';
 import { withStandIns } from './aws-stand-ins/index.js';
+import { isTerraformCode, terraformExport } from './terraform/folder-export.js';
+import { withVpc } from './terraform/roles/folder.js';
 
 export interface AwsExport {
   readonly plan: Plan;
@@ -49,12 +49,13 @@ export function awsExport(
   system?: string,
 ): AwsExport {
   refuseOtherProviders(architecture);
+  const last = { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) };
   const {
     plan: assessed,
     earlier,
     losses,
     ...edit
-  } = assess(architecture, tool, { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) }, decisions);
+  } = assess(architecture, tool, tool === 'terraform' ? withVpc(last, decisions.terraform) : last, decisions);
   const { plan: resources, files: standIns } = decisions.standIns
     ? withStandIns(assessed, withoutStandbys(architecture), tool)
     : { plan: assessed, files: [] };
@@ -102,15 +103,16 @@ export function awsExport(
     const compared = exported(cdkFiles(planned, sections, division, { ...layout, isFlat: layout.wasFlat }));
     return { ...compared, files: [...project.filter(isCdkCode), ...compared.files.filter((file) => !isCdkCode(file))] };
   }
-  const { files, ...lists } = terraformModule(planned, sections, {
-    retained: earlier.retained ?? [],
-    places: earlier.places ?? [],
-    providers: earlier.providers ?? [],
-    paths: pathsIn(manifest),
-    modules: earlier.modules ?? (earlier.project === null && pathsIn(manifest).length === 0 ? [] : undefined),
-    components: earlier.components,
-  });
-  return finished(files, { ...planned.kept, ...edit.kept, ...lists });
+  const { files, comparable, kept, ...own } = terraformExport(
+    planned,
+    sections,
+    { manifest, earlier, stores: edit.kept.stores ?? [] },
+    decisions,
+  );
+  const compared = finished(comparable, { ...planned.kept, ...edit.kept, ...kept }, own.notes);
+  const written =
+    comparable === files ? compared.files : [...files.filter(isTerraformCode), ...compared.files.filter((file) => !isTerraformCode(file))];
+  return { ...compared, files: written, losses: [...losses, ...own.losses] };
 }
 
 function isCdkCode({ path }: ExportFile): boolean {

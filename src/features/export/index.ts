@@ -94,7 +94,13 @@ export function draftOf(
   const refusal = otherSystem(previous, system);
   if (refusal !== null) throw new ExportRefused(refusal);
   const choices = choicesFor(target, given, choicesIn(previous));
-  const decisions: Decisions = { notDeployed: given.notDeployed, acceptLoss: given.acceptLoss, cdk: given.cdk, ...choices };
+  const decisions: Decisions = {
+    notDeployed: given.notDeployed,
+    acceptLoss: given.acceptLoss,
+    cdk: given.cdk,
+    terraform: given.terraform,
+    ...choices,
+  };
   const {
     files,
     notes,

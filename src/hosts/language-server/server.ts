@@ -137,7 +137,7 @@ export function startServer(
   });
   addSimulation(connection, language, designs, simulations, confirmation);
   addReport(connection, language, designs, reports, analyses, severitySettings);
-  addExport(connection, language, designs, exportPool);
+  addExport(connection, language, designs, exportPool, severitySettings);
   const sources: OptimizeSources = {
     design: async (uri, token) => {
       await language.waitUntilBuilt(uri, token);
@@ -332,13 +332,23 @@ function addDesignRequests(
   });
 }
 
-function addExport(connection: Connection, language: LanguageHost, designs: DesignStore, pool: ExportPool): void {
+function addExport(
+  connection: Connection,
+  language: LanguageHost,
+  designs: DesignStore,
+  pool: ExportPool,
+  settings: SeveritySettings,
+): void {
   // The editor asks for the same draft and the same judgement before and after its questions.
   const answers = new Map<unknown, { architecture: Architecture; params: protocol.ExportParams; result: protocol.ExportResult }>();
   connection.onRequest<protocol.ExportResult, unknown>(
     protocol.EXPORT,
-    async ({ run = '', ...params }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
-      await language.waitUntilBuilt(params.uri, token);
+    async ({ run = '', ...asked }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
+      await language.waitUntilBuilt(asked.uri, token);
+      const { terraform, findings } = await settings.configurationFor(language.designOf(asked.uri));
+      const error = findings.find(({ severity }) => severity === 'error');
+      if (error && asked.target === 'terraform') return { ok: false, error: `.archrc.json has an error: ${error.message}` };
+      const params = { ...asked, decisions: { ...asked.decisions, terraform } };
       const current = currentDesign(params.uri, language, designs);
       if (!current.ok) return current;
       const { architecture } = current;

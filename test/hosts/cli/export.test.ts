@@ -42,20 +42,20 @@ describe('export', () => {
   test('writes each file once, and keeps files that the user has changed', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP });
     const first = (await spandrel('export terraform shop.arch -o tf --format json')).json as { written: string[]; notes: string[] };
-    expect(first.written).toContain('compute.tf');
+    expect(first.written).toContain('main.tf');
     expect(first.notes.length).toBeGreaterThan(0);
 
     const again = await spandrel('export terraform shop.arch -o tf --format json');
     expect(again).toMatchObject({ exit: 0 });
     expect(again.json).toMatchObject({ written: [], conflicts: [] });
 
-    const file = path.join(cwd, 'tf', 'compute.tf');
+    const file = path.join(cwd, 'tf', 'main.tf');
     writeFileSync(file, '# mine\n');
     writeFileSync(path.join(cwd, 'shop.arch'), SHOP.replace('replicas: 20', 'replicas: 24'));
     const refused = await spandrel('export terraform shop.arch -o tf');
     expect(refused.exit).toBe(3);
-    expect(refused.err).toContain('compute.tf was edited');
-    expect(refused.out).toContain(`tf${path.sep}compute.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
+    expect(refused.err).toContain('main.tf was edited');
+    expect(refused.out).toContain(`tf${path.sep}main.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
     expect(refused.out).toMatch(/^ +desired_count += var\.small \? 1 : 24$/m);
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
@@ -73,7 +73,7 @@ describe('export', () => {
   test('announces a loss of data, and writes nothing with --keep-data', async () => {
     const { spandrel, cwd } = workspace({ 'a.arch': 'message_queue q { engine: sqs }' });
     await spandrel('export terraform a.arch -o tf');
-    const files = () => ['messaging.tf', '.spandrel.json'].map((name) => readFileSync(path.join(cwd, 'tf', name), 'utf8'));
+    const files = () => ['main.tf', '.spandrel.json'].map((name) => readFileSync(path.join(cwd, 'tf', name), 'utf8'));
     const before = files();
     writeFileSync(path.join(cwd, 'a.arch'), 'message_queue q { engine: sqs ordered: on }');
     const refused = await spandrel('export terraform a.arch -o tf --keep-data --force --format json');
@@ -104,20 +104,20 @@ describe('export', () => {
 
   test('merges edits, and writes conflict markers on request', async () => {
     const { spandrel, cwd } = workspace({ 'a.arch': 'web_server w { replicas: 8 }' });
-    const file = path.join(cwd, 'tf', 'compute.tf');
+    const file = path.join(cwd, 'tf', 'main.tf');
     const exportWith = (replicas: number, flags = '') => {
       writeFileSync(path.join(cwd, 'a.arch'), `web_server w { replicas: ${replicas} }`);
       return spandrel(`export terraform a.arch -o tf --format json${flags}`);
     };
     await exportWith(8);
     writeFileSync(file, `# mine\n${readFileSync(file, 'utf8')}`);
-    expect(await exportWith(10)).toMatchObject({ exit: 0, json: { merged: ['compute.tf'], conflicts: [] } });
+    expect(await exportWith(10)).toMatchObject({ exit: 0, json: { merged: ['main.tf'], conflicts: [] } });
     expect(readFileSync(file, 'utf8')).toMatch(/^# mine\n[\s\S]*\? 1 : 10\n/);
     writeFileSync(file, readFileSync(file, 'utf8').replace('? 1 : 10', '? 2 : 10'));
-    expect(await exportWith(12)).toMatchObject({ exit: 3, json: { written: [], conflicts: ['compute.tf'] } });
-    expect(await exportWith(12, ' --conflict-markers')).toMatchObject({ exit: 3, json: { conflicts: ['compute.tf'] } });
+    expect(await exportWith(12)).toMatchObject({ exit: 3, json: { written: [], conflicts: ['main.tf'] } });
+    expect(await exportWith(12, ' --conflict-markers')).toMatchObject({ exit: 3, json: { conflicts: ['main.tf'] } });
     expect(readFileSync(file, 'utf8')).toMatch(/<{7} your edit\n.*2 : 10\n\|{7} last export\n.*1 : 10\n={7}\n.*1 : 12\n>{7} new export\n/);
-    expect((await spandrel('export terraform a.arch -o tf')).err).toContain('compute.tf still has conflict markers');
+    expect((await spandrel('export terraform a.arch -o tf')).err).toContain('main.tf still has conflict markers');
   });
 
   test('shows all differences of an edited file if the manifest is of version 0.1', async () => {
@@ -153,13 +153,13 @@ describe('export', () => {
     expect(exit).toBe(3);
     expect(err).toContain(`tf${path.sep}README.md is not from Spandrel`);
     expect(readFileSync(path.join(cwd, 'tf', 'README.md'), 'utf8')).toBe('my own\n');
-    expect(existsSync(path.join(cwd, 'tf', 'compute.tf'))).toBe(false);
+    expect(existsSync(path.join(cwd, 'tf', 'main.tf'))).toBe(false);
   });
 
   test('does not write through a link that leads out of the folder', async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': SHOP, 'tf/x': '', 'outside.txt': 'precious' });
-    symlink(path.join(cwd, 'outside.txt'), path.join(cwd, 'tf', 'compute.tf'));
-    symlink(path.join(cwd, 'nowhere.txt'), path.join(cwd, 'tf', 'data.tf'));
+    symlink(path.join(cwd, 'outside.txt'), path.join(cwd, 'tf', 'main.tf'));
+    symlink(path.join(cwd, 'nowhere.txt'), path.join(cwd, 'tf', 'outputs.tf'));
     for (const force of ['', ' --force']) expect((await spandrel(`export terraform shop.arch -o tf${force}`)).exit).toBe(3);
     expect(readFileSync(path.join(cwd, 'outside.txt'), 'utf8')).toBe('precious');
     expect(existsSync(path.join(cwd, 'nowhere.txt'))).toBe(false);

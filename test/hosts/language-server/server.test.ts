@@ -287,7 +287,7 @@ describe('a language server process', () => {
     client = await shared();
     await client.open(file, QUEUE);
     const exported = await client.ask<protocol.ExportResult>(protocol.EXPORT, { uri: file, target: 'terraform', previous: null });
-    expect(exported.ok && exported.files.map((each) => each.path)).toContain('compute.tf');
+    expect(exported.ok && exported.files.map((each) => each.path)).toContain('main.tf');
     expect(await client.ask(protocol.EXPORT, { uri: file, target: 'cobol', previous: null })).toMatchObject({ ok: false });
     await client.change(file, 'cache {');
     expect(await client.ask(protocol.EXPORT, { uri: file, target: 'terraform', previous: null })).toMatchObject({

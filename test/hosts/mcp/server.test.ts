@@ -273,8 +273,13 @@ describe('simulate', () => {
 describe('export', () => {
   test('lists the files and returns one, without writing', async () => {
     const before = readdirSync(workspace);
-    const { files, text } = await mcp.call('export', { text: FIRST, target: 'terraform', show: 'data.tf', max_tokens: 10_000 });
-    expect(files).toContain('compute.tf');
+    const { files, text } = await mcp.call('export', {
+      text: FIRST,
+      target: 'terraform',
+      show: 'modules/sql_database/main.tf',
+      max_tokens: 10_000,
+    });
+    expect(files).toContain('main.tf');
     expect(text).toContain('resource "aws_');
     expect(readdirSync(workspace)).toEqual(before);
     expect((await mcp.call('export', { text: FIRST, target: 'mermaid' })).text).toContain('flowchart');
@@ -286,9 +291,9 @@ describe('export', () => {
     const input = { text: FIRST, target: 'terraform', folder: 'infra/aws' } as const;
     await mcp.call('export', input);
     expect(await mcp.refusal('export', { ...input, text: FIRST.replaceAll('sql_database', 'cache') })).toContain('Data loss: db');
-    const file = path.join(workspace, 'infra/aws/compute.tf');
+    const file = path.join(workspace, 'infra/aws/main.tf');
     writeFileSync(file, '# Mine\n');
-    expect(await mcp.refusal('export', { ...input, text: FIRST.replace('replicas: 2', 'replicas: 3') })).toContain('compute.tf was edited');
+    expect(await mcp.refusal('export', { ...input, text: FIRST.replace('replicas: 2', 'replicas: 3') })).toContain('main.tf was edited');
     expect(readFileSync(file, 'utf8')).toBe('# Mine\n');
   });
 });

@@ -87,12 +87,12 @@ test('an export writes a separate folder next to the architecture', async () => 
   await code.entry('infra/terraform').filter({ hasText: 'a separate folder' }).click();
   await code.page.locator('.tab', { hasText: 'README.md' }).waitFor();
   await code.pageWith('.markdown-body h1');
-  expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).toContain('compute.tf');
+  expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).toContain('main.tf');
 });
 
 test('a second export offers the last folder, and merges an edit during its confirmation', async () => {
   const design = path.join(code.folder, 'first.arch');
-  const generated = path.join(code.folder, 'infra', 'terraform', 'compute.tf');
+  const generated = path.join(code.folder, 'infra', 'terraform', 'main.tf');
   writeFileSync(design, readFileSync(design, 'utf8').replace('replicas: 2', 'replicas: 3'));
   await code.open('first.arch');
   await code.text.locator('.view-line', { hasText: 'replicas: 3' }).waitFor();
@@ -138,7 +138,7 @@ async function exportEdited(edit: (text: string) => string, shown: string): Prom
 }
 
 test('an export announces a loss, and opens a conflict in the merge editor', async () => {
-  const generated = path.join(code.folder, 'infra', 'terraform', 'compute.tf');
+  const generated = path.join(code.folder, 'infra', 'terraform', 'main.tf');
   writeFileSync(generated, readFileSync(generated, 'utf8').replace('? 1 : 3', '? 2 : 3'));
   const dialog = await exportEdited(
     (text) => text.replace('replicas: 3', 'replicas: 4').replace('sql_database', 'document_database'),
@@ -152,7 +152,7 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   await dialog.getByRole('button', { name: 'Accept Loss…' }).click();
   await code.page.locator('.quick-input-list .monaco-list-row').first().click();
   await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
-  await dialog.getByText('Both have changed the same lines: compute.tf').waitFor();
+  await dialog.getByText('Both have changed the same lines: main.tf').waitFor();
   expect(await dialog.locator(':focus').textContent()).toBe('Show Changes');
   await dialog.getByRole('button', { name: 'Merge' }).click();
   const accept = code.page.locator('.merge-editor').getByText('Accept New Export', { exact: true });

@@ -99,7 +99,7 @@ test('3: the scenario shows the failover, and holds', async () => {
 });
 
 test.each([
-  [STEPS[3].bold[0], 'infra/terraform', 'compute.tf'],
+  [STEPS[3].bold[0], 'infra/terraform', 'main.tf'],
   [STEPS[3].bold[1], 'infra/cdk', 'cdk.json'],
 ])('4: %s writes %s', async (command, folder, file) => {
   await code.toText('shop.arch');

@@ -48,12 +48,12 @@ export function withDifferences(
   const { judged = null, values = { unused: [], untried: 0 } } = judgement ?? {};
   const missing = missingSettings(design, target, values);
   const skipped = (plan ?? deployment) && !judged ? [SKIPPED] : [];
-  const broken = exported.warnings.filter(({ warning }) => warning === 'broken');
+  const broken = exported.warnings.filter(({ warning }) => warning === 'broken' || warning === 'unjudged');
   const consequences = byHarm([
     ...refusalsOf(protections),
     ...requiredSteps(design, exported.warnings),
-    ...broken.map(({ component, message, harm = 'outage' }): Consequence => ({
-      about: 'flow',
+    ...broken.map(({ component, message, warning, harm = 'outage' }): Consequence => ({
+      about: warning === 'broken' ? 'flow' : 'unknown',
       harm,
       message: `\`${component}\`: ${message}`,
       isBlocking: true,

@@ -1,5 +1,6 @@
 import type { Choices } from '../choices.js';
 import type { CdkSettings } from '../cdk/roles.js';
+import type { TerraformSettings } from '../../../model/terraform-settings.js';
 
 /** Statements of the user about the deployment. */
 export interface Decisions extends Choices {
@@ -8,4 +9,6 @@ export interface Decisions extends Choices {
   /** These components may lose their data. */
   readonly acceptLoss?: readonly string[] | undefined;
   readonly cdk?: CdkSettings | undefined;
+  /** The settings of the configuration file. */
+  readonly terraform?: TerraformSettings | undefined;
 }

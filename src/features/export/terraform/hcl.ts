@@ -7,7 +7,7 @@ export type Expression =
   | { readonly is: 'reference'; readonly path: string }
   | { readonly is: 'template'; readonly parts: readonly (string | Expression)[] }
   | { readonly is: 'list'; readonly items: readonly Expression[]; readonly wide: boolean }
-  | { readonly is: 'object'; readonly entries: readonly Entry[] }
+  | { readonly is: 'object'; readonly entries: readonly Entry[]; readonly mayBeInline?: boolean }
   | { readonly is: 'call'; readonly name: string; readonly arguments: readonly Expression[] }
   | {
       readonly is: 'for';

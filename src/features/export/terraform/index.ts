@@ -20,7 +20,7 @@ import { printNetwork } from './network.js';
 import { printPeering } from './peering.js';
 import { printAlarms } from './observability.js';
 import { printFile } from './print.js';
-import { needsProvider, testFile } from './test-file.js';
+import { needsProvider, testFile, TESTS } from './test-file.js';
 import { backendFile, exampleFile, localsFile, terraformFile, variablesFile } from './root.js';
 import { canBeSmall } from '../small-environment.js';
 import { Scope, type FileName } from './scope.js';
@@ -29,6 +29,9 @@ import { standsBy, takeOverEffects, takeOverVariable } from './take-over.js';
 import { ALLOW_DESTROY, protectionOf, type PreviousModule } from './protection.js';
 import { relocationsOf } from './relocation.js';
 import { providersOf } from './providers.js';
+import type { ModularFolder } from './roles/folder.js';
+import { withCalls, type Arranged } from './roles/layout.js';
+import type { RootFiles } from './roles/printed.js';
 
 const ORDER: readonly FileName[] = [
   'network.tf',
@@ -49,7 +52,8 @@ export function terraformModule(
   plan: Plan,
   sections: string,
   previous: PreviousModule & PreviousLayout,
-): { readonly files: ExportFile[]; readonly modules?: string[] } & Omit<PreviousModule, 'paths'> {
+  folder: ModularFolder | null,
+): { readonly files: ExportFile[]; readonly layout: Arranged } & Omit<PreviousModule, 'paths'> {
   const { relocated, places } = relocationsOf(plan, previous.places);
   const scope = new Scope(plan, relocated);
   for (const region of plan.regions) {
@@ -67,31 +71,34 @@ export function terraformModule(
   for (const region of plan.regions) printInstanceMoves(scope, region);
   for (const domain of plan.domains) printDomain(scope, domain);
   const { files, outputs } = scope.finished();
-  const tests = testFile(scope);
-  const layout = new Layout(scope, previous);
-  const { moves } = layout;
-  const print = (items: readonly Item[]): string => printFile(layout.arranged(items));
-  const resourcesOf = addresses(scope, moves.present);
-  const protection = protectionOf(scope.declared, moves, previous);
   const { items: providerBlocks, providers } = providersOf(plan, previous.providers);
+  const printed = new Map<string, readonly Item[]>([
+    ['providers.tf', providerBlocks],
+    ['locals.tf', localsFile(scope)],
+    ['variables.tf', variablesFile(scope)],
+    ...ORDER.map((path) => [path, files.get(path) ?? []] as const),
+    ['outputs.tf', outputs],
+    [TESTS, testFile(scope)],
+  ]);
+  const layout = folder ? withCalls(scope, printed, previous, folder) : flat(scope, printed, previous);
+  const { moves, root } = layout;
+  const resourcesOf = addresses(scope, moves.present, folder !== null);
+  const protection = protectionOf(scope.declared, moves, previous);
+  const file = (path: string, items = root.get(path) ?? []): ExportFile[] =>
+    // An export deletes no files, so a file whose resources are gone or in modules is emptied.
+    items.length > 0 || ((folder !== null || path === 'network.tf') && previous.paths.includes(path))
+      ? [{ path, text: printFile(items) }]
+      : [];
   const all = [
     { path: 'terraform.tf', text: printFile(terraformFile(plan.system === undefined ? [] : providers)) },
-    { path: 'providers.tf', text: printFile(providerBlocks) },
-    { path: 'locals.tf', text: printFile(localsFile(scope)) },
-    { path: 'variables.tf', text: printFile(variablesFile(scope)) },
-    ...ORDER.flatMap((path) => {
-      const items = files.get(path);
-      // An export deletes no files, so the file of a removed VPC is emptied.
-      if (!items && path === 'network.tf' && previous.paths.includes(path)) return [{ path, text: '' }];
-      return items ? [{ path, text: print(items) }] : [];
-    }),
-    ...(moves.items.length > 0 ? [{ path: 'moved.tf', text: printFile(moves.items) }] : []),
+    ...['providers.tf', 'locals.tf', 'variables.tf', 'main.tf', ...ORDER].flatMap((path) => file(path)),
+    ...file('moved.tf', moves.items),
     ...protection.files,
-    { path: 'outputs.tf', text: print(outputs) },
+    { path: 'outputs.tf', text: printFile(root.get('outputs.tf') ?? []) },
     { path: 'terraform.tfvars.example', text: printFile(exampleFile(scope)) },
-    ...(tests.length > 0 ? [{ path: 'tests/design.tftest.hcl', text: print(tests) }] : []),
+    ...file(TESTS),
     { path: 'backend.tf.example', text: printFile(backendFile(plan)) },
-    ...layout.files(),
+    ...layout.files,
     { path: '.gitignore', text: GITIGNORE },
     {
       path: 'README.md',
@@ -101,27 +108,44 @@ export function terraformModule(
         resourcesOf: ({ key }) => resourcesOf.get(key) ?? [],
         sections: [
           plan.system === undefined ? apply(plan, moves.present) : callSection(scope, plan.system, providers),
+          ...layout.sections,
           ...connectionsSection(plan, { input: connectionName, output: connectionName, field: (name) => name }),
           ...externalSection(plan, externalInputNames),
           accountNeeds(plan),
           sections,
           ...takeOver(plan, activationOf),
           SECURITY,
-          checks(plan, tests.length > 0),
+          checks(plan, root.get(TESTS)?.length !== 0),
         ],
       }),
     },
   ].filter(({ path }) => plan.system === undefined || !ROOT_FILES.includes(path));
-  return { files: all, retained: protection.retained, places, providers, ...(previous.modules && { modules: layout.kept }) };
+  return { files: all, retained: protection.retained, places, providers, layout };
+}
+
+/** The layout of the folders of earlier versions. */
+function flat(scope: Scope, printed: RootFiles, previous: PreviousLayout): Arranged {
+  const layout = new Layout(scope, previous);
+  const root = new Map([...printed].map(([path, items]) => [path, layout.arranged(items)]));
+  return {
+    root,
+    moves: layout.moves,
+    files: layout.files(),
+    sections: [],
+    calls: [],
+    notes: [],
+    kept: previous.modules ? { modules: layout.kept } : {},
+  };
 }
 
 /** The Terraform addresses of the resources of each component, by its key. */
-function addresses({ declared }: Scope, present: ReadonlyMap<string, string>): ReadonlyMap<string, readonly string[]> {
+function addresses({ declared }: Scope, present: ReadonlyMap<string, string>, hasCalls: boolean): ReadonlyMap<string, readonly string[]> {
+  const shown = (address: string): string => (hasCalls ? address.replace(/^(module\.[\w-]+).*/, '$1') : address);
   const byComponent = new Map<string, string[]>();
   for (const { blockType, type, label, component } of declared) {
     if (component === null || blockType !== 'resource') continue;
     const address = `${type}.${label}`;
-    byComponent.set(component, [...(byComponent.get(component) ?? []), present.get(address) ?? address]);
+    byComponent.set(component, [...new Set(byComponent.get(component)).add(shown(present.get(address) ?? address))]);
   }
   return byComponent;
 }

@@ -49,7 +49,7 @@ function startsWith(label: string, key: string): boolean {
   return label === key || label.startsWith(`${key}_`);
 }
 
-function addressOf({ blockType, type, label }: Pick<Declared, 'blockType' | 'type' | 'label'>): string {
+export function addressOf({ blockType, type, label }: Pick<Declared, 'blockType' | 'type' | 'label'>): string {
   return `${blockType === 'resource' ? '' : `${blockType}.`}${type}.${label}`;
 }
 

@@ -81,7 +81,7 @@ export function printExpression(expression: Expression, depth: number): string {
     case 'list':
       return printList(expression.items, expression.wide, depth);
     case 'object':
-      return printObject(expression.entries, depth);
+      return (expression.mayBeInline ? printInline(expression.entries) : null) ?? printObject(expression.entries, depth);
     case 'call':
       return `${expression.name}(${expression.arguments.map((argument) => printExpression(argument, depth)).join(', ')})`;
     case 'for': {
@@ -112,6 +112,12 @@ function printList(items: readonly Expression[], wide: boolean, depth: number): 
   if (items.length === 1 && items[0]?.is === 'object') return line;
   const pad = INDENT.repeat(depth + 1);
   return `[\n${items.map((item) => `${pad}${printExpression(item, depth + 1)},\n`).join('')}${INDENT.repeat(depth)}]`;
+}
+
+/** An object on one line; null if it is too long for that. */
+function printInline(entries: readonly Entry[]): string | null {
+  const line = entries.map(({ key, value }) => `${printKey(key, 0)} = ${printExpression(value, 0)}`).join(', ');
+  return line === '' || line.includes('\n') || line.length > WIDTH / 2 ? null : `{ ${line} }`;
 }
 
 function printObject(entries: readonly Entry[], depth: number): string {

@@ -47,7 +47,10 @@ export function protectionOf(
       ...file(
         `${ALLOW_DESTROY}.example`,
         `To destroy or replace stores with their data, copy their blocks to ${ALLOW_DESTROY}. Delete that file afterwards.`,
-        guarded.flatMap((address) => top('resource', address.split('.'), [nested('lifecycle', [['prevent_destroy', false]])])),
+        // A module has its own example.
+        guarded
+          .filter((address) => !address.startsWith('module.'))
+          .flatMap((address) => top('resource', address.split('.'), [nested('lifecycle', [['prevent_destroy', false]])])),
       ),
     ],
     retained: [...guarded, ...shared, ...keys, ...removed],

@@ -1,29 +1,43 @@
 import type { Expression, Item } from './hcl.js';
 
+type Change = (part: Expression) => Expression;
+
 /** Replaces the path of each reference. */
 export function withReferences(items: readonly Item[], path: (text: string) => string): Item[] {
+  return withExpressions(items, (part) => (part.is === 'reference' ? { ...part, path: path(part.path) } : part));
+}
+
+/** Changes each expression of some items, after its parts. */
+export function withExpressions(items: readonly Item[], change: Change): Item[] {
   return items.map((item) => {
-    if (item.is === 'attribute') return { ...item, value: replaced(item.value, path) };
-    return item.is === 'block' ? { ...item, block: { ...item.block, items: withReferences(item.block.items, path) } } : item;
+    if (item.is === 'attribute') return { ...item, value: changed(item.value, change) };
+    return item.is === 'block' ? { ...item, block: { ...item.block, items: withExpressions(item.block.items, change) } } : item;
   });
 }
 
 export function referencesIn(value: Expression): string[] {
-  const paths: string[] = [];
-  replaced(value, (path) => {
-    paths.push(path);
-    return path;
-  });
-  return paths;
+  return partsOf(value).flatMap((part) => (part.is === 'reference' ? part.path : []));
 }
 
-function replaced(of: Expression, path: (text: string) => string): Expression {
-  const expression = (part: Expression): Expression => replaced(part, path);
+/** An expression, after all its parts. */
+export function partsOf(value: Expression): Expression[] {
+  const parts: Expression[] = [];
+  changed(value, (part) => {
+    parts.push(part);
+    return part;
+  });
+  return parts;
+}
+
+function changed(of: Expression, change: Change): Expression {
+  return change(withParts(of, (part) => changed(part, change)));
+}
+
+function withParts(of: Expression, expression: Change): Expression {
   switch (of.is) {
     case 'literal':
-      return of;
     case 'reference':
-      return { ...of, path: path(of.path) };
+      return of;
     case 'template':
       return { ...of, parts: of.parts.map((part) => (typeof part === 'string' ? part : expression(part))) };
     case 'list':

@@ -6,6 +6,8 @@ import { exampleFile } from './root.js';
 import type { Scope } from './scope.js';
 import { hasGeneratedPasswords } from './secret.js';
 
+export const TESTS = 'tests/design.tftest.hcl';
+
 /**
  * Terraform tests that compare the plan with the design, for changes by hand. They use a mock provider and need no account, unless the module has
  * generated passwords or certificates: Terraform can mock neither ephemeral resources nor validation records

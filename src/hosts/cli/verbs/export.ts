@@ -9,7 +9,7 @@ import { designFile } from '../export-design.js';
 import { exportFolder } from '../export-folder.js';
 import { CommandError, EXIT, type Host } from '../host.js';
 import { printExport, printWarnings } from '../output/export-report.js';
-import { loadDesign, loadSolved } from '../load.js';
+import { configurationFor, loadDesign, loadSolved } from '../load.js';
 import type { ExportOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { withRuntime } from '../simulation-pool.js';
@@ -26,10 +26,18 @@ export async function exportTo(target: string, file: string, options: ExportOpti
     throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
   const { system, simulate, strict } = options;
+  const terraform = target === 'terraform' ? (await configurationFor(design.input, host)).terraform : undefined;
   const isText = options.format !== 'json';
   const judges = simulate !== false && DEPLOYING.includes(target);
   const makeAndWarn = async (previous: string | null): Promise<Unfinished<Exported>> => {
-    const { draft, finish } = await startExport(design, { target, previous, decisions: options, system, simulate, strict });
+    const { draft, finish } = await startExport(design, {
+      target,
+      previous,
+      decisions: { ...options, terraform },
+      system,
+      simulate,
+      strict,
+    });
     if (isText) printWarnings(draft, terminal);
     return {
       draft,

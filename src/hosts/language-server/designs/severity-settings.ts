@@ -14,6 +14,7 @@ import type { Finding } from '../../../model/index.js';
 export interface SeveritySettings {
   readonly policyFor: (file: string) => Promise<SeverityPolicy>;
   readonly severitiesFor: (file: string) => Promise<Severities>;
+  readonly configurationFor: (file: string) => Promise<Configuration>;
   /** Discards the cached settings, because a setting or a configuration file has changed. */
   reload(): void;
 }
@@ -46,6 +47,7 @@ export function createSeveritySettings({ read, settings, publish }: SettingSourc
     return configuration;
   };
   return {
+    configurationFor: cached,
     severitiesFor: async (file) => (await cached(file)).severities,
     policyFor: async (file) => {
       const { severities, findings } = await cached(file);

@@ -17,6 +17,7 @@ import { solveDraft, type Solved } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
 import { furtherNotes, rankedDifferences } from '../../../features/export/differences/ranking.js';
+import { configurationOf, type Configuration } from '../../../features/checks/index.js';
 
 /** Share of an answer that the text of a file can take. */
 const TEXT_SHARE = 0.8;
@@ -29,9 +30,10 @@ export async function exportDesign(
 ): Promise<Output<'export'>> {
   const draft = await workspace.open(input);
   const design = await solveDraft(draft, workspace);
+  const { terraform } = await configurationOf(draft.uri, workspace.disk.configuration);
   const runtime: Runtime = { onProgress: (_, ratio) => onProgress?.(ratio) };
   const make = async (previous: string | null): Promise<Unfinished<Exported>> => {
-    const { draft: exported, finish } = await exportOf(design, input, previous);
+    const { draft: exported, finish } = await exportOf(design, input, previous, terraform);
     const paths = exported.files.map((file) => file.path);
     if (input.show !== undefined && !paths.includes(input.show))
       throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
@@ -76,9 +78,10 @@ async function exportOf(
   design: Solved,
   { target, flow, sequence, system, simulate, stand_ins: standIns, shrink }: Input<'export'>,
   previous: string | null,
+  terraform: Configuration['terraform'],
 ): Promise<StartedExport> {
   try {
-    return await startExport(design, { target, previous, flow, sequence, system, simulate, decisions: { standIns, shrink } });
+    return await startExport(design, { target, previous, flow, sequence, system, simulate, decisions: { standIns, shrink, terraform } });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }

@@ -1,0 +1,61 @@
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import type { DataLoss } from '../edits/data-loss.js';
+import type { Decisions } from '../edits/decisions.js';
+import type { ExportFile } from '../files.js';
+import { pathsIn } from '../manifest.js';
+import { terraformModule } from './index.js';
+import { modularFolder } from './roles/folder.js';
+import { replacementNotes } from './roles/notes.js';
+import { replacedStores } from './roles/replaced-stores.js';
+
+interface History {
+  readonly manifest: string | null;
+  readonly earlier: PreviousExport;
+  /** The stores of the new export. */
+  readonly stores: readonly ExportedStore[];
+}
+
+interface TerraformExport {
+  readonly files: readonly ExportFile[];
+  /** The files to compare with the last export. Only code of the same layout shows the settings that an upgrade changes. */
+  readonly comparable: readonly ExportFile[];
+  readonly kept: Partial<PreviousExport>;
+  readonly notes: readonly PlanNote[];
+  readonly losses: readonly DataLoss[];
+}
+
+/** Prints a plan in the layout of its folder. */
+export function terraformExport(
+  plan: Plan,
+  sections: string,
+  { manifest, earlier, stores }: History,
+  decisions: Decisions,
+): TerraformExport {
+  const { retained = [], places = [], providers = [], components, hasGivenVpc } = earlier;
+  const paths = pathsIn(manifest);
+  const isNew = earlier.project === null && paths.length === 0;
+  const previous = { retained, places, providers, paths, components, modules: earlier.modules ?? (isNew ? [] : undefined) };
+  const folder = modularFolder(decisions.terraform, earlier, isNew);
+  const { files, layout, ...lists } = terraformModule(plan, sections, previous, folder);
+  const replaced = folder && replacedStores(layout.calls, folder, earlier.stores ?? [], stores, decisions);
+  const flat = (): ExportFile[] => (earlier.calls ? [] : terraformModule(plan, sections, previous, null).files.filter(isTerraformCode));
+  return {
+    files,
+    comparable: !isNew && folder?.isRearranged ? [...flat(), ...files.filter((file) => !isTerraformCode(file))] : files,
+    kept: {
+      ...lists,
+      ...layout.kept,
+      ...(replaced && { calls: [...(layout.kept.calls ?? []), ...replaced.kept] }),
+      ...(hasGivenVpc && { hasGivenVpc }),
+    },
+    notes: [...layout.notes, ...replacementNotes(plan.name, layout.calls, folder, decisions.terraform)],
+    losses: replaced?.losses ?? [],
+  };
+}
+
+export function isTerraformCode({ path }: ExportFile): boolean {
+  return path.endsWith('.tf');
+}

@@ -1,0 +1,3 @@
+locals {
+  name = trimsuffix("${var.context.prefix}-${var.context.qualifier}", "-")
+}

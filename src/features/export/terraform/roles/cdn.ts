@@ -1,0 +1,50 @@
+import { rulesOf, wildcardPath } from '../../../../catalogue/plan-parts/request-match.js';
+import type { CdnPlan } from '../../../../catalogue/aws-resources/managed-services.js';
+import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
+import { Call, type Calls } from './call.js';
+import { at, blocksAt, mapOf, plain, record } from './printed.js';
+import { takeBucket } from './storage.js';
+
+/** Its alarms stay in the root, because their topics can be in another region. */
+export function callCdn(calls: Calls, region: RegionPlan, plan: CdnPlan): void {
+  const { key } = plan.origin;
+  const cdn = new Call(calls, 'cdn', region, plan.origin);
+  const printed = cdn.take(`aws_cloudfront_distribution.${key}`, 'this', {
+    id: 'id',
+    arn: 'arn',
+    domain_name: 'host',
+    hosted_zone_id: 'zone_id',
+  });
+  const logs = takeBucket(cdn, calls.scope.partLabel(key, 'logs'), {}, 'logs');
+  cdn.name('log_bucket', at(logs, 'bucket_prefix'), 'cdn-logs-');
+  cdn.name('access_control', at(cdn.take(`aws_cloudfront_origin_access_control.${key}`, 'this[0]'), 'name'), key);
+  for (const kind of new Set(plan.origins.map(({ on }) => on)))
+    cdn.name(`${kind}_policy`, at(cdn.take(`aws_cloudfront_cache_policy.${key}_${kind}`, `this["${kind}"]`), 'name'), `${key}-${kind}`);
+  const origins = blocksAt(printed, 'origin').map((each) => {
+    const name = plain(at(each, 'origin_id'));
+    const { on = 'bucket', grpc, spare } = plan.origins.find(({ to }) => to === name) ?? {};
+    return [
+      name,
+      record({
+        kind: on,
+        host: at(each, 'domain_name'),
+        timeout: at(each, 'custom_origin_config.origin_read_timeout'),
+        grpc,
+        spare: spare?.key,
+      }),
+    ] as const;
+  });
+  cdn.pass({
+    ttl_seconds: plan.ttl,
+    compress: plan.compress,
+    key_headers: plan.origins.some(({ on }) => on !== 'bucket') ? plan.keyHeaders : undefined,
+    domains: at(printed, 'aliases'),
+    certificate_arn: at(printed, 'viewer_certificate.acm_certificate_arn'),
+    firewall_arn: at(printed, 'web_acl_id'),
+    additional_metrics: cdn.take(`aws_cloudfront_monitoring_subscription.${key}`, 'this[0]') !== undefined,
+    log_region: at(logs, 'region'),
+    default_origin: plan.origins[0]?.to,
+    origins: mapOf([...new Map(origins)]),
+    routes: rulesOf(plan.origins).map(({ target, match }) => record({ path: wildcardPath(match), origin: target.to })),
+  });
+}

@@ -1,0 +1,66 @@
+/** The settings of an export, joined with those that its folder remembers in `PreviousExport.calls`. */
+import { hash } from '../../../../catalogue/plan-parts/names.js';
+import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
+import { TERRAFORM_ROLES, type TerraformRole, type TerraformSettings } from '../../../../model/terraform-settings.js';
+import { ExportRefused } from '../../export-lock.js';
+
+/** A folder with a module call for each component. */
+export class ModularFolder {
+  /** A role of a later version stays flat in this folder until the setting asks for it. */
+  readonly roles: readonly TerraformRole[];
+  /** The roles whose resources move into their modules now. */
+  readonly adopted: readonly TerraformRole[];
+  /** A variable stays once it was written, because its default could replace resources. */
+  readonly exposed: ReadonlySet<string>;
+
+  constructor(
+    readonly settings: TerraformSettings,
+    private readonly last: PreviousExport,
+    isNew: boolean,
+  ) {
+    const had = new Set(this.entries('roles').flat());
+    this.roles = TERRAFORM_ROLES.filter((role) => isNew || settings.layout === 'modules' || had.has(role));
+    this.adopted = isNew ? [] : this.roles.filter((role) => !had.has(role));
+    const hasAll = last.system !== undefined || (!isNew && !last.calls);
+    this.exposed = new Set([...this.entries('expose').flat(), ...(settings.expose ?? []), ...(hasAll ? ['*'] : [])]);
+  }
+
+  exposes(name: string): boolean {
+    return this.exposed.has('*') || this.exposed.has(name);
+  }
+
+  /** The words of the entries of one kind in the last export. */
+  entries(kind: 'roles' | 'expose' | 'store' | 'labels' | 'variants' | 'moved'): string[][] {
+    return (this.last.calls ?? []).flatMap((entry) => (entry.startsWith(`${kind} `) ? [entry.split(' ').slice(1)] : []));
+  }
+
+  /** True if the texts of the files differ because of the settings, so that a comparison of them says nothing about an upgrade. */
+  get isRearranged(): boolean {
+    return this.kept.some((entry) => !this.last.calls?.includes(entry));
+  }
+
+  get kept(): string[] {
+    const sources = hash(JSON.stringify(this.settings.modules ?? {}));
+    return [`roles ${this.roles.join(' ')}`, `sources ${sources}`, ...[...this.exposed].map((name) => `expose ${name}`)];
+  }
+}
+
+/** Null for the flat layout, which a new folder also gets from a caller without settings. */
+export function modularFolder(settings: TerraformSettings | undefined, last: PreviousExport, isNew: boolean): ModularFolder | null {
+  if (last.calls && settings?.layout === 'flat')
+    throw new ExportRefused(
+      'the folder has module calls, and cannot become flat; remove `terraform.layout` from .archrc.json, or choose another folder',
+    );
+  if (last.calls || settings?.layout === 'modules' || (isNew && settings && settings.layout !== 'flat'))
+    return new ModularFolder(settings ?? {}, last, isNew);
+  return null;
+}
+
+/** Applies the setting `vpc`, which only the first export into a folder can choose. */
+export function withVpc(last: PreviousExport, { vpc }: TerraformSettings = {}): PreviousExport {
+  if (vpc === undefined || last.system !== undefined || (vpc === 'existing') === (last.hasGivenVpc === true)) return last;
+  if (last.project === null) return { ...last, hasGivenVpc: true };
+  throw new ExportRefused(
+    'another VPC would replace the stores of this folder; remove `terraform.vpc` from .archrc.json, or choose another folder',
+  );
+}

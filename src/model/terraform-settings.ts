@@ -1,0 +1,38 @@
+/** The modules that a Terraform export calls. A setting can replace each. */
+export const TERRAFORM_ROLES = [
+  'shared',
+  'network',
+  'existing_network',
+  'access_logs',
+  'cluster',
+  'database_group',
+  'firewall',
+  'cdn',
+  'gateway',
+  'load_balancer',
+  'service',
+  'function',
+  'sql_database',
+  'cache',
+  'table',
+  'bucket',
+  'queue',
+  'topic',
+] as const;
+
+export type TerraformRole = (typeof TERRAFORM_ROLES)[number];
+
+export interface ModuleSource {
+  readonly source: string;
+  readonly version?: string | undefined;
+}
+
+/** The entry `terraform` of a configuration file. */
+export interface TerraformSettings {
+  /** Without it, a new folder gets modules, and an earlier one keeps its layout. */
+  readonly layout?: 'modules' | 'flat' | undefined;
+  readonly modules?: Readonly<Partial<Record<TerraformRole, ModuleSource>>>;
+  /** The optional variables and outputs of the root, or `*` for all. */
+  readonly expose?: readonly string[];
+  readonly vpc?: 'new' | 'existing' | undefined;
+}

@@ -1,0 +1,105 @@
+/** Compares the modules with the flat layout: Terraform applies that, and plans the modules against its state. */
+import { isDeepStrictEqual } from 'node:util';
+import { exportArchitecture, type ExportFile } from '../../../src/features/export/index.js';
+import type { Architecture } from '../../../src/model/index.js';
+import { manifestOf } from '../../features/export/layout.js';
+import { filledIn } from './check.js';
+import { terraformRun, writeFiles, type TerraformRun } from './run.js';
+
+type Values = Record<string, unknown>;
+
+interface Change {
+  readonly address: string;
+  readonly type: string;
+  readonly change: { readonly actions: string[]; readonly before: Values; readonly after: Values };
+}
+
+export async function succeeded(run: TerraformRun, command: string, ...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await run.terraform(command, '-no-color', ...args);
+  if (code !== 0) throw new Error(`terraform ${command}: ${stderr || stdout}`);
+  return stdout;
+}
+
+/** The changes of resources and outputs that some files would make. */
+export async function plannedChanges(run: TerraformRun, files: readonly ExportFile[]): Promise<string[]> {
+  writeFiles(run.folder, files);
+  await succeeded(run, 'get');
+  await succeeded(run, 'plan', '-input=false', '-refresh=false', '-out=next');
+  const plan = JSON.parse(await succeeded(run, 'show', '-json', 'next')) as {
+    resource_changes: Change[];
+    output_changes?: Record<string, Change['change']>;
+  };
+  const resources = plan.resource_changes.flatMap(({ address, type, change: { actions, before, after } }) => {
+    if (/create|delete|forget|read/.test(actions.join())) return `${actions.join()} ${address}`;
+    return Object.keys(before).flatMap((name) => {
+      // The provider of these tests invents the region of a resource that states none.
+      if (name === 'region' && String(before[name]).startsWith(type)) return [];
+      const [was, is] = [before, after].map((values) => comparable(type, name, values[name]));
+      return isDeepStrictEqual(was, is) ? [] : `update ${address} ${name}: ${JSON.stringify(was)} to ${JSON.stringify(is)}`;
+    });
+  });
+  return [
+    ...resources,
+    ...Object.entries(plan.output_changes ?? {}).flatMap(([name, { actions }]) =>
+      actions.includes('update') ? `update output ${name}` : [],
+    ),
+  ];
+}
+
+/** The modules word some descriptions and the tag `Name` differently. The order of statements and variables has no effect. */
+function comparable(type: string, name: string, value: unknown): unknown {
+  if (/(?:gress_rule |secret |alarm alarm_)description$/.test(`${type} ${name}`)) return null;
+  if (name === 'tags' || name === 'tags_all') return { ...(value as Values), Name: null };
+  if (typeof value !== 'string') return value;
+  if (name === 'policy') return permissionsIn(value);
+  if (name !== 'container_definitions') return value;
+  return JSON.parse(value, (key, field: { name: string }[] | null) =>
+    key === 'environment' || key === 'secrets' ? field?.sort((a, b) => (a.name < b.name ? -1 : 1)) : (field ?? undefined),
+  );
+}
+
+function permissionsIn(policy: string): string[] {
+  const sorted = (key: string, value: unknown): unknown =>
+    /^(?:Action|Resource|\w+:\w+)$/.test(key) ? ([value].flat() as string[]).sort() : value;
+  const { Statement = [] } = JSON.parse(policy.startsWith('{') ? policy : '{}', sorted) as { Statement?: { Resource?: string[] }[] };
+  return [...new Set(Statement.flatMap(({ Resource = [''], ...rest }) => Resource.map((each) => JSON.stringify([each, rest]))))].sort();
+}
+
+/** Applies some files with their example values. */
+export async function withApplied<T>(
+  files: readonly ExportFile[],
+  later: readonly ExportFile[],
+  use: (run: TerraformRun) => Promise<T>,
+): Promise<T> {
+  const values = filledIn(files).map((file) =>
+    file.path === 'chosen.auto.tfvars' ? { ...file, text: file.text.replace(/^tags.*/m, '') } : file,
+  );
+  const run = await terraformRun(values, later);
+  try {
+    await succeeded(run, 'init', '-input=false');
+    await succeeded(run, 'apply', '-input=false', '-auto-approve');
+    return await use(run);
+  } finally {
+    await run.stop();
+  }
+}
+
+/** The changes of a folder that adopts the modules, and those of the shorter root of a new folder with the same moves. */
+export function differencesOfModules(
+  architecture: Architecture,
+  forms: readonly ('adopted' | 'new')[] = ['adopted', 'new'],
+): Promise<string[]> {
+  const flat = exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'flat' } });
+  const [adopted, fresh] = [manifestOf(flat), null].map(
+    (previous) => exportArchitecture(architecture, 'terraform', previous, { terraform: { layout: 'modules' } }).files,
+  );
+  const moves = adopted!.map(({ path, text }) => ({
+    path,
+    text: path === 'moved.tf' ? text.replace(/(module\.network[\w-]*)\[0\]/g, '$1') : '',
+  }));
+  return withApplied(flat.files, adopted!, async (run) => {
+    const changes: string[] = [];
+    for (const form of forms) changes.push(...(await plannedChanges(run, form === 'new' ? [...moves, ...fresh!] : adopted!)));
+    return changes;
+  });
+}
