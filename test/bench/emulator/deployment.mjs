@@ -9,7 +9,7 @@ const storesOf = ({ resources }) => resources.filter(({ type }) => STORES.test(t
 
 /** Provider 6.46 has no write-only token, and moto reports other settings of a cache than it was given. */
 function adaptCaches(folder) {
-  const file = path.join(folder, 'data.tf');
+  const file = path.join(folder, 'main.tf');
   if (!fs.existsSync(file)) return;
   const text = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, text.replace(/^ *auth_token_\w+ .*\n/gm, ''));
@@ -42,6 +42,7 @@ export async function deploy({ design, region, zones = [], main, systems = [''],
   fs.cpSync(path.join(import.meta.dirname, 'account.tf'), path.join(account, 'main.tf'));
   const { certificate, inputs } = (await apply(account, env, { zones })).outputs;
   const known = { ...inputs, monthly_budget: null, account_id: '123456789012', assume_role_arn: 'arn:aws:iam::123456789012:role/deploy' };
+  fs.writeFileSync(path.join(root, '.archrc.json'), JSON.stringify({ terraform: { expose: ['account_id', 'assume_role_arn'] } }));
   const folder = path.join(root, 'terraform');
   if (main) fs.cpSync(path.join(import.meta.dirname, main), path.join(folder, 'main.tf'));
   const step = async (name, ...options) => {
@@ -54,7 +55,7 @@ export async function deploy({ design, region, zones = [], main, systems = [''],
     for (const system of systems) {
       const options = ['-o', path.join(folder, system), '--keep-data', ...(system ? ['--system', system] : [])];
       await run(process.execPath, [cli, 'export', 'terraform', design, ...options], root, env);
-      adaptCaches(path.join(folder, system));
+      adaptCaches(path.join(folder, system, 'modules/cache'));
     }
     useExample(folder, 'terraform.tfvars');
   };
@@ -71,6 +72,7 @@ export async function deploy({ design, region, zones = [], main, systems = [''],
   assert.ok(edited.resources.some(shows) && !applied.resources.some(shows), 'The edit has not changed the state');
   assert.deepEqual(storesOf(edited), storesOf(applied), 'The edit replaced a store');
 
-  for (const system of systems) useExample(path.join(folder, system), 'allow_destroy_override.tf');
+  for (const system of systems)
+    for (const module of ['', 'modules/queue', 'modules/cache']) useExample(path.join(folder, system, module), 'allow_destroy_override.tf');
   assert.deepEqual((await step('destroy', '-destroy')).resources, []);
 }

@@ -1,0 +1,80 @@
+/** Terraform applies the modules, and plans them against the state of the flat layout. */
+import { expect, test } from 'vitest';
+import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
+import type { TerraformSettings } from '../../src/model/terraform-settings.js';
+import { design } from '../features/export/design.js';
+import { manifestOf } from '../features/export/layout.js';
+import { has } from '../support/platform.js';
+import { designs } from './designs.js';
+import { toProve } from './proven.js';
+import { differencesOfModules, plannedChanges, succeeded, withApplied } from './terraform/adoption.js';
+import { checkFormat } from './terraform/check.js';
+import { TERRAFORM } from './terraform/run.js';
+
+const BEFORE = `
+  users visitors { rate: 10/s }
+  load_balancer entry
+  app_server api { replicas: 2 }
+  sql_database orders
+  message_queue jobs { engine: sqs }
+  message_queue spare { engine: sqs }
+  visitors -> entry -> api -> orders
+  api -> jobs`;
+const EDITED = BEFORE.replace('replicas: 2', 'scaling: { min: 2, max: 4, target: 60% }')
+  .replace('sql_database orders', 'sql_database orders { shards: 2 }')
+  .replace(/.*spare.*/, '');
+
+async function exported(text: string, last?: Exported, terraform: TerraformSettings = {}): Promise<Exported> {
+  return exportArchitecture(await design(text), 'terraform', last ? manifestOf(last) : null, { terraform });
+}
+
+if (has(TERRAFORM)) {
+  // Together they have every role. test/bench/terraform-modules/compare.ts takes all designs.
+  const all = (await designs()).filter(({ name }) => ['shop', 'traffic', 'events', 'stores'].includes(name));
+  const modular = new Map(
+    all.map(({ name, architecture }) => [name, exportArchitecture(architecture, 'terraform', null, { terraform: {} }).files]),
+  );
+  const histories = new Map<string, Exported[]>();
+  for (const layout of ['modules', 'flat'] as const) {
+    const first = await exported(BEFORE, undefined, { layout });
+    const edited = await exported(EDITED, await exported(BEFORE, first, { layout: 'modules' }), { expose: ['vpc'] });
+    histories.set(layout, [first, await exported(EDITED.replaceAll('jobs', 'tasks').replaceAll('api', 'backend'), edited)]);
+  }
+  const changed = toProve(
+    'module-calls',
+    new Map([
+      ...all.map(({ name, terraform }) => [name, [...terraform, ...modular.get(name)!]] as const),
+      ...[...histories].map(([layout, exports]) => [layout, exports.flatMap(({ files }) => files)] as const),
+    ]),
+    [],
+  );
+
+  test('the root and the modules are formatted', async () => {
+    expect(await checkFormat(modular)).toMatchObject({ code: 0, stdout: '' });
+  });
+
+  test.each(all.filter(({ name }) => changed.includes(name)))(
+    'the modules of $name change no resource of the flat layout',
+    async ({ architecture }) => {
+      expect(await differencesOfModules(architecture, ['new'])).toEqual([]);
+    },
+  );
+
+  test.each([...histories].filter(([layout]) => changed.includes(layout)))(
+    'edits and renames keep the resources of a folder that started as %s',
+    async (layout, [first, last]) => {
+      await withApplied(first!.files, last!.files, async (run) => {
+        if (layout === 'modules') expect(await succeeded(run, 'test')).toContain('1 passed');
+        const changes = await plannedChanges(run, last!.files);
+        // The alarms of a database get the number of their shard.
+        expect(changes.filter((each) => /^\S*(?:delete|forget)/.test(each) && !each.includes('alarm')).sort()).toEqual([
+          'delete module.spare.aws_sqs_queue_policy.dead_letters[0]',
+          'delete module.spare.aws_sqs_queue_policy.this',
+          'forget module.spare.aws_sqs_queue.dead_letters[0]',
+          'forget module.spare.aws_sqs_queue.this',
+        ]);
+        expect(changes).toContain('create module.orders.aws_db_instance.primary["2"]');
+      });
+    },
+  );
+}
