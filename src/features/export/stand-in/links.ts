@@ -91,7 +91,7 @@ function limitsOf(callee: Component, own: ReadonlySet<CallRow>, scene: Scene): P
   };
 }
 
-function cacheOf(cache: Component, { compiled: { network }, offered }: Scene): Cache {
+export function cacheOf(cache: Component, { compiled: { network }, offered }: Scene): Cache {
   const index = network.stores.findIndex(({ owner }) => owner === cache.id);
   const store = network.stores[index];
   const rate = offered.stores[index] ?? 0;

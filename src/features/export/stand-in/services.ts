@@ -1,4 +1,5 @@
 // The data of one stand-in: its machine, and its part of the flows.
+import { forwardingOf } from '../../../analysis/forwarding.js';
 import { batchingsOf } from '../../../catalogue/contracts/batching.js';
 import { callGraph, callsByCallee } from '../../../catalogue/contracts/call-graph.js';
 import { pathTo, type CallRow } from '../../../catalogue/contracts/call-table.js';
@@ -17,8 +18,8 @@ import { conditionsOf } from '../monitoring/conditions.js';
 import { isApplication } from '../software.js';
 import { bytesOf, callId, itemTimeOf, networkOf, timeOf } from './calls.js';
 import { isProxy } from './clients.js';
-import { linkOf, replicasOf } from './links.js';
-import type { Entry, Schedule, Service } from './program/service.js';
+import { cacheOf, linkOf, replicasOf } from './links.js';
+import type { Entry, Schedule, Service, Step } from './program/service.js';
 import type { Scene } from './scene.js';
 import { stepsOf, use, type Place } from './steps.js';
 import { noteProperties } from './unplayed.js';
@@ -94,6 +95,17 @@ function requestOf(flow: Flow): Pick<Entry, 'method' | 'path'> {
   return { method: route.method, path: parts.join('/') };
 }
 
+/** The response cache of a web server answers its designed share of the safe requests. */
+function handlerOf({ call, flow }: CallRow, place: Place): Step[] {
+  const { scene, self } = place;
+  const steps = stepsOf(call.then, place);
+  const onward = forwardingOf(call, flow.origin, null, scene.architecture);
+  if (onward.does !== 'misses') return steps;
+  if (onward.unsafe.share === 0) return [{ do: 'chance', probability: 1 - cacheOf(self, scene).hitRatio, steps }];
+  scene.note(self.id, `Its stand-in does not play \`cache\` for ${flow.name}, where some requests change data.`);
+  return steps;
+}
+
 function entryOf(row: CallRow, place: Place): Entry {
   const { scene, self } = place;
   const { call, flow } = row;
@@ -104,7 +116,8 @@ function entryOf(row: CallRow, place: Place): Entry {
   const path = pathTo(row, 'parent').sort((a, b) => a.index - b.index);
   const sender = path.findLastIndex(isFrom((caller) => !isProxy(caller) && !hasTrait(caller, 'transparent')));
   // No proxy plays `errors` and `network`, so the program behind it does.
-  const hops = path.slice(sender).filter((hop) => hop === row || !isFrom(isStandIn)(hop));
+  const isPlayed = path.slice(sender).some(isFrom(isStandIn));
+  const hops = path.slice(sender).filter((hop) => hop === row || !isPlayed || isFrom(isProxy)(hop));
   const networks = hops.flatMap((hop) => networkOf(hop.call) ?? []);
   const queue = viewAt(scene.architecture, call.from, 'message_queue');
   const schedule = scheduleOf(call.from, scene);
@@ -126,6 +139,6 @@ function entryOf(row: CallRow, place: Place): Entry {
     ...(networks.length > 0 && { network: { type: 'sum', parts: networks } }),
     errors: hops.reduce((share, hop) => share + (1 - share) * (hop.call.options.errors ?? 0), 0) || undefined,
     response: bytesOf(row, self, scene).response,
-    steps: stepsOf(call.then, place),
+    steps: handlerOf(row, place),
   };
 }

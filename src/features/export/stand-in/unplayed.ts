@@ -20,7 +20,9 @@ const DEPLOYED = words(`owner system tags cost description technology icon links
 
 const PLAYED = words(`time workload wait measured_on concurrency workers threads cpu_share queue queue_timeout drop_cancelled contention
   coherency connection_pool pool_idle_timeout push_time startup unauthenticated unauthorized validate_requests invalid batch cold_start
-  concurrency_limit keep_warm provisioned`);
+  concurrency_limit keep_warm provisioned cache`);
+
+const IMITATED = words('time workload wait measured_on concurrency cpu_share');
 
 const PLAYED_OPTIONS = words(`timeout retries backoff hedge_after circuit_breaker concurrency_limit retry_budget batch linger item_time size
   request response keep_alive fan_out network errors units record insert read_from outbox`);
@@ -66,6 +68,8 @@ export function noteCallee(self: Component, callee: Component, { id, client, cap
       id,
       `${isOutside ? 'Stand-ins imitate it, and never call it.' : `The stand-in of ${self.id} has no client or no way to it, and imitates it.`}${limits}`,
     );
+    const ignored = isApplication(callee) ? statedOf(callee).filter((name) => !DEPLOYED.has(name) && !IMITATED.has(name)) : [];
+    if (ignored.length > 0) note(id, `The imitation does not play its ${listed(ignored)}.`);
     return;
   }
   if (isApplication(callee) || isProxy(callee)) return;

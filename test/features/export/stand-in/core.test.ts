@@ -170,6 +170,12 @@ describe('The steps of a flow', () => {
     expect(log.filter((each) => each.startsWith('db'))).toEqual(['db write 1', 'db read']);
   });
 
+  test('the cache of a web server answers its share', async () => {
+    const { burst, log } = await flow('api -> db: read', `web_server api { time: 0ms  cache: { objects: 1, ttl: 300ms } }\n${DB}`);
+    await burst(1000);
+    expectShare(log.length / 1000, 1 / (1 + 10 * 0.3), 1000);
+  });
+
   test('a provider has its quota, and its outage outlasts the retries', async () => {
     const limited = await flow('api -> psp', `${API}\nexternal_service psp { rate_limit: 1/s  burst: 2 }`);
     expect(statuses(await limited.burst(3))).toEqual([200, 200, 429]);

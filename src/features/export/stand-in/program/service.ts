@@ -21,7 +21,7 @@ export interface Service {
   /** The share of the requests that it rejects as unauthenticated or invalid. */
   readonly rejects?: number | undefined;
   readonly startup?: number | undefined;
-  /** Of a function that runs as a server. */
+  /** The instances of a function that runs as a server. */
   readonly instances?: { readonly coldStart: Time; readonly keepWarm: number; readonly provisioned: number; readonly timeout: number };
   /** True when only schedules call it. It then plays one request and exits. */
   readonly isJob: boolean;
@@ -85,7 +85,7 @@ export type Step =
 export interface Keys {
   readonly name: string;
   readonly count: number;
-  /** Of Zipf's law. 0 is uniform. */
+  /** The exponent of Zipf's law. 0 is uniform. */
   readonly exponent: number;
   /** True when all calls of a request have the same key. */
   readonly perRequest?: boolean;

@@ -3,9 +3,16 @@ import { once } from 'node:events';
 import type { Client, OpenQueue, QueueLink } from '../client.js';
 import type { Settings } from '../settings.js';
 
+const WARNINGS = 4;
+
 export async function connectKafka({ queue }: QueueLink, settings: Settings, login: KafkaJS.CommonConstructorConfig): Promise<Client> {
   const brokers = settings.addresses().map(({ host, port }) => `${host}:${port}`);
-  const kafka = new confluent.KafkaJS.Kafka({ 'bootstrap.servers': brokers.join(','), 'socket.nagle.disable': true, ...login });
+  const kafka = new confluent.KafkaJS.Kafka({
+    'bootstrap.servers': brokers.join(','),
+    'socket.nagle.disable': true,
+    log_level: WARNINGS,
+    ...login,
+  });
   const topic = settings.queueName();
   const producer = kafka.producer({ acks: queue.acks, 'linger.ms': 1000 * queue.linger });
   await producer.connect();
