@@ -129,6 +129,13 @@ class Cut {
     const keys = new Set([...callers.map((each) => each.origin.key), ...joined, ...targets.map(({ service }) => service)]);
     const users = [...keys].flatMap((key) => this.outside.get(key) ?? []);
     if (users.length === 0) return [];
+    for (const caller of callers.flatMap((each) => this.outside.get(each.origin.key) ?? []))
+      if (caller.reason === 'existing')
+        this.note(
+          origin.component,
+          `Give the existing \`${caller.component}\` the address in its output, and the login or IAM permissions.`,
+          'step',
+        );
     return {
       resource: resource.as === 'balancer' ? { as: 'balancer', plan: { ...resource.plan, targets } } : resource,
       users,
@@ -163,8 +170,10 @@ class Cut {
 
   private managed(plan: ManagedPlan): ManagedPlan {
     const { component } = plan.origin;
-    for (const { key, stream } of plan.is === 'function' ? plan.sources : []) {
+    for (const { key, stream, topic, queue } of plan.is === 'function' ? plan.sources : []) {
       const source = this.outside.get(key);
+      if (source?.reason === 'existing' && (topic ?? queue) !== undefined)
+        this.note(component, `Let the security group of \`${source.component}\` admit itself, because Lambda polls from it.`, 'step');
       if (source && stream)
         this.note(
           component,

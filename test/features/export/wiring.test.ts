@@ -95,3 +95,10 @@ describe('A bucket', () => {
     expect(first(await upgraded(uploads('write  media ~> f')), 'bucket').events).toBeUndefined();
   });
 });
+
+test.each([
+  ['app_server old { existing: on } sql_database db {} old -> db', 'db'],
+  ['message_queue q { engine: kafka existing: on } function f {} q -> f', 'f'],
+])('%s needs a step', async (text, component) => {
+  expect(stepsOf(await planned(text))).toEqual([component]);
+});
