@@ -23,24 +23,26 @@ export const CASES = {
   },
 };
 
-/** The cases for `--earlier`. The owner edits a file that the earlier version has exported. */
+/** The cases for `--earlier`. The owner edits `file` of the earlier version, and `moved` after the adoption of modules. */
 export const UPGRADES = {
   first: {
     ...CASES.first,
     ownerEdit: {
       file: 'data.tf',
-      before: /(backup_retention_period +=) 7/,
-      after: '$1 21',
-      shows: (resource) => resource.backup_retention_period === 21,
+      moved: 'modules/sql_database/main.tf',
+      before: /(copy_tags_to_snapshot +=) true/g,
+      after: '$1 false',
+      shows: (resource) => resource.copy_tags_to_snapshot === false,
     },
   },
   serverless: {
     ...CASES.serverless,
     ownerEdit: {
       file: 'edge.tf',
-      before: /(throttling_burst_limit +=) \d+/,
-      after: '$1 77',
-      shows: (resource) => resource.default_route_settings?.[0].throttling_burst_limit === 77,
+      moved: 'modules/gateway/main.tf',
+      before: /(auto_deploy +=) true/,
+      after: '$1 false',
+      shows: (resource) => resource.auto_deploy === false,
     },
   },
 };

@@ -20,19 +20,20 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
   fs.cpSync(path.join(import.meta.dirname, '../../../examples', design), path.join(root, design));
   fs.cpSync(path.join(import.meta.dirname, 'account.tf'), path.join(account, 'main.tf'));
   const { certificate } = (await apply(account, env, { zones: [] })).outputs;
-  const write = (program) => run(process.execPath, [program, 'export', 'terraform', design, '-o', folder, '--keep-data'], root, env);
+  const write = (program, ...options) =>
+    run(process.execPath, [program, 'export', 'terraform', design, '-o', folder, '--keep-data', ...options], root, env);
   const check = async (name) => {
     const changes = await plan(folder, env);
     const named = (...actions) =>
       changes.filter(({ change }) => change.actions.some((each) => actions.includes(each))).map(({ address }) => address);
-    const moved = changes.filter((each) => each.previous_address).length;
-    report(`${name}: ${moved} moved; added: ${named('create').join(', ') || 'none'}; changed: ${named('update').join(', ') || 'none'}`);
+    const moves = changes.filter((each) => each.previous_address).length;
+    report(`${name}: ${moves} moved; added: ${named('create').join(', ') || 'none'}; changed: ${named('update').join(', ') || 'none'}`);
     assert.deepEqual(named('delete', 'forget'), [], `${name} replaces or destroys ${named('delete', 'forget').join(', ')}`);
     return changes.map(({ change }) => change.after);
   };
 
   await write(earlier);
-  const { file, before, after, shows } = ownerEdit;
+  const { file, moved, before, after, shows } = ownerEdit;
   const edited = path.join(folder, file);
   replaceIn(edited, before, after);
   fs.appendFileSync(edited, `\n${OWN_RESOURCE}`);
@@ -40,6 +41,16 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
   const applied = await apply(folder, env, valuesFor(folder, { monthly_budget: null }, certificate));
   report(`earlier version: ${applied.added} added`);
 
-  await write(cli);
+  await write(cli, '--no-simulate');
   assert.ok((await check('upgrade')).some(shows), 'The upgrade loses the edit');
+
+  // An edit cannot follow its resource into a module, so the export must stop. The owner then makes the edit again.
+  fs.writeFileSync(path.join(root, '.archrc.json'), JSON.stringify({ terraform: { layout: 'modules' } }));
+  const text = fs.readFileSync(edited, 'utf8');
+  await assert.rejects(write(cli, '--no-simulate'), /Nothing was written/, 'The modules replace the edit without a conflict');
+  assert.equal(fs.readFileSync(edited, 'utf8'), text);
+  await write(cli, '--no-simulate', '--force');
+  replaceIn(path.join(folder, moved), before, after);
+  fs.writeFileSync(path.join(folder, 'own.tf'), OWN_RESOURCE);
+  assert.ok((await check('modules')).some(shows), 'The modules lose the edit');
 }
