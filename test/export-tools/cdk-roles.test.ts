@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { divide } from '../../src/features/export/cdk/division.js';
 import { CONSTRUCTS } from '../../src/features/export/cdk/generated/library.js';
 import { cdkFiles } from '../../src/features/export/cdk/index.js';
-import { layoutOf, ROLES, type CdkSettings } from '../../src/features/export/cdk/roles.js';
+import { layoutOf, ROLES } from '../../src/features/export/cdk/roles.js';
 import { NO_PREVIOUS_EXPORT } from '../../src/catalogue/plan-parts/previous-export.js';
 import type { Plan } from '../../src/catalogue/aws-resources/plan.js';
 import type { ExportFile } from '../../src/features/export/files.js';
@@ -11,6 +11,7 @@ import { planned } from '../features/export/planned.js';
 import { isCampaign } from '../support/campaign.js';
 import { checkTypes, synthesise, writeProject, type Project } from './cdk/check.js';
 import { designs } from './designs.js';
+import type { CdkSettings } from '../../src/model/cdk-settings.js';
 
 function projectOf(name: string, plan: Plan, settings: CdkSettings, own: readonly ExportFile[] = []): Project {
   return writeProject(name, [...cdkFiles(plan, '', divide(plan, NO_PREVIOUS_EXPORT), layoutOf(settings, null)), ...own], plan);

@@ -4,6 +4,8 @@ import type { Finding, Severity } from '../../model/index.js';
 import { severitySetting, SEVERITY_SETTINGS, type SeveritySetting, type Severities } from './severities.js';
 import { readTerraformSettings } from './terraform-settings.js';
 import type { TerraformSettings } from '../../model/terraform-settings.js';
+import { readCdkSettings } from './cdk-settings.js';
+import type { CdkSettings } from '../../model/cdk-settings.js';
 
 /** The name of the file that sets the severity of findings and the layout of exports in its folder and in the folders below it. */
 export const CONFIGURATION_FILE = '.archrc.json';
@@ -12,6 +14,7 @@ export const CONFIGURATION_FILE = '.archrc.json';
 export interface Configuration {
   readonly severities: Severities;
   readonly terraform?: TerraformSettings;
+  readonly cdk?: CdkSettings;
   /** Problems in the file with their places. After an error, the file sets nothing. A warning only drops one entry. */
   readonly findings: readonly Finding[];
 }
@@ -56,7 +59,7 @@ class Reader {
       const { start, end } = root.loc;
       return { severities: {}, findings: [this.finding('error', 'Expected an object: `{ … }`', start.offset, end.offset)] };
     }
-    const settings = this.entries(root, ['$schema', 'checks', 'terraform']);
+    const settings = this.entries(root, ['$schema', 'checks', 'terraform', 'cdk']);
     const checks = settings.get('checks');
     const severity = checks && this.entriesOfObject('checks', checks, ['severity']).get('severity');
     const entries = severity ? this.entriesOfObject('severity', severity) : new Map<string, ValueNode>();
@@ -70,10 +73,12 @@ class Reader {
     const warnings = this.findings.length;
     const node = settings.get('terraform');
     const terraform = node && readTerraformSettings(node, this);
+    const cdkNode = settings.get('cdk');
+    const cdk = cdkNode && readCdkSettings(cdkNode, this);
     // An export without one of its settings would deploy other resources.
     const findings = this.findings.map((each, index): Finding => (index < warnings ? each : { ...each, severity: 'error' }));
     if (findings.length > warnings) return { severities: {}, findings };
-    return { severities: Object.fromEntries(severities), ...(terraform && { terraform }), findings };
+    return { severities: Object.fromEntries(severities), ...(terraform && { terraform }), ...(cdk && { cdk }), findings };
   }
 
   finding(severity: Severity, message: string, start: number, end: number): Finding {

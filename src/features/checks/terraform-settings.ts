@@ -1,7 +1,7 @@
 import type { ValueNode } from '@humanwhocodes/momoa';
 import { TERRAFORM_ROLES, type ModuleSource, type TerraformSettings } from '../../model/terraform-settings.js';
 
-interface SettingReader {
+export interface SettingReader {
   entriesOfObject(name: string, value: ValueNode, known: readonly string[]): Map<string, ValueNode>;
   warn(value: ValueNode, message: string): void;
 }

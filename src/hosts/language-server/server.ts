@@ -345,10 +345,11 @@ function addExport(
     protocol.EXPORT,
     async ({ run = '', ...asked }: protocol.ExportParams, token: CancellationToken): Promise<protocol.ExportResult> => {
       await language.waitUntilBuilt(asked.uri, token);
-      const { terraform, findings } = await settings.configurationFor(language.designOf(asked.uri));
+      const { terraform, cdk, findings } = await settings.configurationFor(language.designOf(asked.uri));
       const error = findings.find(({ severity }) => severity === 'error');
-      if (error && asked.target === 'terraform') return { ok: false, error: `.archrc.json has an error: ${error.message}` };
-      const params = { ...asked, decisions: { ...asked.decisions, terraform } };
+      if (error && (asked.target === 'terraform' || asked.target === 'cdk'))
+        return { ok: false, error: `.archrc.json has an error: ${error.message}` };
+      const params = { ...asked, decisions: { ...asked.decisions, terraform, cdk } };
       const current = currentDesign(params.uri, language, designs);
       if (!current.ok) return current;
       const { architecture } = current;

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import type { CdkSettings } from '../../../src/features/export/cdk/roles.js';
+import type { CdkSettings } from '../../../src/model/cdk-settings.js';
 import { draftOf, type Exported } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 import { manifestOf } from './edits/rounds.js';
 import { shop } from './planned.js';
+import { nearestConfiguration, type Configuration } from '../../../src/features/checks/configuration.js';
 
 const architecture = await design(shop({}));
 const exported = (cdk: CdkSettings, last?: Exported): Exported =>
@@ -34,11 +35,22 @@ test('another construct for an exported role warns of its data', () => {
   ]);
 });
 
+const read = (cdk: object): Promise<Configuration> =>
+  nearestConfiguration('file:///a.arch', () => Promise.resolve(JSON.stringify({ cdk })), []);
+
+test('the configuration file names a construct, which is not judged', async () => {
+  expect(exported((await read(OWN)).cdk!).warnings).toMatchObject([{ warning: 'unjudged' }]);
+});
+
 test.each([
-  [{ constructs: { sql_databse: { source: './db' } } }, 'did you mean sql_database'],
-  [{ constructs: { cache: { source: "x'; run()" } } }, 'must be a package'],
-  [{ constructs: { cache: { source: '@acme/cdk' } } }, 'needs a version'],
-  [{ layout: 'flat', constructs: { load_balancer: { source: './lb' } } }, 'needs "layout"'],
-] as const)('%j is refused', (settings, reason) => {
-  expect(() => exported(settings)).toThrow(reason);
+  [{ constructs: { sql_databse: { source: './db' } } }, 'did you mean `sql_database`'],
+  [{ constructs: { cache: { source: "x'; run()" } } }, 'needs a `source`'],
+  [{ constructs: { cache: { source: '@acme/cdk' } } }, 'needs a `version`'],
+  [{ layout: 'modules' }, '`layout` is'],
+])('%j is an error', async (settings, reason) => {
+  expect((await read(settings)).findings).toMatchObject([{ severity: 'error', message: expect.stringContaining(reason) }]);
+});
+
+test('flat stacks have no construct for a load balancer', () => {
+  expect(() => exported({ layout: 'flat', constructs: { load_balancer: { source: './lb' } } })).toThrow('needs "layout"');
 });

@@ -37,7 +37,7 @@ const ALWAYS_ENCRYPTED = {
 };
 
 const TERRAFORM_TLS = [/protocol += "(HTTPS|TLS)"/, /"redirect-to-https"/, ALWAYS_TLS.terraform];
-const CDK_TLS = [/Balancer\([^;]*certificate: xCertificate/, /REDIRECT_TO_HTTPS/, ALWAYS_TLS.cdk];
+const CDK_TLS = [/Balancer\([^;]*certificate: \w+Certificate/, /REDIRECT_TO_HTTPS/, ALWAYS_TLS.cdk];
 
 /** One of the patterns shows a written line. A line without patterns must not count as exported. */
 export const EVIDENCE: Record<Target, Record<string, readonly RegExp[]>> = {

@@ -1,22 +1,10 @@
 // The constructs that a company can replace with its own. The file of such a role keeps its interface, and the stacks stay the same.
-import { nearest } from '../../../base/index.js';
+import { packageOf, type CdkRole, type CdkSettings, type OwnConstruct } from '../../../model/cdk-settings.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { ExportRefused } from '../export-lock.js';
 import type { ExportFile } from '../files.js';
 import { writtenFilesIn } from '../manifest.js';
 import { quote } from './print.js';
-
-interface OwnConstruct {
-  /** A package, or a file relative to the exported folder. */
-  readonly source: string;
-  readonly version?: string | undefined;
-}
-
-/** The entry `cdk` of the configuration file. */
-export interface CdkSettings {
-  readonly layout?: 'constructs' | 'flat' | undefined;
-  readonly constructs?: Readonly<Record<string, OwnConstruct>> | undefined;
-}
 
 interface Role {
   readonly file: string;
@@ -26,7 +14,7 @@ interface Role {
   readonly others?: readonly string[];
 }
 
-export const ROLES: ReadonlyMap<string, Role> = new Map([
+export const ROLES: ReadonlyMap<CdkRole, Role> = new Map([
   ['network', { file: 'network', name: 'Network' }],
   ['load_balancer', { file: 'load-balancer', name: 'LoadBalancer', others: ['network-balancer'] }],
   ['service', { file: 'service', name: 'Service' }],
@@ -50,9 +38,6 @@ export interface Layout {
   readonly replacements: readonly Replacement[];
 }
 
-const PACKAGE = /^(?:@[\w.-]+\/)?\w[\w.-]*(?=(?:\/[\w.-]+)*$)/;
-const FILE = /^\.\.?\/[\w./ @-]+$/;
-
 export const constructPath = (file: string): string => `lib/constructs/${file}.ts`;
 
 /** A folder keeps its layout unless the settings name another one. */
@@ -61,26 +46,15 @@ export function layoutOf({ layout, constructs = {} }: CdkSettings, manifest: str
   const config = written.get('lib/config.ts');
   const wasFlat = config !== undefined && !(config.text?.includes('./constructs/settings') ?? written.has(constructPath('settings')));
   const isFlat = layout ? layout === 'flat' : wasFlat;
-  const replacements = Object.entries(constructs).map(([name, own]): Replacement => {
-    const role = ROLES.get(name);
-    const guess = nearest(name, [...ROLES.keys()]);
-    if (!role)
-      throw new ExportRefused(
-        `the CDK has no role ${name}; ${guess ? `did you mean ${guess}?` : `it has ${[...ROLES.keys()].join(', ')}`}`,
-      );
-    if (!PACKAGE.test(own.source) && !FILE.test(own.source))
-      throw new ExportRefused(`the source of the role ${name} must be a package, or a path that starts with ./ or ../`);
-    if (PACKAGE.test(own.source) && own.version === undefined) throw new ExportRefused(`the package of the role ${name} needs a version`);
-    if (isFlat && name === 'load_balancer') throw new ExportRefused('the role load_balancer needs "layout": "constructs"');
-    return { ...role, ...own };
-  });
+  if (isFlat && constructs.load_balancer) throw new ExportRefused('the role load_balancer needs "layout": "constructs" in .archrc.json');
+  const replacements = [...ROLES].flatMap(([name, role]) => (constructs[name] ? { ...role, ...constructs[name] } : []));
   return { isFlat, wasFlat, replacements };
 }
 
 /** The packages of the replacements that a project uses, with their versions. */
 export function packagesOf({ replacements }: Layout, files: readonly ExportFile[]): Record<string, string> {
   const entries = replacements.flatMap(({ file, source, version = '' }) => {
-    const name = PACKAGE.exec(source)?.[0];
+    const name = packageOf(source);
     return name !== undefined && files.some(({ path }) => path === constructPath(file)) ? [[name, version] as const] : [];
   });
   return Object.fromEntries(entries);
@@ -88,7 +62,7 @@ export function packagesOf({ replacements }: Layout, files: readonly ExportFile[
 
 /** The file of a role with the company's class in place of its own. The compiler checks that class against the interface. */
 export function replaced(text: string, { name, source }: Replacement): string {
-  const from = FILE.test(source) ? `../../${source.replace(/^\.\/|\.ts$/g, '')}` : source;
+  const from = packageOf(source) === undefined ? `../../${source.replace(/^\.\/|\.ts$/g, '')}` : source;
   const type = `new (scope: Construct, id: string, props: ${name}Props) => ${name}Role`;
   const own = new RegExp(`^/\\*\\*.*\\nexport class ${name}\\b[^]*?\\n\\}\\n`, 'm');
   return text
@@ -96,7 +70,7 @@ export function replaced(text: string, { name, source }: Replacement): string {
     .replace('\n\n', () => `\nimport { ${name} as Own } from ${quote(from)};\n\n`);
 }
 
-/** Warns when a role gets another construct, and names the constructs that a role does not cover. */
+/** Warns when a role gets another construct, and names each replaced role as not judged. */
 export function roleNotes(component: string, { replacements }: Layout, files: readonly ExportFile[], manifest: string | null): PlanNote[] {
   const written = writtenFilesIn(manifest);
   const textOf = (file: string): string | undefined => files.find(({ path }) => path === constructPath(file))?.text;
@@ -104,12 +78,21 @@ export function roleNotes(component: string, { replacements }: Layout, files: re
   return [...ROLES].flatMap(([role, { file, others = [] }]) => {
     const before = written.get(constructPath(file));
     const after = textOf(file);
-    const uncovered = replacements.some((each) => each.file === file) ? others.filter(textOf) : [];
-    const notes = uncovered.map((other): PlanNote => ({
+    const subject = `Your construct for \`${role}\``;
+    const own: PlanNote =
+      after === undefined
+        ? { component, message: `${subject} is not used, because nothing in this export has that role.` }
+        : {
+            component,
+            message: `${subject} is not judged. The verdicts, protections and costs assume that of Spandrel.`,
+            warning: 'unjudged',
+          };
+    const uncovered = others.filter(textOf).map((other): PlanNote => ({
       component,
-      message: `Your construct for \`${role}\` does not replace \`${constructPath(other)}\`, which has other props.`,
+      message: `${subject} does not replace \`${constructPath(other)}\`, which has other props.`,
       warning: 'action',
     }));
+    const notes = replacements.some((each) => each.file === file) ? [own, ...uncovered] : [];
     if (!before || after === undefined || sourceIn(before.text) === sourceIn(after)) return notes;
     const message = `The role \`${role}\` has another construct. CloudFormation replaces each resource whose logical ID changes, without its data: read \`cdk diff\` first.`;
     return [...notes, { component, message, warning: 'action', harm: 'data' } as const];

@@ -1,5 +1,5 @@
 import type { Choices } from '../choices.js';
-import type { CdkSettings } from '../cdk/roles.js';
+import type { CdkSettings } from '../../../model/cdk-settings.js';
 import type { TerraformSettings } from '../../../model/terraform-settings.js';
 
 /** Statements of the user about the deployment. */

@@ -26,14 +26,14 @@ export async function exportTo(target: string, file: string, options: ExportOpti
     throw new CommandError(`--strict does not apply to ${target}, which deploys nothing`);
   const design = await (isNotation(target) ? loadSolved : loadDesign)(file, host, terminal);
   const { system, simulate, strict } = options;
-  const terraform = target === 'terraform' ? (await configurationFor(design.input, host)).terraform : undefined;
+  const settings = target === 'terraform' || target === 'cdk' ? await configurationFor(design.input, host) : undefined;
   const isText = options.format !== 'json';
   const judges = simulate !== false && DEPLOYING.includes(target);
   const makeAndWarn = async (previous: string | null): Promise<Unfinished<Exported>> => {
     const { draft, finish } = await startExport(design, {
       target,
       previous,
-      decisions: { ...options, terraform },
+      decisions: { ...options, terraform: settings?.terraform, cdk: settings?.cdk },
       system,
       simulate,
       strict,

@@ -30,10 +30,10 @@ export async function exportDesign(
 ): Promise<Output<'export'>> {
   const draft = await workspace.open(input);
   const design = await solveDraft(draft, workspace);
-  const { terraform } = await configurationOf(draft.uri, workspace.disk.configuration);
+  const configuration = await configurationOf(draft.uri, workspace.disk.configuration);
   const runtime: Runtime = { onProgress: (_, ratio) => onProgress?.(ratio) };
   const make = async (previous: string | null): Promise<Unfinished<Exported>> => {
-    const { draft: exported, finish } = await exportOf(design, input, previous, terraform);
+    const { draft: exported, finish } = await exportOf(design, input, previous, configuration);
     const paths = exported.files.map((file) => file.path);
     if (input.show !== undefined && !paths.includes(input.show))
       throw new CommandError(`The export has no file ${input.show}${didYouMean(input.show, paths) || `; it has ${paths.join(', ')}`}`);
@@ -78,10 +78,18 @@ async function exportOf(
   design: Solved,
   { target, flow, sequence, system, simulate, stand_ins: standIns, shrink }: Input<'export'>,
   previous: string | null,
-  terraform: Configuration['terraform'],
+  { terraform, cdk }: Configuration,
 ): Promise<StartedExport> {
   try {
-    return await startExport(design, { target, previous, flow, sequence, system, simulate, decisions: { standIns, shrink, terraform } });
+    return await startExport(design, {
+      target,
+      previous,
+      flow,
+      sequence,
+      system,
+      simulate,
+      decisions: { standIns, shrink, terraform, cdk },
+    });
   } catch (error) {
     throw error instanceof ExportRefused ? new CommandError(`Nothing was exported: ${error.message}`) : error;
   }
