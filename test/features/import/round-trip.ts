@@ -15,14 +15,15 @@ const LIMITS: readonly (readonly [string, RegExp, string])[] = [
   ['compose kubernetes', /^lost (?:dns|cdn|waf|spark_cluster|hadoop_cluster|file_storage|block_storage) /, 'They are no containers.'],
   ['compose kubernetes', /^function \w+ is app_server|^api_gateway \w+ is load_balancer/, 'They run as a server and as a proxy.'],
   ['compose kubernetes terraform cdk', /^stream_processor \w+ is (?:worker|app_server)/, 'Only its image has its engine and its windows.'],
-  ['compose', /^lost schedule /, 'The export leaves it out.'],
+  ['compose', /^lost schedule |^schedule \w+ is app_server/, 'It is a script, or a loop in a container.'],
   ['compose', /^new thanos \w+_(?:sidecar_\d+|store|compactor) /, 'Each part of Thanos is a service.'],
   [
     'compose',
     /^spark_cluster \w+ is app_server|^new \w+ (?:cluster_worker|timer|(?:visits|revenue)(?:_timer)?) /,
     'The import reads the master, the worker and the jobs of Spark as programs.',
   ],
-  ['compose', /^(?:worker|web_server|app_server) \w+ is (?:app|web)_server/, 'All programs have the same placeholder image.'],
+  ['compose', /^(?:worker|web_server|app_server) \w+ is (?:app|web)_server/, 'All programs have the same stand-in image.'],
+  ['compose', /^new load_balancer \w+_replicas /, 'A proxy gives the replicas of an entry one port.'],
   ['compose', /^lost call api_gateway -> identity_provider/, 'HAProxy verifies no tokens.'],
   [
     'kubernetes',

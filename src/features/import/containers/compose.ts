@@ -108,6 +108,7 @@ function reasonToSkip(written: unknown, { profiles }: Project, isAwaited: boolea
     return `it needs COMPOSE_PROFILES=${own[0] ?? ''} in .env`;
   if (isAgent(text(written, 'image'))) return 'a monitoring agent';
   if (isTool(text(written, 'image'))) return 'a tool for administrators';
+  if (at(written, 'build') && text(written, 'deploy', 'replicas') === '0') return 'it only builds an image';
   if (at(written, 'provider')) return 'a provider runs it outside of Compose';
   return isAwaited || text(written, 'deploy', 'mode').endsWith('-job') ? 'it appears to run once' : null;
 }
