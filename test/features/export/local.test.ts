@@ -49,6 +49,11 @@ test('replicas that users call get the port after those of other entries', async
   expect(system.entries).toContainEqual({ component: 'a', port: 8081 });
 });
 
+test('the stand-in of a job waits for its schedule in Compose, and plays it as a local process', async () => {
+  const { services, processes } = await exported('schedule s { every: 1m } worker w flow f { s -> w }');
+  expect([services.w.environment.STAND_IN_SCHEDULES, processes.w.variables?.STAND_IN_SCHEDULES]).toEqual(['0', '1']);
+});
+
 test('a design that is too large for one machine gets a warning with the factor that fits', async () => {
   const text = 'users u { rate: 1k/s } app_server a { replicas: 200 } flow f { u -> a }';
   expect((await exported(text)).warnings).toMatchObject([{ message: expect.stringMatching(/3 replicas here instead of 200.*--shrink 5/) }]);

@@ -25,10 +25,19 @@ import { addTelemetry } from './telemetry.js';
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
 export function composeFiles(architecture: Architecture, previous: string | null, decisions: Decisions = {}): ComposeExport {
-  return withKeptNames(architecture, previous, decisions, (design, names) => projectFiles(design, previous, names, decisions.shrink));
+  return withKeptNames(architecture, previous, decisions, (design, names, isTrial) =>
+    projectFiles(design, previous, names, isTrial, decisions.shrink),
+  );
 }
 
-function projectFiles(design: Architecture, previous: string | null, { projectName, hosts }: ComposeNames, shrink = 1): ComposeExport {
+/** A trial is only compared with others. It lacks the stand-ins, which compile the design, and the local processes. */
+function projectFiles(
+  design: Architecture,
+  previous: string | null,
+  { projectName, hosts }: ComposeNames,
+  isTrial: boolean,
+  shrink = 1,
+): ComposeExport {
   const { notes, warnings, note } = new Notes();
   const architecture = onOneMachine(design, shrink, note);
   const plan = neutralPlan(architecture, hosts);
@@ -54,9 +63,9 @@ function projectFiles(design: Architecture, previous: string | null, { projectNa
   addStorage(project, addSpark(project));
   addResources(project);
   addSchedules(project);
-  addStandIns(project, standIn);
+  if (!isTrial) addStandIns(project, standIn);
   // Local processes have no receivers of telemetry, so they take their variables first.
-  const remarks = addLocalProcesses(project, proxies, ports);
+  const remarks = isTrial ? [] : addLocalProcesses(project, proxies, ports);
   keepMinio(project, previous);
   const onVolumes = keptOnVolumes(project, previous);
   if (architecture.components.some(toolOf)) {

@@ -37,7 +37,7 @@ export function withKeptNames(
   architecture: Architecture,
   manifest: string | null,
   { acceptLoss = [], notDeployed = [] }: Decisions,
-  build: (architecture: Architecture, names: ComposeNames) => ComposeExport,
+  build: (architecture: Architecture, names: ComposeNames, isTrial: boolean) => ComposeExport,
 ): ComposeExport {
   const text = textsIn(manifest).get(PROJECT_FILE) ?? '';
   const previous = keptIn(manifest).components;
@@ -46,9 +46,9 @@ export function withKeptNames(
   const before = volumesIn(text);
   const { names, components, renamed } = hostNames(architecture, previous, {
     before,
-    after: (hosts) => volumesOf(build(architecture, { projectName, hosts })),
+    after: (hosts) => volumesOf(build(architecture, { projectName, hosts }, true)),
   });
-  const built = build(architecture, { projectName, hosts: names });
+  const built = build(architecture, { projectName, hosts: names }, false);
   const mounted = new Map(volumesOf(built).map(({ name, type }) => [name, type]));
   const idOf = (name: string): string => previous.find(({ key }) => kebab(key) === name)?.id ?? slug(name);
   const open = (keptIn(manifest).lost ?? []).map((entry) => entry.split(' ')).map(([name = '', type = '']) => ({ name, type }));
@@ -57,7 +57,7 @@ export function withKeptNames(
   );
   return {
     ...built,
-    planOf: (other) => build(other, { projectName, hosts: names }),
+    planOf: (other) => build(other, { projectName, hosts: names }, true),
     notes: [...renamed.map(({ component, message }) => `${component}: ${message}`), ...built.notes],
     warnings: [...renamed.filter(({ warning }) => warning), ...(built.warnings ?? [])],
     losses: [...new Set(lost.map(({ name }) => name))].map((name) => ({

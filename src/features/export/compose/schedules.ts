@@ -9,6 +9,9 @@ import { shellCommand } from './shell.js';
 
 export function addSchedules(project: Project): void {
   const { plan, contract, note } = project;
+  // With this variable, the stand-in of a job stays and waits for requests.
+  for (const { name, runs, program } of plan.workloads.values())
+    if (runs === 'job' && program.image === null) amend(project, name, { environment: { STAND_IN_SCHEDULES: '0' } });
   for (const schedule of plan.schedules.values()) {
     const servers: Part[] = [];
     const jobs: Workload[] = [];
