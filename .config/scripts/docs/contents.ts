@@ -16,6 +16,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Test faults](guides/test-faults.md): a failover or an outage as a test
 - [Keep data right](guides/keep-data-right.md): from a double charge to a design that survives its faults
 - [Review a change](guides/review-a-change.md): in a terminal, in pull requests and in CI
+- [Run a design before its code exists](guides/run-before-the-code.md): stand-ins, real stores and a load test
 - [Deploy a design](guides/deploy.md): export Terraform, and update it
 - [Import a system](guides/import-a-system.md): a first design from deployment files
 - [Match a load test](guides/match-a-load-test.md): calibrate service times with measurements

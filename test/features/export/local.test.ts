@@ -96,7 +96,7 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     expect(run('start')).toMatchObject({ status: 1, stderr: expect.stringContaining('API_COMMAND is not set') });
     expect(run('start', 'api.cjs').stderr).toContain(`Port ${port} of api is in use`);
     await free();
-    expect(run('start', 'missing.cjs').stderr).toMatch(/api has ended[^]*MODULE_NOT_FOUND/);
+    expect(run('start', 'missing.cjs').stderr).toMatch(/api has ended[\s\S]*MODULE_NOT_FOUND/);
   });
 
   test('starts a killed program again, and stops only the process that it has started', async () => {

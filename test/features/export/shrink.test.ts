@@ -83,7 +83,7 @@ describe('calibrate', () => {
   test('fits the time of a shrunk run, and keeps the sizes', async () => {
     const { calibration, text } = await calibrated(shop('concurrency: 10'), run);
     expect(calibration.fit?.values.find(({ name }) => name === 'time')?.value).toBeCloseTo(0.03, 3);
-    expect(text).toMatch(/rate: 200\/s[^]*concurrency: 10\b/);
+    expect(text).toMatch(/rate: 200\/s[\s\S]*concurrency: 10\b/);
   });
 
   test('refuses runs of two sizes', async () => {
