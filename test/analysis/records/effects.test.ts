@@ -45,7 +45,9 @@ describe('duplicate effects', () => {
 
   test('name their cause in the verdict', async () => {
     const results = await followed(`${PSP} flow f { u -> api -> psp: write { ${RETRY} } } expect duplicate_effects(psp) == 0%`, 20);
-    expect(results.expectations[0]?.why).toBe('api retries its call to psp, and the write to psp has no idempotency key');
+    expect(results.expectations[0]?.why).toMatch(
+      /^in one case, api retries its call to psp, and the write of api to psp takes effect again after \S+$/,
+    );
   });
 
   const consumer = (engine: string, worker: string, work: string): string => `users u { rate: 2/s } sql_database db { ${FAST} }

@@ -246,7 +246,7 @@ export class Endings extends Skips {
         this.buffers[primitive]!.sendAgain(index);
         break;
       case timer.LEASE_EXPIRES:
-        this.ledger.leases.expire(primitive, index);
+        this.ledger.leases.expire(index);
         break;
       case timer.QUEUE_TIMEOUT:
         this.stations.expire(primitive);

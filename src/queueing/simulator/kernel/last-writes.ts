@@ -33,64 +33,52 @@ export class LastWrites {
   }
 }
 
-/** A hash table with linear probing. */
+/** A hash table with linear probing. A slot has a record plus 1, or 0, and its time beside it in the same cache line. */
 class WriteTable {
-  private record: Reals;
-  private time: Reals;
+  private cells: Reals = newReals(2 * FIRST_SLOTS);
   used: i32 = 0;
-
-  constructor() {
-    this.record = newReals(FIRST_SLOTS);
-    this.time = newReals(FIRST_SLOTS);
-    this.record.fill(-1);
-  }
 
   /** Time of the last write of a record. −∞ when none is known. */
   get(record: number): number {
-    const slot = this.find(record);
-    return this.record[slot] === record ? this.time[slot]! : -Infinity;
+    const slot = this.find(record + 1);
+    return this.cells[slot]! === 0 ? -Infinity : this.cells[slot + 1]!;
   }
 
   set(record: number, now: number): void {
-    let slot = this.find(record);
-    if (this.record[slot]! < 0) {
-      if (2 * (this.used + 1) > this.record.length) {
+    let slot = this.find(record + 1);
+    if (this.cells[slot]! === 0) {
+      if (4 * (this.used + 1) > this.cells.length) {
         this.grow();
-        slot = this.find(record);
+        slot = this.find(record + 1);
       }
       this.used++;
     }
-    this.record[slot] = record;
-    this.time[slot] = now;
+    this.cells[slot] = record + 1;
+    this.cells[slot + 1] = now;
   }
 
   clear(): void {
-    this.record.fill(-1);
+    this.cells.fill(0);
     this.used = 0;
   }
 
   private grow(): void {
-    const record = this.record;
-    const time = this.time;
-    this.record = newReals(record.length * 2);
-    this.time = newReals(record.length * 2);
-    this.record.fill(-1);
-    for (let before: i32 = 0; before < record.length; before++) {
-      if (record[before]! < 0) continue;
-      const slot = this.find(record[before]!);
-      this.record[slot] = record[before]!;
-      this.time[slot] = time[before]!;
+    const cells = this.cells;
+    this.cells = newReals(cells.length * 2);
+    for (let before: i32 = 0; before < cells.length; before += 2) {
+      if (cells[before]! === 0) continue;
+      const slot = this.find(cells[before]!);
+      this.cells[slot] = cells[before]!;
+      this.cells[slot + 1] = cells[before + 1]!;
     }
   }
 
-  /** The slot of a record, or the free one where it belongs. */
-  private find(record: number): i32 {
-    let slot = this.home(record);
-    while (this.record[slot]! >= 0 && this.record[slot]! !== record) slot = (slot + 1) & (this.record.length - 1);
+  /** The slot of a key, or the free one where it belongs. Four keys in a row, such as a record in several tables, are neighbours. */
+  private find(key: number): i32 {
+    const cells = this.cells;
+    const low = truncated(key - Math.floor(key / 2147483648) * 2147483648);
+    let slot: i32 = ((hash32(low >> 2) << 3) | ((low & 3) << 1)) & (cells.length - 1);
+    while (cells[slot]! !== 0 && cells[slot]! !== key) slot = (slot + 2) & (cells.length - 1);
     return slot;
-  }
-
-  private home(record: number): i32 {
-    return hash32(truncated(record - Math.floor(record / 2147483648) * 2147483648)) & (this.record.length - 1);
   }
 }

@@ -56,7 +56,7 @@ export class Ledger extends RecordWrites {
   ) {
     super(image, samplers, streams, events.clock, tasks);
     this.locks = new RecordLocks(tasks, calls, ready);
-    this.leases = new Leases(tasks, calls, ready, timers, events.clock, this.tableCount);
+    this.leases = new Leases(tasks, calls, ready, timers, events.clock);
     this.crashes = new Crashes(image, program, tasks, calls, residents, logs, streams);
   }
 
@@ -300,7 +300,7 @@ export class Ledger extends RecordWrites {
     }
     const now = this.clock[NOW]!;
     const end = Math.min(lostAt > now ? lostAt : Infinity, this.holders[access.holder]!.leaseEnd(now, access.leaseDuration));
-    this.scopes.note(scope, access.lease, code.HAS_LEASED, now, record, this.leases.grant(record, token, end));
+    this.scopes.note(scope, access.lease, code.HAS_LEASED, now, record, this.leases.grant(record, end));
     this.scopes.noteProgress(scope, access.lease, s.LOST_AT, end);
     return 0;
   }
