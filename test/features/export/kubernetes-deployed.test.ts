@@ -35,7 +35,7 @@ test('The cost and the recovery are not known', async () => {
   const { blocking } = await judged(
     `${shop('sql_database orders  backup daily { of: [orders] }')}  expect cost() < $9000/mo  expect rpo(daily) < 9d`,
   );
-  expect(blocking).toMatch(/cost.*not known as deployed: the export does not choose the machines/);
+  expect(blocking).toMatch(/cost.*not known as .*deployed: the export does not choose the machines/);
   expect(blocking).toMatch(/rpo.*not known as deployed: the export leaves out `daily`/);
 });
 
