@@ -8,6 +8,8 @@ export interface Software {
   readonly environment?: Readonly<Record<string, Setting>>;
   /** The account that callers log in with. Without it they need no password. */
   readonly account?: { readonly user: string; readonly database?: string };
+  /** True when its port speaks only TLS. */
+  readonly needsTls?: boolean;
   /** A command that succeeds when the software is ready. */
   readonly ready?: readonly string[];
   /** Folder in the container for the monitoring configuration of the design. */

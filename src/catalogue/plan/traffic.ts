@@ -3,6 +3,7 @@ import type { Edge, EdgeCall } from '../plan-parts/traffic-edge.js';
 import { sharedBrokers } from '../kinds/messaging/message_queue/brokers.js';
 import { cloudKindOf } from '../kinds/registry.js';
 import { entries } from '../contracts/view.js';
+import { rowsOf } from '../contracts/call-table.js';
 import { edgeCalls } from './edge-calls.js';
 import { privateComponents } from './private-components.js';
 
@@ -135,6 +136,8 @@ function unguarded(names: ReadonlyMap<string, readonly string[]>, guards: Readon
 function* callsIn(architecture: Architecture): Generator<Call> {
   for (const flow of architecture.flows)
     for (const [{ from, to, operation }, request] of edgeCalls(flow, architecture)) yield { from, to, operation, request };
+  for (const { call } of architecture.flows.flatMap(rowsOf))
+    if (call.options.outbox !== undefined) yield { from: call.from, to: call.options.outbox, operation: 'write' };
   for (const { from, to } of architecture.connections) yield { from, to, operation: null };
   for (const dns of architecture.components.filter((component) => isKind(component, 'dns'))) {
     for (const to of targetsOf(dns)) yield { from: dns.id, to, operation: null };

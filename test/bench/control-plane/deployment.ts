@@ -14,6 +14,8 @@ export class Deployment {
   /** The number of harms that the exports have announced. */
   announced = 0;
   isRefused = false;
+  /** The answers of the API server, by the text that was sent. */
+  private applied = new Map<string, KubernetesObject>();
   private manifest: string | null = null;
   private last: Exported | null = null;
   private changedKey: string | undefined;
@@ -94,12 +96,16 @@ export class Deployment {
     return [...this.namespaces].flatMap((namespace) => this.plane?.list(`${api}/namespaces/${namespace}/${type}`) ?? []);
   }
 
+  /** Sends only the objects whose text has changed, which saves most of the time. */
   private apply(exported: Exported, secret?: string): Harm[] {
-    const results = this.write(exported).flatMap((folder) => this.plane?.attempt([...APPLY, '-k', folder]) ?? []);
-    const refusals = results.flatMap(({ error }) =>
-      error === null
-        ? []
-        : {
+    const texts = this.write(exported).flatMap((folder) => this.plane?.kubectl(['kustomize', folder]).split(/^---\n/m) ?? []);
+    const changed = texts.filter((text) => !this.applied.has(text));
+    if (this.plane && changed.length > 0) {
+      const { output, error } = this.plane.attempt([...APPLY, '-f', '-'], changed.join('---\n'));
+      this.isRefused = error !== null;
+      if (error !== null)
+        return [
+          {
             owner: '',
             text: `refused: ${error
               .replace(/^Warning.*/gm, '')
@@ -107,11 +113,12 @@ export class Deployment {
               .slice(0, 300)}`,
             needs: null,
           },
-    );
-    this.isRefused = refusals.length > 0;
-    if (this.isRefused) return refusals;
+        ];
+      for (const [index, object] of itemsIn(output).entries()) this.applied.set(changed[index]!, object);
+    }
     const before = this.objects;
-    this.objects = results.flatMap(({ output }) => itemsIn(output));
+    this.applied = new Map(texts.map((text) => [text, this.applied.get(text)!]));
+    this.objects = [...this.applied.values()];
     return harmsBetween(before, this.objects, secret);
   }
 

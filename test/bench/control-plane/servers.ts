@@ -95,7 +95,8 @@ export class ControlPlane {
 }
 
 export function itemsIn(json: string): KubernetesObject[] {
-  return (JSON.parse(json) as { items: KubernetesObject[] }).items;
+  const value = JSON.parse(json) as KubernetesObject & { items?: KubernetesObject[] };
+  return value.items ?? [value];
 }
 
 /** One node in each of six zones, with room for every design. */

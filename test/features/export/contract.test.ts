@@ -45,6 +45,11 @@ test.each([...STORES])('A caller of %s has the same variables in all targets', a
   }
 });
 
+test.each(TARGETS)('In %s, a program reaches the store of its `outbox`', async (target) => {
+  const text = `users u { rate: 1/s }  app_server api { ${IMAGE} }  sql_database it  message_queue q  flow f { u -> api ~> q { outbox: it } }`;
+  expect(await variablesIn(text, target)).toContain('IT_ADDRESS');
+});
+
 const SHOP = `users people { rate: 1/s }  load_balancer entry  schedule nightly { every: 1d  at: 02:30  count: 2 }
   app_server api { ${IMAGE} }  worker mailer { ${IMAGE} }  worker report { ${IMAGE} }
   message_queue mails { engine: sqs  ordered: on }  key_value_store albums { engine: dynamodb  partition_key: "it's $a" }

@@ -5,10 +5,11 @@ import { fansOut } from '../../../catalogue/plan/links.js';
 import { isLog } from '../../../catalogue/plan/stores.js';
 import type { Link, LinkVariable, Part, Store, Workload } from '../../../catalogue/plan/types.js';
 import { keysOf } from '../../../catalogue/plan-parts/table-keys.js';
+import { slug } from '../../../catalogue/plan-parts/names.js';
 import { linkVariables, unexpanded } from '../application/containers.js';
 import { variableName } from '../application/contract.js';
 import { CURL } from '../application/schedules.js';
-import { bucketName, partHost } from '../software.js';
+import { bucketName, partHost, softwareOf } from '../software.js';
 import { addressOf, amend, whenReady, type Project } from './project.js';
 import type { ComposeService } from './services.js';
 import { shellCommand } from './shell.js';
@@ -24,8 +25,11 @@ export function resourceVariables(project: Project, { links }: Workload): Record
   const keys = links
     .filter(({ to }) => ['queue', 'table'].includes(project.plan.stores.get(to.id)?.resource ?? ''))
     .flatMap(({ to }) => ['USER', 'PASSWORD'].map((end) => [variableName(to.name, end), ACCESS_KEY] as const));
+  const secure = links
+    .filter(({ to }) => softwareOf(to.component, slug(to.name))?.needsTls)
+    .map(({ to }) => [variableName(to.name, 'TLS'), 'true'] as const);
   const local = links.map((link) => localLink(project, link));
-  return { ...linkVariables<string>(local, (variable) => valueOf(project, variable)), ...Object.fromEntries(keys) };
+  return { ...linkVariables<string>(local, (variable) => valueOf(project, variable)), ...Object.fromEntries([...keys, ...secure]) };
 }
 
 /** Kafka replaces a stream, and a queue has no topic in front of it. */

@@ -122,7 +122,9 @@ const OF_RECOVERY: ReadonlySet<string> = new Set(['rpo', 'rto', 'durability', 'a
 function whyUnknown({ design, deployed, added, lacksPrice }: Pair, expectation: Expectation): string | null {
   if (!added && harmOf(expectation) === 'cost') return lacksPrice;
   const restores = (id: string): boolean => Boolean(viewAt(design, id, 'backup') ?? viewAt(design, id, 'disaster_recovery'));
-  const missing = deployed.leftOut.find((id) => id === expectation.subject || (OF_RECOVERY.has(expectation.metric) && restores(id)));
+  const missing =
+    deployed.leftOut.find((id) => id === expectation.subject) ??
+    deployed.leftOut.find((id) => OF_RECOVERY.has(expectation.metric) && restores(id));
   return missing === undefined ? null : `the export leaves out \`${missing}\``;
 }
 
@@ -197,6 +199,9 @@ const AFTER_FAULTS: ReadonlySet<string> = new Set(['health_check', 'drain', 'fai
 
 /** The changes nearest to a subject: its own, those of the targets of faults, or those along its flows. */
 function causeText({ design, deployed }: Pair, subject: string, scenario: Scenario | null): string {
+  const losesRegion = scenario?.events.some(({ target }) => viewAt(design, target.component, 'region'));
+  const standby = losesRegion && deployed.leftOut.find((id) => viewAt(design, id, 'disaster_recovery'));
+  if (standby) return ` The export leaves out \`${standby}\`.`;
   const flows = design.flows.filter((flow) => flow.name === subject || callsIn(flow).some(({ to }) => to === subject));
   const along = flows.flatMap((flow) => callsIn(flow).flatMap(({ from, to }) => [from, to]));
   const relevant = deployed.changes.filter(({ property }) => scenario !== null || !AFTER_FAULTS.has(property));

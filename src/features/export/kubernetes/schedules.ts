@@ -41,8 +41,7 @@ function standInOf(clusters: Clusters, { id }: Workload): Part | undefined {
 function addStart(clusters: Clusters, schedule: Part, job: Workload): void {
   const { note } = clusters.contextOf(schedule.component);
   const standIn = standInOf(clusters, job);
-  // One stand-in plays the whole run.
-  const count = standIn ? 1 : viewOf<'schedule'>(schedule.component).count;
+  const { count } = viewOf<'schedule'>(schedule.component);
   if (count > MAX_PODS) note(`A run starts ${MAX_PODS} pods of \`${job.id}\` instead of ${count}.`, 'broken');
   const start: Start = {
     // The name of a CronJob has at most 52 characters.

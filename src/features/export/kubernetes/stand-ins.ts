@@ -22,8 +22,7 @@ export function asStandIn(workload: Workload, component: Component): Workload {
 /** True for a callee that a stand-in imitates. It gets neither its address nor a network policy for it. */
 export function isImitated({ plan }: Clusters, id: string): boolean {
   const part = plan.parts.get(id);
-  // Its client for a stream in containers is that of Kafka, which only Compose runs in its place.
-  return !part || plan.stores.get(id)?.resource === 'stream' || clientOf(part.component, plan.architecture, 'containers') === undefined;
+  return !part || clientOf(part.component, plan.architecture, 'kubernetes') === undefined;
 }
 
 export function standInFolder(clusters: Clusters): ExportFile[] {
@@ -32,7 +31,7 @@ export function standInFolder(clusters: Clusters): ExportFile[] {
   // A load balancer in front of several Services has no address inside the cluster.
   const isReached = (id: string): boolean => !isImitated(clusters, id) && (!entries.has(id) || clusters.behind(id).length === 1);
   const { files, notes } = standInFiles(architecture, {
-    platform: 'containers',
+    platform: 'kubernetes',
     prefixOf: (id) => (isReached(id) ? parts.get(id)?.name : undefined),
   });
   clusters.notes.push(...notes);

@@ -8,6 +8,8 @@ export const opensearch: SearchEngine = {
     image: 'opensearchproject/opensearch:2.19.0',
     environment: { 'discovery.type': 'single-node', OPENSEARCH_INITIAL_ADMIN_PASSWORD: password(key) },
     account: { user: 'admin' },
+    needsTls: true,
+    notes: ['It has a demo certificate here, which its callers cannot verify.'],
     port: 9200,
     data: '/usr/share/opensearch/data',
   }),
