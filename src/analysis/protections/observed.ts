@@ -44,7 +44,12 @@ export function diagnosisOf(anomaly: AnomalyFigures, architecture: Architecture)
 export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architecture): AnomalyFigures {
   const found = diagnosisOf(anomaly, architecture);
   if (!found) return anomaly;
-  const repairs = found.protections.map(({ edit: _, ...each }) => ({ ...each, ...TRADE_OFFS[each.name] }));
+  const repairs = found.protections.map(({ name, title, condition }) => ({
+    name,
+    title,
+    ...(condition !== undefined && { condition }),
+    ...TRADE_OFFS[name],
+  }));
   return { ...anomaly, cause: found.cause, repairs };
 }
 

@@ -97,9 +97,12 @@ export function triggersOf(design: Design): Trigger[] {
     SLOWER * fullness(each) >= 1
       ? duration
       : Math.max(duration, scalingSeconds(each.id, architecture), lagSeconds(upstreamOf(each.id, architecture), architecture, results));
+  // Runs with records take no shortcut, so those without a warning wait for the cheaper ones.
+  const data = dataTriggersOf(design, machines);
+  const isWarned = suspectsOf(architecture).length > 0;
   const all = [
     ...parts.map((each) => trigger('outage', faultOf('pause', each, duration))),
-    ...dataTriggersOf(design, machines),
+    ...(isWarned ? data : []),
     ...parts.map((each) => trigger('routine', faultOf('flush', each, null))),
     ...own.slice(0, 1).map((each) => trigger('shock', { ...faultOf('restart', each, null), target: everything })),
     ...users.toSorted((a, b) => viewOf<'users'>(a).clients - viewOf<'users'>(b).clients).flatMap((each) => floodOf(each, design) ?? []),
@@ -120,6 +123,7 @@ export function triggersOf(design: Design): Trigger[] {
       const growth = growthOf(each.id, architecture, results);
       return growth ? trigger('growth', faultOf('surge', each, growth.seconds, growth.factor)) : [];
     }),
+    ...(isWarned ? [] : data),
     ...[...machines, ...zones].flatMap((each) => partitionOf(outlasting(each, design))),
     // A process that crashes early in a fault can be back at its end.
     ...(canCrash ? parts : []).map((each) => trigger('outage', faultOf('pause', each, duration / 2))),

@@ -87,3 +87,13 @@ test('a small budget names the faults that it leaves out, with any number of thr
   });
   expect(shuffled).toEqual(alone);
 });
+
+test('a crash skips a compensation, of which no rule warns', async () => {
+  const { weaknesses } = await searched(`users u { rate: 10/s }  app_server api  dataset orders { objects: 1M }  sql_database db
+    external_service psp { time: 500ms  availability: 100% }
+    flow buy { u -> api -> psp: write { record: orders }  api -> db: write { record: orders } on failure -> psp: write { record: orders } }`);
+  const found = weaknesses.find(({ id }) => id === 'wrong-data/db/diverged_writes');
+  expect(found?.trigger.faults).toEqual(['fail api']);
+  expect(found?.why).toContain('without its compensation, `api` crashes');
+  expect(found?.anomaly?.example?.map(({ event }) => event)).toContain('crashed');
+});
