@@ -66,5 +66,5 @@ test.each(['compose', 'kubernetes'] as const)('The export to %s gives each stand
     return needed.filter((name) => !given.includes(name));
   });
   expect(missing).toEqual([]);
-  expect(services.flatMap(({ links }) => links.flatMap(({ id, client }) => (client ? [] : id)))).toEqual(['names', 'sent']);
+  expect(services.flatMap(({ links }) => links.flatMap(({ id, client }) => (client ? [] : id)))).toEqual(['names']);
 });
