@@ -78,6 +78,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Export a part of a design](reference/export-parts.md): existing components, and one system as a module
 - [Layout of exports](reference/export-layout.md): Terraform modules, addresses and folders of earlier versions
 - [Constructs of the CDK](reference/export-cdk.md): roles, your own constructs and earlier folders
+- [Terraform modules](reference/terraform-modules.md): the inputs and outputs of each role
 - [Export after an upgrade](reference/export-upgrades.md): kept behaviour, corrected values and changed settings
 - [Export to Kubernetes](reference/export-kubernetes.md): operators, charts and their checks
 - [Edit table](reference/edit-table.md): the edits that keep or replace a deployed store

@@ -10,6 +10,7 @@ import { engineSections } from './engine-sections.js';
 import { rulePages } from './rule-pages.js';
 import { SKILL_PAGE, skillPage } from './skill.js';
 import { defaultRangesPage } from './default-ranges-page.js';
+import { modulesPage } from './modules-page.js';
 
 const FAMILIES: Readonly<Record<string, string>> = {
   edge: 'Edge: users, DNS, load balancers and gateways',
@@ -40,6 +41,7 @@ export async function manual(): Promise<ReadonlyMap<string, string>> {
   }
   for (const [page, text] of await rulePages(NOTE)) pages.set(page, text);
   pages.set(SKILL_PAGE, await skillPage(kinds, '<!-- Written by `npm run docs`. -->\n'));
+  pages.set('reference/terraform-modules.md', modulesPage(NOTE));
   pages.set('reference/cli.md', await cliPage(NOTE));
   pages.set('reference/defaults.md', defaultRangesPage(NOTE));
   pages.set('README.md', index(kinds, families));

@@ -130,7 +130,7 @@ function keyInput(scope: Scope, region: RegionPlan): Input {
   const arns = call('concat', [ref(`var.${name}.arn`)], call('compact', [ref(`var.${name}.logs_arn`)]));
   return {
     name,
-    description: `An existing KMS key in ${region.code}, and optionally another one for log groups. Their policies need the statements of the keys in security.tf. A later change replaces the stores. With null, keys are created.`,
+    description: `An existing KMS key in ${region.code}, and optionally another one for log groups. Their policies need the statements of the exported keys. A later change replaces the stores. With null, keys are created.`,
     type: call(
       'object',
       object([

@@ -140,7 +140,7 @@ function flat(scope: Scope, printed: RootFiles, previous: PreviousLayout): Arran
 
 /** The Terraform addresses of the resources of each component, by its key. */
 function addresses({ declared }: Scope, present: ReadonlyMap<string, string>, hasCalls: boolean): ReadonlyMap<string, readonly string[]> {
-  const shown = (address: string): string => (hasCalls ? address.replace(/^(module\.[\w-]+).*/, '$1') : address);
+  const shown = (address: string): string => (hasCalls ? address.replace(/^(module\.[\w-]+)[.[].*/, '$1') : address);
   const byComponent = new Map<string, string[]>();
   for (const { blockType, type, label, component } of declared) {
     if (component === null || blockType !== 'resource') continue;

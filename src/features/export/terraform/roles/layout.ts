@@ -10,7 +10,7 @@ import { readdressed, type Moves } from '../moves.js';
 import type { PreviousModule } from '../protection.js';
 import { referencesIn, withExpressions, withReferences } from '../references.js';
 import { describeOrigin, type Scope } from '../scope.js';
-import { Call, Calls } from './call.js';
+import { Calls, type Call } from './call.js';
 import { passConnections } from './connections.js';
 import type { ModularFolder } from './folder.js';
 import { inputsOf, moduleFiles } from './library.js';

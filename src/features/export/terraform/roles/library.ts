@@ -26,8 +26,8 @@ export function moduleFiles(roles: readonly TerraformRole[]): ExportFile[] {
 }
 
 function overrides(main: string): string {
-  const guarded = (main.match(/^resource [^]*?^\}/gm) ?? []).filter((text) => text.includes('prevent_destroy = true'));
-  const blocks = guarded.map((text) => `${text.replace(/\n[^]*/, '')}\n  lifecycle {\n    prevent_destroy = false\n  }\n}\n`);
+  const guarded = (main.match(/^resource [\s\S]+?^\}/gm) ?? []).filter((text) => text.includes('prevent_destroy = true'));
+  const blocks = guarded.map((text) => `${text.replace(/\n[\s\S]*/, '')}\n  lifecycle {\n    prevent_destroy = false\n  }\n}\n`);
   const heading = `# A copy of this file as ${ALLOW_DESTROY} lets Terraform destroy the stores of all callers. Delete it afterwards.\n`;
   return blocks.length === 0 ? '' : [heading, ...blocks].join('\n');
 }
@@ -51,7 +51,7 @@ export const inputsOf = memoise(
   (role: TerraformRole) => role,
   (role): ReadonlyMap<string, ModuleInput> =>
     new Map(
-      pairs(MODULES[role].variables, /^variable "(\w+)"([^]*?)^\}/gm).map(([name, body]) => [
+      pairs(MODULES[role].variables, /^variable "(\w+)"([\s\S]*?)^\}/gm).map(([name, body]) => [
         name,
         {
           default: /^ {2}default += (.*)/m.exec(body)?.[1],
@@ -72,6 +72,6 @@ export const ALARM_BASE: AlarmFields = new Map(pairs(/base = \{([^}]*)/.exec(MOD
 
 /** The default alarms of a role, by their keys. */
 export function defaultAlarmsOf(role: TerraformRole): Map<string, AlarmFields> {
-  const alarms = pairs(MODULES[role].main, /^ {4}(\w+) = \{\n( +description [^]*?)^ {4}\}/gm);
+  const alarms = pairs(MODULES[role].main, /^ {4}(\w+) = \{\n( +description [\s\S]*?)^ {4}\}/gm);
   return new Map(alarms.map(([key, body]) => [key, new Map([...ALARM_BASE, ...pairs(body, FIELD)])]));
 }

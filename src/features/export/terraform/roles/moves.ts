@@ -21,10 +21,12 @@ export function callMoves(
   const renamed = movesOf(inRoot, scope.plan.kept);
   // Terraform rejects a move whose source is still declared, and two moves with the same source or destination.
   const inUse = new Set([...inRoot.map(addressOf).map((address) => renamed.present.get(address) ?? address), ...renamed.sources]);
+  const isInModule = (address: string): boolean =>
+    all.some((each) => address.startsWith(`${each.address}.`) && declares(each.role, address.slice(each.address.length + 1)));
   const adopted = [
     ...folder.entries('moved').map(([from = '', to = '']): Move => [from, to]),
     ...adoption(calls, printed, previous, folder),
-  ].filter(([from, to]) => from !== to && !inUse.has(addressIn(from)));
+  ].filter(([from]) => !isInModule(from) && !inUse.has(addressIn(from)));
   const [labels, variants] = [history(folder.entries('labels')), history(folder.entries('variants'))];
   const addresses = new Set(all.map(({ address }) => address));
   const own: Move[] = [];
