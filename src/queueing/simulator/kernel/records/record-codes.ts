@@ -64,8 +64,7 @@ export const HAS_UNDONE = 15;
 export const HAS_LEASED = 16;
 export const HAS_EXPIRED = 17;
 
-/** The repetition of a write has another effect, replaces the value by the same one, or is ignored. */
-export const ADDS = 0;
+/** The repetition of a write has another effect (0), replaces the value by the same one, or is ignored. */
 export const REPLACES = 1;
 export const IS_IGNORED = 2;
 

@@ -5,7 +5,7 @@ import type { Ints, Reals } from '../native.js';
 /** Fields of a scope: the one around it or −1, the outermost one, and the number of those around it. */
 export const OUTER = 0;
 export const ROOT = 1;
-export const DEPTH = 2;
+const DEPTH = 2;
 /** The first access of its flow, the task that has opened it, and 1 once a call has failed. */
 export const FIRST_ACCESS = 3;
 export const TASK = 4;

@@ -15,7 +15,7 @@ export const WRITER = 3;
 const PREVIOUS = 4;
 const FAR = 5;
 /** Another table with the same value or −1, and the time at which that one got it. */
-export const ORIGINAL = 6;
+const ORIGINAL = 6;
 export const ORIGINAL_AT = 7;
 /** The latest such time among the writes of the record, and the number of older values that have replaced a newer one since then. */
 export const NEWEST_AT = 8;
