@@ -37,7 +37,11 @@ test.each([
   ['warning', /`psp` has about [\d,± ]+ duplicate effects a day/, charge('timeout: 3s')],
   ['unrated', /`psp` can have duplicate effects. The run saw none, which still allows [\d,]+ a day/, charge('timeout: 60s')],
   ['good', /no single fault lost a write/, charge('timeout: 3s, idempotency_key: on')],
-  ['unrated', /`paid` can have diverged writes, if the calls/, `${LEDGER} flow f { u -> api -> ledger: write  api -> paid: publish }`],
+  [
+    'unrated',
+    /`paid` has about 1 diverged write in a run with `fail api.replica\(1\)`, if the calls/,
+    `${LEDGER} flow f { u -> api -> ledger: write  api -> paid: publish }`,
+  ],
   ['good', /no single fault lost a write/, `${LEDGER} flow f { u -> api -> ledger: write  api -> paid: publish { outbox: ledger } }`],
   ['warning', /`partition x.primary from x`, loses \d+ acknowledged writes/, `${DATABASE} flow f { u -> api -> x: write }`],
   [
