@@ -15,7 +15,7 @@ const ENLARGE = 'To get more room, enlarge its PersistentVolumeClaims.';
 
 const FIELDS = {
   volume: { pattern: /\b(?:size|storage): (\d+)Gi$/m, text: volume },
-  brokerVolume: { pattern: /- broker$.*?\bsize: (\d+)Gi$/ms, text: volume },
+  brokerVolume: { pattern: /- broker$.+?\bsize: (\d+)Gi$/ms, text: volume },
   claimTemplate: { pattern: /\bstorage: (\d+)Gi$/m, text: volume, byHand: ENLARGE },
   partitions: { pattern: /^ {2}partitions: (\d+)$/m, text: (count) => counted(count, 'partition') },
   nodes: { pattern: /^ {2}replicas: (\d+)$/m, text: (count) => counted(count, 'node') },
