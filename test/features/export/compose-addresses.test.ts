@@ -103,7 +103,9 @@ function dangling(files: readonly ExportFile[]): string[] {
     ...Object.keys(depends_on),
     ...volumes.flatMap((volume) => /^\.[^:]+/.exec(volume)?.[0] ?? []),
   ]);
-  return [...new Set([...named(files), ...used])].filter((each) => !present.has(each));
+  // The stand-in takes its addresses from variables.
+  const configured = files.filter(({ path }) => !path.startsWith('stand-in/'));
+  return [...new Set([...named(configured), ...used])].filter((each) => !present.has(each));
 }
 
 async function marketplace(): Promise<Architecture> {
