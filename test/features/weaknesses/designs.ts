@@ -149,7 +149,7 @@ flow page { u -> lb -> web }
     id: 'rebalances/topic/reader',
     remedy: /static_membership/,
     text: `users u { rate: 20/s }
-message_queue topic { max_receives: 3  partitions: 24 }
+message_queue dead  message_queue topic { dead_letter: dead  partitions: 24 }
 worker reader { replicas: 12  time: 40ms  startup: 5s  rollout: { batch: 1 } }
 flow ingest { u -> topic: publish ~> reader }
 `,
