@@ -56,6 +56,7 @@ import { overriddenCopies, withOverridesInPrimary } from './standby-overrides.js
 import { environmentName, projectName } from './name-prefixes.js';
 import { withBucketEvents } from './bucket-events.js';
 import { withOriginNames } from './origin-names.js';
+import { placementOf } from './placement.js';
 
 /**
  * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
@@ -399,21 +400,7 @@ class Planner {
 
   private placement(component: Component, peerings: readonly PeeringPlan[], regions: readonly RegionPlan[]): Placement {
     const origin = this.origins.get(component.id) ?? this.makeOrigin(component);
-    const kind = cloudKindOf(component);
-    if (kind?.kind === 'region') {
-      const site = this.sites.all.find((each) => each.component === component);
-      if (!site) return { origin, built: null };
-      if (regions.some(({ key, vpc }) => key === site.key && vpc === 'none'))
-        return { origin, built: `KMS keys in ${site.code}, and no VPC` };
-      const peers = this.sites.all.filter(({ key }) =>
-        peerings.some(({ from, to }) => (from === site.key && to === key) || (to === site.key && from === key)),
-      );
-      const peering = peers.length > 0 ? `, peered with ${peers.map(({ code }) => code).join(' and ')}` : '';
-      return { origin, built: `VPC ${site.network.cidr} in ${site.code}, with ${site.network.zones.length} zones${peering}` };
-    }
-    if (kind?.kind === 'alert' && !regions.some(({ alarms }) => alarms.some((alarm) => alarm.origin.key === origin.key)))
-      return { origin, built: null };
-    return { origin, built: kind?.describe(this.built.get(component.id) ?? null) ?? null };
+    return placementOf(component, origin, this.built.get(component.id) ?? null, this.sites, { peerings, regions });
   }
 
   private makeOrigin(component: Component): Origin {

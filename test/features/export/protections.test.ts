@@ -18,7 +18,7 @@ describe('A gateway with OIDC and without an identity provider', () => {
 
   test('has required variables in Terraform', async () => {
     const { file, refusals } = await exported(text);
-    expect(file('edge.tf').match(/target += .*\s+authorization_type += .*/g)).toEqual([expect.stringContaining('"JWT"')]);
+    expect(file('edge.tf').match(/target += .*\n +authorization_type += .*/g)).toEqual([expect.stringContaining('"JWT"')]);
     for (const name of ['door_token_issuer', 'door_token_audience', 'door_token_scopes']) {
       expect(file('edge.tf')).toContain(`var.${name}`);
       expect(new RegExp(`variable "${name}" \\{[^]*?\\n\\}`).exec(file('variables.tf'))![0]).not.toContain('default');

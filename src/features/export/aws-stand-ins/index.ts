@@ -22,7 +22,7 @@ export function withStandIns(plan: Plan, design: Architecture, tool: Tool): { pl
   const { files, notes } = standInFiles(design, { platform: 'aws', prefixOf });
   const image = { repository: `${plan.project}-stand-in`, version: digest(JSON.stringify(files)).slice(0, 12) };
   const regions = plan.regions.map((region) => withoutImitated(played(region, design, { ...image, region: region.code })));
-  const own = notes.map((note): PlanNote => ({ component: note.replace(/: [^]*/, ''), message: note.replace(/^.*?: /, '') }));
+  const own = notes.map((note): PlanNote => ({ component: note.replace(/: .*/s, ''), message: note.replace(/^.*?: /, '') }));
   return {
     plan: { ...plan, regions, notes: [...standInSteps({ ...plan, regions }, tool), ...plan.notes, ...own] },
     files: tool === 'terraform' ? [...files, pushScript(regions)] : files,

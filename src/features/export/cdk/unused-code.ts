@@ -2,7 +2,7 @@
 
 const DECLARATION = /^(?:export )?(?:function|const|class|interface|type) (\w+)/m;
 /** Comments, texts, and the names of the methods of an interface. */
-const NOT_CODE = /\/\*[^]*?\*\/|\/\/.*|'[^'\n]*'|"[^"\n]*"|^ {2}\w+(?=\(.*\): .*;$)/gm;
+const NOT_CODE = /\/\*[\s\S]*?\*\/|\/\/.*|'[^'\n]*'|"[^"\n]*"|^ {2}\w+(?=\(.*\): .*;$)/gm;
 
 /** True if code refers to a name, other than as a field. */
 function uses(code: string, name: string): boolean {

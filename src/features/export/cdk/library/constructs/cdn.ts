@@ -116,7 +116,7 @@ export class Cdn extends Managed implements CdnRole {
   }
 
   /** Caches files by path only. */
-  private files(bucket: Bucket, replicaDomain: string | undefined, { ttl, compress }: CdnProps): cloudfront.BehaviorOptions {
+  private files(bucket: BucketRole, replicaDomain: string | undefined, { ttl, compress }: CdnProps): cloudfront.BehaviorOptions {
     const access = this.getOrCreate('Access', (name) => new cloudfront.S3OriginAccessControl(this, name));
     const origin = (domainName: string): PrivateBucket => new PrivateBucket(domainName, access.originAccessControlId);
     return {

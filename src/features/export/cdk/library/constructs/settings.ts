@@ -68,14 +68,14 @@ export class Settings {
       small: isOn(this.value('small')),
       logRetention: days,
       cpuArchitecture: this.value('cpuArchitecture') === 'ARM64' ? ecs.CpuArchitecture.ARM64 : ecs.CpuArchitecture.X86_64,
-      alertEmail: this.optional('alertEmail', /^[^\s@]+@[^\s@]+\.[^\s@]+$/),
+      alertEmail: this.optional('alertEmail', /^[^\s@]+@[^\s@.]+\.[^\s@]+$/),
       tags: this.texts('tags', [...this.group('tags').keys()], /^[\p{L}\p{Z}\p{N}_.:/=+@-]*$/u),
     };
   }
 
   /** Container images, with a tag or digest. */
   images<T extends string>(names: readonly T[]): Record<T, string> {
-    return this.texts('images', names, /^[^\s@:]+(:\d+)?(\/[^\s@:]+)*(:[\w.-]+|@sha256:[0-9a-f]{64})$/);
+    return this.texts('images', names, /^[^\s@:/]+(:\d+)?(\/[^\s@:/]+)*(:[\w.-]+|@sha256:[0-9a-f]{64})$/);
   }
 
   /** Further variables in `env`, the ARNs of `secrets`, and the `releaseParameter` of SSM with the released image. */
