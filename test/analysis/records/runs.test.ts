@@ -29,6 +29,17 @@ test('both kernels count every anomaly alike, bit for bit', async () => {
   expect(new Set(seen?.map(({ metric }) => metric)).size).toBe(6);
 });
 
+test('both kernels run the repairs alike through crashes and pauses', async () => {
+  const architecture =
+    await design(`${BASE} users u { rate: 100/s } cache locks external_service psp { time: 100ms } sql_database db sql_database copy
+    flow f { u -> api -> locks: write { record: rows, lock: 200ms, timeout: 150ms }  api -> db: read { record: rows }  api -> psp: write { record: rows }
+      transaction db { api -> db: write { record: rows, conditional: fenced } on failure -> psp: write { record: rows }
+        api -> copy: write { record: rows, conditional: newer, outbox: db } } }
+    scenario s { duration: 8s  at 2s: fail api for 1s  at 4s: pause api for 1s  at 6s: flush locks }`);
+  const { compiled, experiment, options } = prepareRun(architecture, SETTINGS)!;
+  expect(simulate(compiled.network, experiment, { ...options, compiled: false })).toEqual(simulate(compiled.network, experiment, options));
+});
+
 test('two shards with two threads each give the results of one run', async () => {
   const architecture = await design(ALL);
   const shares = await Promise.all(
