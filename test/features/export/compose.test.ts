@@ -20,12 +20,12 @@ test('The shop runs on one machine with real software', async () => {
   const { files } = exportArchitecture(await example('shop.arch'), 'compose');
   const { services } = parse(files[0]?.text ?? '') as Project;
   expect(Object.entries(services).map(([name, { image }]) => [name, image])).toEqual([
+    ['stand-in--image', 'shop-stand-in'],
     ['balancer', 'haproxy:3.0-alpine'],
     ['web', '${WEB_IMAGE:-shop-stand-in}'],
     ['api', '${API_IMAGE:-shop-stand-in}'],
     ['product-cache', 'valkey/valkey:8-alpine'],
     ['orders', 'postgres:17-alpine'],
-    ['stand-in--image', 'shop-stand-in'],
   ]);
   expect(services.balancer?.ports).toEqual(['127.0.0.1:8080:8080']);
   expect(services.api?.environment).toMatchObject({

@@ -67,7 +67,7 @@ test('a standby region has a secret of its own', async () => {
 test('Compose runs no container for a provider, and asks for its key', async () => {
   const file = await filesOf(shop(), 'compose');
   const { services } = parse(file('docker-compose.yml')) as { services: Record<string, ComposeService> };
-  expect(Object.keys(services)).toEqual(['entry', 'api', 'other', 'notify', 'stand-in--image']);
+  expect(Object.keys(services)).toEqual(['stand-in--image', 'entry', 'api', 'other', 'notify']);
   expect(services.api?.environment).toMatchObject({
     PSP_URL: '${PSP_URL:-https://api.psp.example/v1}',
     PSP_API_KEY: '${PSP_API_KEY:?set it in .env}',

@@ -17,7 +17,7 @@ import { protectsInCompose } from './protections.js';
 import { readme } from './readme.js';
 import { addResources } from './resources.js';
 import { addSchedules } from './schedules.js';
-import { onOneMachine } from './size.js';
+import { KEEPS_FEW, keepsFewReplicas, onOneMachine } from './size.js';
 import { addSpark } from './spark.js';
 import { addStandIns, standInImage } from './stand-ins.js';
 import { addStorage } from './storage.js';
@@ -39,7 +39,8 @@ function projectFiles(
   shrink = 1,
 ): ComposeExport {
   const { notes, warnings, note } = new Notes();
-  const architecture = onOneMachine(design, shrink, note);
+  const keepsFew = shrink === 1 && keepsFewReplicas(previous);
+  const architecture = onOneMachine(design, shrink, keepsFew, note);
   const plan = neutralPlan(architecture, hosts);
   const standIn = standInImage(projectName);
   const project: Project = {
@@ -80,7 +81,8 @@ function projectFiles(
         text: yaml({
           // Without a name, Compose names containers and volumes after the folder.
           ...(architecture.environment !== undefined && { name: projectName }),
-          services,
+          // Owners append their own services, where one that a newer version adds would conflict.
+          services: { ...Object.fromEntries(Object.entries(services).filter(([host]) => /--(?:image|replicas)$/.test(host))), ...services },
           ...(Object.keys(volumes).length > 0 ? { volumes } : {}),
         }),
       },
@@ -92,6 +94,10 @@ function projectFiles(
     deployment: () => deploymentOf(design, project),
     notes,
     warnings,
-    kept: { ...NO_PREVIOUS_EXPORT, extras: [...onVolumes.values()], contract: project.contract.entries() },
+    kept: {
+      ...NO_PREVIOUS_EXPORT,
+      extras: [...onVolumes.values(), ...(keepsFew ? [KEEPS_FEW] : [])],
+      contract: project.contract.entries(),
+    },
   };
 }

@@ -5,6 +5,7 @@ import { scalingRangeOf } from '../../../catalogue/contracts/deployment/scaling.
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture, Component } from '../../../model/index.js';
+import { keptIn, pathsIn } from '../manifest.js';
 import type { Notes } from '../notes.js';
 import { isApplication } from '../software.js';
 
@@ -12,6 +13,14 @@ import { isApplication } from '../software.js';
 const MAX_PROCESSES = 48;
 /** The replicas of each program in a design with more. */
 const FEW_REPLICAS = 3;
+
+export const KEEPS_FEW = 'replicas=three';
+
+/** Exports without local processes had at most three replicas, and their owners may have edited that number. */
+export function keepsFewReplicas(manifest: string | null): boolean {
+  const paths = pathsIn(manifest);
+  return (paths.length > 0 && !paths.includes('local/run.mjs')) || keptIn(manifest).extras?.includes(KEEPS_FEW) === true;
+}
 
 function replicasOf(component: Component | null): number {
   return component && isApplication(component) ? Number(component.properties.replicas) : 0;
@@ -22,7 +31,7 @@ function fits({ components }: Architecture): boolean {
 }
 
 /** The design whose programs run. Each difference in their number that the factor does not explain gets a note. */
-export function onOneMachine(design: Architecture, shrink: number, note: Notes['note']): Architecture {
+export function onOneMachine(design: Architecture, shrink: number, keepsFew: boolean, note: Notes['note']): Architecture {
   const small = shrunk(design, shrink);
   if (shrink > 1)
     note(design.name, `Its load and its machines are divided by ${shrink}. Export the load test with \`--shrink ${shrink}\` too.`);
@@ -31,13 +40,18 @@ export function onOneMachine(design: Architecture, shrink: number, note: Notes['
       id,
       `It does not scale here: the number of its replicas stays ${replicasOf(componentAt(small, id))}. Raise \`replicas\` for more.`,
     );
-  if (fits(small)) return small;
+  if (fits(small) && !keepsFew) return small;
   const factors = [1, 10, 100, 1000, 10_000].flatMap((power) => [2 * power, 5 * power, 10 * power]);
   const needed = factors.find((factor) => factor > shrink && fits(shrunk(design, factor)));
+  const release = keepsFew ? ` The folder keeps this limit of earlier exports until you delete \`${KEEPS_FEW}\` from .spandrel.json.` : '';
   const advice = needed === undefined ? '' : ` With \`--shrink ${needed}\`, the load and the machines fit together.`;
   const components = small.components.map((component) => {
     if (replicasOf(component) <= FEW_REPLICAS) return component;
-    note(component.id, `It has ${FEW_REPLICAS} replicas here instead of ${replicasOf(component)}, under the same load.${advice}`, 'action');
+    note(
+      component.id,
+      `It has ${FEW_REPLICAS} replicas here instead of ${replicasOf(component)}, under the same load.${advice}${release}`,
+      'action',
+    );
     return withProperty(component, 'replicas', FEW_REPLICAS);
   });
   return { ...small, components };
