@@ -56,7 +56,7 @@ describe('export', () => {
     expect(refused.exit).toBe(3);
     expect(refused.err).toContain('main.tf was edited');
     expect(refused.out).toContain(`tf${path.sep}main.tf:1\n<<<<<<< your edit\n# mine\n||||||| last export\n`);
-    expect(refused.out).toMatch(/^ +desired_count += var\.small \? 1 : 24$/m);
+    expect(refused.out).toMatch(/^ +replicas += var\.small \? 1 : 24$/m);
     expect(readFileSync(file, 'utf8')).toBe('# mine\n');
 
     expect((await spandrel('export terraform shop.arch -o tf --force')).exit).toBe(0);
@@ -84,7 +84,7 @@ describe('export', () => {
     expect(exit).toBe(0);
     expect(err).toContain('data loss: q: Its standard SQS queue in us-east-1 would be replaced by an empty SQS FIFO queue');
     expect(err).toContain('undo the edit. Then add a second component');
-    expect(files()[0]).toContain('fifo_queue');
+    expect(files()[0]).toMatch(/ordered += true/);
     expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(3);
     expect((await spandrel('export terraform a.arch -o tf --keep-data --accept-loss q')).exit).toBe(0);
     expect((await spandrel('export terraform a.arch -o tf --keep-data')).exit).toBe(0);
