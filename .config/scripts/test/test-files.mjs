@@ -69,9 +69,17 @@ export const SLOW = [
 ];
 
 /** The files of the step `proof` in the slow tier. */
-export const SLOW_PROOFS = ['account', 'alert-times', 'combinations', 'examples', 'layout', 'mutations', 'parts', 'programs'].map(
-  (name) => `test/export-tools/${name}.test.ts`,
-);
+export const SLOW_PROOFS = [
+  'account',
+  'alert-times',
+  'combinations',
+  'examples',
+  'layout',
+  'mutations',
+  'parts',
+  'programs',
+  'stand-in',
+].map((name) => `test/export-tools/${name}.test.ts`);
 
 /** The step `firefox` repeats these files of the step `browser`. */
 const IN_FIREFOX = 'test/browser/playground/';
