@@ -22,8 +22,8 @@ export function commitOf(write: Site): Commit {
 }
 
 export const carriersOf = selector((architecture): ReadonlyMap<CallStep, Carrier> => {
-  const carriers = sitesOf(architecture).flatMap(
-    (site) => (site.call.mode === 'async' && (feedOf(site) ?? outboxOf(site, architecture))) || [],
+  const carriers = sitesOf(architecture).flatMap((site) =>
+    site.call.mode === 'async' ? (feedOf(site) ?? outboxOf(site, architecture) ?? []) : [],
   );
   return new Map(carriers.map((each) => [each.message.call, each]));
 });

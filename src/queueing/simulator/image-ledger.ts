@@ -42,7 +42,7 @@ export function writeLedger(writer: Writer, { network, experiment, streams, hold
   const mortal = callers.filter(
     ({ station }) =>
       network.stations[station]?.breakdowns !== undefined ||
-      network.processes?.some((each) => each.station === station) ||
+      network.processes?.some((each) => each.station === station) === true ||
       experiment.disruptions.some(({ effects }) =>
         effects.some((each) => (each.effect === 'down' || each.effect === 'pause') && each.station === station),
       ),
