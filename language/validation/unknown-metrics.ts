@@ -7,9 +7,6 @@ import { guessName } from '../vocabulary/names.js';
 import { replacementFix, spanOf, toSpan, type Advice } from './report.js';
 import type { Declarations } from './unknown-properties.js';
 
-/** Maximum number of kinds that a message names. */
-const MAX_KINDS = 2;
-
 /** Advice for a metric that another subject has: the architecture, a flow, any component, or one of another kind. */
 export function adviseMetric(expectation: Expectation, { symbols, kinds }: Declarations): Advice | undefined {
   const written = expectation.metric?.$refText ?? '';
@@ -29,13 +26,8 @@ export function adviseMetric(expectation: Expectation, { symbols, kinds }: Decla
   if (ofComponent !== undefined) return { text: `; \`${ofComponent}\` is a metric of components that serve requests`, fixes: [] };
   const owners = [...symbols.kinds()].filter((kind) => !kind.abstract && kinds.of(kind).metrics.has(written));
   if (owners.length === 0) return undefined;
-  return {
-    text: `; it is a metric of ${owners
-      .slice(0, MAX_KINDS)
-      .map(({ name }) => withArticle(name ?? ''))
-      .join(' or ')}`,
-    fixes: [],
-  };
+  const names = owners.map(({ name }) => withArticle(name ?? ''));
+  return { text: `; it is a metric of ${[names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' or ')}`, fixes: [] };
 }
 
 /** Names of other tools for all requests or for the whole system. */

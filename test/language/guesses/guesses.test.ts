@@ -99,6 +99,7 @@ test.each([
   ['expect p75(api) < 1s', 'the percentiles are'],
   ['rate_limiter a', '`rate_limit` is a property of a `load_balancer`'],
   ['expect miss_rate(c) < 10%', 'its opposite, `hit_ratio`'],
+  ['expect duplicate_effects(c) == 0%', 'a `sql_database`'],
   ['expect cpu(default) < 10%', '`utilisation` is a metric of components'],
 ])('`%s` gets advice, and no fix that would change its meaning', async (written, advice) => {
   const { refusals } = await refusalsOf(CONTEXT + written);
