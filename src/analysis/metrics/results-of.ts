@@ -285,7 +285,7 @@ function metricsIn(compiled: Compiled, measurements: Measurements, context: RunC
     expectations: [],
     ...leftOutField(architecture, context.scenario?.name ?? null),
     faults: faultsWithDetection(context.scenario, run),
-    ...(measurements.anomalies && { anomalies: anomaliesOf(run).map((each) => withDiagnosis(each, compiled.design)) }),
+    ...(measurements.anomalies && { anomalies: anomaliesOf(run).map((each) => withDiagnosis(each, compiled.design, run.scenario)) }),
     timeline: run.timeline,
     run: measurements.run && {
       events: measurements.run.events,

@@ -3,8 +3,8 @@ import { compensationsOf } from '../../catalogue/contracts/compensations.js';
 import { leaseAround } from '../../catalogue/contracts/leases.js';
 import type { AnomalyFigures, AnomalyMetric, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
-import { formatQuantity, isKind, type Architecture } from '../../model/index.js';
-import { sitesByFlow, sitesOf, type Site } from '../sites/sites.js';
+import { formatQuantity, isKind, type Architecture, type Scenario } from '../../model/index.js';
+import { pathOf, sitesByFlow, sitesOf, type Site } from '../sites/sites.js';
 import { lags } from '../sites/stores.js';
 import { againstMissingWrite } from './of-pairs.js';
 import { againstEarlyCall, againstLag, againstLateWrite, againstOldEntry, startsBeforeCommit } from './of-reads.js';
@@ -41,16 +41,26 @@ export function diagnosisOf(anomaly: AnomalyFigures, architecture: Architecture)
   return count > 0 ? DIAGNOSES[metric]({ component, steps: stepsWithCalls(anomaly, architecture), stepOf, architecture }) : null;
 }
 
-export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architecture): AnomalyFigures {
+export function withDiagnosis(anomaly: AnomalyFigures, architecture: Architecture, scenario: Scenario | null): AnomalyFigures {
   const found = diagnosisOf(anomaly, architecture);
   if (!found) return anomaly;
-  const repairs = found.protections.map(({ name, title, condition }) => ({
+  const poisoned = scenario?.events.flatMap(({ fault, target }) => (fault === 'poison' ? target.component : [])) ?? [];
+  const helpful = found.protections.filter((each) => !poisoned.some((queue) => failsWithPoison(each, queue, architecture)));
+  const repairs = helpful.map(({ name, title, condition }) => ({
     name,
     title,
     ...(condition !== undefined && { condition }),
     ...TRADE_OFFS[name],
   }));
   return { ...anomaly, cause: found.cause, repairs };
+}
+
+/** More deliveries only repeat a poison message, and no refresh shows a write that it keeps from an index. */
+function failsWithPoison({ name, edit }: Protection, queue: string, architecture: Architecture): boolean {
+  if (edit.type !== 'property') return false;
+  if (name === 'redelivery') return edit.component === queue;
+  const isFed = (site: Site): boolean => site.isWrite && site.store === edit.component && pathOf(site).some(({ store }) => store === queue);
+  return edit.property === 'refresh_interval' && sitesOf(architecture).some(isFed);
 }
 
 const DIAGNOSES: Readonly<Record<AnomalyMetric, (seen: Case) => Diagnosis | null>> = {
@@ -91,14 +101,21 @@ function lostUpdate({ component, steps, stepOf, architecture }: Case): Diagnosis
   };
 }
 
+/** The writes of a case that no compensation has undone since. */
+function lastingWrites(steps: readonly Step[], architecture: Architecture): Step[] {
+  const undoes = (undo: Step, write: Step): boolean =>
+    undo.event === 'undid' && undo.at >= write.at && compensationsOf(architecture).get(undo.site.call)?.undoes === write.site.call;
+  return steps.filter((step) => isWrite(step) && !steps.some((each) => undoes(each, step)));
+}
+
 function missingWrite({ steps, stepOf, architecture }: Case): Diagnosis | null {
   const compensations = compensationsOf(architecture);
   const own = steps.filter(({ site }) => !compensations.has(site.call));
   const missing = own.find(({ event }) => event === 'missing' || event === 'rolled_back');
-  const kept = own.findLast((step) => isWrite(step) && step.to !== missing?.to);
+  const kept = lastingWrites(steps, architecture).findLast(({ to }) => to !== missing?.to);
   if (!kept || !missing) return null;
   const crash = stepOf('crashed');
-  const isUndoable = [...compensations.values()].some(({ undoes }) => undoes === kept.site.call);
+  const isUndoable = stepOf('undid') !== undefined || [...compensations.values()].some(({ undoes }) => undoes === kept.site.call);
   const first = `\`${kept.to}\` has the write${isUndoable ? ' without its compensation' : ''}`;
   const second = `\`${missing.to}\` ${missing.event === 'missing' ? 'never gets it' : 'rolls it back'}`;
   return {
@@ -109,7 +126,8 @@ function missingWrite({ steps, stepOf, architecture }: Case): Diagnosis | null {
 
 function wrongCompensation({ steps, architecture }: Case): Diagnosis | null {
   const undo = steps.find(({ event }) => event === 'undid');
-  const [undone, kept] = [true, false].map((isSame) => steps.findLast((step) => isWrite(step) && (step.to === undo?.to) === isSame));
+  const undone = steps.findLast((step) => isWrite(step) && step.to === undo?.to);
+  const kept = lastingWrites(steps, architecture).findLast(({ to }) => to !== undo?.to);
   if (!undo || !kept) return null;
   return {
     cause: `\`${undo.from}\` undoes the write to \`${undo.to}\`, although that to \`${kept.to}\` takes effect`,

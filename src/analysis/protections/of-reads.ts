@@ -3,7 +3,7 @@ import { viewAt } from '../../catalogue/contracts/view.js';
 import { isLookup } from '../../catalogue/kinds/data/cache/calls.js';
 import { isKind, quantityLiteral, type Architecture } from '../../model/index.js';
 import { sitesByFlow, transactionOf, type Site } from '../sites/sites.js';
-import { hasPrimary } from '../sites/stores.js';
+import { hasPrimary, lags } from '../sites/stores.js';
 import { branchTo, outboxOf } from './of-pairs.js';
 import { byOption, byProperty, callText, type Protection } from './protection.js';
 
@@ -12,9 +12,10 @@ const SOONER = 10;
 const FIRST_TTL = 60;
 
 /** `original` is the store that has the write. */
-export function againstLag({ call, callee }: Site, original: string, architecture: Architecture): Protection[] {
+export function againstLag(read: Site, original: string, architecture: Architecture): Protection[] {
+  const { call, callee } = read;
   const index = viewAt(architecture, call.to, 'search_engine');
-  if (index) return index.refresh_interval > 0 ? [refresh(index.id, 'refresh_interval', index.refresh_interval / SOONER)] : [];
+  if (index && lags(read, architecture)) return [refresh(index.id, 'refresh_interval', index.refresh_interval / SOONER)];
   if (original !== call.to)
     return [{ name: 'primary-read', title: `Send ${callText(call)} to ${original}`, edit: { type: 'callee', call, to: original } }];
   if (hasPrimary(callee)) return call.options.read_from ? [] : [byOption('primary-read', call, 'read_from', 'primary')];

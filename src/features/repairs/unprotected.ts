@@ -14,5 +14,8 @@ export function unprotectedAt(
   const own = seen.find((each) => each.component === component && each.metric === metric);
   const observed = own && diagnosisOf(own, architecture);
   const foreseen = hazardsAt(component, metric, architecture).map((hazard) => protectionsOf(hazard, architecture));
-  return observed ? [observed.protections, ...foreseen] : foreseen;
+  if (!observed) return foreseen;
+  // The run has left out the repairs that do not help against its faults.
+  const useless = observed.protections.map(({ title }) => title).filter((title) => own.repairs?.every((each) => each.title !== title));
+  return [observed.protections, ...foreseen].map((each) => each.filter(({ title }) => !useless.includes(title)));
 }
