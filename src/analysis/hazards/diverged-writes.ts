@@ -5,6 +5,7 @@ import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import { deliveryOf } from '../sites/repetitions.js';
 import { canHoldOutbox } from '../sites/stores.js';
+import { undoingCallsOf } from '../sites/undoing.js';
 import type { DivergedWrite, SameRecord } from './hazard.js';
 import { groupsOf, pathOf, sameRecordOf, separationOf, sitesOf, type Site } from '../sites/sites.js';
 import { selector } from '../../catalogue/contracts/selector.js';
@@ -29,7 +30,7 @@ const writePairsOf = selector((architecture): readonly WritePair[] => {
     (site) =>
       site.isWrite &&
       !leaseOf(site.call, architecture) &&
-      !compensationsOf(architecture).has(site.call) &&
+      !undoingCallsOf(architecture).has(site) &&
       (isStore(site) || isQueue(site) || isProvider(site)),
   );
   return groupsOf(writes, () => null).flatMap((group) =>

@@ -8,9 +8,9 @@ import type { Access } from '../../queueing/network/index.js';
 import { pathOf, precedes, sameRecordOf, separationOf, transactionOf, type Site } from '../sites/sites.js';
 import { commonLoopDepth } from './nesting.js';
 import { isAtomic, recordPlanOf, type FollowedCall } from './plan.js';
-import { areConcurrent, besides, conditionsOf, expects, isCache, isDetached, keepsData } from './program-order.js';
+import { areConcurrent, besides, conditionsOf, expects, isDetached, keepsData } from './program-order.js';
 import { changesCache } from './same-records.js';
-import { firstStoreOf, holderOf, lineagesOf } from './second-stores.js';
+import { firstStoreOf, holderOf, isCompared, lineagesOf } from './second-stores.js';
 import { keeperOf } from './steps.js';
 
 export function accessesOf(holders: readonly string[], net: NetworkBuilder): Access[] {
@@ -133,8 +133,7 @@ function isDisposable(site: Site, architecture: Architecture): boolean {
 function alternativesOf(write: Site, architecture: Architecture): Site[] {
   return besides(write, architecture).filter(
     (each) =>
-      each.isWrite &&
-      !isCache(each) &&
+      isCompared(each, architecture) &&
       separationOf(each, write) === 'exclusive' &&
       sameRecordOf(each, write) !== null &&
       (each.store === write.store || conditionsOf(write).length > 0) &&

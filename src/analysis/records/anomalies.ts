@@ -4,6 +4,7 @@ import type { Run } from '../metrics/component.js';
 import { countOf, UNSEEN_CASES, unseenRatio } from './counts.js';
 import { recordPlanOf } from './plan.js';
 import { isPossible, missingCause, presumedAt } from './possible.js';
+import { undeliveredAt } from './undelivered.js';
 import { dropsDuplicates, repeatersOf, type Repeater } from '../sites/repetitions.js';
 import { pathOf, type Site } from '../sites/sites.js';
 
@@ -15,6 +16,8 @@ export function anomaliesOf(run: Run): AnomalyFigures[] {
       const found = countOf(component, metric, run);
       if (metric === 'aborts' || found === null) return [];
       const isSeen = typeof found !== 'string' && found.count > 0;
+      const undelivered = !isSeen && metric === 'diverged_writes' && undeliveredAt(component, run);
+      if (undelivered) return { metric, component, count: 0, chances: 0, rate: null, uncounted: undelivered };
       if (!isSeen && !isPossible(component, metric, design)) return [];
       const common = { metric, component, ...(presumedAt(component, metric, design) && { presumed: true as const }) };
       if (typeof found === 'string') return { ...common, count: 0, chances: 0, rate: null, uncounted: found };

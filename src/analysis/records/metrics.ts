@@ -16,6 +16,7 @@ import { casesOf, countOf, isMeasure, UNSEEN_CASES, unseenRatio } from './counts
 import { countedCasesAt, isPossible, missingCause, presumedAt, readsOfSecondStore, sitesByCallee } from './possible.js';
 import { openCasesAt, openCasesByComponent } from './proofs/index.js';
 import { RULED_OUT } from './ruled-out.js';
+import { undeliveredAt } from './undelivered.js';
 
 const RATIOS = ['missed_own_writes', 'lost_updates', 'duplicate_effects', 'diverged_writes'] as const;
 
@@ -118,6 +119,8 @@ function qualified({ id, run }: Subject, metric: AnomalyMetric, found: Estimate,
     const method = `${value} two calls of ${presumed.flow.name} concern the same record, which is only presumed; write \`record\` on both`;
     return withLowerBound({ ...unknown(method), lacks: 'mechanism' }, certain);
   }
+  const undelivered = metric === 'diverged_writes' && undeliveredAt(id, run);
+  if (undelivered) return withLowerBound(unknown(undelivered), found);
   const cause = missingCause(id, metric, design);
   return cause === null ? found : notModelled(cause, found);
 }

@@ -10,7 +10,16 @@ import { groupsOf, pathOf, precedes, sitesOf, transactionOf, type Site } from '.
 import { effectsOf, isResent, repetitionOf } from './effects.js';
 import { commonLoopDepth, nestingIn, type Nesting } from './nesting.js';
 import { isCache, isProvider, isQueue, isStore, keepsData } from './program-order.js';
-import { isIsolated, isLockingRead, keysNameOf, keySpaceOf, sameRecordsIn, sourcesOfCaches, type KeySpace } from './same-records.js';
+import {
+  copyingCaches,
+  isIsolated,
+  isLockingRead,
+  keysNameOf,
+  keySpaceOf,
+  sameRecordsIn,
+  sourcesOfCaches,
+  type KeySpace,
+} from './same-records.js';
 
 export interface FollowedCall extends Pick<Access, 'repetition' | 'shield' | 'keyDepth'> {
   readonly site: Site;
@@ -71,8 +80,6 @@ function isGuarded({ call: { options } }: Site): boolean {
 export function takesLock({ site, table, isCopy }: FollowedCall, { locked }: RecordPlan): boolean {
   return !isCopy && locked.has(table) && (site.isWrite || isLockingRead(site));
 }
-
-const copyingCaches = selector((architecture) => new Set([...sourcesOfCaches(architecture).keys()].map(({ store }) => store)));
 
 function flowPlanOf(flow: Flow, all: readonly Site[], first: number, architecture: Architecture): FlowPlan {
   const byCall = new Map(all.map((site) => [site.call, site]));

@@ -1,17 +1,19 @@
 // The possibility of an anomaly at a component, by the design and the scenario alone.
 import { groupBy } from '../../base/index.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
+import { writesOwnData } from '../../catalogue/contracts/own-data.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { viewAt, viewOf } from '../../catalogue/contracts/view.js';
 import { replicationOf } from '../../catalogue/kinds/registry.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { lags, mergesLater } from '../sites/stores.js';
-import { sitesOf, type Site } from '../sites/sites.js';
+import { sameRecordOf, sitesOf, type Site } from '../sites/sites.js';
 import { freshnessOf, sitesByStore } from './cache-reads.js';
+import { besides, isQueue, isStore } from './program-order.js';
 import { openCasesAt } from './proofs/index.js';
 import type { OpenCase } from './proofs/open-case.js';
 import { sourcesOfCaches } from './same-records.js';
-import { firstStoreOf } from './second-stores.js';
+import { firstStoreOf, isCompared } from './second-stores.js';
 import { responseCacheOf } from './cached-responses.js';
 import { batchingsOf } from '../../catalogue/contracts/batching.js';
 import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
@@ -35,6 +37,7 @@ export function readsOfSecondStore(id: string, architecture: Architecture): Site
 export function isPossible(id: string, metric: AnomalyMetric, architecture: Architecture): boolean {
   if (countedCasesAt(id, metric, architecture).length > 0) return true;
   const sites = sitesByCallee(architecture).get(id) ?? [];
+  if (metric === 'diverged_writes' && mixedCacheOf(sites, architecture)) return true;
   if (metric !== 'stale_reads') return responseCacheOf(sites, metric, architecture) !== undefined;
   if (readsOfSecondStore(id, architecture).length > 0) return true;
   const cache = viewAt(architecture, id, 'cache');
@@ -54,12 +57,22 @@ export function missingCause(id: string, metric: AnomalyMetric, architecture: Ar
   const sites = sitesByCallee(architecture).get(id) ?? [];
   const cache = responseCacheOf(sites, metric, architecture);
   if (cache) return `the old records in the cached responses of ${cache}`;
+  const mixed = metric === 'diverged_writes' && mixedCacheOf(sites, architecture);
+  if (mixed) return `the own data of ${mixed} beside the copies that it loads`;
   const open = countedCasesAt(id, metric, architecture).map(({ site }) => site);
   if (metric === 'lost_updates' && open.some(({ callee }) => mergesLater(callee)))
     return `locks and version checks that hold at only one primary of ${id}`;
   const loads = metric === 'stale_reads' ? sites.flatMap((site) => sourcesOfCaches(architecture).get(site) ?? []) : [];
   const read = [...open, ...loads].find((site) => lags(site, architecture) && isSynchronous(site.callee));
   return read ? `the time until a synchronous replica of ${read.call.to} shows a write that it has acknowledged` : null;
+}
+
+/** A cache with copies that gets the record of one of some writes as its own data. */
+function mixedCacheOf(sites: readonly Site[], architecture: Architecture): string | undefined {
+  return sites
+    .filter((site) => site.call.options.record !== undefined && site.isWrite && (isStore(site) || isQueue(site)))
+    .flatMap((site) => besides(site, architecture).filter((each) => sameRecordOf(each, site) === 'stated'))
+    .find((each) => writesOwnData(each.call, architecture) && !isCompared(each, architecture))?.store;
 }
 
 /** True when a flow of a component calls a store that gets batches. */

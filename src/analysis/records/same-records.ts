@@ -46,6 +46,8 @@ export const sourcesOfCaches = selector((architecture): ReadonlyMap<Site, readon
   return found;
 });
 
+export const copyingCaches = selector((architecture) => new Set([...sourcesOfCaches(architecture).keys()].map(({ store }) => store)));
+
 /** A change of a cache that follows only some of the writes to its store says that the others concern other data, unless they name their record. */
 function announces(put: Site, write: Site): boolean {
   const isAlways = put.chances.every((block) => write.chances.includes(block));

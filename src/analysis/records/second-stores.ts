@@ -1,10 +1,12 @@
 // The way of a record through the stores, queues and providers of a request.
-import { compensationsOf } from '../../catalogue/contracts/compensations.js';
+import { writesOwnData } from '../../catalogue/contracts/own-data.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { property, type Architecture } from '../../model/index.js';
 import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, type Site } from '../sites/sites.js';
+import { undoingCallsOf } from '../sites/undoing.js';
 import { carriersOf, commitOf } from './carriers.js';
 import { areConcurrent, besides, dataCallsOf, isCache, isProvider, isQueue, isStore, wayTo, endsBefore } from './program-order.js';
+import { copyingCaches } from './same-records.js';
 
 /** A write, with the writes of its request that must last together with it. */
 export interface Lineage {
@@ -18,26 +20,19 @@ export interface Lineage {
 }
 
 export const lineagesOf = selector((architecture): ReadonlyMap<Site, Lineage> => {
-  const all = dataCallsOf(architecture).filter((site) => site.isWrite && !isCache(site));
-  const undoing = new Set(
-    all.flatMap((site) =>
-      compensationsOf(architecture).has(site.call) ? pathOf(site).filter((each) => isUndoing(each, site, architecture)) : [],
-    ),
-  );
-  const lineages = groupsOf(
-    all.filter((site) => !undoing.has(site)),
-    () => null,
-  ).flatMap((writes) => writes.map((write) => lineageOf(write, writes, architecture)));
+  const all = dataCallsOf(architecture).filter((site) => isCompared(site, architecture) && !undoingCallsOf(architecture).has(site));
+  const lineages = groupsOf(all, () => null).flatMap((writes) => writes.map((write) => lineageOf(write, writes, architecture)));
   return new Map(lineages.map((each) => [each.write, each]));
 });
 
-function isUndoing({ branches }: Site, compensation: Site, architecture: Architecture): boolean {
-  return branches.some(({ of, index }) => index > 0 && of === compensationsOf(architecture).get(compensation.call)?.after);
+/** True for a write whose effect a run compares. It takes all values of a cache for copies when the cache loads some. */
+export function isCompared(site: Site, architecture: Architecture): boolean {
+  return site.isWrite && (!isCache(site) || (writesOwnData(site.call, architecture) && !copyingCaches(architecture).has(site.store)));
 }
 
-/** The write whose callee counts a difference: the later one, unless it goes to an outside provider. */
+/** The write whose callee counts a difference: the later one, unless it goes to an outside provider or a cache. */
 export function holderOf(write: Site, earlier: readonly Site[]): Site | undefined {
-  return isProvider(write) ? (earlier.findLast(isStore) ?? earlier.findLast(isQueue)) : write;
+  return isProvider(write) || isCache(write) ? (earlier.findLast(isStore) ?? earlier.findLast(isQueue)) : write;
 }
 
 function lineageOf(write: Site, writes: readonly Site[], architecture: Architecture): Lineage {
@@ -57,6 +52,7 @@ function lineageOf(write: Site, writes: readonly Site[], architecture: Architect
     related.find((each) => isStated(each) && each.index > write.index && leadsTo(each, write, architecture)) ?? related.find(isStated);
   const earlier = related.filter((each) => {
     if ((each.index > write.index && !leadsTo(each, write, architecture)) || each.store === write.store) return false;
+    if ((isCache(each) || isCache(write)) && !isStated(each)) return false;
     // A message on the way only passes a record on, unless the record begins with it.
     if (isQueue(each) && path.includes(each)) return each === first;
     return isStore(each) || isStore(write) || isQueue(each) !== isQueue(write) || (isQueue(each) && isStated(each));

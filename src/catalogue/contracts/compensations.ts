@@ -3,6 +3,7 @@ import { isKind, type Architecture, type CallStep } from '../../model/index.js';
 import { pathTo, rowsOf, type CallRow } from './call-table.js';
 import { isChange } from './data-calls.js';
 import { leaseOf } from './leases.js';
+import { writesOwnData } from './own-data.js';
 import { selector } from './selector.js';
 import { componentAt } from './view.js';
 
@@ -35,6 +36,7 @@ export const compensationsOf = selector((architecture): ReadonlyMap<CallStep, Co
 });
 
 function changesRecord(call: CallStep, architecture: Architecture): boolean {
+  if (writesOwnData(call, architecture)) return true;
   const callee = call.options.record !== undefined && isChange(call) ? componentAt(architecture, call.to) : null;
   return callee !== null && (isKind(callee, 'data_store') || isKind(callee, 'external_service')) && !leaseOf(call, architecture);
 }

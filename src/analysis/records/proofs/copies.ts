@@ -53,19 +53,24 @@ function guarantorsOf(write: Site, architecture: Architecture): Commit[] {
   if (atomic && conditional === 'newer') return [];
   const found = [commitOf(write)];
   for (const hop of pathOf(write)) {
-    const { call, parent, callee } = hop;
+    const { call, parent } = hop;
     if (call.onFailure || conditionsOf(hop).length < conditionsOf(write).length) break;
     const carrier = carriersOf(architecture).get(call);
     if (carrier) {
       found.push(carrier.commit);
       if (carrier.write?.call.onFailure) break;
     } else if (parent && isQueue(parent)) {
-      const queue = viewOf<'message_queue'>(parent.callee);
-      if (queue.delivery === 'at_most_once' || maxDeliveries(queue, engineOf(queue), callee) !== null) break;
+      if (!isRedelivered(parent, hop)) break;
       found.push(parent);
     } else if (isSentOff(hop)) break;
   }
   return found;
+}
+
+/** True when a queue has no limit on the deliveries of a message. */
+export function isRedelivered(message: Site, delivery: Site): boolean {
+  const queue = viewOf<'message_queue'>(message.callee);
+  return queue.delivery !== 'at_most_once' && maxDeliveries(queue, engineOf(queue), delivery.callee) === null;
 }
 
 function isOrdered(source: Site, write: Site, architecture: Architecture): boolean {
