@@ -13,6 +13,7 @@ import { withoutEdge } from '../../../src/features/export/compose/without-edge.j
 import { usersOf } from '../../../src/features/export/k6/load.js';
 import { isKind, type Architecture } from '../../../src/model/index.js';
 import { design } from '../../features/export/design.js';
+import { args, isSmallest, sized } from '../size.mjs';
 import { loadTest, type Measured } from './measure.js';
 import { checked, passes, RUNS, simulated, valueOf } from './predict.js';
 
@@ -24,6 +25,7 @@ const MOST_RATE = 60;
 const SEARCH = { step: 1.15, steps: 12 };
 
 const { values: options, positionals } = parseArgs({
+  args,
   allowPositionals: true,
   options: { duration: { type: 'string', default: '24' }, shrink: { type: 'string' }, keep: { type: 'boolean' } },
 });
@@ -119,6 +121,8 @@ async function bench(file: string, folder: string): Promise<void> {
   exportTo('compose', 'system');
   exportTo('k6', 'load');
   exportTo('k6', 'other', '--environment', 'other_side');
+  // The other steps need installed programs.
+  if (isSmallest) return;
   const standIn = path.join(folder, 'system/stand-in');
   if (existsSync(standIn)) command(standIn, 'npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--no-update-notifier');
 
@@ -168,7 +172,7 @@ async function main(): Promise<void> {
   // Ctrl+C also ends k6. The processes of the design are then stopped as after any error.
   const interruption = new AbortController();
   process.on('SIGINT', () => interruption.abort());
-  const drafts = readdirSync(path.join(here, 'drafts')).map((name) => path.join(here, 'drafts', name));
+  const drafts = sized(readdirSync(path.join(here, 'drafts')), ['undersized.arch']).map((name) => path.join(here, 'drafts', name));
   for (const file of positionals.length > 0 ? positionals : drafts) {
     if (interruption.signal.aborted) break;
     const folder = mkdtempSync(path.join(tmpdir(), 'spandrel-stand-ins-'));
