@@ -10,6 +10,11 @@ interface ChangedResult {
 
 export const CHANGED_RESULTS: readonly ChangedResult[] = [
   {
+    reason: 'The note of `export` on values that set nothing now lists only settings that are not exported',
+    step: 'In scripts, accept empty `notes`',
+    differences: ['0.2-2922a3a5 | export monitoring site.arch -o out | notes[] | string -> absent'],
+  },
+  {
     reason: 'A smaller store can become the bottleneck of `report`, and `growth` is null for one without replicas',
     step: 'Write the real `instance` of the store, and test `growth` for null in scripts',
     differences: ['0.1 0.1-e3e60a75 0.2 | report first.arch | growth | object -> null'],

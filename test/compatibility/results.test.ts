@@ -41,7 +41,8 @@ function compareFields(start: string, recorded: Record<string, string>, today: R
     const now = today[field] ?? 'absent';
     const added = now.split('|').filter((type) => !before.includes(type));
     if (added.length === 0 || (before === 'null' && field in today)) continue;
-    const isResult = NULLABLE.test(field) && added.join() === 'null';
+    const hasNoNotes = field === 'notes[]' && now === 'absent';
+    const isResult = hasNoNotes || (NULLABLE.test(field) && added.join() === 'null');
     (isResult ? differences : brokenFields).push(`${start} | ${field} | ${before} -> ${now}`);
   }
 }
@@ -68,6 +69,12 @@ beforeAll(async () => {
     const growth = Object.entries(surface.fields['report'] ?? {}).filter(([field]) => field.startsWith('growth'));
     const { json: report } = await run('report first.arch --no-search', folder);
     compareFields(`${release} | report of the example`, Object.fromEntries(growth), fieldsOf(report));
+    // The export to Terraform has the notes that the one for monitoring lacks.
+    const note = surface.fields['export']?.['notes[]'];
+    if (note) {
+      const { json } = await run('export terraform site.arch -o noted --no-simulate', project);
+      compareFields(`${release} | export terraform`, { 'notes[]': note }, fieldsOf(json));
+    }
     // Many of these fields come only with a certain result, so only the metrics must still be there.
     const today = fieldsOf(solved);
     const promised = Object.entries(solvedFields).filter(([field]) => field in today || /\.metrics\.\w+$/.test(field));
