@@ -1,4 +1,4 @@
-// Of the values that change nothing in an export, only the settings of its resources are differences from the design.
+// A value that changes nothing in an export is a difference from the design only if it is a setting of a resource.
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { ExportTarget } from '../index.js';
