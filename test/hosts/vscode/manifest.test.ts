@@ -72,6 +72,7 @@ describe('the manifest', () => {
       'src/hosts/vscode/connection/server.ts',
       'src/hosts/vscode/results/runs.ts',
       'src/hosts/vscode/store-setting.ts',
+      'src/hosts/vscode/export/export-choices.ts',
       'src/hosts/vscode/diagram/diagram-tab.ts',
       'src/hosts/vscode/panels/design-panels.ts',
       'src/hosts/vscode/review/change-lens.ts',
