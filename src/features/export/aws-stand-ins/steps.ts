@@ -4,7 +4,7 @@ import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { programsOf, type ProgramPlan } from '../application/aws-endpoints.js';
 import type { Tool } from '../edits/stores.js';
 import type { ExportFile } from '../files.js';
-import { STAND_IN } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
 
 const SCRIPT = 'push-stand-in.sh';
 

@@ -9,7 +9,7 @@ import { camel } from './scope.js';
 import { leaseVariables } from './leases.js';
 import { generatedVariables } from '../terraform/program.js';
 import { fixedArchitecture } from '../aws-stand-ins/steps.js';
-import { STAND_IN } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
 
 /** The properties `program` and `environment` of a construct. */
 export function programProps(whole: Plan, region: RegionPlan, caller: ProgramPlan): [string, Code][] {

@@ -16,7 +16,7 @@ import { hasAccountInputs } from '../../../catalogue/aws-plan/network-needs.js';
 import { replicaBuckets } from './recovery.js';
 import { camel } from './scope.js';
 import { programsOf } from '../application/aws-endpoints.js';
-import { STAND_IN } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
 
 /** Package versions, as in the tests of the exporter. */
 const VERSIONS = {

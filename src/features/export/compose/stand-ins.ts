@@ -1,5 +1,5 @@
 import { standInFiles } from '../stand-in/index.js';
-import { STAND_IN } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
 import { isRunning, type Project } from './project.js';
 
 /** The name has no registry and no owner, so no image of a stranger can have it. */

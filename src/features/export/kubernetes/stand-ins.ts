@@ -1,7 +1,8 @@
 import type { Component } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
 import { standInFiles } from '../stand-in/index.js';
-import { STAND_IN, standInVariables } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
+import { standInVariables } from '../stand-in/workloads.js';
 import { clientOf } from '../stand-in/clients.js';
 import type { Clusters } from './clusters.js';
 import type { Workload } from './workload.js';

@@ -7,7 +7,8 @@ import { sceneOf } from './scene.js';
 import { servicesOf } from './services.js';
 import type { StandInTarget } from './target.js';
 import { noteFlows } from './unplayed.js';
-import { isStandIn, STAND_IN } from './workloads.js';
+import { STAND_IN } from './layout.js';
+import { isStandIn } from './workloads.js';
 
 export type { StandInTarget } from './target.js';
 

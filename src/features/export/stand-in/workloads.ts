@@ -3,17 +3,6 @@ import { programOf } from '../../../catalogue/contracts/program.js';
 import type { Component } from '../../../model/index.js';
 import { isApplication } from '../software.js';
 
-export const STAND_IN = {
-  /** The folder in an export, and the context of its Dockerfile. */
-  folder: 'stand-in',
-  /** The script for `node`, in that folder. */
-  main: 'main.js',
-  /** Answers 200 once the program is ready. */
-  healthPath: '/healthz',
-  /** The same check inside the container. */
-  healthCommand: ['node', 'probe.js'],
-} as const;
-
 /** True for a program without an `image`. */
 export function isStandIn(component: Component): boolean {
   return isApplication(component) && programOf(component).image === null;

@@ -1,7 +1,7 @@
 import type { TaskHealth } from '../../../catalogue/aws-resources/task-lifecycle.js';
 import { binary, choice, list, object, ref, type Expression } from './hcl.js';
 import type { ServicePlan } from '../../../catalogue/aws-resources/plan.js';
-import { STAND_IN } from '../stand-in/workloads.js';
+import { STAND_IN } from '../stand-in/layout.js';
 
 /** The name of the variable for the health check command of a service. */
 export function healthVariable(key: string): string {

@@ -6,7 +6,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import * as grafana from '../../grafana-permissions.js';
 import { TASK_HEALTH } from '../../../../catalogue/aws-resources/task-lifecycle.js';
 import { ENVIRONMENT_LENGTH } from '../../../../catalogue/plan-parts/names.js';
-import { STAND_IN } from '../../stand-in/workloads.js';
+import { STAND_IN } from '../../stand-in/layout.js';
 
 export { CORS as CORS_SETTINGS } from '../../../../catalogue/aws-plan/security-defaults.js';
 export { MAX_ZONES } from '../../../../catalogue/aws-resources/plan.js';
