@@ -171,8 +171,10 @@ test.each(['message_queue', 'key_value_store'])('a %s costs as much as a cache o
 
 test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)('the %s export has two servers that evict nothing', async (target) => {
   const { files } = exportArchitecture(await design(JOBS), target);
-  const text = files.map((file) => file.text).join('\n');
+  const local = files.find(({ path }) => path === 'local/processes.json');
+  const text = files.flatMap((file) => (file === local ? [] : file.text)).join('\n');
   expect(text.match(/noeviction/g)).toHaveLength(2);
+  expect(local?.text.match(/noeviction/g) ?? []).toHaveLength(target === 'compose' ? 2 : 0);
   expect(text).not.toContain('up to DynamoDB');
   // The publisher and both consumers get the address.
   expect(text.match(/WORK_(?:CONSUMER_)?ADDRESS/g)?.length).toBeGreaterThanOrEqual(3);

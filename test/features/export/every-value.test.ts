@@ -94,6 +94,7 @@ describe('changes each export or gives a note', () => {
     read_from: 'primary',
     lock: 'on',
     conditional: 'on',
+    atomic: 'on',
     outbox: 'db',
   }).map(([name, text]) => [name, [text]] as const);
   const calls = ['u -> door', 'door -> lb', 'lb -> web', 'web -> api', 'api -> db'];
