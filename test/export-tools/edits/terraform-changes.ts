@@ -36,7 +36,8 @@ export async function workspace(relay: Relay): Promise<Workspace> {
   };
   let used = '';
   const terraform = async (files: readonly ExportFile[], ...args: string[]): Promise<any[]> => {
-    for (const name of readdirSync(folder)) if (name.endsWith('.tf')) rmSync(path.join(folder, name));
+    for (const name of readdirSync(folder))
+      if (name.endsWith('.tf') || name === 'modules') rmSync(path.join(folder, name), { recursive: true });
     // Older providers lack the write-only token. No edit changes it.
     const hasToken = relay.hasArgument('aws_elasticache_replication_group', 'auth_token_wo');
     writeFiles(
@@ -65,7 +66,7 @@ export async function workspace(relay: Relay): Promise<Workspace> {
     check: async (files) => void (await terraform(files, 'plan')),
     plan: async (files) => {
       const messages = await terraform(
-        files.map((file) => (file.path.startsWith(ALLOW_DESTROY) ? { ...file, path: ALLOW_DESTROY } : file)),
+        files.map((file) => ({ ...file, path: file.path.replace(`${ALLOW_DESTROY}.example`, ALLOW_DESTROY) })),
         'plan',
       );
       const existing = new Map(state.resources().map(({ address, values }) => [address, values]));
@@ -91,7 +92,7 @@ function changeText(
   const { addr, resource_type: type, resource_name: name } = resource;
   const text = `${previous && action === 'update' ? 'move' : action} ${addr.replaceAll('"', '')}`;
   // The data of a read replica is in its primary.
-  if (!['replace', 'delete', 'remove'].includes(action) || !WITH_DATA.test(type) || name.endsWith('_replica')) return text;
+  if (!['replace', 'delete', 'remove'].includes(action) || !WITH_DATA.test(type) || /(?:^|_)replica$/.test(name)) return text;
   if (action === 'remove') return `${text} = retained`;
   const values = existing.get((previous ?? resource).addr);
   if ([true, 'ACTIVE'].includes(values.deletion_protection ?? values.deletion_protection_enabled)) return `${text} = deletion protection`;

@@ -76,7 +76,7 @@ export async function exportsOf(text: string, earlier?: Exports): Promise<Export
 /** The lines of an export that define its resources, without comments and layout. */
 export function codeOf({ files }: Exported): string[] {
   return files
-    .filter(({ path }) => /^(?!variables|outputs)\w+\.tf$|^lib\/(?!config).*\.ts$/.test(path))
+    .filter(({ path }) => /^(?!variables|outputs)\w+\.tf$|^modules\/\w+\/(?:main|variables)\.tf$|^lib\/(?!config).*\.ts$/.test(path))
     .flatMap(({ text }) => text.replaceAll(' ', '').split('\n'))
     .filter((line) => !/^(?:#|\/\/|\/?\*|$)/.test(line));
 }
