@@ -27,6 +27,7 @@ import { engineOf as balancerEngine } from './edge/load_balancer/engines/index.j
 import { engineOf as streamEngine } from './compute/stream_processor/engines/index.js';
 import { engineOfComponent } from './engine-registry.js';
 import { engineOf as queueEngine } from './messaging/message_queue/engines/index.js';
+import { lacksThreads } from './messaging/message_queue/partitioning.js';
 import { KINDS } from './registry.js';
 import { machineSizeOf } from '../contracts/deployment/machine.js';
 import { typeWithoutSpeed } from '../contracts/deployment/machine-speed.js';
@@ -380,6 +381,7 @@ export function ignoredValuesOf(component: Component, architecture: Architecture
     !isKind(component, 'storage') &&
     !readsFromDisk(component, architecture) &&
     NO_DISK_READS;
+  const threads = isKind(component, 'message_queue') && lacksThreads(viewOf<'message_queue'>(component), architecture);
   const indexes =
     secondaryIndexesOf(component) > 0 &&
     isSet(component, 'time') &&
@@ -403,6 +405,7 @@ export function ignoredValuesOf(component: Component, architecture: Architecture
     ...unusedLineSize(component, architecture),
     ...unusedWorkloads(component, architecture),
     ...conditionsOf(component),
+    ...(threads && { partition_threads: needs('a consumer with several `threads`', ...TRAFFIC) }),
     ...unmeteredCallsOf(component, architecture),
     connections,
     managed,

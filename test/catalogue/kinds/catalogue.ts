@@ -146,7 +146,7 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
   },
   worker: { around: 'message_queue q { in: here }', about: 'flow f { u -> s  s ~> q: publish  q ~> x }' },
   message_queue: {
-    around: 'worker w {} worker w2 {} worker w3 {}',
+    around: 'worker w {} worker w2 {} worker w3 { threads: 8 }',
     about: 'flow f { u -> s  s ~> x: publish  x ~> w  x ~> w2  x ~> w3 }  scenario z { at 1s: fail x.replica(1) for 10s }',
   },
   dataset: {
@@ -239,6 +239,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   rollout: ['{ batch: 1 }', '{ batch: 2 }'],
   command: ['["a"]', '["b"]'],
   env: ['{ A: "1" }', '{ A: "2" }'],
+  writable: ['["/var/a"]', '["/var/b"]'],
   secrets: ['["A"]', '["B"]'],
   max_record_size: ['10B', '1GiB'],
   max_message_size: ['10B', '1MiB'],

@@ -93,6 +93,7 @@ const WITHOUT_FINDING: Readonly<Record<string, string>> = {
   port: EXPORTED,
   env: EXPORTED,
   secrets: EXPORTED,
+  writable: EXPORTED,
   'identity_provider.protocol': EXPORTED,
   'identity_provider.mfa': JUDGED,
   'identity_provider.token_lifetime': 'it changes the load of token checks',

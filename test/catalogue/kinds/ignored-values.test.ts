@@ -48,6 +48,15 @@ test.each(kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes(
   },
 );
 
+test.each([
+  [1, ['partition_threads']],
+  [4, []],
+])('`partition_threads` needs threads, of which the consumer has %i', async (threads, ignored) => {
+  const architecture = await design(`users u { rate: 1/s } message_queue x { partition_threads: 4 } worker w { threads: ${threads} }
+    flow f { u -> x: publish ~> w }`);
+  expect(architecture.components.flatMap((each) => ignoredValuesOf(each, architecture)).map(({ property }) => property)).toEqual(ignored);
+});
+
 describe('a verdict', () => {
   const text = (store: string, expectation: string): string => `users u { rate: 100/s } app_server a { time: 1ms } app_server b
     ${store} flow f { u -> a -> x: read } flow g { u -> b } expect ${expectation}`;

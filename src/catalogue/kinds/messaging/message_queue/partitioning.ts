@@ -3,7 +3,8 @@ import type { Architecture, Component } from '../../../../model/index.js';
 import { consumersAt, LIMITS, readerShares, recordKeysOf, type Log, type Partitioning } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { replicaRange } from '../../../contracts/deployment/scaling.js';
-import { viewOf } from '../../../contracts/view.js';
+import { callGraph } from '../../../contracts/call-graph.js';
+import { componentAt, viewOf } from '../../../contracts/view.js';
 import type { Queue } from './engine.js';
 import { keyRecordsOf, keysOf } from './keys.js';
 import { groupSize, isShared, runsOnReplicas, slotsOf } from './members.js';
@@ -48,6 +49,15 @@ export function keepsRecordOrder(view: Queue, consumer: Component, architecture:
   if (!isShared(view) && (view.partition_threads ?? 1) > 1) return false;
   if (keyRecordsOf(view, architecture)) return true;
   return (isShared(view) ? mostConsumers(view, viewOf<'placed'>(consumer)) : view.partitions) <= 1;
+}
+
+/** True when no consumer has the threads for `partition_threads`. */
+export function lacksThreads(view: Queue, architecture: Architecture): boolean {
+  if ((view.partition_threads ?? 1) === 1 || isShared(view)) return false;
+  const consumers = callGraph(architecture)
+    .callees(view.id)
+    .flatMap((id) => componentAt(architecture, id) ?? []);
+  return consumers.every((each) => lanesOf(view, viewOf<'placed'>(each)) === 1);
 }
 
 function mostConsumers(view: Queue, consumer: View<'placed'>): number {
