@@ -10,8 +10,6 @@ import { table } from './table.js';
 
 const measurements = readMeasurements();
 const names = ALL.map(({ name }) => name);
-/** The designs of these experiments are committed before their measurement. */
-const predicted = names.filter((name) => name.startsWith('data-race-') && !(name in measurements));
 let rows: readonly Row[] = [];
 let fits: Fits;
 
@@ -22,22 +20,19 @@ beforeAll(async () => {
 
 test('designs, measurements and known misses belong to the experiments', () => {
   expect(readdirSync(new URL('designs', import.meta.url)).sort()).toEqual(names.map((name) => `${name}.arch`).sort());
-  expect([...Object.keys(measurements), ...predicted].sort()).toEqual(names.toSorted());
+  expect(Object.keys(measurements).sort()).toEqual(names.toSorted());
   expect(names).toEqual(expect.arrayContaining(KNOWN_MISSES.map(({ experiment }) => experiment)));
 });
 
 describe('the simulator agrees with running software, except for the metrics in known-misses.ts', () => {
-  test.each(ALL.filter(({ name }) => !predicted.includes(name)).map(({ name, metrics }) => [name, Object.keys(metrics)] as const))(
-    '%s',
-    (name, metrics) => {
-      const own = [...rows, ...fits.rows].filter(({ experiment }) => experiment === name);
-      expect(own.map(({ metric }) => metric)).toEqual(metrics);
-      const misses = own.filter(({ agrees }) => !agrees).map(({ metric }) => metric);
-      const known = KNOWN_MISSES.filter(({ experiment }) => experiment === name).flatMap((miss) => miss.metrics);
-      const values = own.map(({ metric, measured, simulated }) => `${metric}: measured ${measured.value}, simulated ${simulated}`);
-      expect(misses.sort(), values.join('; ')).toEqual(known.sort());
-    },
-  );
+  test.each(ALL.map(({ name, metrics }) => [name, Object.keys(metrics)] as const))('%s', (name, metrics) => {
+    const own = [...rows, ...fits.rows].filter(({ experiment }) => experiment === name);
+    expect(own.map(({ metric }) => metric)).toEqual(metrics);
+    const misses = own.filter(({ agrees }) => !agrees).map(({ metric }) => metric);
+    const known = KNOWN_MISSES.filter(({ experiment }) => experiment === name).flatMap((miss) => miss.metrics);
+    const values = own.map(({ metric, measured, simulated }) => `${metric}: measured ${measured.value}, simulated ${simulated}`);
+    expect(misses.sort(), values.join('; ')).toEqual(known.sort());
+  });
 });
 
 test('the exported load test and the fit find the configured times within 10 %', () => {
