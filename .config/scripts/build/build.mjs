@@ -156,11 +156,10 @@ export function needsBuild() {
 
 /** Converts a part of a split bundle to CommonJS in ASCII. src/hosts/cli/modules.ts reads only ASCII, and passes the address of the module. */
 async function toCommonJs(esbuild, text) {
-  const address = text.includes('import.meta.url')
-    ? 'var __moduleUrl=__moduleUrl??require("node:url").pathToFileURL(__filename).href;'
-    : '';
-  const { code } = await esbuild.transform(text, { ...TO_COMMON_JS, banner: `"use strict";${address}` });
-  return toAscii(code);
+  const { code } = await esbuild.transform(text, TO_COMMON_JS);
+  // The texts of exported programs have `import.meta.url` too, and their module must load in a browser.
+  const address = code.includes('__moduleUrl') ? 'var __moduleUrl=__moduleUrl??require("node:url").pathToFileURL(__filename).href;' : '';
+  return toAscii(`"use strict";${address}\n${code}`);
 }
 
 /** Escapes the characters that esbuild leaves in regular expressions. A single one can make V8 store a script in two bytes for each character. */
