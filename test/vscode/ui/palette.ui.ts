@@ -141,10 +141,10 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   const generated = path.join(code.folder, 'infra', 'terraform', 'main.tf');
   writeFileSync(generated, readFileSync(generated, 'utf8').replace('? 1 : 3', '? 2 : 3'));
   const dialog = await exportEdited(
-    (text) => text.replace('replicas: 3', 'replicas: 4').replace('sql_database', 'document_database'),
+    (text) => text.replace('replicas: 3', 'replicas: 4').replace('sql_database db', 'sql_database db { engine: mysql }'),
     'replicas: 4',
   );
-  await dialog.getByText('would be replaced by an empty DocumentDB cluster').waitFor();
+  await dialog.getByText('would be replaced by an empty MySQL database').waitFor();
   expect(await dialog.locator(':focus').textContent()).toBe('Do Not Export');
   await code.page.keyboard.press('Enter');
   await dialog.waitFor({ state: 'hidden' });
