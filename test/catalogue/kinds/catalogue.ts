@@ -146,7 +146,7 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
   },
   worker: { around: 'message_queue q { in: here }', about: 'flow f { u -> s  s ~> q: publish  q ~> x }' },
   message_queue: {
-    around: 'worker w {} worker w2 {} worker w3 { threads: 8 }',
+    around: 'worker w {} worker w2 {} worker w3 {}',
     about: 'flow f { u -> s  s ~> x: publish  x ~> w  x ~> w2  x ~> w3 }  scenario z { at 1s: fail x.replica(1) for 10s }',
   },
   dataset: {
@@ -390,6 +390,7 @@ const NAMED: Readonly<Record<string, string>> = {
   follows: 'sql_database there1 { in: there }',
   promote: 'sql_database there1 { in: there }',
   dead_letter: 'message_queue mq {}',
+  partition_threads: 'worker pool { threads: 8 } flow pooled { u -> s  s ~> x: publish  x ~> pool }',
   on: 'hadoop_cluster k2 { in: here }',
   evaluated_by: 'prometheus pr { scrape_interval: 1s } prometheus pr2 { scrape_interval: 1s  evaluation_interval: 5s }',
   alerts_to: 'alertmanager am2 { receiver: "all"  group_wait: 99s }',
