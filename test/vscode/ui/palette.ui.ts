@@ -154,6 +154,10 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
   await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
   await dialog.getByText('Both have changed the same lines: main.tf').waitFor();
   expect(await dialog.locator(':focus').textContent()).toBe('Show Changes');
+  await code.page.keyboard.press('Escape');
+  await dialog.waitFor({ state: 'hidden' });
+  // The merge editor would also offer the changes of the database, which is in the same file.
+  await exportEdited((text) => text.replace('{ engine: mysql }', '// unchanged'), 'unchanged');
   await dialog.getByRole('button', { name: 'Merge' }).click();
   const accept = code.page.locator('.merge-editor').getByText('Accept New Export', { exact: true });
   await accept.waitFor();
