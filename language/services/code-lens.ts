@@ -54,7 +54,7 @@ export class ArchCodeLenses implements CodeLensProvider {
     });
     if (!position) return [];
     const tooltip = 'Try edits for the first failing expectation, and list the best with their gain and price';
-    return [{ range, command: { title: 'Suggest Edits', tooltip, command, arguments: [{ uri: document.uri.toString(), position }] } }];
+    return [{ range, command: { title: 'Find Fixes', tooltip, command, arguments: [{ uri: document.uri.toString(), position }] } }];
   }
 
   private runLens(document: LangiumDocument, { range }: CstNode, scenario: string | null): CodeLens[] {

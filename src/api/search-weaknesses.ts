@@ -38,6 +38,6 @@ export function searchWithRemedies(
       },
     });
     const search = await searchWeaknesses({ architecture, results }, optionsOf('searching for weaknesses', 0, SEARCHING));
-    return reportOf(await withRemedies(search, text, optionsOf('trying remedies', SEARCHING, 1)));
+    return reportOf(await withRemedies(search, text, optionsOf('trying fixes', SEARCHING, 1)));
   });
 }

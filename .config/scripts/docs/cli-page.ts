@@ -41,7 +41,7 @@ A fix is not applied when it adds an error, or breaks an expectation of the desi
 
 Neither option applies a fix that states a fact about code, people or quotas (such as \`idempotent\` or \`drill\`), writes an assumed value, or replaces a written engine or region.
 
-**Prices.** A fix that changes the monthly bill shows the difference: in JSON as \`fixPrices\` of a finding and \`price\` of a repair, in dollars. A design of n components gets prices for its
+**Prices.** A fix that changes the monthly bill shows the difference: in JSON as \`fixPrices\` of a finding and \`price\` of an entry of \`repairs\`, in dollars. A design of n components gets prices for its
 first 1,000 / n fixes. The other prices are not known (\`null\`).
 
 **Environments.** The base design and all environments are checked. [Findings](environments.md#findings) that the base design lacks name their environments.

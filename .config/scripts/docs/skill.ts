@@ -102,7 +102,7 @@ ${(await guide(kinds)).replace(/^## (.+)$/gm, '**$1**')}
 
 ## Optional
 
-- [Design rules](docs/rules/README.md): each finding with its reason and repair
+- [Design rules](docs/rules/README.md): each finding with its reason and fix
 - [Examples](examples/README.md): designs from six lines to sixty components
 `;
 }

@@ -99,10 +99,10 @@ export function caseText({ cause }: AnomalyFigures): string {
 
 /** The repairs of a counted anomaly, the preferred one first. */
 export function repairLines({ repairs }: AnomalyFigures): string[] {
-  if (repairs?.length === 0) return ['No single edit of these calls prevents it.'];
+  if (repairs?.length === 0) return ['No single fix of these calls prevents it.'];
   return (repairs ?? []).map(
     ({ title, condition, cost, risk }, index) =>
-      `${index === 0 ? 'Repair' : 'Or'}: ${title}${condition === undefined ? '' : `, if ${condition}`}. Cost: ${cost}. Risk: ${risk}.`,
+      `${index === 0 ? 'Fix' : 'Or'}: ${title}${condition === undefined ? '' : `, if ${condition}`}. Cost: ${cost}. Risk: ${risk}.`,
   );
 }
 
@@ -159,5 +159,5 @@ export function anomalySections(anomalies: readonly Anomaly[], titles?: Titles):
       .filter(Boolean)
       .map((text) => [{ text, tone: 'detail' as const }]),
   ]);
-  return [{ title: 'Anomalies', head: ['Frequency, cause and repair'], align: ['left'], rows }, ...examples];
+  return [{ title: 'Anomalies', head: ['Frequency, cause and fix'], align: ['left'], rows }, ...examples];
 }

@@ -33,7 +33,7 @@ export function firstStepsOf(
     ...failing.map((each) => ({
       component: each.subject ?? null,
       problem: `${expectationSentence(each)}${whyText(each)}`,
-      fix: '`spandrel explain` tries edits',
+      fix: '`spandrel explain` finds fixes',
       file: each.file,
       line: each.line,
     })),
@@ -41,7 +41,7 @@ export function firstStepsOf(
       const first = own.find(({ passed }) => passed === false);
       if (!first) return [];
       const problem = `In the scenario \`${name}\`, ${expectationSentence(first)}`;
-      return { component: null, problem, fix: `\`spandrel explain --scenario ${name}\` tries edits`, file: first.file, line: first.line };
+      return { component: null, problem, fix: `\`spandrel explain --scenario ${name}\` finds fixes`, file: first.file, line: first.line };
     }),
     ...(faults.some((fault) => survives(fault) === false) ? warnings.filter(addsRedundancy).map(stepOf) : []),
     ...limits('bad'),

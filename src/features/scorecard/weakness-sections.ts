@@ -25,7 +25,7 @@ export function weaknessList(
   const extent = `${weaknesses.length === 0 && search.tried.length > 0 ? 'None found among the tried faults. ' : more}${coverageText(search)}`;
   const failing = sentenceText(undefined, failingScenariosText(scenarios));
   const rows = [...(failing === '' ? [] : [['', failing]]), ...shown.flatMap(rowsOf), ['', { text: extent, tone: 'detail' as const }]];
-  return [{ title: 'Weaknesses', head: ['', 'Smallest trigger, cause and remedy'], align: ['right', 'left'], rows }];
+  return [{ title: 'Weaknesses', head: ['', 'Smallest trigger, cause and fix'], align: ['right', 'left'], rows }];
 }
 
 /** The scenarios of the worst entries, and every fault of the search. */

@@ -24,7 +24,7 @@ export function adviceFor(cause: VerdictCause | undefined): string {
     case 'storage':
       return `Store less in ${cause.component}: delete or archive old data, or split it into shards.`;
     case 'anomaly':
-      return `Protect the calls to ${cause.component}. \`spandrel check\` names the repair.`;
+      return `Protect the calls to ${cause.component}. \`spandrel check\` names the fix.`;
     case 'fault':
     case undefined:
       return GENERAL;

@@ -74,10 +74,10 @@ export async function suggestEdits(
   const unsimulated = results.expectations.filter(({ lacksFault }) => lacksFault).map(({ text }) => text);
   const notes = [
     ...(failing.length > searched.length
-      ? [`Edits were tried for the first ${searched.length} of ${failing.length} failing expectations.`]
+      ? [`Fixes were tried for the first ${searched.length} of ${failing.length} failing expectations.`]
       : []),
-    ...(open.length > 0 ? [`No edits were tried for ${listed(open)}: a short run gives no verdict.`] : []),
-    ...(unsimulated.length > 0 ? [`No edits were tried for ${listed(unsimulated)}: a fault is not simulated.`] : []),
+    ...(open.length > 0 ? [`No fixes were tried for ${listed(open)}: a short run gives no verdict.`] : []),
+    ...(unsimulated.length > 0 ? [`No fixes were tried for ${listed(unsimulated)}: a fault is not simulated.`] : []),
   ];
   return { suggestions, notes };
 }

@@ -44,5 +44,5 @@ export function summaryOf(edit: SuggestedEdit): string {
 export function adviceText({ edits, advice, isAtLimit }: Suggestion): string | null {
   if (advice === null) return null;
   if (edits.some(({ after }) => after.passed !== false)) return `Otherwise: ${advice.charAt(0).toLowerCase()}${advice.slice(1)}`;
-  return `${isAtLimit ? 'The search ended at its limit without an edit that makes it hold' : 'No tried edit makes it hold'}. ${advice}`;
+  return `${isAtLimit ? 'The search ended at its limit without a fix that makes it hold' : 'None of the tried fixes makes it hold'}. ${advice}`;
 }

@@ -40,7 +40,7 @@ export function weaknessSentences({ text, why, isConfirmed, merged, ...own }: We
     const triggers = same.flatMap(({ trigger: { faults } }) => (faults.length > 0 ? `\`${faults.join(' and ')}\`` : []));
     return triggers.length > 0 ? `${cause} after ${triggers.join(' or ')}` : cause;
   });
-  const also = others.length > 0 ? ` Its first remedy also removes: ${others.join('; ')}.` : '';
+  const also = others.length > 0 ? ` Its first fix also removes: ${others.join('; ')}.` : '';
   return `${text} ${why}${isConfirmed ? '' : ' No longer run has confirmed it within the budget.'}${also}`;
 }
 
@@ -52,10 +52,10 @@ export function remedyText({ title, price, remarks }: Remedy): string {
 
 /** The remedies, or the reason why there is none. */
 export function remedyLines({ remedies }: Weakness): string[] {
-  if (remedies === null) return ['The search for a remedy did not finish.'];
+  if (remedies === null) return ['The search for a fix did not finish.'];
   return remedies.length === 0
-    ? ['No tried edit removes it.']
-    : remedies.map((each, index) => `${index === 0 ? 'Remedy' : 'Or'}: ${remedyText(each)}`);
+    ? ['None of the tried fixes removes it.']
+    : remedies.map((each, index) => `${index === 0 ? 'Fix' : 'Or'}: ${remedyText(each)}`);
 }
 
 export function loadText(load: number): string {

@@ -232,7 +232,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
 
 function addExplain(program: Command, runVerb: RunVerb): void {
   const explain = common(program.command('explain'), ['text', 'json', 'svg'])
-    .description('split the latency into network, waiting, own work and retries, show waterfalls, and try edits')
+    .description('split the latency into network, waiting, own work and retries, show waterfalls, and try fixes')
     .argument('<file>', 'architecture file')
     .argument('[flow]', 'flow to explain; default: all flows')
     .option('--scenario <name>', 'simulate this scenario')
@@ -243,7 +243,7 @@ function addExplain(program: Command, runVerb: RunVerb): void {
     .addOption(outputOption('file to write instead of standard output: a picture as .svg or .png, or the results as .txt or .json'))
     .addOption(themeOption())
     .option('--details', 'print every part, every trace and every call')
-    .option('--no-edits', 'do not try edits for failing expectations')
+    .option('--no-edits', 'do not try fixes for failing expectations')
     .addOption(watchOption())
     .action((file: string, flow: string | undefined, { output = '-', ...options }: CommonOptions & ExplainOptions) => {
       const files = /^-$|\.(?:txt|json)$/i.test(output) ? { output } : { picture: output };

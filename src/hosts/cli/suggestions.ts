@@ -30,7 +30,7 @@ export function suggested(
       percent = Math.floor(100 * ratio);
     };
     const onProgress = (ratio: number): Promise<void> => {
-      terminal.progress('trying edits', ratio, best);
+      terminal.progress('trying fixes', ratio, best);
       return pause();
     };
     return suggest(
@@ -49,8 +49,8 @@ export function printStage(suggestion: Suggestion, stage: Stage, label: Label, t
     terminal.line(terminal.style.heading(`✗ ${expectationSentence(expectation)}`) + `  ${label(expectation.file)}:${expectation.line}`);
   if (stage === 'explained') {
     if (expectation.why !== undefined) terminal.line(`  Cause${whyText(expectation)}`);
-    if (edits[0]) terminal.line(`  First repair: ${summaryOf(edits[0])}`);
-    terminal.note('  Trying edits…');
+    if (edits[0]) terminal.line(`  First fix: ${summaryOf(edits[0])}`);
+    terminal.note('  Trying fixes…');
   }
   if (stage !== 'done') return;
   const advice = adviceText(suggestion);

@@ -387,7 +387,7 @@ export declare function simulate(design: Design, options?: SimulateOptions): Res
 /** Splits the latency of each flow along the critical path, and returns traces. It simulates in the calling thread, by default for less time than `simulate`. */
 export declare function explain(design: Design, options?: SimulateOptions): Explanation;
 
-/** Tries edits for each failing expectation, and returns the three that help most. It simulates in the calling thread. */
+/** Tries fixes for each failing expectation, and returns the three that help most. It simulates in the calling thread. */
 export declare function suggest(
   design: Design,
   options?: SuggestOptions,

@@ -36,7 +36,7 @@ export const INPUTS = {
   check: input({
     ...source,
     simulate,
-    weaknesses: v.optional(about(v.boolean(), 'Also judges scenarios, and searches for outages and remedies. Can take minutes.')),
+    weaknesses: v.optional(about(v.boolean(), 'Also judges scenarios, and searches for outages and their fixes. Can take minutes.')),
     only,
     ...size,
   }),
@@ -225,7 +225,7 @@ export const OUTPUTS = {
     ),
     suggestions: about(
       v.array(v.object({ expect: v.string(), title: v.string(), edits: v.optional(v.array(edit)) })),
-      'Alternative edits for failing expectations, the best first.',
+      'Alternative fixes for failing expectations, the best first.',
     ),
     traces: about(v.array(v.object({ name: v.string(), spans: texts })), 'Single requests. Each call has its longest own activity.'),
     notes: texts,

@@ -19,7 +19,7 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
   check: {
     title: 'Check a design',
     description:
-      'Checks a design in the Arch language and solves it by queueing theory. Returns errors and design findings with edits that fix them, the verdict of each `expect`, latency, utilisation, cost, and the defaults that were assumed. Pass `file` or `text`.',
+      'Checks a design in the Arch language and solves it by queueing theory. Returns errors and design findings with their fixes, the verdict of each `expect`, latency, utilisation, cost, and the defaults that were assumed. Pass `file` or `text`.',
   },
   what_if: {
     title: 'Try changes to a design',
@@ -34,7 +34,7 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
   explain: {
     title: 'Explain the latency of a design',
     description:
-      'Simulates a design, and splits the latency of each flow into network, waiting, own work and retries, by component and line, for the mean and the slowest 1%. Tries edits for each failing expectation, and returns the best three with gain and price. Call it when an expectation fails.',
+      'Simulates a design, and splits the latency of each flow into network, waiting, own work and retries, by component and line, for the mean and the slowest 1%. Tries fixes for each failing expectation, and returns the best three with gain and price. Call it when an expectation fails.',
   },
   compare: {
     title: 'Compare two designs',
@@ -53,7 +53,7 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
   describe: {
     title: 'Read the Arch reference',
     description:
-      'Returns a page of the reference: the short guide to the Arch language, the properties, defaults and metrics of a kind of component, or a design rule with its repair.',
+      'Returns a page of the reference: the short guide to the Arch language, the properties, defaults and metrics of a kind of component, or a design rule with its fix.',
   },
 };
 
@@ -108,7 +108,7 @@ export function createServer(pool: ToolPool, folders: readonly string[]): McpSer
     );
   for (const [name, path, description] of [
     ['kind', 'kinds/{name}', 'Properties, defaults and metrics of a kind, such as cache'],
-    ['rule', 'rules/{+name}', 'Reason and repair of a design rule, such as cache/no-ttl'],
+    ['rule', 'rules/{+name}', 'Reason and fix of a design rule, such as cache/no-ttl'],
   ] as const) {
     const template = new ResourceTemplate(RESOURCE_SCHEME + path, { list: undefined });
     server.registerResource(name, template, { description, mimeType: 'text/markdown' }, (uri, variables, context) =>

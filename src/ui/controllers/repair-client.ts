@@ -98,7 +98,7 @@ export class RepairClient {
     this.#cancellation.abort();
     this.#found.clear();
     try {
-      if (!(await this.services.editor.apply(repair.edit))) throw new Error('The edit could not be applied. Is the file read-only?');
+      if (!(await this.services.editor.apply(repair.edit))) throw new Error('The fix could not be applied. Is the file read-only?');
       // An imported file comes last, so it stays in front.
       const files = Object.entries(repair.edit.changes ?? {}).sort(([a], [b]) => Number(b === this.run.uri) - Number(a === this.run.uri));
       for (const [file, edits] of files) await this.host.showLine(file, Math.min(...edits.map(({ range }) => range.start.line)) + 1);

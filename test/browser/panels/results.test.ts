@@ -190,16 +190,16 @@ describe('the answer', () => {
 
   test('asks for the repairs of the selected expectation, and offers the latest best one', async () => {
     const page = await open('dark', { run: surge });
-    const repair = page.getByRole('group', { name: 'Repair' });
+    const repair = page.getByRole('group', { name: 'Fix' });
     await offer(page, {});
     await page.getByRole('button', { name: 'fails p99(buy_tickets)' }).press('Enter');
     await expect.poll(() => heard(page)).toContainEqual({ type: 'findRepairs', run: '1', expectation: 1 });
-    expect(await repair.innerText()).toBe('Searching for a repair…');
+    expect(await repair.innerText()).toBe('Searching for a fix…');
     await offer(page, { expectation: 1, repairs: [{ ...REPAIR, title: 'Cheaper', steps: ['Cheaper'] }, REPAIR] });
-    await repair.getByRole('button', { name: 'Apply and Simulate' }).press('Enter');
+    await repair.getByRole('button', { name: 'Apply Fix and Simulate' }).press('Enter');
     expect(await heard(page)).toEqual([{ type: 'repair', title: 'Cheaper' }]);
     await offer(page, { expectation: 1, repairs: [], advice: 'Raise the limit.' });
-    await expect.poll(() => repair.innerText()).toBe('No repair. Raise the limit.');
+    await expect.poll(() => repair.innerText()).toBe('No fix found. Raise the limit.');
     await tell(page, { type: 'outdated', isOutdated: true });
     await repair.waitFor({ state: 'detached' });
   });

@@ -472,7 +472,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.getByRole('button', { name: 'Simulate…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'rush' }).click();
     const results = page.frameLocator('iframe[title="Simulation results"]');
-    await results.getByRole('button', { name: 'Apply and Simulate' }).press('Enter');
+    await results.getByRole('button', { name: 'Apply Fix and Simulate' }).press('Enter');
     await results.getByRole('heading', { name: 'p99(f) < 2s holds' }).waitFor();
     await page.setViewportSize(size);
   });

@@ -17,7 +17,7 @@ const spandrel = (args: string): ReturnType<typeof command> => withoutThreads(()
 test('report lists weaknesses, which do not change its exit code', async () => {
   const weaknesses = [{ id: 'retry-storm/api', file: 'storm.arch', line: 2 }];
   expect(await spandrel('report storm.arch --format json')).toMatchObject({ exit: 0, json: { weaknesses, search: { leftOut: [] } } });
-  expect((await spandrel('report storm.arch')).out).toMatch(/Weaknesses.*A pause of api.*Remedy: Set retry_budget.*Tried \d+ faults/s);
+  expect((await spandrel('report storm.arch')).out).toMatch(/Weaknesses.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
   expect((await spandrel('report storm.arch --format json --no-search')).json).not.toHaveProperty('weaknesses');
 });
 

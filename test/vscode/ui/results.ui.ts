@@ -311,7 +311,7 @@ test('a repair edits and shows a closed imported file, and the scenario then hol
   await code.command('Spandrel: Simulate…');
   await code.entry('crowd').click();
   await code.panel.getByText('Edits and opens tills.arch').first().waitFor();
-  await code.panel.getByRole('button', { name: 'Apply and Simulate' }).press('Enter');
+  await code.panel.getByRole('button', { name: 'Apply Fix and Simulate' }).press('Enter');
   await code.panel.getByRole('heading', { name: 'p99(f) < 2s holds' }).waitFor();
   await code.page.locator('.tab.active', { hasText: 'tills.arch' }).waitFor();
 });

@@ -97,7 +97,7 @@ export function withDifferences(
 function firstSection(design: Architecture, consequences: readonly Consequence[], judged: AsDeployed | null): string[] {
   const items = consequences.map(({ message, isBlocking }) => `- ${isBlocking ? '**Warning.** ' : ''}${markdownSentence(message)}`);
   if (judged) {
-    const condition = consequences.some(({ about }) => about === 'flow') ? ', once the flows above are repaired' : '';
+    const condition = consequences.some(({ about }) => about === 'flow') ? ', once the flows above are fixed' : '';
     if (judged.verdicts.length > 0) items.push(`- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`);
     else if (design.scenarios.every(({ expectations }) => expectations.length === 0))
       items.push('- The design has no expectations to judge.');

@@ -19,7 +19,7 @@ export class RepairSearch {
     };
     this.done = pool.run(job, onFound, AbortSignal.any([edited, this.abandoned.signal])).then((outcome) => {
       this.isRunning = false;
-      if (outcome.type === 'failed') this.error = `The search for repairs failed: ${outcome.error}`;
+      if (outcome.type === 'failed') this.error = `The search for fixes failed: ${outcome.error}`;
       if (outcome.type === 'cancelled') this.error ??= 'The text has changed.';
     });
   }

@@ -111,7 +111,7 @@ export function connectSuggestions(connection: Connection, language: LanguageHos
 
   const showProgress = async (search: RepairSearch, { failing }: Failure): Promise<void> => {
     const progress = await connection.window.createWorkDoneProgress().catch(() => null);
-    progress?.begin(`Trying edits for ${failing.text}`);
+    progress?.begin(`Trying fixes for ${failing.text}`);
     await search.done;
     progress?.done();
   };

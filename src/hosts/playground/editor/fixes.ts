@@ -52,7 +52,7 @@ export async function offerFixes(view: EditorView, files: Files): Promise<void> 
     files.apply(edit);
   };
   const resolve = async (action: CodeAction): Promise<void> => {
-    status.textContent = 'Computing the edit…';
+    status.textContent = 'Computing the fix…';
     const resolved = await plugin.client.request<CodeAction, CodeAction>('codeAction/resolve', action).catch(() => action);
     if (form.isConnected) apply(resolved);
   };

@@ -29,8 +29,8 @@ export async function suggestEdits(argument: unknown, { connection, editor }: Se
   const progress = connection.onProgress((found) => {
     if (found.run === run) show(list, found.repairs ?? [], found.advice ?? null);
   });
-  list.title = 'Suggest Edits';
-  list.placeholder = 'Trying edits; better ones appear as they are found';
+  list.title = 'Find Fixes';
+  list.placeholder = 'Trying fixes; better ones appear as they are found';
   list.busy = true;
   list.show();
 
@@ -40,7 +40,7 @@ export async function suggestEdits(argument: unknown, { connection, editor }: Se
     // A message has room for the whole advice.
     if (!result.ok || result.repairs.length === 0) return adviceItem(result.ok ? (result.advice ?? '') : result.error);
     list.busy = false;
-    list.placeholder = 'Select an edit to apply';
+    list.placeholder = 'Select a fix to apply';
     show(list, result.repairs, result.advice);
     return chosen;
   };
@@ -52,7 +52,7 @@ export async function suggestEdits(argument: unknown, { connection, editor }: Se
   if (!item) return;
   if (!item.repair) void vscode.window.showInformationMessage(item.detail ?? '');
   else if (editor.version() !== version || !(await editor.apply(item.repair.edit)))
-    void vscode.window.showWarningMessage('The edit was not applied, because the text has changed.');
+    void vscode.window.showWarningMessage('The fix was not applied, because the text has changed.');
 }
 
 /** The highlight stays on its repair when others arrive. */

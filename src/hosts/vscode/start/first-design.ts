@@ -7,7 +7,7 @@ export const FIRST_DESIGN = `architecture my_system "My System"
 users visitors { rate: ${FIRST_RATE}  from: { north_america: 100% } }
 
 // 2. Hover over "expect" for the cause.
-// 3. Click Suggest Edits, and set five replicas.
+// 3. Click Find Fixes, and set five replicas.
 expect p99(default) < 150ms
 
 region main "us-east-1"

@@ -13,23 +13,23 @@ export function Repairs({ run, expectation }: { readonly run: StoredRun; readonl
   useLayoutEffect(() => {
     if (isEditable && isCurrent) host.send({ type: 'findRepairs', run: run.id, expectation });
   }, [run.id, expectation, isEditable, isCurrent]);
-  if (!isEditable) return <p class="aside">A repair needs the text of the design. Open it in the editor, and simulate it there.</p>;
+  if (!isEditable) return <p class="aside">A fix needs the text of the design. Open it in the editor, and simulate it there.</p>;
   if (!isCurrent) return null;
   const offer = repairOffer.value;
   const isOwn = offer?.run === run.id && offer.expectation === expectation;
   return (
-    <div class="repair" role="group" aria-label="Repair" aria-live="polite">
+    <div class="repair" role="group" aria-label="Fix" aria-live="polite">
       {isOwn ? <Offer {...offer} /> : <Offer state="searching" repairs={[]} advice={null} />}
     </div>
   );
 }
 
 function Offer({ state, repairs: [best, ...others], advice }: Omit<RepairOffer, 'run' | 'expectation'>): JSX.Element {
-  if (!best && state === 'searching') return <p class="aside">Searching for a repair… {withCode(advice ?? '')}</p>;
+  if (!best && state === 'searching') return <p class="aside">Searching for a fix… {withCode(advice ?? '')}</p>;
   if (!best)
     return (
       <p>
-        <b>No repair.</b> {withCode(advice ?? '')}{' '}
+        <b>No fix found.</b> {withCode(advice ?? '')}{' '}
         {state === 'failed' && (
           <MessageButton kind="link" message={{ type: 'again' }}>
             Simulate and Search Again
@@ -40,7 +40,7 @@ function Offer({ state, repairs: [best, ...others], advice }: Omit<RepairOffer, 
   return (
     <>
       <Repair repair={best} isPrimary={best.holds !== false} />
-      {state === 'searching' && <p class="aside">Searching for a better repair…</p>}
+      {state === 'searching' && <p class="aside">Searching for a better fix…</p>}
       {advice !== null && <p class="aside">{withCode(advice)}</p>}
       {others.length > 0 && (
         <details>
@@ -59,7 +59,7 @@ function Repair({ repair, isPrimary }: { readonly repair: OfferedRepair; readonl
   return (
     <div class="edit">
       <MessageButton kind={isPrimary ? 'primary' : 'button'} title={title.replaceAll('`', '')} message={{ type: 'repair', title }}>
-        Apply {steps.length > 1 ? `${steps.length} Edits ` : ''}and Simulate
+        Apply Fix and Simulate
       </MessageButton>
       <span class={holds === false ? 'bad' : ''}>{outcome}</span>
       <ul>
