@@ -1,8 +1,8 @@
 /** Results that differ from those of a release, for the same files. */
 interface ChangedResult {
-  /** The reason for today's result. `CHANGELOG.md` has these words. */
+  /** The reason for today's result. `docs/reference/upgrade.md` has these words, or `CHANGELOG.md` for an earlier version. */
   readonly reason: string;
-  /** The upgrade step. The same line of `CHANGELOG.md` has these words. */
+  /** The upgrade step. The same line has these words. */
   readonly step: string;
   /** The lines that `results.test.ts` prints: `releases | command | subject | recorded -> today`. */
   readonly differences: readonly string[];

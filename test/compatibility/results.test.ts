@@ -106,8 +106,8 @@ test('each changed exit code and verdict has a reason and an upgrade step', () =
   const open = differences.filter((line) => !explained.includes(line));
   if (open.length > 0)
     expect.fail(`Results of released designs have changed. If that is intended, add for each cause:
-1. To CHANGELOG.md, under "## Unreleased", "### Upgrade notes":
-- REASON. STEP.
+1. To docs/reference/upgrade.md:
+| SYMPTOM | REASON | STEP |
 2. To test/compatibility/changed-results.ts, with the same words:
   {
     reason: 'REASON',
@@ -123,7 +123,7 @@ test('each listed difference exists', () => {
   if (stale.length > 0) expect.fail(`Remove these differences from test/compatibility/changed-results.ts:\n${asSource(stale)}`);
 });
 
-test.each(CHANGED_RESULTS)('the changelog has the upgrade note: $reason', ({ reason, step, differences: lines }) => {
+test.each(CHANGED_RESULTS)('users get the upgrade note: $reason', ({ reason, step, differences: lines }) => {
   const sections = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8').split(/^## /m);
   // `0.2-2922a3a5` has the heading with its commit, or else that of its version.
   const sectionOf = (release: string): number => {
@@ -139,7 +139,8 @@ test.each(CHANGED_RESULTS)('the changelog has the upgrade note: $reason', ({ rea
         .find((part) => part.startsWith('Upgrade notes'))
         ?.split('\n') ?? [],
   );
+  notes.push(...readFileSync(new URL('../../docs/reference/upgrade.md', import.meta.url), 'utf8').split('\n'));
   expect([reason.length, step.length, lines.length]).not.toContain(0);
   if (!notes.some((note) => note.includes(reason) && note.includes(step)))
-    expect.fail(`Add this line to CHANGELOG.md, under "## Unreleased", "### Upgrade notes":\n- ${reason}. ${step}.`);
+    expect.fail(`Add this row to docs/reference/upgrade.md:\n| SYMPTOM | ${reason} | ${step} |`);
 });
