@@ -24,13 +24,28 @@ const EDITED = BEFORE.replace('replicas: 2', 'scaling: { min: 2, max: 4, target:
   .replace('sql_database orders', 'sql_database orders { shards: 2 }')
   .replace(/.*spare.*/, '');
 
+const ENGINES = `
+  sql_database orders { engine: aurora_postgres }
+  cache sessions { persistence: on }
+  message_queue events { engine: kafka }
+  message_queue returns { in: events }
+  message_queue clicks { engine: sqs }
+  wide_column_database history
+  wide_column_database visits`;
+const OTHER_ENGINES = ENGINES.replace('aurora_', '')
+  .replace('persistence: on', 'engine: memcached')
+  .replace('sqs', 'kinesis')
+  .replace(/.*returns.*/, '');
+
 async function exported(text: string, last?: Exported, terraform: TerraformSettings = {}): Promise<Exported> {
   return exportArchitecture(await design(text), 'terraform', last ? manifestOf(last) : null, { terraform });
 }
 
 if (has(TERRAFORM)) {
   // Together they have every role. test/bench/terraform-modules/compare.ts takes all designs.
-  const all = (await designs()).filter(({ name }) => ['shop', 'traffic', 'events', 'stores'].includes(name));
+  const all = (await designs()).filter(({ name }) =>
+    ['shop', 'traffic', 'events', 'stores', 'messages', 'aurora', 'closed'].includes(name),
+  );
   const modular = new Map(
     all.map(({ name, architecture }) => [name, exportArchitecture(architecture, 'terraform', null, { terraform: {} }).files]),
   );
@@ -40,10 +55,13 @@ if (has(TERRAFORM)) {
     const edited = await exported(EDITED, await exported(BEFORE, first, { layout: 'modules' }), { expose: ['vpc'] });
     histories.set(layout, [first, await exported(EDITED.replaceAll('jobs', 'tasks').replaceAll('api', 'backend'), edited)]);
   }
+  const engines = await exported(ENGINES, undefined, { layout: 'modules' });
+  const otherEngines = await exported(OTHER_ENGINES.replace('events', 'log'), await exported(OTHER_ENGINES, engines));
   const changed = toProve(
     'module-calls',
     new Map([
       ...all.map(({ name, terraform }) => [name, [...terraform, ...modular.get(name)!]] as const),
+      ['engines', [...engines.files, ...otherEngines.files]],
       ...[...histories].map(([layout, exports]) => [layout, exports.flatMap(({ files }) => files)] as const),
     ]),
     [],
@@ -59,6 +77,19 @@ if (has(TERRAFORM)) {
       expect(await differencesOfModules(architecture, ['new'])).toEqual([]);
     },
   );
+
+  if (changed.includes('engines'))
+    test('other engines and a removed topic keep the stores, and the secret and security group of a database', async () => {
+      const changes = await withApplied(engines.files, otherEngines.files, (run) => plannedChanges(run, otherEngines.files));
+      expect(changes.filter((each) => each.startsWith('forget')).sort()).toEqual([
+        'forget aws_elasticache_replication_group.sessions-persistent-0',
+        'forget aws_msk_topic.events-this-returns',
+        'forget aws_sqs_queue.clicks-dead_letters-0',
+        'forget module.clicks.aws_sqs_queue.this',
+      ]);
+      expect(changes).toContain('create module.orders.aws_db_instance.primary["1"]');
+      expect(changes.filter((each) => /^\S+ module\.orders\.\S*(?:secret|security_group)/.test(each))).toEqual([]);
+    });
 
   test.each([...histories].filter(([layout]) => changed.includes(layout)))(
     'edits and renames keep the resources of a folder that started as %s',

@@ -185,5 +185,5 @@ function isKey(text: unknown): text is string {
 
 const ADDRESS = String.raw` [a-z]\w*(?:\.[a-z][\w-]*|\[(?:\d+|"[\w-]+")\])+`;
 const CALL_ENTRY = new RegExp(
-  String.raw`^(?:(?:roles|expose|sources|store)(?: [\w*]+)+|(?:labels|variants) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
+  String.raw`^(?:(?:roles|expose|sources|store)(?: [\w*]+)+|(?:labels|variants|guarded|retired) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
 );

@@ -54,6 +54,27 @@ describe('in the designs of the proof', async () => {
     }
   });
 
+  test('each component has a call', () => {
+    const missing = all.flatMap(({ layout: { calls } }) => {
+      const { regions, domains } = calls[0]!.calls.scope.plan;
+      const plans = regions.flatMap(({ balancers, services, caches, databases, managed }) =>
+        // A replica is part of its table.
+        [...balancers, ...services, ...caches, ...databases, ...managed.filter((each) => each.is !== 'table' || !each.follows)],
+      );
+      return [...plans, ...domains].map(({ origin }) => origin.key).filter((key) => !calls.some(({ id }) => id === key));
+    });
+    expect(missing).toEqual([]);
+  });
+
+  test('a module has each output that the root uses', () => {
+    const missing = all.flatMap((each) => {
+      const roles = new Map(each.layout.calls.map(({ label, role }) => [label, role]));
+      const used = [...rootOf(each).matchAll(/\bmodule\.([\w-]+)\.(\w+)/g)];
+      return used.flatMap(([path, label, output]) => (MODULES[roles.get(label!)!].outputs.includes(`output "${output}"`) ? [] : path));
+    });
+    expect(missing).toEqual([]);
+  });
+
   test('a module has each argument and each constant of the printed resources that it replaces', () => {
     const missingIn = (text: string, { items }: Block): string[] =>
       items.flatMap((item) => {
@@ -148,6 +169,18 @@ describe('a flat folder', async () => {
     const edited = new Map(flat.files.map(({ path, text }) => [path, text.replace(/(backup_retention_period += )7/, '$135')]));
     expect(reconcile(adopted.files, manifestOf(flat), edited).conflicts).toMatchObject([{ path: 'data.tf' }]);
   });
+});
+
+test('a store that leaves its call is retained until it returns', async () => {
+  const valkey = 'cache sessions { persistence: on }';
+  const memcached = 'cache sessions { engine: memcached }';
+  const before = await exported(valkey);
+  const later = await exported(memcached, {}, await exported(memcached, {}, before));
+  expect(rootOf(later)).toMatch(
+    /from = module.sessions.aws_elasticache_replication_group.persistent\[0\]\n +to += (.*)\n\}\n\nremoved \{\n +from = \1\n/,
+  );
+  expect(rootOf(await exported(valkey, {}, later))).not.toContain('removed {');
+  expect(rootOf(await exported('cache sessions', {}, before))).not.toContain('removed {');
 });
 
 test('a component can have the name of a shared module', async () => {

@@ -1,5 +1,5 @@
 # A cache on ElastiCache: Valkey with its token, or Memcached.
-# include: component context networked title names alarmed
+# include: component context networked title names alarmed reachable
 
 variable "subnet_group" {
   description = "Name of the subnet group of the caches."
@@ -96,16 +96,6 @@ locals {
   id        = lookup(var.names, "cache", local.name)
   is_valkey = var.engine == "valkey"
   groups    = concat(aws_elasticache_replication_group.volatile, aws_elasticache_replication_group.persistent)
-}
-
-module "security_group" {
-  source = "../security_group"
-
-  name    = local.name
-  title   = local.title
-  context = var.context
-  vpc_id  = var.network.vpc_id
-  tags    = local.tags
 }
 
 # The name has the family, because a group in use cannot be replaced by one of the same name.
@@ -296,15 +286,6 @@ module "alarms" {
       threshold   = 90
       periods     = 15
     }
-  }
-}
-
-output "endpoint" {
-  description = "Its port, security_group_id and tags, for the input calls of its callers."
-  value = {
-    port              = var.port
-    security_group_id = module.security_group.id
-    tags              = local.tags
   }
 }
 

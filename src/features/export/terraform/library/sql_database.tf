@@ -1,34 +1,5 @@
 # A SQL database on RDS: a primary with its password and its read replicas for each shard.
-# include: component context networked title names alarmed
-
-variable "group" {
-  description = "The outputs of the module database_group."
-  type = object({
-    subnet_group        = string
-    monitoring_role_arn = string
-  })
-}
-
-variable "engine" {
-  description = "Engine of RDS, such as postgres or mysql."
-  type        = string
-}
-
-variable "engine_version" {
-  description = "Major version. RDS upgrades the minor version."
-  type        = string
-}
-
-variable "family" {
-  description = "Family of the parameters. Null is the engine followed by its version."
-  type        = string
-  default     = null
-}
-
-variable "instance" {
-  description = "Instance class of the primaries and replicas."
-  type        = string
-}
+# include: component context networked title names alarmed sql reachable passwords
 
 variable "storage_gib" {
   description = "Storage of each shard."
@@ -47,88 +18,10 @@ variable "standby" {
   default     = false
 }
 
-variable "read_replicas" {
-  description = "Read replicas of each shard."
-  type        = number
-  default     = 0
-}
-
-variable "shards" {
-  description = "Number of shards."
-  type        = number
-  default     = 1
-}
-
-variable "number_first_shard" {
-  description = "True for a database that started with several shards. A change renames its instances."
-  type        = bool
-  default     = false
-}
-
-variable "started_with_replicas" {
-  description = "True for a database that started with one shard and read replicas. A change replaces its log groups."
-  type        = bool
-  default     = false
-}
-
-variable "low_memory_bytes" {
-  description = "Free memory below which an instance raises an alarm: 5% of that of its class."
-  type        = number
-  default     = 0
-}
-
-variable "backup_days" {
-  description = "Retention of backups."
-  type        = number
-  default     = 7
-}
-
-variable "port" {
-  description = "Port of the instances."
-  type        = number
-  default     = 5432
-}
-
-variable "database_name" {
-  description = "Database that is created in each shard."
-  type        = string
-  default     = null
-}
-
-variable "username" {
-  description = "Master user."
-  type        = string
-  default     = "app"
-}
-
-variable "parameters" {
-  description = "Parameters of the engine that apply at once."
-  type        = map(string)
-  default     = {}
-}
-
-variable "boot_parameters" {
-  description = "Parameters of the engine that apply at the next start."
-  type        = map(string)
-  default     = { "rds.force_ssl" = "1" }
-}
-
 variable "logs" {
   description = "Logs that go to CloudWatch."
   type        = list(string)
   default     = ["postgresql", "upgrade"]
-}
-
-variable "insights" {
-  description = "Enables Performance Insights."
-  type        = bool
-  default     = true
-}
-
-variable "secret_copies" {
-  description = "KMS keys of the other regions that read the passwords, by region."
-  type        = map(string)
-  default     = {}
 }
 
 variable "follows" {
@@ -144,37 +37,14 @@ variable "promoted" {
 }
 
 locals {
-  identifier    = lookup(var.names, "database", local.name)
   is_source     = var.follows == null
   is_sql_server = startswith(var.engine, "sqlserver")
-
-  # The first shard keeps its instances when the number of shards changes.
-  suffixes  = { for shard in range(1, var.shards + 1) : shard => shard == 1 && !var.number_first_shard ? "" : "-${shard}" }
-  primaries = { for shard, suffix in local.suffixes : shard => "${local.identifier}${suffix}" }
-  replicas = merge([
-    for shard, suffix in local.suffixes : {
-      for index in range(var.read_replicas) : "${shard}-${index + 1}" => {
-        shard      = shard
-        identifier = "${local.identifier}-replica${suffix}-${index + 1}"
-      }
-    }
-  ]...)
 
   low_storage_bytes = tonumber(format("%.6g", var.storage_gib * pow(2, 30) / 10))
 
   passwords   = local.is_source ? local.primaries : {}
   identifiers = concat(values(local.primaries), [for replica in local.replicas : replica.identifier])
   log_paths   = [for pair in setproduct(local.identifiers, var.logs) : join("/", pair)]
-}
-
-module "security_group" {
-  source = "../security_group"
-
-  name    = local.name
-  title   = local.title
-  context = var.context
-  vpc_id  = var.network.vpc_id
-  tags    = local.tags
 }
 
 resource "aws_db_parameter_group" "this" {
@@ -198,55 +68,6 @@ resource "aws_db_parameter_group" "this" {
   lifecycle {
     create_before_destroy = true
   }
-}
-
-# A password is in neither the state nor a plan. It is read back from its secret, so an interrupted apply continues with it.
-ephemeral "aws_secretsmanager_random_password" "master" {
-  for_each = local.passwords
-
-  region              = var.context.region
-  password_length     = 32
-  exclude_punctuation = true
-}
-
-resource "aws_secretsmanager_secret" "master" {
-  for_each = local.passwords
-
-  region                  = var.context.region
-  name_prefix             = "${local.name}-"
-  description             = "Master user of ${local.title}"
-  kms_key_id              = var.context.data_key_arn
-  recovery_window_in_days = 30
-
-  dynamic "replica" {
-    for_each = var.secret_copies
-
-    content {
-      region     = replica.key
-      kms_key_id = replica.value
-    }
-  }
-
-  tags = local.tags
-}
-
-resource "aws_secretsmanager_secret_version" "master" {
-  for_each = local.passwords
-
-  region                   = var.context.region
-  secret_id                = aws_secretsmanager_secret.master[each.key].id
-  secret_string_wo_version = var.context.secrets_version
-  secret_string_wo = jsonencode({
-    username = var.username
-    password = ephemeral.aws_secretsmanager_random_password.master[each.key].random_password
-  })
-}
-
-ephemeral "aws_secretsmanager_secret_version" "master" {
-  for_each = local.passwords
-
-  region    = var.context.region
-  secret_id = aws_secretsmanager_secret_version.master[each.key].secret_id
 }
 
 # RDS would create these groups without a key and without an expiry.
@@ -433,15 +254,6 @@ module "alarms" {
   }
 }
 
-output "endpoint" {
-  description = "Its port, security_group_id and tags, for the input calls of its callers."
-  value = {
-    port              = var.port
-    security_group_id = module.security_group.id
-    tags              = local.tags
-  }
-}
-
 output "host" {
   description = "Host name of the first primary."
   value       = aws_db_instance.primary["1"].address
@@ -470,16 +282,6 @@ output "replicas" {
 output "resource_ids" {
   description = "Resource IDs of all instances, for the input database_logins of its callers."
   value       = [for instance in merge(aws_db_instance.primary, aws_db_instance.replica) : instance.resource_id]
-}
-
-output "secret_arn" {
-  description = "Secret of the first shard, with the JSON fields username and password."
-  value       = local.is_source ? aws_secretsmanager_secret.master["1"].arn : null
-}
-
-output "secrets" {
-  description = "The arn of the secret of each shard."
-  value       = { for shard, secret in aws_secretsmanager_secret.master : shard => { arn = secret.arn } }
 }
 
 output "facts" {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../base/index.js';
 import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.js';
 import { shardsAddress } from '../database-addresses.js';
 import type { BackupPlan } from '../../../../catalogue/aws-resources/managed-services.js';
@@ -154,6 +155,12 @@ function resources(region: RegionPlan, keys: readonly string[]): Expression {
   return sharded.length === 0 ? list(single) : call('concat', ...(single.length > 0 ? [list(single)] : []), ...sharded);
 }
 
+/** The same by their resource type in AWS Backup. */
+export function resourcesByType(region: RegionPlan, keys: readonly string[]): [string, Expression][] {
+  const byType = groupBy(keys, (key) => resource(region, key)?.type);
+  return [...byType].flatMap(([type, own]): [string, Expression][] => (type === undefined ? [] : [[type, resources(region, own)]]));
+}
+
 type BackedUpResource = { readonly type: string } & ({ readonly arn: Expression } | { readonly all: Expression });
 
 function resource(region: RegionPlan, key: string): BackedUpResource | null {
@@ -202,8 +209,7 @@ function printRestoreTest(scope: Scope, region: RegionPlan, { origin, of }: Back
     ],
     region,
   );
-  const types = new Set(of.flatMap((each) => resource(region, each)?.type ?? []));
-  for (const type of types) {
+  for (const [type, arns] of resourcesByType(region, of)) {
     scope.resource(
       FILE,
       'aws_backup_restore_testing_selection',
@@ -212,13 +218,7 @@ function printRestoreTest(scope: Scope, region: RegionPlan, { origin, of }: Back
         ['name', type.toLowerCase()],
         ['restore_testing_plan_name', ref(`aws_backup_restore_testing_plan.${key}.name`)],
         ['protected_resource_type', type],
-        [
-          'protected_resource_arns',
-          resources(
-            region,
-            of.filter((each) => resource(region, each)?.type === type),
-          ),
-        ],
+        ['protected_resource_arns', arns],
         ['iam_role_arn', ref(`aws_iam_role.${key}_backup.arn`)],
       ],
       region,

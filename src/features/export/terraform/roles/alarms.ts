@@ -64,6 +64,16 @@ export function takeAlarms(
   return mapOf([...entries, ...disabled.map(([name]) => [name, record({ enabled: false })] as const)]);
 }
 
+/** The default alarms without those of a part that the component lacks. `computed` has the values of expressions in the module. */
+export function usedAlarms({ role }: Call, parts: Readonly<Record<string, boolean>>, computed: Fields = {}): Map<string, AlarmFields> {
+  const value = (text: string): string => (text in computed ? textOf(computed[text]) : text);
+  return new Map(
+    [...defaultAlarmsOf(role)]
+      .filter(([, fields]) => parts[fields.get('of')?.slice(1, -1) ?? ''] !== false)
+      .map(([name, fields]) => [name, new Map([...fields].map(([field, text]) => [field, value(text)]))]),
+  );
+}
+
 function differences(fields: Fields, base: AlarmFields): [string, Given | undefined][] {
   return Object.entries(fields).filter(([name, value]) => value !== undefined && textOf(value) !== base.get(name));
 }

@@ -123,6 +123,12 @@ export class Call {
     return printed;
   }
 
+  /** Takes the IAM role `KEY_PURPOSE`, which has its purpose as its label in the module. */
+  takeRole(purpose: string, instance = '', outputs: Outputs = {}): void {
+    const label = `${this.id}_${purpose}`;
+    this.name('role', at(this.take(`aws_iam_role.${label}`, purpose + instance, outputs), 'name'), label);
+  }
+
   takeLocal(name: string, output: string): void {
     this.calls.taken.set(`local.${name}`, { by: this, inner: '', outputs: { '*': output }, instances: [] });
   }

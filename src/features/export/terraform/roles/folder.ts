@@ -30,7 +30,7 @@ export class ModularFolder {
   }
 
   /** The words of the entries of one kind in the last export. */
-  entries(kind: 'roles' | 'expose' | 'store' | 'labels' | 'variants' | 'moved'): string[][] {
+  entries(kind: 'roles' | 'expose' | 'store' | 'labels' | 'variants' | 'moved' | 'guarded' | 'retired'): string[][] {
     return (this.last.calls ?? []).flatMap((entry) => (entry.startsWith(`${kind} `) ? [entry.split(' ').slice(1)] : []));
   }
 

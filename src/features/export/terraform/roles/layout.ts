@@ -19,6 +19,7 @@ import { layoutNotes, modulesSection } from './notes.js';
 import { hiddenOptions, withDefaults } from './options.js';
 import { addressIn, addressOfItem, argumentsOf, entriesOf, pathsIn, textOf, within, without, type RootFiles } from './printed.js';
 import { chosenNetwork } from './regional.js';
+import { withRetired } from './retired.js';
 import { ROLES } from './roles.js';
 import { withoutDefaults, withoutUnused } from './unused.js';
 
@@ -54,7 +55,7 @@ export function withCalls(scope: Scope, printed: RootFiles, previous: PreviousMo
   );
   const own = calls.all.filter(({ role }) => !modules[role]);
   if (!folder.exposes('*')) files.set('variables.tf', withoutValidations(files.get('variables.tf') ?? [], own));
-  const { moves, kept } = callMoves(calls, printed, previous, folder);
+  const { moves, kept } = withRetired(callMoves(calls, printed, previous, folder), calls, folder);
   const used = withoutUnused(files, calls, folder.exposes('*') ? ['local.tags', 'local.zones', 'data.aws_caller_identity.current'] : []);
   return {
     root: new Map([...used].map(([path, items]) => [path, readdressed(withOutputs(items, calls), moves.present)])),

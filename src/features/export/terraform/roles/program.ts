@@ -33,7 +33,7 @@ export function environmentInput(of: Call, variables: readonly (readonly [string
 export function permissionInputs({ calls }: Call, statements: readonly Expression[]): Fields {
   const databaseOf = (statement: Expression): string | undefined =>
     textOf(fieldOf(statement, 'Action')) === '["rds-db:connect"]'
-      ? /aws_db_instance\.(\w+)_(?:primary|replica)\b/.exec(textOf(statement))?.[1]
+      ? /(?<=aws_db_instance\.)\w+(?=_(?:primary|replica)\b)|(?<=aws_rds_cluster\.)\w+/.exec(textOf(statement))?.[0]
       : undefined;
   const logins = [...new Set(statements.flatMap((each) => databaseOf(each) ?? []))].map((key) =>
     ref(`module.${calls.labelOf(key)}.resource_ids`),

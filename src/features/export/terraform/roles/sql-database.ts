@@ -1,27 +1,22 @@
-import { versionLine } from '../../engine-version.js';
 import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.js';
 import type { DatabasePlan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
+import { versionLine } from '../../engine-version.js';
+import { instancesAddress } from '../database-addresses.js';
 import { ref, type Block, type Expression } from '../hcl.js';
 import { isSharded } from '../links.js';
+import { baseName } from '../shards.js';
 import { sized } from '../small.js';
 import { takesOver } from '../take-over.js';
-import { takeAlarms } from './alarms.js';
+import { takeAlarms, usedAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';
 import { takeGroup } from './connections.js';
-import { defaultAlarmsOf } from './library.js';
-import { at, blocksAt, mapOf, plain, textOf, type Fields } from './printed.js';
-import { baseName } from '../shards.js';
+import { at, blocksAt, mapOf, plain, record, type Fields } from './printed.js';
 
-/** Aurora has no module. */
 export function callDatabase(calls: Calls, region: RegionPlan, plan: DatabasePlan): void {
-  if (isAurora(plan)) return;
   const { key } = plan.origin;
   const database = new Call(calls, 'sql_database', region, plan.origin);
-  const first = isSharded(plan) ? '' : '["1"]';
-  takeGroup(database, plan.port);
+  const first = firstShard(plan);
   database.take(`aws_db_parameter_group.${key}`, 'this');
-  database.take(`aws_cloudwatch_log_group.${key}_database`, 'database');
-  const secret = takeSecret(database, `master${first}`);
   const facts = ['multi_az', 'allocated_storage', 'storage_encrypted', 'publicly_accessible'].map(
     (name) => [name, `facts.${name}`] as const,
   );
@@ -30,22 +25,55 @@ export function callDatabase(calls: Calls, region: RegionPlan, plan: DatabasePla
     address: 'host',
     ...Object.fromEntries(facts),
   });
+  database.pass({
+    ...takeShards(database, plan, primary),
+    storage_gib: plan.storage,
+    max_storage_gib: plan.maxStorage,
+    standby: at(primary, 'multi_az'),
+    follows: plan.follows && ref(`module.${calls.labelOf(plan.follows.key)}.primaries`),
+    promoted: plan.follows ? takesOver(region) : undefined,
+  });
+}
+
+export function callAurora(calls: Calls, region: RegionPlan, plan: DatabasePlan): void {
+  const { key } = plan.origin;
+  const database = new Call(calls, 'aurora', region, plan.origin);
+  const first = firstShard(plan);
+  database.take(`aws_rds_cluster_parameter_group.${key}`, 'this');
+  database.take(`aws_rds_cluster.${key}`, `this${first}`, {
+    '*': `clusters${first}`,
+    endpoint: 'host',
+    reader_endpoint: 'reader_host',
+    storage_encrypted: 'facts.storage_encrypted',
+  });
+  const writer = database.take(instancesAddress(plan, 'primary'), `primary${first}`, {
+    '': 'facts.writers',
+    publicly_accessible: 'facts.publicly_accessible',
+  });
+  database.pass({ ...takeShards(database, plan, writer), acu: plan.acu && record({ ...plan.acu }) });
+}
+
+/** The key in the module of a printed block without `for_each`. */
+function firstShard(plan: DatabasePlan): string {
+  return isSharded(plan) ? '' : '["1"]';
+}
+
+/** The parts that RDS and Aurora share. They have the same addresses in both modules, so a change of the engine keeps them. */
+function takeShards(database: Call, plan: DatabasePlan, primary: Block | undefined): Fields {
+  const { id, calls } = database;
+  takeGroup(database, plan.port);
+  database.take(`aws_cloudwatch_log_group.${id}_database`, 'database');
   const instances = isSharded(plan)
     ? undefined
     : Array.from({ length: plan.replicas }, (_, index) => [`["${index + 1}"]`, `["1-${index + 1}"]`] as const);
-  database.take(`aws_db_instance.${key}_replica`, 'replica', { '*': 'replicas' }, { instances });
-  database.name('database', baseName(calls.scope, plan), key);
-  const parameters = (isAtBoot: boolean): Expression =>
-    mapOf(plan.parameters.filter(({ apply }) => (apply === 'pending-reboot') === isAtBoot).map(({ name, value }) => [name, value]));
-  database.pass({
+  database.take(instancesAddress(plan, 'replica'), 'replica', isAurora(plan) ? {} : { '*': 'replicas' }, { instances });
+  database.name('database', baseName(calls.scope, plan), id);
+  return {
     group: database.sibling('database_group'),
     engine: plan.engine,
     engine_version: versionLine(plan),
     family: plan.family === plan.engine + versionLine(plan) ? undefined : plan.family,
     instance: at(primary, 'instance_class'),
-    storage_gib: plan.storage,
-    max_storage_gib: plan.maxStorage,
-    standby: at(primary, 'multi_az'),
     read_replicas: sized(0, plan.replicas),
     shards: plan.shards.length,
     number_first_shard: plan.layout === 'sharded',
@@ -56,13 +84,20 @@ export function callDatabase(calls: Calls, region: RegionPlan, plan: DatabasePla
     username: plan.username,
     logs: plan.logs,
     insights: plan.insights,
-    follows: plan.follows && ref(`module.${calls.labelOf(plan.follows.key)}.primaries`),
-    promoted: plan.follows ? takesOver(region) : undefined,
-    parameters: parameters(false),
-    boot_parameters: parameters(true),
-    secret_copies: mapOf(blocksAt(secret, 'replica').map((each) => [plain(at(each, 'region')), at(each, 'kms_key_id')])),
+    ...parameterInputs(plan),
+    secret_copies: secretCopies(takeSecret(database, `master${firstShard(plan)}`)),
     ...alarmInputs(database, plan),
-  });
+  };
+}
+
+export function parameterInputs({ parameters }: Pick<DatabasePlan, 'parameters'>): Fields {
+  const applied = (isAtBoot: boolean): Expression =>
+    mapOf(parameters.filter(({ apply }) => (apply === 'pending-reboot') === isAtBoot).map(({ name, value }) => [name, value]));
+  return { parameters: applied(false), boot_parameters: applied(true) };
+}
+
+export function secretCopies(secret: Block | undefined): Expression {
+  return mapOf(blocksAt(secret, 'replica').map((each) => [plain(at(each, 'region')), at(each, 'kms_key_id')]));
 }
 
 function alarmInputs(database: Call, { storage, replicas }: DatabasePlan): Fields {
@@ -70,14 +105,9 @@ function alarmInputs(database: Call, { storage, replicas }: DatabasePlan): Field
     ({ watches, reading }) => watches === database.id && reading.is === 'metric' && reading.name === 'FreeableMemory',
   );
   const lowMemory = memory && at(database.calls.blocks.get(`aws_cloudwatch_metric_alarm.${memory.key}`), 'threshold');
-  const computed = new Map([
-    ['var.low_memory_bytes', textOf(lowMemory)],
-    ['local.low_storage_bytes', textOf(Number(((storage * 2 ** 30) / 10).toPrecision(6)))],
-  ]);
-  const defaults = [...defaultAlarmsOf('sql_database')]
-    .filter(([name]) => replicas > 0 || !name.startsWith('replica_'))
-    .map(([name, fields]) => [name, new Map([...fields].map(([field, text]) => [field, computed.get(text) ?? text]))] as const);
-  return { low_memory_bytes: lowMemory, alarms: takeAlarms(database, 'AWS/RDS', new Map(defaults)) };
+  const computed = { 'var.low_memory_bytes': lowMemory, 'local.low_storage_bytes': Number(((storage * 2 ** 30) / 10).toPrecision(6)) };
+  const defaults = usedAlarms(database, { read_replicas: replicas > 0 }, computed);
+  return { low_memory_bytes: lowMemory, alarms: takeAlarms(database, 'AWS/RDS', defaults) };
 }
 
 /** Takes the blocks of a generated password, and returns its secret. */

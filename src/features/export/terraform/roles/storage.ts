@@ -1,7 +1,8 @@
-import type { BucketPlan, TablePlan } from '../../../../catalogue/aws-resources/managed-services.js';
+import type { BucketPlan, KeyspacePlan, TablePlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { Block } from '../hcl.js';
 import { Call, type Calls } from './call.js';
+import { takeGroup } from './connections.js';
 import { at, blocksAt, fieldOf, mapOf, plain, record, statementsOf } from './printed.js';
 
 const BUCKET_PARTS = [
@@ -46,4 +47,15 @@ export function callTable(calls: Calls, region: RegionPlan, { origin, follows, p
     capacity: capacity && record({ ...capacity }),
     replicas: mapOf(blocksAt(printed, 'replica').map((each) => [plain(at(each, 'region_name')), at(each, 'kms_key_arn')])),
   });
+}
+
+export function callKeyspace(calls: Calls, region: RegionPlan, plan: KeyspacePlan): void {
+  const { key } = plan.origin;
+  const keyspace = new Call(calls, 'keyspace', region, plan.origin);
+  const name = at(keyspace.take(`aws_keyspaces_keyspace.${key}`, 'this', { name: 'name' }), 'name');
+  // The module replaces the dashes itself.
+  keyspace.name('keyspace', name?.is === 'call' ? name.arguments[0] : name, key);
+  takeGroup(keyspace, 9142);
+  keyspace.take(`aws_vpc_endpoint.${key}`, 'this[0]');
+  keyspace.pass({ vpc_endpoint: plan.endpoint });
 }

@@ -1,0 +1,193 @@
+# A DocumentDB cluster with its password.
+# include: component context networked title names alarmed replicated reachable passwords
+
+variable "boot_parameters" {
+  description = "Parameters of the engine that apply at the next start."
+  type        = map(string)
+  default     = {}
+}
+
+variable "port" {
+  description = "Port of the instances."
+  type        = number
+  default     = 27017
+}
+
+locals {
+  logs      = ["audit", "profiler"]
+  cluster   = concat(aws_docdb_cluster.this, aws_docdb_cluster.source)[0]
+  has_users = var.follows == null
+  passwords = toset(local.has_users ? ["1"] : [])
+}
+
+# AWS would create these groups without a key and without an expiry.
+resource "aws_cloudwatch_log_group" "database" {
+  for_each = toset(local.logs)
+
+  region            = var.context.region
+  name              = "/aws/docdb/${local.identifier}/${each.key}"
+  retention_in_days = var.context.log_retention_days
+  kms_key_id        = var.context.logs_key_arn
+
+  tags = local.tags
+}
+
+resource "aws_docdb_subnet_group" "this" {
+  region      = var.context.region
+  name        = local.name
+  description = "Subnets of ${local.title}"
+  subnet_ids  = [for subnet in var.network.isolated_subnets : subnet.id]
+
+  tags = local.tags
+}
+
+resource "aws_docdb_cluster_parameter_group" "this" {
+  region      = var.context.region
+  name_prefix = "${local.name}-"
+  family      = var.family
+  description = "Settings of ${local.title}"
+
+  dynamic "parameter" {
+    for_each = merge(var.parameters, var.boot_parameters)
+
+    content {
+      name         = parameter.key
+      value        = parameter.value
+      apply_method = contains(keys(var.boot_parameters), parameter.key) ? "pending-reboot" : "immediate"
+    }
+  }
+
+  tags = local.tags
+
+  lifecycle {
+    create_before_destroy = true
+  }
+}
+
+resource "aws_docdb_cluster" "this" {
+  count = var.global ? 0 : 1
+
+  region                    = var.context.region
+  cluster_identifier        = local.identifier
+  global_cluster_identifier = var.promoted ? null : one(var.follows[*].id)
+  engine                    = "docdb"
+  engine_version            = var.engine_version
+  port                      = var.port
+  vpc_security_group_ids    = [module.security_group.id]
+  storage_encrypted         = true
+  backup_retention_period   = var.backup_days
+  apply_immediately         = var.context.apply_immediately
+  deletion_protection       = var.context.deletion_protection
+  skip_final_snapshot       = false
+  final_snapshot_identifier = "${local.identifier}-final-${formatdate("YYYYMMDDhhmmss", timestamp())}"
+
+  db_subnet_group_name            = aws_docdb_subnet_group.this.name
+  db_cluster_parameter_group_name = aws_docdb_cluster_parameter_group.this.name
+  kms_key_id                      = var.context.data_key_arn
+  enabled_cloudwatch_logs_exports = local.logs
+
+  # A cluster that follows another inherits these.
+  master_username            = local.has_users ? var.username : null
+  master_password_wo         = local.has_users ? jsondecode(ephemeral.aws_secretsmanager_secret_version.master["1"].secret_string).password : null
+  master_password_wo_version = local.has_users ? aws_secretsmanager_secret_version.master["1"].secret_string_wo_version : null
+
+  tags = local.tags
+
+  depends_on = [aws_cloudwatch_log_group.database]
+
+  lifecycle {
+    ignore_changes = [final_snapshot_identifier]
+  }
+}
+
+# The same cluster as the source of a global one, which sets its membership. Terraform accepts no variable in ignore_changes.
+resource "aws_docdb_cluster" "source" {
+  count = var.global ? 1 : 0
+
+  region                    = var.context.region
+  cluster_identifier        = local.identifier
+  global_cluster_identifier = var.promoted ? null : one(var.follows[*].id)
+  engine                    = "docdb"
+  engine_version            = var.engine_version
+  port                      = var.port
+  vpc_security_group_ids    = [module.security_group.id]
+  storage_encrypted         = true
+  backup_retention_period   = var.backup_days
+  apply_immediately         = var.context.apply_immediately
+  deletion_protection       = var.context.deletion_protection
+  skip_final_snapshot       = false
+  final_snapshot_identifier = "${local.identifier}-final-${formatdate("YYYYMMDDhhmmss", timestamp())}"
+
+  db_subnet_group_name            = aws_docdb_subnet_group.this.name
+  db_cluster_parameter_group_name = aws_docdb_cluster_parameter_group.this.name
+  kms_key_id                      = var.context.data_key_arn
+  enabled_cloudwatch_logs_exports = local.logs
+
+  # A cluster that follows another inherits these.
+  master_username            = local.has_users ? var.username : null
+  master_password_wo         = local.has_users ? jsondecode(ephemeral.aws_secretsmanager_secret_version.master["1"].secret_string).password : null
+  master_password_wo_version = local.has_users ? aws_secretsmanager_secret_version.master["1"].secret_string_wo_version : null
+
+  tags = local.tags
+
+  depends_on = [aws_cloudwatch_log_group.database]
+
+  lifecycle {
+    ignore_changes = [final_snapshot_identifier, global_cluster_identifier]
+  }
+}
+
+resource "aws_docdb_cluster_instance" "this" {
+  for_each = toset([for index in range(var.instances) : tostring(index + 1)])
+
+  region                     = var.context.region
+  identifier                 = "${local.identifier}-${each.key}"
+  cluster_identifier         = local.cluster.id
+  instance_class             = var.instance
+  auto_minor_version_upgrade = true
+  apply_immediately          = var.context.apply_immediately
+
+  tags = local.tags
+}
+
+resource "aws_docdb_global_cluster" "this" {
+  count = var.global ? 1 : 0
+
+  region                       = var.context.region
+  global_cluster_identifier    = local.identifier
+  source_db_cluster_identifier = local.cluster.arn
+  deletion_protection          = var.context.deletion_protection
+
+  depends_on = [aws_docdb_cluster_instance.this]
+}
+
+module "alarms" {
+  source = "../alarms"
+
+  name      = var.name
+  context   = var.context
+  alarms    = var.alarms
+  tags      = local.tags
+  namespace = "AWS/DocDB"
+  subjects  = { this = { "" = { DBClusterIdentifier = local.cluster.cluster_identifier } } }
+
+  defaults = {
+    cpu = {
+      description = "${var.name} uses more than 90% of its CPU"
+      metric      = "CPUUtilization"
+      statistic   = "Average"
+      threshold   = 90
+      periods     = 15
+    }
+  }
+}
+
+output "global_cluster" {
+  description = "The id of its global cluster, or null."
+  value       = var.global ? { id = aws_docdb_global_cluster.this[0].id } : null
+}
+
+output "facts" {
+  description = "Values for the exported tests."
+  value       = { storage_encrypted = local.cluster.storage_encrypted, instances = keys(aws_docdb_cluster_instance.this) }
+}
