@@ -316,7 +316,9 @@ function queue(reading: Reading): void {
   if (resource.type === 'kinesis_stream')
     set(component, 'retention', duration(3600 * (number('retentionperiod retentionperiodhours') ?? 24)));
   if (isOn('fifoqueue')) set(component, 'ordered', 'on');
-  const partitions = resources.number(attached('msk_topic', 'clusterarn')[0] ?? resource, 'shardcount partitioncount') ?? 0;
+  // The topics of a cluster are one queue, which has the partitions of the largest.
+  const parts = [resource, ...attached('msk_topic', 'clusterarn')];
+  const partitions = Math.max(...parts.map((each) => resources.number(each, 'shardcount partitioncount') ?? 0));
   if (partitions > 1) set(component, 'partitions', partitions);
   const inSync = /min\.insync\.replicas *= *(\d)/.exec(
     stringsIn(resources.targets(resource, 'configurationinfo').map(({ values }) => values)).join('\n'),
