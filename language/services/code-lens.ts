@@ -53,7 +53,7 @@ export class ArchCodeLenses implements CodeLensProvider {
       return at >= offset && at < end;
     });
     if (!position) return [];
-    const tooltip = 'Try edits for the first failing expectation, and list the best with their gain and price';
+    const tooltip = 'Try fixes for the first failing expectation, and list the best with their gain and price';
     return [{ range, command: { title: 'Find Fixes', tooltip, command, arguments: [{ uri: document.uri.toString(), position }] } }];
   }
 

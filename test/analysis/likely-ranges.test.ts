@@ -25,6 +25,7 @@ test('one guess gives the range of the utilisation law, in every text', async ()
   );
   for (const text of [runText(results), hintOf(results, 'a'), mainMetricTable(results, 'a'), valueText(saturation)])
     expect(text).toContain(likelyText(saturation.likely, 'ratio'));
+  expect(hintOf(results, 'a')).toMatch(/ · estimated from defaults$/);
 });
 
 test('a workload narrows the range, and a time removes it', async () => {

@@ -19,7 +19,7 @@ async function consistencyOf(text: string) {
 test('headline, metric, store and partition have one worst loss, without cache entries', async () => {
   const { card, verdict, lost } =
     await consistencyOf(`sql_database db { replicas: 2  replication: async  failover: { detect: 8s, promote: 2s } }
-    users v { rate: 100/s }  cache geo { ttl: 60s  keys: 40k  popularity: uniform }
+    users v { rate: 100/s }  cache geo { ttl: 30s  keys: 40k  popularity: uniform }
     flow f { u -> api -> db: write }  flow g { v -> api -> geo: write }`);
   // The old primary accepts 20 writes a second for 10 s.
   expect(Math.abs(lost.value! - 200)).toBeLessThan(4 * Math.sqrt(200));
@@ -27,8 +27,7 @@ test('headline, metric, store and partition have one worst loss, without cache e
   expect(card.stores[0]?.lostWrites?.value).toBe(lost.value);
   expect(card.partitions[0]?.lostWrites).toBe(lost.value);
   const ofCache = card.faults.find(({ component }) => component === 'geo')!;
-  expect(ofCache).toMatchObject({ lostWrites: 0, losses: [{ ttl: 60 }] });
-  expect(ofCache.losses[0]?.lostWrites.value).toBeGreaterThan(lost.value!);
+  expect(ofCache).toMatchObject({ lostWrites: 0, losses: [] });
 });
 
 test('the worst store has at least the stale reads that an anomaly has counted', async () => {

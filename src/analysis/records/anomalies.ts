@@ -54,6 +54,15 @@ const TEXTS: Readonly<Record<RecordEvent['type'], (version: string | null) => st
   served: (version) => `serves ${version} to a later request`,
 };
 
+/** A version of the record, named by its place among those of an example. */
+function valueName(version: number, events: readonly RecordEvent[]): string {
+  const all = [...new Set(events.flatMap((each) => (each.type === 'removed' ? [] : (each.version ?? []))))].sort((a, b) => a - b);
+  const place = all.indexOf(version);
+  if (place > 0) return all.length === 2 ? 'the new value' : `new value ${place}`;
+  const isWritten = events.some((each) => each.version === version && (each.type === 'wrote' || each.type === 'put'));
+  return all.length === 1 && isWritten ? 'the value' : 'the old value';
+}
+
 /** The repetitions that have no event of their own. */
 const SILENT: Partial<Record<Repeater['by'], string>> = { hedge: 'a hedged call', redelivery: 'a redelivery', relay: 'a redelivery' };
 
@@ -92,7 +101,7 @@ function stepsOf(events: readonly RecordEvent[], { architecture, network }: Run[
       to,
       call: site.index,
       event: type,
-      text: TEXTS[type](version === null ? null : `version ${version}`) + after,
+      text: TEXTS[type](version === null ? null : valueName(version, events)) + after,
       version: type === 'removed' ? null : version,
     };
     return request > 0

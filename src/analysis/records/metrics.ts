@@ -97,7 +97,11 @@ function counted({ id, run }: Subject, metric: AnomalyMetric, solved: Estimate):
   if (count.chances === 0) return open;
   const high = unseenRatio(id, metric, count, run);
   const chances = count.chances.toLocaleString('en-US');
-  return { ...open, bounds: { high }, method: `possible, but not seen in ${chances} chances: below ${metricText(high, 'ratio')}` };
+  return {
+    ...open,
+    bounds: { high },
+    method: `possible, but not seen in ${chances} simulated operations, so probably below ${metricText(high, 'ratio')}`,
+  };
 }
 
 /** A cache starts without stale values, so that its count is too low until they have expired. */
@@ -138,7 +142,7 @@ function staleAge({ id, run }: Subject, stale: Estimate, own: Estimate | undefin
 /** A replica set counts its own losses. Those of other components need the records. */
 function lostWrites({ id, run }: Subject, own: Estimate): Estimate {
   const isAtRisk = run.experiment.dataFaults?.some(({ owner, type }) => owner === id && type === 'loss');
-  if (!isAtRisk) return own.method === NEEDS_RECORDS.method ? known(0, 'no fault takes a value that only it has') : own;
+  if (!isAtRisk) return own.method === NEEDS_RECORDS.method ? known(0, 'no fault destroys the only copy of a value') : own;
   const count = countOf(id, 'lost_writes', run);
   if (!isMeasure(count)) return own;
   if (own.lacks === 'mechanism') return withLowerBound(own, count.perRun);
@@ -149,6 +153,6 @@ function lostWrites({ id, run }: Subject, own: Estimate): Estimate {
     value: null,
     ci: null,
     bounds: { high },
-    method: `possible, but not seen: below ${metricText(high, '1')} in a run`,
+    method: `possible, but not seen, so probably below ${metricText(high, '1')} in a run`,
   };
 }

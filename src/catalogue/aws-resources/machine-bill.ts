@@ -58,7 +58,7 @@ export function taskLines(view: View<'placed'>, usage: Usage, busyCpus = 0): Bil
   const tasks = Math.max(1, Math.ceil((busyCpus * 1024) / size.cpu - 1e-9));
   const [processors, gigabytes] = [size.cpu / 1024, size.memory / 1024];
   const items = [
-    { what: `processors of Fargate tasks, ${processors} each`, sku: 'fargate.vcpu', quantity: tasks * processors * HOURS_PER_MONTH },
+    { what: `processors of Fargate tasks, ${processors} vCPU each`, sku: 'fargate.vcpu', quantity: tasks * processors * HOURS_PER_MONTH },
     { what: `memory of Fargate tasks, ${gigabytes} GiB each`, sku: 'fargate.gb', quantity: tasks * gigabytes * HOURS_PER_MONTH },
   ].flatMap((item) => byMarket(item, spotShareOf(view.component)));
   return new BillBuilder(usage).times(items, count, true);

@@ -2,6 +2,7 @@
 import { counted } from '../../base/index.js';
 import type { AnomalyFigures, AnomalyMetric, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
 import { formatQuantity } from '../../model/index.js';
+import { fixLine, fixText } from './fix-text.js';
 import type { Section } from './sections.js';
 import { nameText, sentenceText, type TitledResults, type Titles } from './titles.js';
 
@@ -78,13 +79,13 @@ export function anomalyText({
   if (count === 0) {
     const most =
       atMost && chances > 0 && (during ? `${percent(atMost.ratio)} of its ${operations}` : `${roughly(atMost.rate * seconds)} ${period}`);
-    return `\`${component}\` can have ${noun}s${condition}. The run saw none${most ? `, which still allows ${most}` : ''}.`;
+    return `\`${component}\` can have ${noun}s${condition}. The run saw none${most ? `, but is too short to rule out up to ${most}` : ''}.`;
   }
   const cases = roughly(during ? wholeCases(during.cases) : (rate ?? 0) * seconds);
   const when = during ? `in a run with \`${during.fault}\`` : `${period}, in ${percent(count / chances)} of its ${operations}`;
   // The 95 % interval of a Poisson count. Cases that come in bursts have a wider one.
   const noise = !during && count >= FEW && count < MANY ? ` ± ${roughly((2 * (rate ?? 0) * seconds) / Math.sqrt(count))}` : '';
-  const basis = count < FEW ? ` That rests on only ${counted(count, 'case')}.` : '';
+  const basis = count < FEW ? ` The run saw only ${counted(count, 'case')}.` : '';
   const later =
     longRun === undefined ? '' : ` The run is shorter than the life of its entries: in the long run, ${percent(longRun)} are stale.`;
   return `\`${component}\` has about ${cases}${noise} ${noun}${cases === '1' ? '' : 's'} ${when}${condition}.${basis}${later}`;
@@ -100,9 +101,8 @@ export function caseText({ cause }: AnomalyFigures): string {
 /** The repairs of a counted anomaly, the preferred one first. */
 export function repairLines({ repairs }: AnomalyFigures): string[] {
   if (repairs?.length === 0) return ['No single fix of these calls prevents it.'];
-  return (repairs ?? []).map(
-    ({ title, condition, cost, risk }, index) =>
-      `${index === 0 ? 'Fix' : 'Or'}: ${title}${condition === undefined ? '' : `, if ${condition}`}. Cost: ${cost}. Risk: ${risk}.`,
+  return (repairs ?? []).map(({ title, condition, cost, risk }, index) =>
+    fixLine(fixText(title, [...(condition === undefined ? [] : [`only if ${condition}`]), `cost: ${cost}`, `risk: ${risk}`]), index),
   );
 }
 

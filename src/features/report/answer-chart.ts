@@ -41,7 +41,7 @@ const CHARTS: ReadonlyMap<string, readonly [title: string, unit: Unit]> = new Ma
   ['oldest_age', ['Age of the oldest message', 's']],
 ]);
 
-const ABOVE_PEAK = 'The value is above the peak: a point averages the replications, and has no timeouts.';
+const ABOVE_PEAK = 'The value is above the peak of the line, which averages several runs and leaves out timed-out requests.';
 
 const FAILURES = ['rejected', 'refused', 'timed_out', 'unavailable'];
 /** Share of the errors from which requests without an end are mentioned. */
@@ -114,7 +114,14 @@ function chartOf(metric: string, expectation: ExpectationResult, results: Result
   const text = metricText(value, unit, isLargeCount(value, unit) ? 'simulated' : 'fair');
   const isFlat = judged.every((each) => each.value === value);
   const extreme = isFlat ? `constant at ${text}` : `${isLowest ? 'lowest' : 'peak'} ${text} at ${metricText(at, 's')}`;
-  return { metric, title, unit, values, worst: value, extreme: `${extreme}${expectation.period ? ' in the judged time' : ''}` };
+  return {
+    metric,
+    title,
+    unit,
+    values,
+    worst: value,
+    extreme: `${extreme}${expectation.period ? ' in the period of the expectation' : ''}`,
+  };
 }
 
 /** A timeline counts a request when it ends, and a verdict also counts those that never do. */

@@ -12,6 +12,9 @@ export interface Hint {
   readonly needsSimulation?: boolean;
 }
 
+/** A lower saturation is not worth a hint. */
+const IDLE = 0.01;
+
 /** The hint beside a component's name: `cpu 61% · p99 24ms`. Null without results. */
 export function hintOf(results: Results | null, id: string): string | null {
   const system = results?.systems?.[id]?.metrics;
@@ -25,8 +28,10 @@ export function hintOf(results: Results | null, id: string): string | null {
   // A component that no flow calls has no metrics worth a hint.
   if (!metrics || (metrics.utilisation?.value === 0 && !metrics.throughput?.value && !metrics.errors?.value)) return null;
   const saturation = fullnessOf(metrics);
+  const isIdle = !saturation || (metrics.saturation?.likely ? (metrics.saturation.likely[1] ?? Infinity) : saturation.ratio) < IDLE;
+  const isRange = (!isIdle && metrics.saturation?.likely) || (metrics.p99?.value && metrics.p99.likely);
   const parts = [
-    likelyFullness(metrics) ?? (saturation && fullnessText(saturation)),
+    isIdle ? null : (likelyFullness(metrics) ?? fullnessText(saturation)),
     lagText(metrics),
     metrics.hit_ratio?.value == null
       ? null
@@ -35,6 +40,7 @@ export function hintOf(results: Results | null, id: string): string | null {
     metrics.p99?.value === 0 ? null : metricPart(metrics, 'p99', 'p99 '),
     // An error ratio of 0 is not shown.
     (metrics.errors?.value ?? 0) > 0.0005 ? metricPart(metrics, 'errors', 'errors ') : null,
+    isRange ? 'estimated from defaults' : null,
     results?.components[id]?.beyondMeasured ? 'far beyond the measured load' : null,
   ].filter((text) => text !== null);
   return parts.length > 0 ? parts.join(' · ') : null;
@@ -47,7 +53,8 @@ function likelyFullness({ saturation }: Metrics): string | null {
 
 function lagText({ lag }: Metrics): string | null {
   if (lag?.unbounded) return 'lag grows';
-  return lag?.value == null ? null : `lag ${formatQuantity(Math.round(lag.value), 'number')}`;
+  const messages = Math.round(lag?.value ?? 0);
+  return messages === 0 ? null : `lag ${formatQuantity(messages, 'number')} ${messages === 1 ? 'message' : 'messages'}`;
 }
 
 /** A percentage without decimals, as in the diagram. Values above 99% have more digits, to tell 99.9% from 99.99%. */

@@ -3,7 +3,8 @@ import { rangeOrValue } from './metric-text.js';
 import { bodyLines, type Section } from './sections.js';
 import type { TextFormat } from './text.js';
 
-export const LIKELY_NOTE = 'A range is an estimate: half of the tested systems were in theirs. `workload` or a measured `time` narrows it.';
+export const LIKELY_NOTE =
+  'Values that depend on a default are ranges, which about half of real systems fall in. Write `workload` or a measured `time` to narrow them.';
 
 export function hasRange(metrics: Metrics | undefined): boolean {
   return Object.values(metrics ?? {}).some(({ likely }) => likely);

@@ -92,7 +92,7 @@ function hasRoughFormula(accuracy: MetricValue['accuracy'], unit: Unit): boolean
   return accuracy === 'rough' && unit !== 'USD/mo';
 }
 
-/** The accuracy of the engine, and the range of a fit: `exact formula; the fit allows 80ms to 95ms`. */
+/** The accuracy of the engine, and the range of a fit: `exact formula; the measurements allow 80ms to 95ms`. */
 export function accuracyText({
   accuracy,
   restsOn,
@@ -103,7 +103,7 @@ export function accuracyText({
   const own = restsOn && !hasRoughFormula(accuracy, unit) && accuracy !== 'simulated' ? `rests on ${restsOn}` : ACCURACY[accuracy];
   const marked = restsOn === 'assumptions' && own === ACCURACY[accuracy] ? `${own}, rests on assumptions` : own;
   const label = ifUp ? `${marked}, ${ifUpText(ifUp)}` : marked;
-  return fitRange ? `${label}; the fit allows ${fitRangeText(fitRange, unit)}` : label;
+  return fitRange ? `${label}; the measurements allow ${fitRangeText(fitRange, unit)}` : label;
 }
 
 /** The difference of two values with its unit: `+12ms`, `−3%`. */

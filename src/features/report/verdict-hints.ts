@@ -97,7 +97,7 @@ function originSentences(result: ExpectationResult, simulation: SimulationState)
       return `${run} has decided this.`;
     case 'unconfirmed':
       if (result.overBudget && simulation.type === 'background')
-        return `${result.engine === 'solver' ? `${solved} ` : ''}The run is too large for the background. A full run has no budget.`;
+        return `${result.engine === 'solver' ? `${solved} ` : ''}The run is too large for the background. Simulate runs it in full.`;
       return result.passed === null ? `${run} could not decide this.` : `${solved} ${run} has neither confirmed nor overruled it.`;
   }
 }

@@ -16,7 +16,7 @@ export function worthMeasuringSection(expectations: readonly ExpectationResult[]
   }
   return {
     title: 'Worth measuring',
-    head: ['Value', 'Default', 'Can turn'],
+    head: ['Value', 'Default', 'Can change the verdict of'],
     align: ['left', 'right', 'left'],
     rows: [...rows.values()].slice(0, SHOWN),
   };

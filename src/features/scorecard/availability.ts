@@ -104,7 +104,7 @@ function rate(
     return verdictOf(
       'unrated',
       succeeded,
-      `The uptime of \`${flow}\` may be as low as ${metricText(worst.least, 'ratio')}: the loss of some failures is not known.`,
+      `The uptime of \`${flow}\` may be as low as ${metricText(worst.least, 'ratio')}: the effect of some failures is not known.`,
     );
   return verdictOf(
     grade,

@@ -59,8 +59,6 @@ export interface Growth {
 export interface Loss {
   readonly component: string;
   readonly lostWrites: MetricValue;
-  /** Set for the entries of a cache that expire after these seconds anyway. */
-  readonly ttl?: number;
 }
 
 /** The losses in a trial or in a partition. */

@@ -1,4 +1,5 @@
 import { overloadsOf, resourcesOf } from '../../analysis/capacity/index.js';
+import { counted } from '../../base/index.js';
 import type { ComponentFigures, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../../model/index.js';
 import { resourceText } from '../report/limit-text.js';
@@ -39,7 +40,7 @@ function rate(solved: Results, run: Results, longest: string | undefined): Verdi
   if (!count) return verdictOf('unrated', 'no requests', 'No flow was measured.');
   if (full && longest !== undefined)
     return verdictOf('bad', 'full queue', `The queue of ${resourceText(full)} grows until requests time out or are rejected.`);
-  const headline = `${metricText(count, '1', 'fair')} in flight`;
+  const headline = count < 1 ? 'under 1 request at a time' : `${counted(Math.round(count), 'request')} at a time`;
   const queued = waiting(run).value ?? 0;
   if (longest === undefined) {
     return verdictOf('good', headline, 'Requests rarely wait: every queue holds less than one request on average.');

@@ -18,7 +18,7 @@ import {
   type StoreLine,
 } from './card.js';
 import { compareLosses, lossesOf, type LosingRun } from './fault-outcome.js';
-import { countOfWrites, entriesText, lossOf, lossSentence, lossText, staleText, totalLoss } from './wording.js';
+import { countOfWrites, lossOf, lossSentence, lossText, staleText, totalLoss } from './wording.js';
 import { anomalyText, ANOMALY_WORDS, wholeCases, type Anomaly } from '../report/anomalies.js';
 import { hazardsOf } from '../../analysis/hazards/index.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
@@ -90,7 +90,7 @@ export function consistency(
   // An anomaly without a fault is more urgent than the losses of one.
   const first = wrong.find(({ during }) => !during);
   const rated =
-    rateLosses(worst, losing) ??
+    rateLosses(worst) ??
     rate(architecture, stores, worst, partitions, serious[0] ? anomalyText(serious[0]) : gapOf(architecture, run, stores, faults));
   const named = first ?? (rated.grade === 'warning' ? undefined : wrong[0]);
   const unfinished = faults.find(({ problem }) => problem !== undefined)?.problem;
@@ -150,21 +150,16 @@ function gapOf(architecture: Architecture, run: Results, stores: readonly StoreL
   if (unread) return `The stale reads of \`${unread.component}\` are not known: ${unread.staleReads?.method ?? ''}.`;
   const open = faults.find(({ problem, losses }) => problem !== undefined || losses.length > 0);
   const [unfollowed] = run.anomalies ? [] : hazardsOf(architecture);
-  if (!open) return unfollowed && `\`${unfollowed.component}\` can have wrong data, and no run has followed its records.`;
+  if (!open) return unfollowed && `\`${unfollowed.component}\` can have wrong data, which no run has counted.`;
   return `The writes that \`${open.fault}\` loses are not known: ${open.problem ?? open.losses[0]?.lostWrites.method ?? ''}.`;
 }
 
-/** `worst` is the fault with the largest known loss of writes. Cache entries make the headline only without such a loss. */
-function rateLosses(worst: FaultLosses | undefined, all: readonly FaultLosses[]): Verdict | undefined {
+/** `worst` is the fault with the largest known loss of writes. */
+function rateLosses(worst: FaultLosses | undefined): Verdict | undefined {
   const lost = worst && totalLoss(worst);
-  if (lost) {
-    const headline = lost === Infinity ? 'data is lost' : `${countOfWrites(lost)} lost ${countOfWrites(lost) === '1' ? 'write' : 'writes'}`;
-    return verdictOf('warning', headline, `The worst single fault, \`${worst.fault}\`, loses ${lossSentence(worst) ?? ''}.`);
-  }
-  const [most] = all
-    .flatMap(({ fault, losses }) => losses.flatMap((loss) => (loss.ttl !== undefined && lossOf(loss.lostWrites) ? { fault, ...loss } : [])))
-    .sort((a, b) => compareLosses(a.lostWrites, b.lostWrites));
-  return most && verdictOf('warning', 'lost cache entries', `\`${most.fault}\` loses ${entriesText(most) ?? ''}.`);
+  if (!lost) return undefined;
+  const headline = lost === Infinity ? 'data is lost' : `${countOfWrites(lost)} lost ${countOfWrites(lost) === '1' ? 'write' : 'writes'}`;
+  return verdictOf('warning', headline, `The worst single fault, \`${worst.fault}\`, loses ${lossSentence(worst) ?? ''}.`);
 }
 
 function rate(

@@ -3,7 +3,6 @@ import type { TrialOutcome } from '../../analysis/trials/outcome.js';
 import { trialText } from '../../analysis/trials/trial.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import type { MetricValue, StrategyFigures } from '../../catalogue/contracts/metrics/results.js';
-import { viewAt } from '../../catalogue/contracts/view.js';
 import type { FaultLosses, FaultTrial, Loss } from './card.js';
 import { lossOf } from './wording.js';
 
@@ -31,12 +30,8 @@ export function rowOf(fault: FaultRun, architecture: Architecture): FaultTrial {
 }
 
 export function totalOf(fault: LosingRun, architecture: Architecture): Omit<FaultLosses, 'fault'> {
-  const stores = [...lossesOf(fault, architecture)].map(([component, lostWrites]): Loss => {
-    const cache = viewAt(architecture, component, 'cache');
-    // The changes in a write-back cache were meant for a database.
-    return { component, lostWrites, ...(cache?.ttl !== undefined && cache.write !== 'back' && { ttl: cache.ttl }) };
-  });
-  const counts = stores.flatMap(({ lostWrites, ttl }) => (ttl === undefined ? (lostWrites.value ?? []) : 0));
+  const stores = [...lossesOf(fault, architecture)].map(([component, lostWrites]): Loss => ({ component, lostWrites }));
+  const counts = stores.flatMap(({ lostWrites }) => lostWrites.value ?? []);
   return {
     lostWrites: counts.length > 0 ? counts.reduce((sum, each) => sum + each, 0) : null,
     losses: stores.filter(({ lostWrites }) => lostWrites.value !== 0).sort((a, b) => compareLosses(a.lostWrites, b.lostWrites)),

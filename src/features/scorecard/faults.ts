@@ -72,7 +72,7 @@ function rate(architecture: Architecture, trials: readonly FaultTrial[]): Verdic
   const [first, ...others] = fatal;
   const [open, ...moreOpen] = trials.filter((trial) => survives(trial) === null);
   const survived = trials.filter(survives).length;
-  const headline = `survives ${survived}${open ? ` to ${trials.length - fatal.length}` : ''} of ${trials.length}`;
+  const headline = `survives ${survived}${open ? ` to ${trials.length - fatal.length}` : ''} of ${counted(trials.length, 'fault')}`;
   const unknown =
     open && `The outcome of \`${open.fault}\`${moreOpen.length > 0 ? ` and ${counted(moreOpen.length, 'other fault')}` : ''} is not known.`;
   if (!first) return unknown === undefined ? rateSurvivor(trials, headline) : verdictOf('unrated', headline, unknown);
@@ -105,14 +105,13 @@ function onlyStops({ objectives }: FaultTrial): boolean {
 /** The verdict when no fault breaks an objective. */
 function rateSurvivor(trials: readonly FaultTrial[], headline: string): Verdict {
   const lasting = trials.find(({ servedAfter: seconds }) => seconds === null);
-  if (lasting)
-    return verdictOf('warning', headline, `No single fault breaks an expectation, but requests keep failing after \`${lasting.fault}\`.`);
+  if (lasting) return verdictOf('warning', headline, `Requests keep failing after \`${lasting.fault}\`.`);
   const longest = Math.max(...trials.map(({ servedAfter: seconds }) => seconds ?? 0));
-  const outage = longest === 0 ? ' or causes an outage' : `. The longest outage is ${metricText(longest, 's')}`;
+  const outage = longest === 0 ? ' without an outage' : `. The longest outage is ${metricText(longest, 's')}`;
   const planned = trials.find(recoveryText);
   const losing = trials.filter((trial) => totalLoss(trial)).length;
   const sentences = [
-    `No single fault breaks an expectation${outage}.`,
+    `The design survives the loss of one part at a time${outage}.`,
     ...(planned ? [`After \`${planned.fault}\`, ${recoveryText(planned) ?? ''}.`] : []),
     ...(losing > 0 ? [`${counted(losing, 'fault')} ${losing === 1 ? 'loses' : 'lose'} acknowledged writes.`] : []),
   ];

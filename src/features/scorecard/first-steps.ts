@@ -2,8 +2,9 @@
 import { expectationSentence, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import type { Finding } from '../../model/index.js';
 import { isFailedExpectation } from '../checks/index.js';
-import type { Grade } from '../report/verdict.js';
-import type { FirstStep, Scorecard } from './card.js';
+import type { Grade, Verdict } from '../report/verdict.js';
+import { DENIAL_OF_SERVICE } from './security.js';
+import type { Aspect, FirstStep, Scorecard } from './card.js';
 import { survives } from './wording.js';
 
 const STEPS = 3;
@@ -25,7 +26,13 @@ export function firstStepsOf(
         // The step of a failing expectation says the same.
         if (!worst || (aspect !== 'fault tolerance' && failing.some(({ text }) => verdict.sentence.includes(text)))) return [];
         const { component, why, file, line } = worst;
-        return { component, problem: aspect === 'fault tolerance' ? why : `${component}: ${why}`, fix: null, file, line };
+        return {
+          component,
+          problem: aspect === 'fault tolerance' ? why : `${component}: ${why}`,
+          fix: adviceFor(aspect, verdict),
+          file,
+          line,
+        };
       });
   const failing = expectations.filter(({ passed }) => passed === false);
   const steps: FirstStep[] = [
@@ -50,6 +57,11 @@ export function firstStepsOf(
   ];
   const keys = steps.map(({ component, problem }) => component ?? problem);
   return steps.filter(({ component, problem }, index) => keys.indexOf(component ?? problem) === index).slice(0, STEPS);
+}
+
+function adviceFor(aspect: Aspect, { headline }: Verdict): string | null {
+  if (headline === DENIAL_OF_SERVICE) return 'Put a rate limit in front of it';
+  return aspect === 'efficiency' ? '`spandrel optimize` searches for cheaper sizes' : null;
 }
 
 function addsRedundancy({ fixes: [fix] }: Finding): boolean {

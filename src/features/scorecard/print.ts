@@ -288,16 +288,19 @@ function reasonOf({ method, accuracy }: MetricValue): string {
   return accuracy === 'simulated' ? 'counted' : method;
 }
 
+const CAP_WORDS = { CP: 'consistent', AP: 'available', neither: 'neither consistent nor available' } as const;
+/** Kinds that are not chosen by their class. */
+const UNCLASSED: ReadonlySet<string> = new Set(['cdn', 'object_storage']);
+
 function partitions({ partitions: all }: Scorecard, name: Name): Section {
   return {
     title: 'Stores in a network partition',
-    head: ['', 'Kind', 'CAP', 'PACELC', 'Stale reads', 'Lost writes', 'In a partition it'],
+    head: ['', 'Kind', 'Stays (CAP)', 'Otherwise favours (PACELC)', 'Stale reads', 'Lost writes', 'In a partition it'],
     align: ['left', 'left', 'left', 'left', 'right', 'right', 'left'],
     rows: all.map(({ component, kind, cap, pacelc, staleReads, lostWrites, uncounted, text, fault }) => [
       name(component),
       kind,
-      cap,
-      pacelc,
+      ...(UNCLASSED.has(kind) ? ['–', '–'] : [CAP_WORDS[cap], pacelc.endsWith('L') ? 'latency' : 'consistency']),
       uncounted.includes('staleReads') ? 'possible' : metricText(staleReads, 'ratio'),
       uncounted.includes('lostWrites') ? 'possible' : metricText(lostWrites, '1'),
       fault === undefined ? text : `${text}. Counted with: ${fault}`,

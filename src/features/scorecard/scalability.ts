@@ -1,3 +1,4 @@
+import type { Breach } from '../../analysis/capacity/load-probe.js';
 import { wholePercent } from '../../base/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import { atLoad } from '../../analysis/capacity/at-load.js';
@@ -114,7 +115,7 @@ function failsByLoad(architecture: Architecture, expectation: Expectation): bool
 function limitFigure({ load, isLowerBound, breach }: LoadLimit): ReturnType<typeof computed> {
   if (load === null) return computed(null, '1', `nothing fails up to ${MOST_LOAD} times the load`);
   if (isLowerBound || !breach) return { ...computed(null, '1', 'the verdicts at higher loads are not known'), atLeast: load };
-  return computed(load, '1', `judged at growing load: ${breachText(breach).replaceAll('`', '')} first`);
+  return computed(load, '1', `as the load grows, ${breachText(breach).replaceAll('`', '')} first`);
 }
 
 function capitalised(text: string): string {
@@ -145,7 +146,9 @@ function rate({ load, isLowerBound, breach, failure }: LoadLimit, solved: Result
   const subject = bottleneck ? resourceText(bottleneck) : 'a component';
   if (isLowerBound) {
     const open =
-      expectation === null ? `a sudden peak overloads ${subject}, and no expectation judges that` : `\`${expectation}\` is not known`;
+      expectation === null
+        ? `a sudden peak overloads ${subject}, and no expectation says how long requests may wait`
+        : `\`${expectation}\` is not known`;
     const end = failure ? ` At ${timesText(failure.load)}, ${breachText(failure)}.` : '';
     const short = failure && failure.load < HEADROOM ? 'warning' : 'unrated';
     return verdictOf(load < HEADROOM ? short : 'good', `${times} the load`, `Above ${timesText(load)} ${stated}, ${open}.${end}`);
@@ -155,8 +158,15 @@ function rate({ load, isLowerBound, breach, failure }: LoadLimit, solved: Result
   const sentence =
     failure && failure.load > load * 1.02
       ? `The design carries ${times} ${stated}. At ${timesText(failure.load)}, ${breachText(failure)}${busy}.`
-      : `${capitalised(breachText(breach))} at ${times} ${stated}${busy}.`;
+      : `${capitalised(breachText(breach))} at ${times} ${stated}${busy}.${earlyText(breach, load, solved)}`;
   return verdictOf(load < HEADROOM ? 'warning' : 'good', `${times} the load`, sentence);
+}
+
+/** Explains a resource that is saturated well before its present load suggests. */
+function earlyText({ by, bottleneck }: Breach, load: number, solved: Results): string {
+  const now = resourcesOf(solved).find(({ name, type }) => name === bottleneck?.name && type === bottleneck.type);
+  if (by !== 'overload' || !now || saturationOf(now) * load > 0.95) return '';
+  return ` It is ${busyText(now)} now, but retries or contention make its work grow faster than the load.`;
 }
 
 function busyText(resource: Resource): string {
@@ -167,7 +177,7 @@ function busyText(resource: Resource): string {
 function withSurgeLimit(verdict: Verdict, load: number | null, architecture: Architecture, results: Results): Verdict {
   const surge = verdict.grade === 'good' ? surgeLimitOf(contextOf(architecture, results)) : null;
   if (!surge || surge.factor * HEADROOM > (load ?? MOST_LOAD)) return verdict;
-  const sudden = `A sudden surge of ${timesText(surge.factor)} overloads ${resourceText(surge.resource)}, until the hit ratio before it has risen.`;
+  const sudden = `A sudden surge of ${timesText(surge.factor)} overloads ${resourceText(surge.resource)}, until the cache in front of it has warmed up.`;
   return verdictOf(verdict.grade, verdict.headline, `${verdict.sentence} ${sudden}`);
 }
 

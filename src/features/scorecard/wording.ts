@@ -4,18 +4,19 @@ import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { wholeCases } from '../report/anomalies.js';
 import { metricText, withInterval } from '../report/metric-text.js';
 import type { Grade } from '../report/verdict.js';
-import type { FaultLosses, FaultTrial, Growth, Loss, ScenarioOutcome, Scorecard } from './card.js';
+import type { FaultLosses, FaultTrial, Growth, ScenarioOutcome, Scorecard } from './card.js';
 import { butText, caveatsOf } from '../../catalogue/contracts/scenarios/caveat-text.js';
 
 /** How the metrics of a scorecard are measured. */
-export const SCORECARD_METHOD = 'Solved at growing load. Simulated without faults, with each single fault, and under attack.';
+export const SCORECARD_METHOD =
+  'The load was raised until the design failed. Simulations then covered normal operation, the loss of one part at a time, and a flood of requests.';
 
 /** The runs that the budget has left out or shortened, and how to get them. */
 export function budgetNotes({ budget: { events, leftOut }, faults, search }: Scorecard): string[] {
   const millions = Number((events / 1e6).toPrecision(3));
   const names = leftOut.map((name) => (faults.some(({ fault }) => fault === name) ? `\`${name}\`` : name));
   const unsearched = search ? unsearchedIn(search) : 0;
-  if (unsearched > 0) names.push(`${unsearched} of the faults of the search`);
+  if (unsearched > 0) names.push(`${unsearched} of the faults in the search for weaknesses`);
   const single = faults.filter((trial) => trial.replications === 1 && trial.problem === undefined).length;
   const notes = [
     ...(names.length > 0 ? [`The budget of ${millions} million events has left out ${new Intl.ListFormat('en-GB').format(names)}.`] : []),
@@ -90,27 +91,15 @@ export function countOfWrites(writes: number | null): string {
   return writes === Infinity ? 'all' : metricText(writes && wholeCases(writes), '1');
 }
 
-/** The loss of a fault over all stores, without the entries that expire. */
+/** The loss of a fault over all stores. */
 export function totalLoss({ losses, lostWrites }: FaultLosses): number | null {
-  const lasting = losses.filter(({ ttl }) => ttl === undefined);
-  if (lasting.some(({ lostWrites: each }) => each.unbounded)) return Infinity;
-  return !lostWrites && lasting.length > 0 ? null : lostWrites;
+  if (losses.some(({ lostWrites: each }) => each.unbounded)) return Infinity;
+  return !lostWrites && losses.length > 0 ? null : lostWrites;
 }
 
 /** The loss of a fault with its stores: "292 acknowledged writes, 290 of them in `receipts`". Null when nothing was lost. */
 export function lossSentence(trial: FaultLosses): string | null {
-  return [writesText(trial), ...trial.losses.map(entriesText)].filter((each) => each !== null).join(', and ') || null;
-}
-
-/** Null for a store whose data does not expire. */
-export function entriesText({ component, lostWrites, ttl }: Loss): string | null {
-  if (ttl === undefined) return null;
-  const count = lossOf(lostWrites) === null ? 'an unknown number of' : countOfWrites(lossOf(lostWrites));
-  return `${count} cache ${count === '1' ? 'entry' : 'entries'} of \`${component}\` with a TTL of ${metricText(ttl, 's')}`;
-}
-
-function writesText(trial: FaultLosses): string | null {
-  const largest = trial.losses.find(({ ttl }) => ttl === undefined);
+  const [largest] = trial.losses;
   if (!largest) return null;
   const [all, own] = [totalLoss(trial), lossOf(largest.lostWrites)];
   return all === own

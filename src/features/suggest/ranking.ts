@@ -35,10 +35,18 @@ export interface Judged {
 /** The best first. Of the edits that differ only in their values, one stands for all: the mildest of the best. */
 function alternativesOf(judged: readonly Judged[]): Judged[] {
   const withoutGain = ({ rank }: Judged): string => String(rank.slice(0, -1));
-  const alike = groupBy(judged.toSorted(byRank), propertiesOf);
+  const alike = groupBy(judged.filter((each) => !isNeedless(each, judged)).sort(byRank), propertiesOf);
   return [...alike.values()]
     .map((same) => same.reduce((best, each) => (each.isEnough && withoutGain(each) === withoutGain(best) ? each : best)))
     .sort(byRank);
+}
+
+/** True for a combination with a part that holds alone, and ranks before it. */
+function isNeedless(whole: Judged, all: readonly Judged[]): boolean {
+  const changes = new Set(whole.edit.changes.map((each) => JSON.stringify(each)));
+  const isPart = ({ edit }: Judged): boolean =>
+    edit.changes.length < changes.size && edit.changes.every((each) => changes.has(JSON.stringify(each)));
+  return all.some((each) => isClean(each) && isPart(each) && byRank(each, whole) < 0);
 }
 
 /** The edit of "Size for this load" leads unless it fails. A smaller size has no reserve, and stays only when the edit is not clean. */

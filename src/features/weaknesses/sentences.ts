@@ -13,7 +13,7 @@ export const code = (name: string | undefined): string => `\`${name ?? ''}\``;
 /** "A pause of `db` for 4s is never recovered from at 70% of the peak load." */
 export function effectText(harm: Harm, trigger: Trigger, load: number, architecture: Architecture): string {
   if (harm.mechanism === 'peak-overload') return `The peak load overloads ${code(harm.component)}, without any fault.`;
-  if (harm.anomaly && isIdle(trigger)) return `${anomalyText(harm.anomaly)} That needs no fault.`;
+  if (harm.anomaly && isIdle(trigger)) return `${anomalyText(harm.anomaly)} This happens in normal operation.`;
   const cause = triggerText(trigger, architecture);
   return `${cause.charAt(0).toUpperCase()}${cause.slice(1)} ${predicateOf(harm)} ${loadText(load)}.`;
 }
@@ -57,7 +57,7 @@ function faultText({ fault, target: { component, part }, amount, flaw, other }: 
 function predicateOf({ mechanism, component, lasts, flows, anomaly }: Harm): string {
   const names = flows.length > 3 ? shortList(flows.map(code), 2) : listed(flows.map(code));
   if (anomaly) return `causes ${ANOMALY_WORDS[anomaly.metric][0]}s at ${code(component)}`;
-  if (lasts) return 'is never recovered from';
+  if (lasts) return 'starts an outage that does not end';
   if (mechanism === 'data-loss') return `loses data of ${code(component)}`;
   if (mechanism === 'backlog') return `delays ${names}`;
   return mechanism === 'no-alert' ? `stops ${names} without an alert` : `disrupts ${names}`;

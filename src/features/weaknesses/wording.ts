@@ -1,6 +1,7 @@
 // The words that all outputs of a search share. This file does not load the search.
 import { counted, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
+import { fixLine, fixText } from '../report/fix-text.js';
 import type { Coverage, Mechanism, Remedy, Weakness } from './weakness.js';
 
 /** The entries of a short list. They get remedies. */
@@ -41,21 +42,19 @@ export function weaknessSentences({ text, why, isConfirmed, merged, ...own }: We
     return triggers.length > 0 ? `${cause} after ${triggers.join(' or ')}` : cause;
   });
   const also = others.length > 0 ? ` Its first fix also removes: ${others.join('; ')}.` : '';
-  return `${text} ${why}${isConfirmed ? '' : ' No longer run has confirmed it within the budget.'}${also}`;
+  return `${text} ${why}${isConfirmed ? '' : ' Only a short run has shown this, because the simulation budget ended.'}${also}`;
 }
 
 export function remedyText({ title, price, remarks }: Remedy): string {
   const cost = price === null ? 'price not known' : `${price > 0 ? '+' : ''}${formatQuantity(price, 'price', 3)}`;
   const notes = [...(price !== null && Math.abs(price) < 1 ? [] : [cost]), ...remarks];
-  return `${title}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}.`;
+  return fixText(title, notes);
 }
 
 /** The remedies, or the reason why there is none. */
 export function remedyLines({ remedies }: Weakness): string[] {
   if (remedies === null) return ['The search for a fix did not finish.'];
-  return remedies.length === 0
-    ? ['None of the tried fixes removes it.']
-    : remedies.map((each, index) => `${index === 0 ? 'Fix' : 'Or'}: ${remedyText(each)}`);
+  return remedies.length === 0 ? ['None of the tried fixes removes it.'] : remedies.map((each, index) => fixLine(remedyText(each), index));
 }
 
 export function loadText(load: number): string {

@@ -3,7 +3,7 @@ import type { Stage, SuggestionOptions } from '../../features/suggest/index.js';
 import type { Suggestion } from '../../features/suggest/suggestion.js';
 import { priceText } from '../../features/edits/price.js';
 import { adviceText, gainText, remarksOf, summaryOf } from '../../features/suggest/text.js';
-import { expectationSentence, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { expectationSentence } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { diskFor } from './disk.js';
 import type { Host } from './host.js';
 import type { Input } from './input.js';
@@ -42,13 +42,23 @@ export function suggested(
   });
 }
 
+/** Characters from which the numbers of a statement get a line of their own. */
+const LONG_STATEMENT = 100;
+
+function causeLines(why: string): string[] {
+  return why
+    .split('; ')
+    .flatMap((each) => (each.length > LONG_STATEMENT ? each.split(/(?<=:) /) : each))
+    .map((line, index) => `  ${index === 0 ? 'Cause:' : '      '} ${line}`);
+}
+
 /** Prints the part of a suggestion that a stage adds: the verdict, then the cause and the first repair, then the judged edits. */
 export function printStage(suggestion: Suggestion, stage: Stage, label: Label, terminal: Terminal): void {
   const { expectation, edits } = suggestion;
   if (stage === 'sized')
     terminal.line(terminal.style.heading(`✗ ${expectationSentence(expectation)}`) + `  ${label(expectation.file)}:${expectation.line}`);
   if (stage === 'explained') {
-    if (expectation.why !== undefined) terminal.line(`  Cause${whyText(expectation)}`);
+    if (expectation.why !== undefined) terminal.lines(causeLines(expectation.why));
     if (edits[0]) terminal.line(`  First fix: ${summaryOf(edits[0])}`);
     terminal.note('  Trying fixes…');
   }

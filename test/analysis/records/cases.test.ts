@@ -112,7 +112,7 @@ describe('a lease', () => {
     expectTheory(results, 'db.lost_updates', COLLISIONS);
     expect(exampleOf(results, 'db.lost_updates').slice(0, 4)).toEqual([
       '1 locks: takes the lease',
-      '1 db: reads version 0',
+      '1 db: reads the old value',
       '- locks: the lease expires or is lost',
       '2 locks: takes the lease',
     ]);

@@ -56,7 +56,7 @@ describe('a job that reads what its request wrote', () => {
       { passed: false, value: 1 },
       { passed: false, value: 1 },
     ]);
-    expect(exampleOf(results, 'db.missed_own_writes')).toEqual(['1 db: writes version 1', '1 db: reads version 0 from a replica']);
+    expect(exampleOf(results, 'db.missed_own_writes')).toEqual(['1 db: writes the new value', '1 db: reads the old value from a replica']);
   });
 
   test('never misses it at the primary', async () => {
@@ -96,11 +96,11 @@ describe('a cache whose keys are read 4 times a second and written every 20 s', 
     expectTheory(results, 'c.stale_reads', stale);
     expect(value(await solved(BASE + text), 'components.c.stale_reads')).toBeCloseTo(stale, 4);
     expect(exampleOf(results, 'c.stale_reads')).toEqual([
-      '1 db: writes version 1',
+      '1 db: writes the new value',
       '1 c: removes the value',
-      '2 db: reads version 0 from a replica',
-      '2 c: stores version 0 after a miss',
-      '- c: serves version 0 to a later request',
+      '2 db: reads the old value from a replica',
+      '2 c: stores the old value after a miss',
+      '- c: serves the old value to a later request',
     ]);
   });
 

@@ -36,9 +36,9 @@ test('two writes that overtake each other leave the older value', async () => {
   const results = await followed(stores('exponential(20ms)', LATER), 100);
   expectTheory(results, 'copy.diverged_writes', 0.01);
   expect(exampleOf(results, 'copy.diverged_writes')).toEqual([
-    '1 db: writes version 0',
-    '2 db: writes version 1',
-    '2 copy: writes version 1',
-    '1 copy: writes version 0',
+    '1 db: writes the old value',
+    '2 db: writes the new value',
+    '2 copy: writes the new value',
+    '1 copy: writes the old value',
   ]);
 });

@@ -22,10 +22,10 @@ test.each(['sql_database', 'document_database', 'key_value_store', 'cache'])(
 test('the example has two reads of one version', async () => {
   const results = await followed(updates(steps()).replace('100/s', '5/s'), 200);
   expect(exampleOf(results, 'db.lost_updates')).toEqual([
-    '1 db: reads version 0',
-    '2 db: reads version 0',
-    '1 db: writes version 1',
-    '2 db: writes version 2',
+    '1 db: reads the old value',
+    '2 db: reads the old value',
+    '1 db: writes new value 1',
+    '2 db: writes new value 2',
   ]);
 });
 

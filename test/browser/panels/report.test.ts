@@ -141,7 +141,7 @@ test('the weaknesses arrive below the scorecard, can be stopped, and each offers
   await section.getByRole('button', { name: 'Stop' }).click();
   expect(await lastMessage()).toEqual({ type: 'stop' });
   await show({ ...scorecard, card: { ...scorecard.card, ...(await searched(RETRY_STORM)) } });
-  expect(await section.textContent()).toMatch(/Retry storm.*never recovered from.*Fix: Set retry_budget.*Tried \d+ faults/s);
+  expect(await section.textContent()).toMatch(/Retry storm.*an outage that does not end.*Fix: Set retry_budget.*Tried \d+ faults/s);
   await section.getByRole('button', { name: 'Add as Scenario' }).click();
   expect(await lastMessage()).toEqual({ type: 'scenario', weakness: 'retry-storm/api' });
   expect(await page.locator('img').count()).toBe(0);
@@ -201,7 +201,7 @@ test('a shared report has the rows and details of the panel, and no actions, lin
     await shared.setContent(html);
     expect(await shared.locator('.row').allTextContents()).toEqual(await page.locator('.row').allTextContents());
     await shared.locator('h2 button').first().click();
-    await shared.getByRole('heading', { name: 'Metrics' }).waitFor();
+    await shared.getByRole('heading', { name: 'Limited by' }).waitFor();
     expect(await shared.locator('button:not(h2 button), img').count()).toBe(0);
   }
   await shared.close();

@@ -139,7 +139,7 @@ test.each(CASES)('each repair of %s halves the count at least: %s', (place, name
       expect(before.count).toBeGreaterThan(20);
       expect(before.cause).toMatch(cause);
       expect(before.repairs?.map(({ name }) => name)).toEqual(names);
-      expect(anomalyParagraph(before)).toMatch(/In one case, .* Steps: .* Fix: .* Cost: .* Risk: /);
+      expect(anomalyParagraph(before)).toMatch(/In one case, .* Steps: .* Fix: .*cost: .*; risk: /);
       const unprotected = [diagnosisOf(before, architecture)?.protections ?? []];
       const options = protections({ architecture, text, component: before.component, unprotected }).flatMap((each) => each.options);
       expect(options).toHaveLength(names.length);

@@ -14,9 +14,9 @@ test.each([
   [{ atDailyPeak: true }, 'about 53 duplicate effects an hour at the daily peak'],
   [{ during }, 'about 37 duplicate effects in a run with `pause psp`.'],
   [{ count: 100 }, 'about 1,300 ± 260 duplicate'],
-  [{ count: 2 }, 'rests on only 2 cases.'],
-  [UNSEEN, 'The run saw none, which still allows 52 a day.'],
-  [{ ...UNSEEN, during }, 'still allows 0.03% of its writes.'],
+  [{ count: 2 }, 'The run saw only 2 cases.'],
+  [UNSEEN, 'The run saw none, but is too short to rule out up to 52 a day.'],
+  [{ ...UNSEEN, during }, 'rule out up to 0.03% of its writes.'],
   [{ ...UNSEEN, uncounted: 'no dataset' }, 'They were not counted: no dataset.'],
 ] as const)('the frequency of %j', (own, text) => {
   expect(anomalyText({ ...SEEN, ...own })).toContain(text);
@@ -26,6 +26,6 @@ test('a saved run keeps the example of its anomaly', async () => {
   const [run] = readRunFile(JSON.stringify(await simulated(LOST_UPDATE, { duration: 100, replications: 2 })));
   if (typeof run !== 'object') throw new Error('The run was not read');
   expect(runText(run)).toMatch(
-    /A lost update at db\n.*Request 1 \(add\) +Request 2 \(add\)\n.*reads (version \d+)\n.*reads \1\n.*writes.*\n.*writes/,
+    /A lost update at db\n.*Request 1 \(add\) +Request 2 \(add\)\n.*reads (the old value)\n.*reads \1\n.*writes.*\n.*writes/,
   );
 });

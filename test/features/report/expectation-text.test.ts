@@ -18,6 +18,10 @@ test.each<[Partial<ExpectationResult>, string]>([
   [{ accuracy: 'rough' }, 'p99(order) is 1.4s, above 1s'],
   [{ value: 1.02, accuracy: 'rough' }, 'p99(order) is 1.02s, above 1s'],
   [{ value: 1.0001 }, 'p99(order) is just above 1s'],
+  [
+    { text: 'recovery_time(f) < 1s', metric: 'recovery_time', value: null, unbounded: true },
+    'recovery_time(f) is above 1s (no recovery by the end of the run)',
+  ],
   [{ value: 1 }, 'p99(order) is exactly 1s'],
   [{ value: null, unbounded: true }, 'p99(order) is unbounded, above 1s'],
   [{ value: null, passed: null, reason: 'no request was answered' }, 'p99(order) is not known'],

@@ -27,7 +27,7 @@ describe('hints beside a line', () => {
     const results = await solved(
       'users u { rate: 10/s } web_server w { invalid: 20%  validate_requests: on } cache c { ttl: 1h  keys: 10 } sql_database d flow f { u -> w  w -> c: read on miss -> d: read }',
     );
-    expect(hintOf(results, 'c')).toMatch(/^cpu <1% · hits 99\.\d+% · p99 \d+/);
+    expect(hintOf(results, 'c')).toMatch(/^hits 99\.\d+% · p99 \d+us$/);
     expect(hintOf(results, 'w')).toMatch(/ · errors 20%$/);
   });
 

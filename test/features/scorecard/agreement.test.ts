@@ -72,7 +72,7 @@ function expectObjectivesAgree(card: Scorecard, solved: Results): void {
     expect(tolerance.grade).not.toBe('good');
   }
   const survived = card.faults.filter(({ objectives }) => objectives.every(({ holds }) => holds === true));
-  expect(tolerance.headline).toBe(`survives ${survived.length} of ${card.faults.length}`);
+  expect(tolerance.headline).toContain(`survives ${survived.length} of ${card.faults.length} fault`);
   if (tolerance.grade === 'good') expect(survived).toEqual(card.faults);
 
   const { verdict, figures } = lineOf(card, 'scalability');

@@ -44,7 +44,7 @@ test('a search that the budget has ended makes the scorecard incomplete', () => 
   const search = { load: 1, tried: [], events: 0, leftOut: [{ fault: 'pause db', reason: 'the budget of events has ended' }] };
   expect(scorecardSummary(complete, String)).not.toContain('incomplete');
   expect(scorecardSummary(withWeaknesses(complete, { weaknesses: [], search }), String)).toMatch(
-    /incomplete.*1 of the faults of the search.*--budget/s,
+    /incomplete.*1 of the faults in the search for weaknesses.*--budget/s,
   );
 });
 
@@ -111,7 +111,7 @@ test('the command prints the solved rows first and the same bytes again, and its
     const { spandrel } = workspace({ 'a.arch': TEXT });
     const report = (args = '') => counting(() => withoutThreads(() => spandrel(`report a.arch --budget 1${args}`)));
     const [cold, warm] = [await report(), await report()];
-    expect(cold.result.out).toMatch(/^a: solved.*in flight.*a: scorecard, incomplete.*the budget of events has ended/s);
+    expect(cold.result.out).toMatch(/^a: solved.*at a time.*a: scorecard, incomplete.*the budget of events has ended/s);
     expect(cold.events).toBeLessThan(1.2e6);
     expect([warm.result.out, warm.result.exit, warm.events]).toEqual([cold.result.out, 0, 0]);
     expect((await report(' --seed 2')).events).toBeGreaterThan(0);

@@ -33,9 +33,13 @@ const charge = (options: string): string => `${LEDGER} flow f { u -> api -> psp:
 
 test.each([
   ['warning', /loses .* acknowledged writes/, 'cache x  flow f { u -> api -> x: write }'],
-  ['warning', /loses .* cache entries of `x` with a TTL of 1d/, 'cache x { ttl: 1d }  flow f { u -> api -> x: write }'],
+  ['warning', /loses .* acknowledged writes of `x`/, 'cache x { ttl: 1d }  flow f { u -> api -> x: write }'],
   ['warning', /`psp` has about [\d,± ]+ duplicate effects a day/, charge('timeout: 3s')],
-  ['unrated', /`psp` can have duplicate effects. The run saw none, which still allows [\d,]+ a day/, charge('timeout: 60s')],
+  [
+    'unrated',
+    /`psp` can have duplicate effects. The run saw none, but is too short to rule out up to [\d,]+ a day/,
+    charge('timeout: 60s'),
+  ],
   ['good', /no single fault lost a write/, charge('timeout: 3s, idempotency_key: on')],
   [
     'unrated',

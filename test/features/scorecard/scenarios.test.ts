@@ -32,7 +32,7 @@ test('a failing scenario fails its aspect, leaves none good, and is in every for
   expect(card.firstSteps[0]?.fix).toContain('--scenario dies');
   for (const print of [scorecardSummary, scorecardText, scorecardMarkdown, scorecardHtml]) {
     expect(print(card, String)).toMatch(/1 scenario fails.*Scenarios.*dies.*fail at api/s);
-    expect(print(card, String)).not.toContain('No single fault breaks');
+    expect(print(card, String)).not.toContain('The design survives the loss');
   }
 });
 

@@ -309,7 +309,7 @@ describe('verdicts', () => {
     expect(verdict(await card(RELIABLE), 'scalability')).toMatch(
       /^good \| 1\.5\d× the load \| `p99\(f\) < 200ms` fails at .* when `s` is 77% busy\.$/,
     );
-    expect(verdict(queue, 'fault tolerance')).toBe('bad | survives 0 of 1 | The loss of one machine of `s` stops a flow.');
+    expect(verdict(queue, 'fault tolerance')).toBe('bad | survives 0 of 1 fault | The loss of one machine of `s` stops a flow.');
     expect(verdict(queue, 'availability')).toMatch(/^warning \| 99% uptime \| `f` is down for 3d 16h a year because of `s`\.$/);
     expect(verdict(queue, 'consistency')).toMatch(/^unrated/);
     expect(verdict(queue, 'efficiency')).toMatch(/^good \| \$100\/mo/);
@@ -355,7 +355,9 @@ describe('verdicts', () => {
       },
     });
     expect(aborted.lines.filter(({ verdict: { grade } }) => grade === 'good').map(({ aspect }) => aspect)).toEqual(['scalability']);
-    expect(verdict(aborted, 'fault tolerance')).toBe('unrated | survives 0 to 1 of 1 | The outcome of `fail s.replica(1)` is not known.');
+    expect(verdict(aborted, 'fault tolerance')).toBe(
+      'unrated | survives 0 to 1 of 1 fault | The outcome of `fail s.replica(1)` is not known.',
+    );
     expect(scorecardText(aborted, () => 'a.arch')).toMatch(/\? {2}fail s\.replica\(1\) {2}\? {2}\? +not known/);
   });
 

@@ -44,7 +44,7 @@ const LOADS: Readonly<Record<NonNullable<ExpectationResult['load']>, string>> = 
   whole: 'over the whole load shape',
 };
 
-/** The load and the requests that a value covers: `at the peak load; with timeouts, 14ms without`. Null when that needs no remark. */
+/** The load and the requests that a value covers: `at the peak load; includes timed-out requests, 14ms without them`. Null when that needs no remark. */
 export function scopeText(result: ExpectationResult): string | null {
   const { load, fitRange, unit, beyondMeasured } = result;
   const parts = [
@@ -52,7 +52,7 @@ export function scopeText(result: ExpectationResult): string | null {
     load && LOADS[load],
     result.shortcut && shortcutText(result.shortcut),
     timeoutText(result),
-    fitRange && `the fit allows ${fitRangeText(fitRange, unit)}`,
+    fitRange && `the measurements allow ${fitRangeText(fitRange, unit)}`,
     beyondMeasured && `far beyond the measured load of ${shortList(beyondMeasured, 3)}`,
     turningText(result),
     likelyRemark(result),
@@ -99,17 +99,19 @@ export function turningText({ turnsWith }: ExpectationResult): string | null {
   if (!turnsWith) return null;
   const [nearest] = turnsWith;
   const threshold = nearest?.under ?? nearest?.over;
-  if (!nearest || threshold === undefined) return 'it can turn within the ranges of the defaults';
+  if (!nearest || threshold === undefined) return 'plausible values in place of the defaults can change this verdict';
   const [limit, usual] = [threshold, nearest.value].map((value) => formatQuantity(value, DIMENSION_OF[nearest.unit ?? 's']));
   const verb = nearest.property === undefined ? 'takes' : 'is';
-  return `while ${defaultName(nearest)} ${verb} ${nearest.under === undefined ? 'over' : 'under'} ${limit}; ${usual} is a default`;
+  return `as long as ${defaultName(nearest)} ${verb} ${nearest.under === undefined ? 'over' : 'under'} ${limit} (the default is ${usual})`;
 }
 
 function timeoutText(result: ExpectationResult): string | null {
   const { value, answered } = result;
   if (value === null || answered === undefined) return null;
-  if (answered === null) return 'with timeouts';
-  return Math.abs(value - answered) > NOTABLE * value ? `with timeouts, ${outcomeText({ ...result, value: answered })} without` : null;
+  if (answered === null) return 'includes timed-out requests';
+  return Math.abs(value - answered) > NOTABLE * value
+    ? `includes timed-out requests, ${outcomeText({ ...result, value: answered })} without them`
+    : null;
 }
 
 function comparisonText(result: ExpectationResult): string {
@@ -119,6 +121,7 @@ function comparisonText(result: ExpectationResult): string {
   // Bounds of the solver can decide an expectation without a value.
   if (value === null) return `${metric} is ${passed === null || reason === null ? 'not known' : reason}`;
   const [shown, bound] = [outcomeText(result), formatQuantity(limit, DIMENSION_OF[unit])];
+  if (value === Infinity && result.metric === 'recovery_time') return `${metric} is above ${bound} (no recovery by the end of the run)`;
   if (value === limit) return `${metric} is exactly ${bound}`;
   const side = value > limit ? 'above' : 'below';
   return shown === bound ? `${metric} is just ${side} ${bound}` : `${metric} is ${shown}, ${side} ${bound}`;

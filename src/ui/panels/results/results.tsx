@@ -6,6 +6,8 @@ import type { ExpectationResult, Results } from '../../../catalogue/contracts/me
 import { latenciesWithTimeouts } from '../../../catalogue/contracts/metrics/timeouts.js';
 import { endpointMetrics } from '../../../catalogue/contracts/metrics/subjects.js';
 import { scopeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
+import { missingPriceNotes } from '../../../features/report/cost.js';
 import { shortOutcome } from '../../../features/report/answer.js';
 import {
   aboutRun,
@@ -97,6 +99,8 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
   const before = base?.results ?? null;
   const endpoints = endpointRows(results, before);
   const isJudged = results.expectations.length > 0;
+  // The tables have the reason for each missing metric.
+  const notes = [...otherNotes(results), ...missingPriceNotes(results)];
   return (
     <>
       <Heading run={run} />
@@ -150,10 +154,10 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
         )}
         <p class="occasion">{provenanceOf(results)}</p>
       </Fold>
-      {results.notes.length === 0 ? null : (
-        <Fold title={results.notes.length === 1 ? '1 note' : `${results.notes.length} notes`}>
+      {notes.length === 0 ? null : (
+        <Fold title={notes.length === 1 ? '1 note' : `${notes.length} notes`}>
           <ul>
-            {results.notes.map((note) => (
+            {notes.map((note) => (
               <li key={note}>{note}</li>
             ))}
           </ul>

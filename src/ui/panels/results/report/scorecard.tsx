@@ -99,6 +99,8 @@ function Scenarios({ scenarios }: Pick<Scorecard, 'scenarios'>): JSX.Element {
 function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scorecard }): JSX.Element {
   const { aspect, verdict, figures, heldBackBy } = line;
   const [first] = heldBackBy;
+  const lists: Partial<Record<ScoreLine['aspect'], readonly unknown[]>> = { 'fault tolerance': card.faults, consistency: card.stores };
+  const hasList = (lists[aspect] ?? heldBackBy).length > 0;
   const namesComponent = state.value?.content?.titles.components.some(([id]) => verdict.sentence.includes(`\`${id}\``));
   const summary = (
     <p>
@@ -138,9 +140,11 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
           </ul>
         </Part>
       )}
-      <Part title="Metrics">
-        <MetricList metrics={figures} />
-      </Part>
+      {hasList ? null : (
+        <Part title="Metrics">
+          <MetricList metrics={figures} />
+        </Part>
+      )}
     </Row>
   );
 }
@@ -233,7 +237,10 @@ function Stores({ card: { stores, partitions } }: { readonly card: Scorecard }):
           const store = stores.find(({ component }) => component === id);
           const partition = partitions.find(({ component }) => component === id);
           const [stale, lost] = [staleText(store?.staleReads ?? null), store?.lostWrites ? lossOf(store.lostWrites) : null];
-          const values = [...(stale === null ? [] : [`${stale} stale`]), ...(lost === null ? [] : [`${countOfWrites(lost)} lost`])];
+          const values = [
+            ...(stale === null ? [] : [`${stale} stale reads`]),
+            ...(lost === null ? [] : [`lost writes: ${countOfWrites(lost)}`]),
+          ];
           const note = partition && `In a network partition, it ${partition.text}.`;
           return (
             <Entry key={id} value={values.join(' · ')} note={note ?? ''}>
