@@ -105,7 +105,7 @@ first. A load limit that is a lower bound has \`atLeast\` and no value. \`expect
 
 \`scenarios\` has the \`name\`, \`file\`, \`line\`, \`passed\` and \`expectations\` of each scenario of the design, and a \`problem\` for one without a run.
 
-\`budget\` has the \`events\` of [the budget](../concepts/scorecard.md#budget), those \`spent\`, the number of \`trials\`, how many of them were \`decided\`, and the runs that were \`leftOut\`. A simulated fault has its \`replications\`.
+\`budget\` has the \`events\` of [the budget](report.md#budget), those \`spent\`, the number of \`trials\`, how many of them were \`decided\`, and the runs that were \`leftOut\`. A simulated fault has its \`replications\`.
 
 \`\`\`
 spandrel report --format html shop.arch > shop.html

@@ -26,12 +26,12 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 ## Concepts
 
 - [Glossary](concepts/glossary.md): the words of this manual
-- [Metrics](concepts/metrics.md): where they come from and how accurate they are
-- [Verdicts](concepts/verdicts.md): when the solver decides an expectation, and when a simulation does
+- [Metrics](concepts/metrics.md): why requests wait, and which resource runs out
+- [Verdicts](concepts/verdicts.md): why an expectation holds, fails or is not known
 - [The scorecard](concepts/scorecard.md): the seven aspects that \`spandrel report\` rates
-- [Machines](concepts/machines.md): the type and the number of machines, and who runs them
-- [Cost](concepts/cost.md): what the bill contains, and where its prices come from
-- [Accuracy of the metrics](concepts/accuracy.md): the solver and the simulator against running software and published results
+- [Machines](concepts/machines.md): how their type, number and roles give a capacity
+- [Cost](concepts/cost.md): why the bill follows the traffic
+- [Accuracy](concepts/accuracy.md): how far to trust a result
 
 ## Reference
 
@@ -41,18 +41,20 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Providers](reference/providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices
 - [Design rules](rules/README.md): what is checked, and why
 - [The command line](reference/cli.md): verbs, options, exit codes, JSON, and other editors
+- [Definitions of metrics](reference/metric-definitions.md): resources, timeouts, unfinished work and queues
+- [Expectations](reference/expectations.md): causes, changing loads, and the cases without a verdict
+- [The report](reference/report.md): the criteria, the trials and the budget of the scorecard
+- [The bill](reference/bill.md): the items of each kind, and their prices
 - [Diagrams](reference/diagrams.md): reading, editing and saving them
 - [What if](reference/what-if.md): another load, other sizes and faults in the diagram, and the bill
 - [Failover](reference/failover.md): replicas, promotion and the steps of a recovery
-- [Consistency](reference/consistency.md): stale reads, lost updates, duplicates and lost writes
-- [Repairs of wrong data](reference/data-repairs.md): the edit for each case, and how it can fail
+- [Consistency](reference/consistency.md): stale reads, lost updates, duplicates, lost writes, and their fixes
 - [Stored runs and budgets](reference/runs.md): when a design is simulated again, and how much
 - [Shortcuts](reference/shortcuts.md): verdicts for large systems and long scenarios
 - [Latency](reference/latency.md): where the time of a flow goes, with waterfalls and traces
-- [Suggested edits](reference/suggestions.md): the edits that help a failing expectation most
-- [Weaknesses](reference/weaknesses.md): the search for outages, their smallest triggers and their remedies
-- [The results page](reference/results.md): the value, the chart, the cause and the repair of an expectation, and its JSON
-- [Batched calls](reference/batched-calls.md): bulk writes, with the delay and the loss of their buffers
+- [Fixes](reference/suggestions.md): the edits that help a failing expectation most
+- [Weaknesses](reference/weaknesses.md): the search for outages, their smallest triggers and their fixes
+- [The results page](reference/results.md): the value, the chart, the cause and the fix of an expectation, and its JSON
 - [Mechanisms of outages](reference/outages.md): crash loops, releases, full disks, partitions, and the defences
 - [The story of a fault](reference/stories.md): the events of a simulated scenario, and why a flow does not recover
 - [Size for this load](reference/sizing.md): the sizes of all components in one step, and their arithmetic
@@ -61,11 +63,11 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Import](reference/import.md): an inventory from deployment files, and a design from traces and metrics
 - [Calibrate](reference/calibrate.md): the values of a design from load tests and production, and a check for drift
 - [Measurements](reference/measurements.md): the formats of load tests, logs and metrics that \`calibrate\` reads
-- [Machines and data](reference/sizes.md): bandwidths by provider, stored sizes and the cost of indexes
-- [Telemetry as load](reference/telemetry.md): what samples, log lines and spans cost their receivers
+- [Machines and data](reference/sizes.md): default types, bandwidths, stored sizes and the cost of indexes
 - [Ranges of defaults](reference/defaults.md): the speeds and sizes of real workloads, with their sources
-- [Jobs and backups as load](reference/batches.md): their duration, and their effect on stores and verdicts
-- [Stream processors](reference/streams.md): windows, state, checkpoints and replay
+- [Telemetry as load](reference/telemetry.md): what samples, log lines and spans cost their receivers
+- [Jobs and backups as load](reference/batches.md): their effect on stores and verdicts
+- [Streams and batched calls](reference/streams.md): windows, checkpoints and bulk writes
 - [The fit](reference/fit.md): the values that \`calibrate\` changes, their intervals, and the ranges of predictions
 - [Exports](reference/exports.md): contents and limits
 - [Protections in exports](reference/export-protections.md): authentication, encryption, limits and private components in each target
@@ -99,6 +101,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [The solver](internals/solver.md): its steps, formulas and doubts
 - [The simulator](internals/simulator.md): its steps, the rules of its kernel, and new mechanisms
 - [Testing](internals/testing.md): the tiers, and the commands to run after a change
+- [Validation](internals/validation.md): the results against running software, published figures and incidents
 - [Benchmarks](internals/benchmarks.md): measured speed and quality, with their commands
 - [Packages and releases](internals/releasing.md): build and publish a version
 `;

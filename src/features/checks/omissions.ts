@@ -16,7 +16,7 @@ export const omissionRules: readonly Rule[] = [
     doc: 'A component without `in` and users without `from` have no network distance. The expectation fails with the components in a region, and the users at the nearest location. A round trip takes 0.25 ms within a zone and 0.9 ms between zones. The fix writes these places; change them to the real ones. Ignore the finding for clients that run in the region. The verdict keeps its result.',
     sources: [
       { text: 'xkyle.com, “Measuring AWS Region and AZ Latency”', url: 'https://www.xkyle.com/Measuring-AWS-Region-and-AZ-Latency/' },
-      { text: 'Verdicts: omitted networks and timeouts', url: 'concepts/verdicts.md#omitted-networks-and-timeouts' },
+      { text: 'Expectations: omitted networks and timeouts', url: 'reference/expectations.md#omitted-networks-and-timeouts' },
     ],
   }),
   omissionRule('timeout', {

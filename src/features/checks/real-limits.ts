@@ -11,7 +11,7 @@ export const realLimitRule: Rule = wholeRule(
     title: 'The component exceeds a real limit that the metrics do not include',
     doc: 'Some defaults have no limit, and the real service or machine has one: a quota of the provider, the size of a payload or a batch, the open files of a server, or the processors of a proxy or a cluster. Write the property that the message names, pass the key of a large payload, or ask the provider for a higher quota.',
     sources: [
-      { text: 'Verdicts: optimistic defaults', url: 'concepts/verdicts.md#optimistic-defaults' },
+      { text: 'Expectations: optimistic defaults', url: 'reference/expectations.md#optimistic-defaults' },
       { text: 'Amazon EFS User Guide, “Amazon EFS quotas”', url: 'https://docs.aws.amazon.com/efs/latest/ug/limits.html' },
       {
         text: 'Amazon CloudFront Developer Guide, “Quotas”',

@@ -13,5 +13,5 @@ test.each(Object.entries(BILLS))('the manual has the difference from the bill of
   const percent = Math.round(100 * (cost / published - 1));
   expect(Math.abs(percent) > 25).toBe(MISSES.has(name));
   const row = `| \`${name}\` | ${published.toFixed(0)} | ${cost.toFixed(0)} | ${String(percent).replace('-', '−')} % |`;
-  expect(readFileSync('docs/concepts/cost.md', 'utf8')).toContain(row);
+  expect(readFileSync('docs/internals/validation.md', 'utf8')).toContain(row);
 });

@@ -52,7 +52,7 @@ test.each([
   expect(tolerance({ value, halfWidth }, unit)).toBeCloseTo(expected, 9);
 });
 
-test('docs/concepts/accuracy.md has the table (`npm run reality -- --table` writes it)', () => {
+test('docs/internals/validation.md has the table (`npm run reality -- --table` writes it)', () => {
   // Another build of the simulator may give different numbers. Each of them is compared with its measurement above.
   const withoutSimulated = (text: string): string => text.replaceAll(/\| `[^`]*` \|/g, '| … |');
   expect(withoutSimulated(readSection())).toBe(withoutSimulated(table(rows, fits, Object.values(measurements))));

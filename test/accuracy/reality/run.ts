@@ -1,4 +1,4 @@
-// `npm run reality -- [--trial | --fit | --table] [NAMES]`: measures real programs, and renews measured.json and the table in docs/concepts/accuracy.md.
+// `npm run reality -- [--trial | --fit | --table] [NAMES]`: measures real programs, and renews measured.json and the table in docs/internals/validation.md.
 import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -58,7 +58,7 @@ async function writeTable(): Promise<void> {
   const measurements = readMeasurements();
   const rows = await compareAll(measurements);
   writeSection(table(rows, await compareFits(measurements), Object.values(measurements)));
-  console.log(`${rows.filter(({ agrees }) => agrees).length} of ${rows.length} values agree; see docs/concepts/accuracy.md`);
+  console.log(`${rows.filter(({ agrees }) => agrees).length} of ${rows.length} values agree; see docs/internals/validation.md`);
 }
 
 try {

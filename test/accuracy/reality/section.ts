@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
-const PAGE = new URL('../../../docs/concepts/accuracy.md', import.meta.url);
+const PAGE = new URL('../../../docs/internals/validation.md', import.meta.url);
 
 export const HEADING = '## Running software';
 
@@ -9,7 +9,7 @@ const SECTION = new RegExp(`^${HEADING}\n.*?(?=\n## )`, 'ms');
 
 const readPage = (): string => readFileSync(PAGE, 'utf8').replaceAll('\r\n', '\n');
 
-/** The section of docs/concepts/accuracy.md that belongs to this suite. `npm run validity` writes the rest of the page. */
+/** The section of docs/internals/validation.md that belongs to this suite. `npm run validity` writes the rest of the page. */
 export const readSection = (): string => SECTION.exec(readPage())![0];
 
 /** The sections about defaults and fits, whose figures are copied from their benchmarks. */

@@ -73,7 +73,7 @@ function calibration({ rows, times }: Fits): string[] {
   ];
 }
 
-/** The section of docs/concepts/accuracy.md. Simulated values are between backticks. */
+/** The section of docs/internals/validation.md. Simulated values are between backticks. */
 export function table(rows: readonly Row[], fits: Fits, measurements: readonly Measurement[]): string {
   const agreeing = rows.filter(({ agrees }) => agrees).length;
   return [
@@ -83,9 +83,9 @@ export function table(rows: readonly Row[], fits: Fits, measurements: readonly M
     '',
     `The simulator agrees with ${agreeing} of ${rows.length} values that were measured on running software. Each of their designs in \`test/accuracy/reality/designs/\` states the real configuration, and no value in it is fitted.`,
     '',
-    'Most of these experiments were known while the model was built. The alerts and large values were measured afterwards. Six others were not known: memcached-lru, mongodb-primary-killed, mysql-semi-sync, nginx-hang, postgres-max-connections and postgres-transaction. A language model that had only this manual predicted them before they were measured, and 10 of its 15 values agreed, with a second attempt at one design.',
+    'The model is [tuned](../concepts/accuracy.md) on most of these experiments, but not on the alerts and the large values. Six others have blind predictions: memcached-lru, mongodb-primary-killed, mysql-semi-sync, nginx-hang, postgres-max-connections and postgres-transaction. A language model that had only this manual made them, and 10 of 15 values agreed, with a second attempt at one design.',
     '',
-    'The simulator predicted the `data-` experiments before they were measured, and 18 of 19 values agreed.',
+    'In the blind predictions of the `data-` experiments, 18 of 19 values agreed.',
     '',
     'The accuracy labels of the solver and the intervals of the simulator describe the model, not its inputs. An "exact" metric is still wrong when a service time is a guess, or when the design lacks a mechanism of the real system.',
     '',

@@ -44,6 +44,6 @@ test('a kind is unmeasured without a component, and an engine until a design wri
   expect(engines).toEqual([['search_engine', ['elasticsearch', 'opensearch']]]);
 });
 
-test('docs/concepts/accuracy.md has the results and the unmeasured kinds (`npm run reality -- --table` writes them)', async () => {
+test('docs/internals/validation.md has the results and the unmeasured kinds (`npm run reality -- --table` writes them)', async () => {
   expect(readSection()).toBe(await section(rows));
 });

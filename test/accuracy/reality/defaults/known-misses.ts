@@ -10,7 +10,7 @@ export const KNOWN_MISSES: readonly { readonly ids: readonly string[]; readonly 
   },
   {
     ids: ['spark.split'],
-    cause: 'The model now splits one block over both cores. The rest is probably the fixed time of a job, which it lacks.',
+    cause: 'The model splits one block over both cores. The rest is probably the fixed time of a job, which it lacks.',
   },
   { ids: ['varnish.hit', 'varnish.miss'], cause: 'The default of a `web_server` is that of an application. Varnish has no engine.' },
   {

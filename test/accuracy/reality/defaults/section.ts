@@ -8,7 +8,7 @@ import { designOf } from './predictions.js';
 import { PROGRAMS, type Program } from './quantities.js';
 import { measuredDesigns, unmeasuredBy, type Unmeasured } from './unmeasured.js';
 
-const PAGE = new URL('../../../../docs/concepts/accuracy.md', import.meta.url);
+const PAGE = new URL('../../../../docs/internals/validation.md', import.meta.url);
 const HEADING = '## Defaults against running software';
 const SECTION = new RegExp(`^${HEADING}\n.*?(?=\n## )`, 'ms');
 
@@ -68,7 +68,7 @@ function unmeasuredTables({ kinds, engines }: Unmeasured): string[] {
   ];
 }
 
-/** The section of docs/concepts/accuracy.md. */
+/** The section of docs/internals/validation.md. */
 export async function section(rows: readonly Row[]): Promise<string> {
   const table = (tests: Row['tests'], ...titles: [string, string]): string[] => [
     ...head('Program', titles[0], 'Measured', 'Predicted', 'Ratio', titles[1]),
@@ -78,7 +78,7 @@ export async function section(rows: readonly Row[]): Promise<string> {
   const blocks = [
     HEADING,
     '<!-- Written by `npm run reality -- defaults`, or without measuring by `npm run reality -- --table`. -->',
-    `The solver predicted ${PROGRAMS.length} programs from defaults, before their first run. **${score(rows, 'default', 'first')}** times and sizes were within a factor of two. **${score(rows, 'mechanism', 'first')}** mechanisms agreed within 20 % or their interval. The present model has ${score(rows, 'default', 'present')} and ${score(rows, 'mechanism', 'present')}. No default is fitted to these values.`,
+    `The solver predicted ${PROGRAMS.length} programs from defaults, blind. **${score(rows, 'default', 'first')}** times and sizes were within a factor of two. **${score(rows, 'mechanism', 'first')}** mechanisms agreed within 20 % or their interval. The present model has ${score(rows, 'default', 'present')} and ${score(rows, 'mechanism', 'present')}. No default is fitted to these values.`,
     'The data is synthetic, small and in memory, so production systems may be slower. A language model that had read the source chose the values. It aimed three at suspected gaps: the single block, the size of a full backup and the random updates.',
     table('default', 'Default', 'Within 2x'),
     table('mechanism', 'Mechanism', 'Agrees'),
