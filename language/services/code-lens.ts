@@ -12,7 +12,7 @@ import { partLenses } from './part-lenses.js';
 export const RUN_COMMAND = 'arch.runSimulation';
 
 /**
- * Code lenses that run a simulation, and suggest edits for a failure. They are above
+ * Code lenses that run a simulation, replay a failure, and find its fixes. They are above
  * each scenario, and above the first expectation of a group.
  */
 export class ArchCodeLenses implements CodeLensProvider {
@@ -32,7 +32,8 @@ export class ArchCodeLenses implements CodeLensProvider {
         const name = GrammarUtils.findNodeForProperty(element.$cstNode, 'name');
         if (!name) continue;
         lenses.push(...this.runLens(document, name, element.name));
-        lenses.push(...this.editsLens(document, name, element.name, Infinity));
+        const fixes = this.editsLens(document, name, element.name, Infinity);
+        if (fixes.length > 0) lenses.push(this.replayLens(document, name, element.name), ...fixes);
       } else if (isExpectation(element) && !isExpectation(elements[index - 1]) && element.$cstNode) {
         lenses.push(...this.runLens(document, element.$cstNode, null));
         const next = elements.find((each, at) => at > index && !isExpectation(each));
@@ -55,6 +56,12 @@ export class ArchCodeLenses implements CodeLensProvider {
     if (!position) return [];
     const tooltip = 'Try fixes for the first failing expectation, and list the best with their gain and price';
     return [{ range, command: { title: 'Find Fixes', tooltip, command, arguments: [{ uri: document.uri.toString(), position }] } }];
+  }
+
+  private replayLens({ uri }: LangiumDocument, { range }: CstNode, scenario: string): CodeLens {
+    const tooltip = 'Show the diagram at the moment at which the scenario goes wrong';
+    const run = { uri: uri.toString(), scenario, replay: true };
+    return { range, command: { title: 'Replay the Failure', tooltip, command: RUN_COMMAND, arguments: [run] } };
   }
 
   private runLens(document: LangiumDocument, { range }: CstNode, scenario: string | null): CodeLens[] {

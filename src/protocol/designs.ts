@@ -371,8 +371,8 @@ export type ToPanel =
       /** The view that is drawn; null is everything. */
       readonly view: string | null;
     }
-  /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. A new run is shown at once. */
-  | { readonly type: 'course'; readonly course: RunPlayback | null; readonly isNew?: boolean }
+  /** The timeline of the latest run of the document, for playback on the diagram. Null removes it. A new run opens, at the second `at`. */
+  | { readonly type: 'course'; readonly course: RunPlayback | null; readonly isNew?: boolean; readonly at?: number }
   /** The run of the last `course` is outdated while the design differs from the simulated one. */
   | { readonly type: 'outdated'; readonly isOutdated: boolean }
   /** The verdict on the change that the diagram shows. Null ends the comparison. */
@@ -510,6 +510,8 @@ export type FromResults =
   | { readonly type: 'ready' }
   | { readonly type: 'again' | 'stop' | 'save' | 'share' | 'copy' | 'simulate' | 'diagram' }
   | { readonly type: 'compare'; readonly id: string | null }
+  /** Show the diagram at the moment at which the expectation with this index goes wrong. */
+  | { readonly type: 'replay'; readonly expectation: number }
   /** Open the waterfalls of a flow in the scenario of the run. */
   | { readonly type: 'explain'; readonly flow: string | null }
   /** Move the cursor to a component, or to a line of a file (the first line is 1). */

@@ -93,7 +93,7 @@ export function answerChart(expectation: ExpectationResult, results: Results): A
   );
 }
 
-function isLowerLimit(expectation: ExpectationResult): boolean {
+export function isLowerLimit(expectation: ExpectationResult): boolean {
   return partsOf(expectation).comparison.startsWith('>');
 }
 
@@ -132,7 +132,7 @@ function waitingNote({ subject, passed }: ExpectationResult, { flows }: Results)
   return { note: `Not in the line: ${metricText(waiting, 'ratio', 'rough')} of the requests still wait at the end, and count as failed.` };
 }
 
-function longestOutage({ subject }: ExpectationResult, { outages }: Results): Period | undefined {
+export function longestOutage({ subject }: ExpectationResult, { outages }: Results): Period | undefined {
   const length = ({ from, until }: Period): number => (until ?? Number.MAX_VALUE) - from;
   return [...(outages?.[subject ?? ''] ?? [])].sort((a, b) => length(b) - length(a))[0];
 }

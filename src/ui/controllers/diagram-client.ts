@@ -45,6 +45,8 @@ export interface LatestRun {
   readonly hash: string;
   /** A run from before a window reload does not open at its worst time. */
   readonly isRestored: boolean;
+  /** The second at which the run opens, in place of its worst one. */
+  readonly at?: number;
 }
 
 /** An earlier version of a design, with its name for people. */
@@ -154,14 +156,14 @@ export class DiagramClient {
     if (this.#ready) void this.#sendPlayback(run);
   }
 
-  async #sendPlayback({ playback: course, hash, isRestored }: LatestRun): Promise<void> {
+  async #sendPlayback({ playback: course, hash, isRestored, at }: LatestRun): Promise<void> {
     if (this.#isDetached) return;
     const report = (isOutdated: boolean): void => void this.#post({ type: 'outdated', isOutdated });
     this.#designWatch?.dispose();
     this.#designWatch = watchDesign(this.services, { uri: this.uri, hash }, report);
     const isNew = course !== null && !isRestored && !sentRuns.has(course);
     if (course) sentRuns.add(course);
-    await this.#post({ type: 'course', course, isNew });
+    await this.#post({ type: 'course', course, isNew, ...(isNew && at !== undefined && { at }) });
   }
 
   /** Colours the diagram by the differences between two runs, or ends that. A diagram shows one comparison at a time. */

@@ -1,3 +1,4 @@
+import { failureTime } from '../../features/report/failure-time.js';
 import { RUN_VERSION, runLabel } from '../../features/report/index.js';
 import type { FromResults, StoredRun, ToResults } from '../../protocol/designs.js';
 import type { Subscription } from './connection.js';
@@ -14,6 +15,8 @@ export const MAX_RUNS = 20;
 export interface Runner {
   repeat(run: StoredRun): void;
   stop(): void;
+  /** Moves the diagrams to a second of a run. */
+  seek(run: StoredRun, at: number): void;
   /** A run is shown, with or without a baseline run. */
   showComparison(run: StoredRun, base: StoredRun | null): void;
 }
@@ -94,6 +97,17 @@ export class ResultsClient {
     this.endComparison();
   }
 
+  /** Opens the diagram at the moment at which an expectation of the shown run goes wrong. */
+  replay(index: number): void {
+    const run = this.#shown;
+    const expectation = run?.results.expectations[index];
+    const at = run && expectation ? failureTime(expectation, run.results) : null;
+    if (!run || at === null) return;
+    if (this.#base) this.endComparison();
+    this.#runner?.seek(run, at);
+    this.host.handle({ type: 'diagram' }, run).catch(logError.bind(null, this.services.log));
+  }
+
   /** Shows the run without its baseline. */
   endComparison(): void {
     this.#base = null;
@@ -119,6 +133,7 @@ export class ResultsClient {
     else if (request.type === 'stop') this.#runner?.stop();
     else if (request.type === 'findRepairs') this.#findRepairs(request.run, request.expectation);
     else if (request.type === 'repair') this.#repairs?.apply(request.title);
+    else if (request.type === 'replay') this.replay(request.expectation);
     else if (request.type === 'again') {
       if (this.#shown) this.#runner?.repeat(this.#shown);
     } else if (request.type === 'compare') {

@@ -9,12 +9,15 @@ export const LineMessage = v.strictObject({
   line: v.pipe(v.number(), v.integer(), v.minValue(1)),
 });
 
+const Index = v.pipe(v.number(), v.integer(), v.minValue(0));
+
 const Message = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready']) }),
   v.strictObject({ type: v.picklist(['again', 'stop', 'save', 'share', 'copy', 'simulate', 'diagram']) }),
   v.strictObject({ type: v.literal('compare'), id: v.nullable(Name) }),
   v.strictObject({ type: v.literal('explain'), flow: v.nullable(Name) }),
-  v.strictObject({ type: v.literal('findRepairs'), run: Name, expectation: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
+  v.strictObject({ type: v.literal('findRepairs'), run: Name, expectation: Index }),
+  v.strictObject({ type: v.literal('replay'), expectation: Index }),
   v.strictObject({ type: v.literal('repair'), title: v.string() }),
   RevealMessage,
   LineMessage,

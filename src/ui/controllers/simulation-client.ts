@@ -4,6 +4,7 @@ import { playbackOf } from '../../features/diagram/graph/run-playback.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { nameText, progressText, RunTime, type TitleList } from '../../features/report/index.js';
 import {
+  DESIGN_HASH,
   OUTLINE,
   SIMULATE,
   type OutlineResult,
@@ -25,6 +26,9 @@ const Argument = v.object({
   duration: v.optional(v.nullable(v.pipe(v.number(), v.finite(), v.gtValue(0)))),
 });
 type Argument = v.InferOutput<typeof Argument>;
+
+/** The argument of the code lens above a failed scenario. */
+const Replay = v.object({ scenario: v.string(), replay: v.literal(true) });
 
 export type RunSettings = Pick<SimulateParams, 'seed' | 'replications' | 'duration'>;
 
@@ -74,6 +78,9 @@ export class SimulationClient {
         });
       },
       stop: this.stop.bind(this),
+      seek: ({ uri, design, results: shown }, at) => {
+        if (design) host.diagrams.showPlayback(uri, { playback: playbackOf(shown), hash: design.hash, isRestored: false, at });
+      },
       showComparison: (run, base) => {
         host.diagrams.showComparison(run, base);
         this.#showPlayback(run);
@@ -95,6 +102,7 @@ export class SimulationClient {
 
   /** Asks for a scenario unless the argument names one, runs it and shows the results. Returns undefined when nothing was run. */
   async run(uri: string, argument: unknown): Promise<Results | undefined> {
+    if (v.is(Replay, argument)) return this.#replay(uri, argument.scenario);
     const settings = await this.host.open(uri);
     const outline = await this.services.connection.request(OUTLINE, { uri });
     if (outline.errors > 0) {
@@ -109,6 +117,19 @@ export class SimulationClient {
     this.#last = { uri, argument: chosen };
     const { seed = settings.seed, replications = settings.replications, duration = settings.duration } = chosen;
     return this.#runNow({ uri, scenario, seed, replications, duration, run: randomId() }, outline);
+  }
+
+  /** Replays the first failure of a scenario. It is simulated unless a run of the current text has failed. */
+  async #replay(uri: string, scenario: string): Promise<Results | undefined> {
+    const failureIn = ({ expectations }: Results): number => expectations.findIndex(({ passed }) => passed === false);
+    const hash = await this.services.connection.request(DESIGN_HASH, { uri });
+    const known = this.results.runs.find(
+      (run) => run.uri === uri && run.design?.hash === hash && run.results.scenario === scenario && failureIn(run.results) >= 0,
+    );
+    if (known) this.results.select(known.id);
+    const results = known?.results ?? (await this.run(uri, { scenario }));
+    if (results) this.results.replay(failureIn(results));
+    return results;
   }
 
   async #repeat({ uri, results }: StoredRun): Promise<void> {

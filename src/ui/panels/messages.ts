@@ -163,7 +163,7 @@ const Message = v.variant('type', [
     views: v.array(v.object({ name: Text, title: v.nullable(Text) })),
     view: v.nullable(Text),
   }),
-  v.object({ type: v.literal('course'), course: v.nullable(Course), isNew: v.exactOptional(v.boolean()) }),
+  v.object({ type: v.literal('course'), course: v.nullable(Course), isNew: v.exactOptional(v.boolean()), at: v.exactOptional(v.number()) }),
   v.object({ type: v.literal('outdated'), isOutdated: v.boolean() }),
   v.object({
     type: v.literal('differences'),

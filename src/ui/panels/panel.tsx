@@ -125,6 +125,7 @@ function Panel(): JSX.Element {
           session.setPlayback(message.course, message.isNew === true);
           if (storedPoint !== undefined && message.course && !message.isNew)
             session.point.value = pointAt(message.course, storedPoint * message.course.step);
+          if (message.at !== undefined && message.course) session.point.value = pointAt(message.course, message.at);
           storedPoint = undefined;
           return;
         case 'outdated':

@@ -246,6 +246,13 @@ describe('the playback of a run', () => {
     components: [{ id: 'api', utilisation: [0.2, 0.3, 1, 1, 0.2], queue: [0, 0, 40, 80, 0], down: [0, 0, 0, 5, 0] }],
   };
 
+  test('opens at the time of a failure', async () => {
+    const page = await open();
+    await draw(page, SHOP_GRAPH);
+    await tell(page, { type: 'course', course, isNew: true, at: 20 });
+    await expect.poll(() => page.getByRole('slider', { name: 'Time of the run' }).inputValue()).toBe('2');
+  });
+
   test('is controlled by the slider, and can return to the calculated metrics', async () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });

@@ -67,6 +67,24 @@ expect p99(f) < 1s
   expect(await targets()).toEqual([]);
 });
 
+test('only a failed scenario has a lens for its replay', async () => {
+  const server = await serverInProcess({ initializationOptions: { suggestsEdits: true } });
+  await server.configure({});
+  await server.write(
+    URI,
+    `users u { rate: 5/s }  app_server api { time: 1ms }  flow f { u -> api }
+scenario calm { duration: 20s  expect errors(f) < 20% }
+scenario down { duration: 20s  at 5s: fail api  expect errors(f) < 20% }`,
+  );
+  const replays = async (): Promise<unknown> =>
+    (await server.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: URI } })).flatMap(
+      ({ command }): unknown => (command?.title === 'Replay the Failure' ? command.arguments : []),
+    );
+  await expect.poll(() => server.jobs, { timeout: 30_000 }).toHaveLength(1);
+  server.jobs[0]?.run();
+  await expect.poll(replays, { timeout: 30_000 }).toEqual([{ uri: URI, scenario: 'down', replay: true }]);
+});
+
 test('the quick fix of a rule gets its price only on request', async () => {
   const server = await serverInProcess({});
   await server.configure({ background: false });

@@ -1,9 +1,10 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { answerChart, courseOf } from '../../../features/report/answer-chart.js';
 import { mainEvents } from '../../../features/report/answer-events.js';
 import { coverageText, partsOf, shortOutcome, worstFirst } from '../../../features/report/answer.js';
+import { failureTime } from '../../../features/report/failure-time.js';
 import { metricText, summaryOf, type TitledResults } from '../../../features/report/index.js';
 import { mark, verdict } from '../../../features/report/metric-text.js';
 import type { StoredRun } from '../../../protocol/designs.js';
@@ -13,7 +14,7 @@ import { LineChart } from './line-chart.js';
 import { MessageButton } from './message-button.js';
 import { withCode } from './names.js';
 import { Repairs } from './repairs.js';
-import { hasSource } from './state.js';
+import { hasSource, host } from './state.js';
 import { butText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 
 function toneOf({ passed }: ExpectationResult): string {
@@ -27,6 +28,7 @@ export function Answer({ run, base }: { readonly run: StoredRun; readonly base: 
   const [selected, select] = useState(order[0] ?? 0);
   const expectation = results.expectations[selected];
   if (!expectation) return null;
+  const failsAt = host.isStandalone || !run.design ? null : failureTime(expectation, results);
   return (
     <div class="answer" role="region" aria-label="Answer">
       {order.length > 1 && (
@@ -39,7 +41,17 @@ export function Answer({ run, base }: { readonly run: StoredRun; readonly base: 
       )}
       <Value expectation={expectation} results={results} base={base} />
       <Chart key={selected} expectation={expectation} results={results} base={base} />
-      <Cause expectation={expectation} results={results} />
+      <Cause expectation={expectation} results={results}>
+        {failsAt !== null && (
+          <MessageButton
+            kind="link"
+            title={`Show the diagram at ${metricText(failsAt, 's')}`}
+            message={{ type: 'replay', expectation: selected }}
+          >
+            Replay the Failure
+          </MessageButton>
+        )}
+      </Cause>
       {expectation.passed === false && <Repairs run={run} expectation={selected} />}
     </div>
   );
@@ -137,7 +149,11 @@ function Chart({ expectation, results, base }: PartProps): JSX.Element | null {
 }
 
 /** The cause of a failure, or the reason for an unknown verdict. A run without a failure shows trouble that no expectation covers. */
-function Cause({ expectation: { passed, why, reason }, results }: Omit<PartProps, 'base'>): JSX.Element {
+function Cause({
+  expectation: { passed, why, reason },
+  results,
+  children,
+}: Omit<PartProps, 'base'> & { readonly children: ComponentChildren }): JSX.Element {
   const hasFailure = results.expectations.some((each) => each.passed === false);
   const troubles = hasFailure ? [] : summaryOf(results).filter(({ tone }) => tone === 'bad');
   const trouble = troubles.find(({ subject }) => subject?.group === 'components') ?? troubles[0];
@@ -145,7 +161,7 @@ function Cause({ expectation: { passed, why, reason }, results }: Omit<PartProps
     <>
       {passed === false && (
         <p class="cause">
-          <b>Cause:</b> {withCode(why ?? 'the run does not show a single one. The summary below names the busiest components')}.
+          <b>Cause:</b> {withCode(why ?? 'the run does not show a single one. The summary below names the busiest components')}. {children}
         </p>
       )}
       {reason !== null && (
