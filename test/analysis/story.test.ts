@@ -192,7 +192,9 @@ describe('a flow that does not recover', () => {
       { type: 'retries', component: 's', ratio: between(0.73, 0.77) },
       { type: 'timeouts', component: 's', ratio: between(0.97, 1) },
     ]);
-    expect(runText(results)).toMatch(/f has not recovered\. s stays overloaded\. Retries add to the load: they are 7\d% of the calls to s/);
+    expect(runText(results)).toMatch(
+      /f has not recovered.*\n +s stays overloaded\n +Retries add to the load: they are 7\d% of the calls to s/,
+    );
   });
 
   test('timeouts of the database keep a cache cold', async () => {

@@ -67,7 +67,7 @@ export function answerText(answer: Answer, details: boolean, format: TextFormat)
   const editLines = edits.flatMap((edit) => [
     `  ${style.name(plain(edit.component))}  ${plain(resizesText(edit))}  ${(edit.savings < 0 ? style.warning : style.good)(savingsText(edit.savings))}`,
     ...edit.effects.map((effect) => `      ${plain(effect)}`),
-    ...edit.sizes.map(({ name, limit }) => style.detail(`      limit of ${name}: ${plain(limit)}`)),
+    ...edit.sizes.map(({ name, limit }) => style.detail(`      ${name} can go no lower: ${plain(limit)}`)),
   ]);
   const worst = (values: readonly (number | null)[], pick: (...all: number[]) => number): number | null =>
     values.length === 0 || values.includes(null) ? null : pick(...values.map(Number));
@@ -75,7 +75,7 @@ export function answerText(answer: Answer, details: boolean, format: TextFormat)
     `${style.heading(plain(withVariant(answer.architecture, answer)))}  ${headline(answer)}`,
     ...section(
       'Obstacles',
-      obstacles.map(({ text, isRemoved }) => [isRemoved ? { text: 'removed', tone: 'good' } : { text: 'remains', tone: 'bad' }, text]),
+      obstacles.map(({ text, isRemoved }) => [isRemoved ? { text: 'fixed', tone: 'good' } : { text: 'remains', tone: 'bad' }, text]),
     ),
     ...(edits.length > 0 ? ['', style.heading('Edits'), ...editLines] : []),
     ...section(WHITEBOARD_TITLE, whiteboard.length > 0 ? whiteboardCells(whiteboard) : []),

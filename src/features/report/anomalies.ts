@@ -58,8 +58,18 @@ export function wholeCases(mean: number): number {
 const roughly = (count: number): string => count.toLocaleString('en-US', { maximumSignificantDigits: 2 });
 const percent = (ratio: number): string => formatQuantity(ratio, 'percent', 2);
 
+/** The anomalies whose names do not explain them. */
+const MEANINGS: Readonly<Partial<Record<AnomalyMetric, string>>> = {
+  diverged_writes: ' A write diverges when it reaches only one of its two destinations.',
+  missed_own_writes: ' Such a read does not see an earlier write of its own request.',
+};
+
 /** "`psp` has about 1,300 duplicate effects a day, in 0.74% of its writes." */
-export function anomalyText({
+export function anomalyText(anomaly: Anomaly): string {
+  return frequencyText(anomaly) + (MEANINGS[anomaly.metric] ?? '');
+}
+
+function frequencyText({
   metric,
   component,
   count,

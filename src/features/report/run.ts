@@ -253,7 +253,7 @@ function largestCostSection(results: Results): Section {
   // The bill of a run that did not happen lacks all measured usage.
   const rows = (results.error === undefined ? largestCosts(results) : []).map(({ component, what, amount, share }) => [
     componentName(results, component),
-    what,
+    what === 'total' ? 'the whole component' : what,
     metricText(amount, 'USD/mo', 'fair'),
     wholePercent(share),
   ]);

@@ -27,12 +27,14 @@ export function storySections(results: TitledResults): Section[] {
       title: storyTitle(story, results),
       head: ['At', 'After', 'Event', ...varies('Replications')],
       align: ['right', 'right', 'left', ...varies('left' as const)],
-      rows: lines.map(({ at, after, text, tone, spread }) => [
-        at,
-        after,
-        tone === 'neutral' ? text : { text, tone },
-        ...varies({ text: spread, tone: 'detail' as const }),
-      ]),
+      rows: lines.flatMap(({ at, after, text, tone, spread }) => {
+        // The causes of a lasting outage would make the column too wide.
+        const [event = '', ...causes] = tone === 'bad' ? text.split('. ') : [text];
+        return [
+          [at, after, tone === 'neutral' ? event : { text: event, tone }, ...varies({ text: spread, tone: 'detail' as const })],
+          ...causes.map((cause) => ['', '', cause, ...varies('')]),
+        ];
+      }),
     };
   });
 }

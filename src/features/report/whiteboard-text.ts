@@ -30,7 +30,7 @@ export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
 /** Null when the design states all times. */
 export function guessesText(rows: readonly WhiteboardRow[]): string | null {
   const guesses = rows.flatMap((row) => row.guesses);
-  return guesses.length === 0 ? null : `No size falls on a default time. Measure ${listed(guesses)}.`;
+  return guesses.length === 0 ? null : `A component is not made smaller while its time is a default. Measure ${listed(guesses)}.`;
 }
 
 export function whiteboardLines(rows: readonly WhiteboardRow[]): string[] {

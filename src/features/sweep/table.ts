@@ -23,11 +23,19 @@ export function sweepText(sweep: Sweep, format: TextFormat): string[] {
   const rows = points.map((point) => [...point.values, ...point.metrics.map(cellText), ...(hasVerdicts ? [verdictOf(point)] : [])]);
   const unmeasured = points.filter(({ error }) => error !== null).length;
   const gaps = unmeasured === 0 ? '' : `; ${unmeasured.toLocaleString('en-US')} without a result`;
+  const isEmpty = (column: number): boolean => points.every(({ metrics }) => metrics[column] && cellText(metrics[column]) === '–');
   const align = [...axes, ...columns].map(() => 'right' as const);
   return [
     `${style.heading(plain(withVariant(architecture, sweep)))}  ${points.length.toLocaleString('en-US')} design${points.length === 1 ? '' : 's'}, ${plain(engineText(sweep))}${gaps}`,
     '',
     ...tableLines([head.map((text): Cell => ({ text, tone: 'heading' })), ...rows], { ...format, align }),
+    ...columns
+      .filter((_, at) => isEmpty(at))
+      .map(({ name }) =>
+        style.detail(
+          `${plain(name)} has no value in these runs. \`spandrel ${sweep.simulation ? 'simulate' : 'solve'} --details\` gives the reason.`,
+        ),
+      ),
   ];
 }
 

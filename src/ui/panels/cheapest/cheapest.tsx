@@ -48,7 +48,7 @@ function Page(): JSX.Element | null {
         <ul class="story" aria-label="Obstacles">
           {obstacles.map(({ text, isRemoved }) => (
             <li key={text} class={isRemoved ? 'good' : 'bad'}>
-              <span>{isRemoved ? '✓ Removed by the edits:' : '✗'}</span> {text}
+              <span>{isRemoved ? '✓ Fixed by the edits:' : '✗'}</span> {text}
             </li>
           ))}
         </ul>
