@@ -1,11 +1,12 @@
 import { DocumentState, type LangiumDocuments, type LangiumParser } from 'langium';
-import type { Architecture, Environment, Finding, Position, Variant } from '../../src/model/index.js';
+import type { Architecture, Environment, Finding, Variant } from '../../src/model/index.js';
 import type { Kinds } from '../references/kinds.js';
 import type { ArchScopeProvider } from '../references/scope-provider.js';
 import type { SymbolProvider } from '../references/symbol-provider.js';
 import type { Evaluation } from '../types/evaluate.js';
 import type { ConstantValues } from '../types/evaluation-context.js';
 import type { Types } from '../types/types.js';
+import type { ErrorPlaces } from '../validation/damage.js';
 import { checkBodies, checkNameConflicts, checkKinds } from '../validation/declarations.js';
 import { checkEnvironments } from '../validation/environments.js';
 import { checkEscapes } from '../validation/escapes.js';
@@ -136,10 +137,10 @@ export class Architectures {
     // Imports come first. A file of the library is checked alone.
     const documents = symbols.documents.length > 0 ? [...symbols.documents.slice(1), document] : [document];
     const report = new Report();
-    const broken = new Map<ArchDocument, Position[]>();
+    const broken = new Map<ArchDocument, ErrorPlaces>();
     for (const each of documents) {
       const places = checkSyntax(each, { symbols, kinds, types }, report);
-      if (places.length > 0) broken.set(each, places);
+      if (places) broken.set(each, places);
     }
     for (const each of documents) checkImports(each, all, report);
     const hasSyntaxErrors = broken.size > 0;

@@ -1,9 +1,10 @@
 import type { CallOptions, CallStep, FlowStep, Span } from '../../src/model/index.js';
 import type { Connection, Flow, Hop, Path, Step, Transaction } from '../generated/ast.js';
 import { entryFlows, firstStart, isComposite } from '../references/composites.js';
-import { CANNOT_BE_CALLED, SERVER_KIND, TRANSACTIONAL_KIND, PUSH, USERS_KIND } from '../references/well-known-kinds.js';
+import { CANNOT_BE_CALLED, SERVER_KIND, TRANSACTIONAL_KIND, PUSH, QUEUE_KIND, USERS_KIND } from '../references/well-known-kinds.js';
 import { withArticle, describeKind } from '../types/describe.js';
 import { quantityShape } from '../types/quantities.js';
+import { adviseConsumer } from '../validation/consumer-suggestion.js';
 import { replacementFix, spanOf } from '../validation/report.js';
 import { labelOf } from './about.js';
 import type { Components } from './components.js';
@@ -55,6 +56,8 @@ export class CallTreeBuilder {
   /** Connections that were followed already. Null when a connection can be followed several times. */
   private followed: Set<string> | null = null;
   private calls = 0;
+  /** The components of lines that nothing reaches. Further lines that start at them have the same cause. */
+  private readonly unreached = new Set<string | undefined>();
   /** True after a wrong name. It may stand for a component that later statements start at. */
   private hasWrongName = false;
   /** The components that were called in the current block. Null outside of blocks. */
@@ -103,8 +106,20 @@ export class CallTreeBuilder {
   }
 
   private reportUnreachable(id: string, statement: 'line' | 'block', path: Path): void {
-    if (this.hasWrongName) return;
-    this.context.report.error('unreachable', `Nothing in the flow \`${this.flow}\` calls \`${id}\` before this ${statement}`, path);
+    const { $container: chain } = path;
+    const isKnown = this.unreached.has(id);
+    const hops = chain.$type === 'Connection' ? chain.hops : [];
+    const callees = hops.map(({ to }) => to && this.components.of(to, this.owner));
+    for (const each of [id, ...callees]) this.unreached.add(each);
+    if (this.hasWrongName || isKnown) return;
+    const queues = [...this.handlers.keys()].filter((each) => this.isOfKind(each, QUEUE_KIND));
+    const { text, fixes } = adviseConsumer(path, queues, this.isOfKind(id, 'worker') || this.isOfKind(id, 'function'));
+    this.context.report.error(
+      'unreachable',
+      `Nothing in the flow \`${this.flow}\` calls \`${id}\` before this ${statement}${text}`,
+      path,
+      ...fixes,
+    );
   }
 
   private addHandler(written: Connection['handlers'][number], last: LastCall | null, called: string[]): void {
@@ -129,7 +144,7 @@ export class CallTreeBuilder {
     for (const hop of hops) {
       const targetId = hop.to && this.componentAt(hop.to);
       if (hop.to === undefined || targetId === undefined) return null;
-      const isPush = hop.operation?.$refText === PUSH && this.isUsers(targetId);
+      const isPush = hop.operation?.$refText === PUSH && this.isOfKind(targetId, USERS_KIND);
       if (!isPush && !this.canBeCalled(hop.to, targetId)) return null;
       if (isPush && hop !== hops.at(-1)) {
         this.context.report.error('wrong-kind', `A push ends its chain: write the requests of \`${targetId}\` in a flow of their own`, hop);
@@ -180,8 +195,8 @@ export class CallTreeBuilder {
     return last;
   }
 
-  private isUsers(id: string): boolean {
-    return this.components.get(id)?.kind.lineage.some(({ name }) => name === USERS_KIND) === true;
+  private isOfKind(id: string, kind: string): boolean {
+    return this.components.get(id)?.kind.lineage.some(({ name }) => name === kind) === true;
   }
 
   /** Reports a component that cannot be called, and returns false for it. */
@@ -189,7 +204,9 @@ export class CallTreeBuilder {
     if (!checkEndOfCall(path, this.components.get(id), this.context.report)) return false;
     const kind = this.components.get(id)?.kind;
     if (!kind?.lineage.some(({ name = '' }) => CANNOT_BE_CALLED.includes(name))) return true;
-    const advice = this.isUsers(id) ? `. A response needs no call; a message over their open connections is \`${id}: ${PUSH}\`` : '';
+    const advice = this.isOfKind(id, USERS_KIND)
+      ? `. A response needs no call; a message over their open connections is \`${id}: ${PUSH}\``
+      : '';
     this.context.report.error(
       'wrong-kind',
       `A call needs ${describeKind(SERVER_KIND)}, but \`${id}\` is ${withArticle(kind.kind.name ?? '')}${advice}`,

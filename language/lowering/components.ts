@@ -53,6 +53,7 @@ const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKin
 
 /** All components of an architecture, in source order. A composite comes before its inner components. */
 export class Components implements ComponentIds {
+  readonly ofUnknownKind: Component[] = [];
   readonly instances: ComponentInstance[] = [];
   readonly overrides: Overrides;
   private readonly byId = new Map<string, ComponentInstance>();
@@ -232,6 +233,7 @@ export class Components implements ComponentIds {
   private add(node: Component, parent: Owner, outer: ComponentInstance | null, expandedKinds: readonly KindDeclaration[]): void {
     const kind = node.kind?.ref;
     const id = idPrefix(parent) + (node.name ?? '');
+    if (!kind && !parent) this.ofUnknownKind.push(node);
     if (!kind || node.name === undefined || this.byId.has(id)) return;
     if (this.instances.length >= MAX_COMPONENTS) {
       this.context.report.error('too-many', `The architecture has more than ${MAX_COMPONENTS} components`, { node, property: 'name' });

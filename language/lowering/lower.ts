@@ -38,6 +38,7 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
   const root = document.parseResult.value;
   const components = new Components(context);
   const lowered = withHosting(components.lower());
+  for (const node of components.ofUnknownKind) components.checkProperties(node);
   checkPlaces(lowered, context, components);
   checkDefaults(context, components);
   const loose = looseConnections(context, components);

@@ -7,6 +7,7 @@ import {
   type ParseResult,
   type ParserOptions,
 } from 'langium';
+import { resumeInBodies, type Resumption } from './body-recovery.js';
 import { CommentedTreeBuilder, Comments } from './comments.js';
 import { limitError, MAX_SYNTAX_ERRORS } from './limits.js';
 import { buildLazily, type LookaheadStrategy } from './lookahead.js';
@@ -40,6 +41,7 @@ export class ArchParser extends LangiumParser {
   constructor(services: LangiumCoreServices) {
     super(services);
     this.recovery = this.limitRecovery(this.wrapper as unknown as Recovery);
+    resumeInBodies(this.wrapper as unknown as Resumption);
     buildLazily((this.wrapper as unknown as { lookaheadStrategy: LookaheadStrategy }).lookaheadStrategy);
     this.readComments(this as unknown as ParserInternals);
   }

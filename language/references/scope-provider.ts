@@ -18,6 +18,7 @@ import {
 } from '../generated/ast.js';
 import type { ExpectedTypes } from '../types/expected-types.js';
 import { fieldsOf, isBuiltin, type Shape } from '../types/shape.js';
+import { presumedKind } from '../validation/kind-suggestions.js';
 import { isAddedProperty } from './added-properties.js';
 import { entryFlows } from './composites.js';
 import { hidesConstant } from './constants.js';
@@ -103,7 +104,7 @@ export class ArchScopeProvider implements ScopeProvider {
   }
 
   private tableOf(component: Component): KindTable | null {
-    const kind = component.kind?.ref;
+    const kind = component.kind?.ref ?? presumedKind(component, this.symbolProvider.atNode(component), this.kinds);
     return kind ? this.kinds.of(kind) : null;
   }
 

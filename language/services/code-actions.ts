@@ -15,7 +15,7 @@ import type { ArchLanguageServices } from './all-services.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { extractConstant } from './actions/constants.js';
 import { extractKind } from './actions/extract.js';
-import { fixSameRule, fixAll, fixRules, fixSafe, SOURCE_FIX_RULE, SOURCE_FIX_SAFE } from './actions/fix-all.js';
+import { fixSameError, fixSameRule, fixAll, fixRules, fixSafe, SOURCE_FIX_RULE, SOURCE_FIX_SAFE } from './actions/fix-all.js';
 import { organiseImports } from './actions/imports.js';
 import { inlineInstance } from './actions/inline.js';
 import { touches, type ActionRequest } from './actions/action-request.js';
@@ -148,6 +148,7 @@ const PROVIDERS: readonly {
   readonly provide: (request: ActionRequest) => CodeAction[];
 }[] = [
   { kind: CodeActionKind.QuickFix, provide: fixSameRule },
+  { kind: CodeActionKind.QuickFix, provide: fixSameError },
   { kind: CodeActionKind.QuickFix, provide: unknownNames },
   { kind: CodeActionKind.QuickFix, provide: addWorkload },
   { kind: CodeActionKind.RefactorExtract, provide: extractKind },

@@ -1,7 +1,7 @@
 import { GrammarUtils } from 'langium';
-import { nearest } from '../../src/base/index.js';
+import { memoiseByObject, nearest } from '../../src/base/index.js';
 import type { Change } from '../../src/model/index.js';
-import type { Component } from '../generated/ast.js';
+import type { Component, KindDeclaration } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import type { Kinds } from '../references/kinds.js';
 import { guessKinds, guessKindByParts } from '../vocabulary/kinds.js';
@@ -21,11 +21,29 @@ interface Suggestions {
   readonly engine?: string | undefined;
 }
 
+/** Maximum number of components that are read with a suggested kind. A text with more is not written by hand. */
+const MAX_PRESUMED = 100;
+
+const suggested = memoiseByObject((_: VisibleSymbols) => new Map<Component, Suggestions | string>());
+
+/**
+ * The kind that the only fix gives a component of an unknown kind. Its properties, operations and metrics are checked against it, so the fix
+ * reveals no further errors. Undefined in a file with imports, where the error may be in one of them.
+ */
+export function presumedKind(component: Component, symbols: VisibleSymbols, kinds: Kinds): KindDeclaration | undefined {
+  if (component.name === undefined || symbols.documents[0]?.parseResult.value.imports.length !== 0) return undefined;
+  const known = suggested(symbols);
+  if (!known.has(component) && known.size < MAX_PRESUMED)
+    known.set(component, suggestKinds(component.kind?.$refText ?? '', component, symbols, kinds));
+  const found = known.get(component);
+  return typeof found === 'object' && found.kinds.length === 1 ? symbols.kind(found.kinds[0] ?? '') : undefined;
+}
+
 /** Says which kind to write instead of an unknown word. `component` is null where a kind is extended or selected. */
 export function adviseKind(word: string, component: Component | null, where: Where, symbols: VisibleSymbols, kinds: Kinds): Advice {
   // The kind exists, and is private to another file.
   if ([...symbols.kinds()].some(({ name }) => name === word)) return { text: '', fixes: [] };
-  const found = suggestKinds(word, component, symbols, kinds);
+  const found = (component && suggested(symbols).get(component)) ?? suggestKinds(word, component, symbols, kinds);
   if (typeof found === 'string') return { text: `; ${found}`, fixes: [] };
   if (found.kinds.length === 0)
     return { text: component && symbols.kind('app_server') ? '; no kind is similar, and any service is an `app_server`' : '', fixes: [] };

@@ -51,7 +51,9 @@ function reportUnknown(document: ArchDocument, info: ReferenceInfo, names: Names
   if (!error) return;
   const where = { node: container, property, ...(index === undefined ? {} : { index }) };
   // A value with unexpected words after it looks like the beginning of a component: `5/s for client`.
-  const typo = isComponent(container) && reference.$refNode ? typoAt(document, reference.$refNode.range.start, names) : null;
+  // An operation without its colon looks like the beginning of a chain: `a -> q publish -> w`.
+  const isStart = isComponent(container) || (isPath(container) && followsOnLine(container));
+  const typo = isStart && reference.$refNode ? typoAt(document, reference.$refNode.range.start, names) : null;
   if (typo) {
     report.error('syntax', typo.message, typo.place, ...typo.fixes);
     return;
@@ -74,6 +76,11 @@ function reportUnknown(document: ArchDocument, info: ReferenceInfo, names: Names
   const { text, fixes } = advise(error.code, info, where, names);
   const declaration = isHop(container) ? adviseEndpoint(container, text, scopes) : '';
   report.error(error.code, error.message + text + declaration, where, ...fixes);
+}
+
+/** True for the start of a chain that follows a word on its line. */
+function followsOnLine({ $container: chain, $cstNode: cst }: Path): boolean {
+  return chain.$type === 'Connection' && /^\w $/.test(cst?.root.fullText.slice(cst.offset - 2, cst.offset) ?? '');
 }
 
 /** The entries of the vocabulary for each error. The messages of these errors list the valid names when none is similar. */
@@ -150,9 +157,9 @@ function errorFor(container: AstNode, name: string, scopes: ArchScopeProvider): 
   if (container.$type === 'PartDeclaration')
     return { code: 'unknown-property', message: `Unknown property \`${name}\`: expected the property with the number of parts` };
   if (container.$type === 'Assignment') return { code: 'unknown-name', message: `The design has no constant \`${name}\`` };
-  if (isHop(container)) return unknownOperation(container, name);
+  if (isHop(container)) return unknownOperation(container, name, scopes);
   if (isExpectation(container)) return unknownMetric(container, name, scopes);
-  if (isPath(container)) return unknownPath(container, name);
+  if (isPath(container)) return unknownPath(container, name, scopes);
   return null;
 }
 
@@ -164,12 +171,13 @@ function unknownProperty(property: Property | Removal, name: string, scopes: Arc
   return { code: 'unknown-property', message: `${capitalise(withArticle(table.kind.name ?? ''))} has no property \`${name}\`` };
 }
 
-function unknownOperation(hop: Hop, name: string): { code: string; message: string } | null {
+function unknownOperation(hop: Hop, name: string, scopes: ArchScopeProvider): { code: string; message: string } | null {
   const target = hop.to?.target?.ref;
-  if (!isComponent(target) || !target.kind?.ref) return null;
+  const kind = scopes.kindTableAt(hop.to)?.kind.name;
+  if (!isComponent(target) || kind === undefined) return null;
   return {
     code: 'unknown-operation',
-    message: `The ${target.kind.$refText} \`${target.name ?? ''}\` has no operation \`${name}\``,
+    message: `The ${kind} \`${target.name ?? ''}\` has no operation \`${name}\``,
   };
 }
 
@@ -182,13 +190,14 @@ function unknownMetric(expectation: Expectation, name: string, scopes: ArchScope
   return { code: 'unknown-metric', message: `The ${kind} \`${subject.$refText}\` has no metric \`${name}\`` };
 }
 
-function unknownPath(path: Path, name: string): { code: string; message: string } | null {
+function unknownPath(path: Path, name: string, scopes: ArchScopeProvider): { code: string; message: string } | null {
   if (path.receiver) {
     const receiver = path.receiver.target?.ref;
     if (!receiver) return null;
     if (!isComponent(receiver)) return { code: 'unknown-part', message: `\`${path.receiver.$cstNode?.text ?? ''}\` has no parts` };
-    if (!receiver.kind?.ref) return null;
-    return { code: 'unknown-part', message: `The ${receiver.kind.$refText} \`${receiver.name ?? ''}\` has no part \`${name}\`` };
+    const kind = scopes.kindTableAt(path.receiver)?.kind.name;
+    if (kind === undefined) return null;
+    return { code: 'unknown-part', message: `The ${kind} \`${receiver.name ?? ''}\` has no part \`${name}\`` };
   }
   if (path.$container.$type === 'NameValue') return null;
   return { code: 'unknown-name', message: `Unknown name \`${name}\`` };

@@ -7,9 +7,13 @@ import { createFix, replacementFix, spanOf, type Advice } from './report.js';
 /** The name of an AWS region, also with `_` for `-`. */
 const REGION = /^"?([a-z]{2}(?:[-_][a-z]+){1,2}[-_]\d)"?$/;
 
+export function regionCodeOf({ value }: Property): string | undefined {
+  return REGION.exec(value?.$cstNode?.text ?? '')?.[1]?.replaceAll('_', '-');
+}
+
 /** Replaces `region: "eu-west-1"` with `in`, and declares the region unless the design has it. Undefined for any other value. */
 export function adviseRegion(property: Property, symbols: VisibleSymbols): Advice | undefined {
-  const title = REGION.exec(property.value?.$cstNode?.text ?? '')?.[1]?.replaceAll('_', '-');
+  const title = regionCodeOf(property);
   if (title === undefined) return undefined;
   const declared = [...symbols.components()].find((each) => each.kind?.$refText === 'region' && each.title === title)?.name;
   const name = declared ?? title.replaceAll('-', '_');

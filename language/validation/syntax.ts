@@ -11,12 +11,14 @@ import type { Kinds } from '../references/kinds.js';
 import { visitNodes } from '../references/visit.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { withArticle, capitalise } from '../types/describe.js';
-import { findUnclosedBrace, outerBraces } from './braces.js';
+import { findUnclosedBrace } from './braces.js';
+import { abandonedLines, statementAt, type ErrorPlaces } from './damage.js';
+import { explainWord } from './hyphenated-words.js';
 import { findDetachedUnit } from './syntax-suggestions/detached-unit.js';
 import { findEnvironmentMistake } from './syntax-suggestions/environment-mistakes.js';
-import { hintsOf } from './syntax-suggestions/hints.js';
+import { hintsOf, withOperations } from './syntax-suggestions/hints.js';
 import { findTypo, MAX_LENGTH, type Typo } from './syntax-suggestions/typos.js';
-import { createFix, replacementFix, type Report } from './report.js';
+import { createFix, MAX_FINDINGS, replacementFix, type Report } from './report.js';
 import type { Declarations } from './unknown-properties.js';
 import { standbyRegionOf } from '../references/standbys.js';
 
@@ -35,24 +37,20 @@ const ONLY_IN_BODY = new Set(['at', 'on', 'parallel', 'repeat', 'property', 'met
 const STATEMENTS = ['import', 'architecture', 'let', 'abstract', 'kind', 'type', 'flow', 'scenario', 'expect', 'view', 'environment'];
 
 /**
- * Reports syntax errors, at most one per line: the first error of a line explains the others. Returns the positions of the errors. Other
- * findings about the statements there are not certain.
+ * Reports syntax errors, at most one per line: the first error of a line explains the others. Returns their places, or null without
+ * errors. Other findings there are not certain.
  */
-export function checkSyntax(document: LangiumDocument<Document>, names: Declarations, report: Report): Position[] {
+export function checkSyntax(document: LangiumDocument<Document>, names: Declarations, report: Report): ErrorPlaces | null {
   const { symbols, kinds } = names;
   const file = document.uri.toString();
   const problems: Problem[] = [];
   for (const error of document.parseResult.lexerErrors as readonly LexerError[]) {
     const start = { line: (error.line ?? 1) - 1, character: (error.column ?? 1) - 1 };
     const source = { file, start, end: { line: start.line, character: start.character + error.length } };
-    const difference = error.code === 'name' ? differenceIn(document.textDocument.getText(source), symbols) : null;
-    if (difference !== null) {
-      problems.push({
-        code: 'name',
-        message: `A subtraction needs spaces around its sign: \`${difference}\``,
-        source,
-        replacement: difference,
-      });
+    const meaning = error.code === 'name' && problems.length < MAX_FINDINGS ? explainWord(document, source, names) : null;
+    if (meaning === 'unread') continue;
+    if (meaning) {
+      problems.push({ code: 'name', source, ...meaning });
       continue;
     }
     problems.push({
@@ -65,10 +63,11 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
   let unclosed: { readonly end: Position } | null = null;
   const { parserErrors, lexerErrors } = document.parseResult;
   const brace = parserErrors.length > 0 ? findUnclosedBrace(file, document.textDocument.getText()) : null;
+  const hasAllWords = (lexerErrors as readonly LexerError[]).every(({ code }) => code === 'name');
   for (const error of parserErrors) {
     const found = hasPosition(error.token) ? spanOfToken(error.token, file).start : undefined;
     // The statements after a missing brace are read as part of its body, so their errors are consequences. An unclosed text hides braces.
-    const isAfterBody = brace !== null && lexerErrors.length === 0 && (found?.line ?? Infinity) > brace.end.line;
+    const isAfterBody = brace !== null && hasAllWords && (found?.line ?? Infinity) > brace.end.line;
     if (
       brace &&
       (isAfterBody || error.message === cutOffBody('previousToken' in error ? (error.previousToken as typeof error.token) : undefined))
@@ -78,7 +77,7 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
       break;
     }
     // When all braces are closed, the word at which the parser misses one is the mistake.
-    if (found && !brace && lexerErrors.length === 0 && error.message.startsWith('Expected `}` after'))
+    if (found && !brace && hasAllWords && error.message.startsWith('Expected `}`') && isFirstWord(document, found))
       problems.push({ code: 'syntax', message: `${cannotStart(error.token.image)} here`, source: spanOfToken(error.token, file) });
     else problems.push({ code: 'syntax', message: error.message, source: errorSpan(error, file), ...(found && { found }) });
   }
@@ -89,7 +88,8 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
   const text = document.textDocument.getText();
   const rows = problems.length > 0 ? text.split('\n') : [];
   const lines = new Set<number>();
-  const abandoned = parserErrors.length > 0 ? abandonedLines(document) : new Map<number, number>();
+  const abandoned = abandonedLines(document);
+  const places = problems.flatMap(({ source, found }) => [source.start, ...(found && found.line === source.start.line ? [found] : [])]);
   let lastReported = -1;
   let explained = 0;
   let hasTypo = false;
@@ -98,9 +98,10 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
     const { line } = found;
     if (lines.has(source.start.line) || lines.has(line)) continue;
     const row = rows[line]?.trimEnd() ?? '';
+    const isStrayEvent = /^[ \t]*at[ \t]+\d/.test(row) && (abandoned.has(line) || statementAt(document, line)?.$type !== 'Scenario');
     // An earlier error ended the body that contains the line. So this error is a consequence.
     const isConsequence: boolean =
-      (hasTypo && message === UNMATCHED_BRACE) || (lines.size > 0 && (ONLY_IN_BODY.has(message) || /^[ \t]*at[ \t]+\d/.test(row)));
+      (hasTypo && message === UNMATCHED_BRACE) || (lines.size > 0 && (ONLY_IN_BODY.has(message) || isStrayEvent));
     const isExplained: boolean = code === 'syntax' && !isConsequence && explained++ < MAX_EXPLAINED;
     // The parser notices a wrong last word of a line only on the next line.
     const typo: ReturnType<typeof typoAt> = isExplained
@@ -109,37 +110,22 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
     lines.add(typo?.place.start.line ?? (isConsequence ? line : source.start.line));
     hasTypo ||= typo !== null;
     for (let covered = line; typo && covered <= typo.place.end.line; covered++) lines.add(covered);
+    if (typo) places.push(typo.place.start);
+    if (line !== source.start.line && typo?.place.start.line !== source.start.line) places.push(found);
     const isMisread = code === 'syntax' && !typo && lastReported >= (abandoned.get(line) ?? Infinity);
     if (isConsequence || isMisread) continue;
     lastReported = line;
     if (typo) report.error(code, typo.message, typo.place, ...typo.fixes);
     else report.error(code, message, source, ...(replacement === undefined ? (fix ? [fix] : []) : [replacementFix(source, replacement)]));
   }
-  return problems.flatMap(({ source, found }) => [source.start, ...(found ? [found] : [])]);
+  // A body without its closing brace contains the statements after it.
+  const open = brace && statementAt(document, brace.source.start.line)?.$cstNode;
+  if (open) places.push(open.range.start);
+  return problems.length > 0 ? { places, abandoned: [...abandoned.keys()] } : null;
 }
 
-/**
- * The lines of bodies that the parser has left before their closing brace, each with the first line of its body. The parser reads them as
- * statements of the file, so its errors there are false.
- */
-function abandonedLines({ textDocument, parseResult }: LangiumDocument<Document>): Map<number, number> {
-  const lines = new Map<number, number>();
-  const statements = parseResult.value.elements.flatMap(({ $cstNode }) => $cstNode ?? []);
-  let next = 0;
-  for (const { open, close } of outerBraces(textDocument.getText())) {
-    while ((statements[next]?.offset ?? Infinity) <= open) next++;
-    const left = Math.max(open, statements[next - 1]?.end ?? open);
-    if (left > close) continue;
-    const [first = 0, from = 0, last = 0] = [open, left, close].map((offset) => textDocument.positionAt(offset).line);
-    for (let line = from + 1; line <= last; line++) lines.set(line, first);
-  }
-  return lines;
-}
-
-/** `total - used` for the word `total-used`, when its parts are constants and numbers. Null for any other word. */
-function differenceIn(word: string, symbols: VisibleSymbols): string | null {
-  const parts = word.split('-');
-  return parts.every((part) => /^\d/.test(part) || symbols.constant(part)) ? parts.join(' - ') : null;
+function isFirstWord({ textDocument }: LangiumDocument, end: Position): boolean {
+  return textDocument.getText({ start: { ...end, character: 0 }, end }).trim() === '';
 }
 
 /** Finds the typo that explains a syntax error at a position, with its message, its range and the fixes. */
@@ -160,8 +146,12 @@ export function typoAt(
     findDetachedUnit(parseResult.value, row, offset, character, names);
   if (!typo) return null;
   const place = { file: document.uri.toString(), start: { line, character: typo.start }, end: textDocument.positionAt(offset + typo.end) };
-  const replacement = typo.replacement?.replace(/\r?\n/g, block.includes('\r\n') ? '\r\n' : '\n') ?? null;
-  return { message: typo.message, place, fixes: fixesFor({ ...typo, replacement }, place, row.slice(typo.start, typo.end)) };
+  const replacement = typo.replacement && withOperations(typo.replacement, names).replace(/\r?\n/g, block.includes('\r\n') ? '\r\n' : '\n');
+  return {
+    message: withOperations(typo.message, names),
+    place,
+    fixes: fixesFor({ ...typo, replacement }, place, row.slice(typo.start, typo.end)),
+  };
 }
 
 function fixesFor({ replacement, title }: Typo, place: Span, found: string): Fix[] {

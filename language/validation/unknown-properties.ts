@@ -103,7 +103,7 @@ function siblingsOf({ $container: owner }: Property): Property[] {
 }
 
 /** Replaces a property and the comma after it. An empty replacement also takes the spaces or the line break before it. */
-function removal(property: Property, text = ''): Change {
+export function removal(property: Property, text = ''): Change {
   const span = spanOf(property);
   const { offset = 0, end = 0, root } = property.$cstNode ?? {};
   const all = root?.fullText ?? '';

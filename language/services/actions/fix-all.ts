@@ -15,10 +15,12 @@ import { architectureFor } from '../parts.js';
 export const SOURCE_FIX_SAFE = `${CodeActionKind.Source}.fixSafe`;
 export const SOURCE_FIX_RULE = `${CodeActionKind.Source}.fixRule`;
 
+const FIX_ALL = 'Fix all problems with a single fix';
+
 /** Fixes every problem that has exactly one fix in the text: misspelt names, units, values. */
 export function fixAll(request: ActionRequest): CodeAction[] {
   const fixes = diagnosticsOf(request).flatMap((diagnostic) => textFix(diagnostic) ?? []);
-  return combinedAction(request, 'Fix all problems with a single fix', CodeActionKind.SourceFixAll, fixes);
+  return combinedAction(request, FIX_ALL, CodeActionKind.SourceFixAll, fixes);
 }
 
 /** Applies every fix that needs no review: the fixes in the text, and those that the design rules mark as safe. */
@@ -38,6 +40,33 @@ export function fixSameRule(request: ActionRequest): CodeAction[] {
   return [...fixesByRule(request)].flatMap(([code, fixes]) =>
     here.has(code) && fixes.length > 1 ? combinedAction(request, `Fix all \`${code}\``, CodeActionKind.QuickFix, fixes) : [],
   );
+}
+
+/** Fixes the error at the cursor together with all equal ones, and with all errors that have a single fix. */
+export function fixSameError(request: ActionRequest): CodeAction[] {
+  const fixable = diagnosticsOf(request).filter((diagnostic) => textFix(diagnostic));
+  const own = fixable.find(({ range }) => touches(range, request.range));
+  if (!own) return [];
+  const mistake = mistakeOf(own, request);
+  const equal = fixable.filter((each) => mistakeOf(each, request) === mistake);
+  const action = (title: string, all: readonly Diagnostic[]): CodeAction[] =>
+    combinedAction(
+      request,
+      title,
+      CodeActionKind.QuickFix,
+      all.flatMap((each) => textFix(each) ?? []),
+    );
+  return [
+    ...(equal.length > 1 ? action('Fix all problems like this one', equal) : []),
+    ...(fixable.length > equal.length ? action(FIX_ALL, fixable) : []),
+  ];
+}
+
+/** Equal mistakes have the same wrong word, or the same advice about a form, such as "an operation follows a colon". */
+function mistakeOf({ code, message, range }: Diagnostic, { document }: ActionRequest): string {
+  const text = typeof message === 'string' ? message : message.value;
+  const advice = text.replace(/`[^`]*`/g, '').replace(/^.*; /, '');
+  return `${String(code)} ${advice.startsWith('did you mean') ? document.textDocument.getText(range) : advice}`;
 }
 
 function diagnosticsOf({ document }: ActionRequest): readonly Diagnostic[] {

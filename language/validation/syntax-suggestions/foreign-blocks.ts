@@ -11,10 +11,13 @@ export const FOREIGN_BLOCKS: readonly Mistake[] = [
       const body = (block ?? line).trim();
       const [, caller = '', hops] = /^([\w.]*)[ \t]*([-~]>.*)$/.exec(/^\w+$/.test(body) && isSubject(body) ? `-> ${body}` : body) ?? [];
       const before = (above() + input.slice(0, index)).trimEnd();
-      const ends = [...before.slice(before.lastIndexOf('\n') + 1).matchAll(/(?:^|[{>])[ \t]*([\w.]+)/g)].slice(-2);
+      const call = before.slice(before.lastIndexOf('\n') + 1).replace(/\{[ \t]*\w+[ \t]*:(?:[^{}]|\{[^{}]*\})*\}/g, '');
+      if (/[{}]$/.test(call)) return explanation(`\`${handler}\` belongs directly after one call: \`a -> b ${handler} -> NAME\``, null);
+      const ends = [...call.matchAll(/(?:^|[{>])[ \t]*([\w.]+)/g)].slice(-2);
       const isSameCaller = caller === '' || ends.some(([, name]) => name === caller);
       const correction = hops !== undefined && isSameCaller ? `${handler} ${hops}` : null;
-      return explanation(`\`${handler}\` continues with an arrow: \`${correction ?? `${handler} -> NAME`}\``, correction);
+      const form = block === undefined ? 'continues with an arrow' : 'takes no block, only one chain of calls from the same caller';
+      return explanation(`\`${handler}\` ${form}: \`${correction ?? `${handler} -> NAME`}\``, correction);
     },
   },
   // HCL: several lines such as `replicas = 3`.

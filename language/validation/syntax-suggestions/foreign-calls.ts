@@ -45,6 +45,29 @@ export const FOREIGN_CALLS: readonly Mistake[] = [
     explain: (_, { isSubject }, [, caller = '', verb = '']) =>
       isSubject(caller) ? explanation(`A call is written \`->\`, found \`${verb}\``, `${caller} -> `) : null,
   },
+  // `w consumes q`, `w subscribes to q`.
+  {
+    pattern: new RegExp(
+      String.raw`${START}([\w.]+)[ \t]+(?:consumes?|subscribes?|listens?|polls?)(?:[ \t]+(?:to|from|on))?[ \t]+([\w.]+)${END}`,
+    ),
+    explain: (_, { isSubject }, [, consumer = '', queue = '']) =>
+      isSubject(consumer) ? explanation(`A queue calls its consumer: \`${queue} ~> ${consumer}\``, `${queue} ~> ${consumer}`) : null,
+  },
+  // `a -> db read`, `a -> db(read)`, `a -> db.read()`. The parser can notice it as late as in the options.
+  {
+    pattern: /(?<=[-~]>[ \t]*)(\w+)(?:[ \t]+(\w+)\b(?![:.])|[ \t]*[([](\w+)[)\]]|\.(\w+)\([^()]*\))([ \t]*\{[^{}]*\})?/,
+    explain: (_, { operationOf }, [, callee = '', apart, bracketed, method = '', options = '']) => {
+      const operation = operationOf(callee, apart ?? bracketed ?? method);
+      const call = `${callee}: ${operation ?? ''}`;
+      return operation === undefined ? null : explanation(`An operation follows a colon: \`${call}\``, call + options);
+    },
+  },
+  // `a -> b { on failure -> c }`.
+  {
+    pattern: new RegExp(String.raw`(?<=${HOP})[ \t]*\{([^{}]*?)[ \t,]*\b(on[ \t]+(?:miss|failure))((?:[ \t]*${HOP})+)[ \t]*\}`),
+    explain: (_, __, [, options = '', handler = '', hops = '']) =>
+      explanation(`\`${handler}\` follows the call, outside of its braces`, `${options === '' ? '' : ` {${options} }`} ${handler}${hops}`),
+  },
   // `a -> b timeout 2s`, `a -> b with retries=2`.
   {
     pattern: new RegExp(String.raw`(?<=${HOP})(?:[ \t]+with)?(?:[ \t,]+${OPTION})+${END}`),

@@ -1,10 +1,13 @@
 import type { Document } from '../../generated/ast.js';
+import { endpointsOf } from '../../references/endpoints.js';
+import { wordsOf } from '../../vocabulary/words.js';
 import { guessKindByParts, guessKinds } from '../../vocabulary/kinds.js';
 import type { Declarations } from '../unknown-properties.js';
 import type { Hints } from './other-languages.js';
 
 /** The facts for the explanation of one line. `above` returns the text before it. */
-export function hintsOf(root: Document, row: string, above: () => string, { symbols, kinds }: Declarations): Hints {
+export function hintsOf(root: Document, row: string, above: () => string, names: Declarations): Hints {
+  const { symbols, kinds } = names;
   const { vocabulary } = kinds;
   return {
     above,
@@ -24,6 +27,7 @@ export function hintsOf(root: Document, row: string, above: () => string, { symb
     // The parser reads any two words of a broken statement as a component, so the kind must exist.
     isSubject: (path) =>
       symbols.component(path.split('.')[0] ?? '')?.kind?.ref !== undefined || [...symbols.flows()].some(({ name }) => name === path),
+    operationOf: (callee, word) => operationOf(callee, word, names),
     firstSource: () =>
       [...symbols.components()].find(({ kind }) => kind?.ref && kinds.of(kind.ref).lineage.some(({ name }) => name === 'users'))?.name,
     subjectOf: (metric) => {
@@ -32,4 +36,20 @@ export function hintsOf(root: Document, row: string, above: () => string, { symb
       return [...symbols.flows()].find(({ $container }) => $container === root)?.name ?? 'default';
     },
   };
+}
+
+function operationOf(callee: string, word: string, { symbols, kinds }: Declarations): string | undefined {
+  const component = symbols.component(callee);
+  const table = component?.kind?.ref && kinds.of(component.kind.ref);
+  if (!table || table.components.has(word) || symbols.component(word)?.kind?.ref) return undefined;
+  const meanings = [word, ...kinds.vocabulary.find(wordsOf(word), 'operation').map(({ target }) => target)];
+  return meanings.find((each) => table.operations.has(each) || endpointsOf(table, component).has(each));
+}
+
+/** Writes `-> db: read` for `-> db.read`, so that the fix of a call leaves no error in it. */
+export function withOperations(text: string, names: Declarations): string {
+  return text.replace(/([-~]>[ \t]*(\w+))\.(\w+)\b(?![.:(])/g, (written, hop: string, callee: string, word: string) => {
+    const operation = operationOf(callee, word, names);
+    return operation === undefined ? written : `${hop}: ${operation}`;
+  });
 }

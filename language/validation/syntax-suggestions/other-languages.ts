@@ -9,6 +9,8 @@ export interface Hints {
   readonly hasProperty: (kind: string, property: string) => boolean;
   /** True for a flow, a component or a part of one. */
   readonly isSubject: (path: string) => boolean;
+  /** The operation or endpoint of a component that a word stands for. */
+  readonly operationOf: (callee: string, word: string) => string | undefined;
   /** The name of the first `users`. */
   readonly firstSource: () => string | undefined;
   /** The text before the line. */

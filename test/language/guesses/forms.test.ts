@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { messages, repaired } from '../reading.js';
 
-const DESIGN = 'users u { rate: 1/s }\napp_server api\ncache c\nsql_database db\nmessage_queue q\nflow f { u -> api -> db }\n';
+const DESIGN = 'users u { rate: 1/s }\napp_server api\ncache c\nsql_database db\nmessage_queue q\nworker w\nflow f { u -> api -> db }\n';
 const IN = {
   file: (text: string): string => `${DESIGN}${text}\nworker last\n`,
   flow: (text: string): string => `${DESIGN}flow g {\n  u -> api -> c\n  ${text}\n  api ~> q\n}\n`,
@@ -27,6 +27,21 @@ test.each<Guess>([
   ['flow', 'api -> db timeout 2s', 'api -> db { timeout: 2s }'],
   ['flow', 'async api -> q', 'api ~> q'],
   ['flow', 'api -> db.read', 'api -> db: read'],
+  ['flow', 'api -> db read', 'api -> db: read'],
+  ['flow', 'api -> db read { timeout: 1s }', 'api -> db: read { timeout: 1s }'],
+  ['flow', 'api -> db(write)', 'api -> db: write'],
+  ['flow', 'api -> db.get(id)', 'api -> db: read'],
+  ['flow', 'api -> q publish ~> w', 'api -> q: publish ~> w'],
+  ['flow', 'api -> db.write x3', 'repeat 3 { api -> db: write }'],
+  ['flow', 'api -> q\n  w consumes q', 'api -> q\n  q ~> w'],
+  ['flow', 'api -> q\n  w -> q: consume\n  w -> db', 'api -> q\n  q ~> w\n  w -> db'],
+  ['flow', 'api -> q\n  w -> db\n  w -> c', 'api -> q\n  q ~> w -> db\n  w -> c'],
+  ['flow', 'api -> c { timeout: 1s } on failure {\n    api -> db\n  }', 'api -> c { timeout: 1s } on failure -> db'],
+  ['flow', 'api -> c { timeout: 1s, on failure -> db }', 'api -> c { timeout: 1s } on failure -> db'],
+  ['flow', 'api -> c { on failure -> db }', 'api -> c on failure -> db'],
+  ['file', 'region r { location: us-east-1  zones: 3 }', 'region r "us-east-1" {  zones: 3 }'],
+  ['file', 'app_server a { instance: n2-standard-4 }', 'app_server a { instance: "n2-standard-4" }'],
+  ['file', 'cache a { maxmemory_policy: allkeys-lfu }', 'cache a { eviction: lfu }'],
   ['flow', 'api calls db', 'api -> db'],
   ['flow', 'loop 3 { api -> db }', 'repeat 3 { api -> db }'],
   ['file', 'app_server a(replicas: 3)', 'app_server a { replicas: 3 }'],
@@ -56,6 +71,8 @@ test.each<Guess>([
 test.each<Guess>([
   ['file', 'app_server a {\n  resources {\n    limits { cpu: 2 }\n  }\n}', '`concurrency: 2`'],
   ['flow', 'on miss {\n    api -> db\n    api -> c\n  }', '`on miss -> NAME`'],
+  ['flow', 'on failure { return 503 }', 'takes no block'],
+  ['flow', 'parallel { api -> c }\n  on failure { api -> db }', 'directly after one call'],
   ['flow', 'on miss { q -> db }', '`on miss -> NAME`'],
   ['scenario', 'at 30s: scale api to 5', '`scaling` adds replicas'],
   ['scenario', 'at 30s: delay db by 200ms', '`delay CALLER -> db'],

@@ -139,7 +139,7 @@ const MISTAKES: readonly (readonly [written: string, message: RegExp, right: str
 ];
 
 const WITHOUT_FIX: readonly (readonly [written: string, message: RegExp])[] = [
-  [`${FLOW}flow f {\n  u -> w -> c\n  on miss {\n    parallel { w -> c { timeout: 1s } }\n  }\n}`, /continues with an arrow/],
+  [`${FLOW}flow f {\n  u -> w -> c\n  on miss {\n    parallel { w -> c { timeout: 1s } }\n  }\n}`, /takes no block/],
   ['users u { rate: 5 apples }', /^Unknown unit `apples`; use a unit such as `\/s`, `\/min`/],
   ['web_server w {\n  time: 8 parsecs\n}', /^Unknown unit `parsecs`; use a unit such as `us`, `ms`, `s`/],
   ['web_server w { time: 8 parsecs  replicas: 2 }', /^Unknown unit `parsecs`; use a unit such as `us`/],

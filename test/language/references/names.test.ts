@@ -148,7 +148,7 @@ describe('an unknown name', () => {
   });
 
   test('is the only finding, although other names depend on it', async () => {
-    expect(await problems('cach c { ttl: 5GiB  foo: bar }\nexpect hit_ratio(c) > 1')).toEqual(['unknown-kind at cach']);
+    expect(await problems('zzzz c { ttl: 5GiB  foo: bar }\nexpect hit_ratio(c) > 1')).toEqual(['unknown-kind at zzzz']);
     expect(await problems(`${SYSTEM}flow f { u -> nobody: whatever }`)).toEqual(['unknown-name at nobody']);
     expect(await problems(`${SYSTEM}expect nonsense(nobody) < 5`)).toEqual(['unknown-name at nobody']);
     expect(await problems('cache c { foo: nobody }')).toEqual(['unknown-property at foo']);

@@ -206,6 +206,16 @@ describe('organise imports', () => {
 });
 
 describe('fix all', () => {
+  test('is in the menu of an error for its equals, and leaves other errors', async () => {
+    const text = 'region r\nusers u\ncache c { region: r  tll: 5m }\nsql_database d { region: r }\nflow f { u -> c.read -> d.write }\n';
+    const title = 'Fix all problems like this one (2)';
+    expect(await textAfter(text.replace('region:', 'reg<|>ion:'), title)).toBe(text.replaceAll('region:', 'in:'));
+    expect(await textAfter(text.replace('read', 're<|>ad'), title)).toBe(text.replaceAll('.', ': '));
+    expect((await actionsAt(text.replace('tll', 't<|>ll'))).titles.filter((each) => each.startsWith('Fix all'))).toEqual([
+      'Fix all problems with a single fix (5)',
+    ]);
+  });
+
   test('applies the fix of every finding in the file that has exactly one', async () => {
     expect(
       await textAfter('cache c<|> { tttl: 5m  engine: rediss }\ncache d { ttl: 250mz }\n', 'Fix all problems with a single fix (3)', [
