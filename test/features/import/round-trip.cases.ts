@@ -6,7 +6,7 @@ import { importFiles } from './imported.js';
 import { EXAMPLES, unexplained } from './round-trip.js';
 
 // The CDK needs a synthesis, so its test is in test/export-tools.
-describe.each(isCampaign ? EXAMPLES : ['shop.arch', 'messaging.arch', 'serverless.arch'])('%s comes back', (name) => {
+describe.each(isCampaign ? EXAMPLES : ['shop.arch', 'messaging.arch', 'payments.arch', 'serverless.arch'])('%s comes back', (name) => {
   test.each(['compose', 'kubernetes', 'terraform'] as const)('from %s', async (target) => {
     const design = await example(name);
     const files = Object.fromEntries(

@@ -6,5 +6,7 @@ export function nameOfAddress(address: string): string {
     name,
     key,
   ]);
-  return parts.findLast((part) => part !== undefined && !/^(?:this|main|default|service|db_instance|\d+)$/.test(part)) ?? '';
+  const specific = parts.filter((part) => part !== undefined && !/^(?:this|main|default|service|db_instance|\d+)$/.test(part));
+  // A dead-letter queue in a module is named after its source.
+  return specific.slice(specific.at(-1) === 'dead_letters' ? -2 : -1).join('_');
 }
