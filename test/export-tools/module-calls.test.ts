@@ -20,7 +20,8 @@ const BEFORE = `
   message_queue spare { engine: sqs }
   visitors -> entry -> api -> orders
   api -> jobs`;
-const EDITED = BEFORE.replace('replicas: 2', 'scaling: { min: 2, max: 4, target: 60% }')
+const SCALING = 'scaling: { min: 2, max: 4, target: 60% }';
+const EDITED = BEFORE.replace('replicas: 2', SCALING)
   .replace('sql_database orders', 'sql_database orders { shards: 2 }')
   .replace(/.*spare.*/, '');
 
@@ -47,7 +48,10 @@ if (has(TERRAFORM)) {
     ['shop', 'traffic', 'events', 'stores', 'messages', 'aurora', 'closed'].includes(name),
   );
   const modular = new Map(
-    all.map(({ name, architecture }) => [name, exportArchitecture(architecture, 'terraform', null, { terraform: {} }).files]),
+    all.map(({ name, architecture }) => [
+      name,
+      exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules' } }).files,
+    ]),
   );
   const histories = new Map<string, Exported[]>();
   for (const layout of ['modules', 'flat'] as const) {
@@ -57,12 +61,19 @@ if (has(TERRAFORM)) {
   }
   const engines = await exported(ENGINES, undefined, { layout: 'modules' });
   const otherEngines = await exported(OTHER_ENGINES.replace('events', 'log'), await exported(OTHER_ENGINES, engines));
+
+  // A pipeline keeps only its state. With two services, the flat layout has a local module.
+  const [fixed = '', scaled = ''] = [BEFORE, BEFORE.replace('replicas: 2', SCALING)].map(
+    (text) => `${text}\napp_server admin { replicas: 2 }`,
+  );
+  const fromEmptyFolders = [await exported(fixed, undefined, { layout: 'flat' }), await exported(fixed), await exported(scaled)];
   const changed = toProve(
     'module-calls',
     new Map([
       ...all.map(({ name, terraform }) => [name, [...terraform, ...modular.get(name)!]] as const),
       ['engines', [...engines.files, ...otherEngines.files]],
       ...[...histories].map(([layout, exports]) => [layout, exports.flatMap(({ files }) => files)] as const),
+      ['pipeline', fromEmptyFolders.flatMap(({ files }) => files)],
     ]),
     [],
   );
@@ -90,6 +101,16 @@ if (has(TERRAFORM)) {
       expect(changes).toContain('create module.orders.aws_db_instance.primary["1"]');
       expect(changes.filter((each) => /^\S+ module\.orders\.\S*(?:secret|security_group)/.test(each))).toEqual([]);
     });
+
+  test.runIf(changed.includes('pipeline'))('exports into empty folders keep the resources of a flat state', async () => {
+    const [flat = [], same = [], edited = []] = fromEmptyFolders.map(({ files }) => files);
+    const emptied = flat.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
+    await withApplied(flat, edited, async (run) => {
+      expect(await plannedChanges(run, [...emptied, ...same])).toEqual([]);
+      await succeeded(run, 'apply', '-input=false', 'next');
+      expect((await plannedChanges(run, edited)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
+    });
+  });
 
   test.each([...histories].filter(([layout]) => changed.includes(layout)))(
     'edits and renames keep the resources of a folder that started as %s',

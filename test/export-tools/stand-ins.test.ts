@@ -25,7 +25,10 @@ function expectStandIns(resources: unknown): void {
 
 if (has(TERRAFORM))
   test('Terraform runs the images that its script pushes', async () => {
-    const { files } = draftOf(architecture, 'terraform', null, { standIns: true, terraform: { expose: ['tags'] } }).exported;
+    const { files } = draftOf(architecture, 'terraform', null, {
+      standIns: true,
+      terraform: { layout: 'modules', expose: ['tags'] },
+    }).exported;
     expect(files.find((file) => file.path === 'terraform.tfvars.example')!.text).not.toContain('=');
     const { plan, resources } = await checkTerraform(files, 'build');
     expect(plan.stderr).toBe('');

@@ -5,7 +5,6 @@ import type { Part } from './types.js';
 /** The terms of the contract in which earlier releases differ, each with the effect of today's. */
 const TERMS = {
   variables: ['It keeps the variables', 'add the names, endpoints and regions of its stores'],
-  root: ['It keeps the writable file system', 'make it read-only, as in the other targets'],
   port: ['It keeps the probes and the Service', 'run it without a port'],
   schedule: ['It stays the permanent service', 'let its schedules start it, as in the other targets'],
   header: ['It keeps the requests', 'add the header `X-Schedule`'],

@@ -22,8 +22,8 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
   const { certificate } = (await apply(account, env, { zones: [] })).outputs;
   const write = (program, ...options) =>
     run(process.execPath, [program, 'export', 'terraform', design, '-o', folder, '--keep-data', ...options], root, env);
-  const check = async (name) => {
-    const changes = await plan(folder, env);
+  const check = async (name, planned = folder) => {
+    const changes = await plan(planned, env);
     const named = (...actions) =>
       changes.filter(({ change }) => change.actions.some((each) => actions.includes(each))).map(({ address }) => address);
     const moves = changes.filter((each) => each.previous_address).length;
@@ -38,8 +38,23 @@ export async function upgrade({ design, region, ownerEdit }, { root, cli, earlie
   replaceIn(edited, before, after);
   fs.appendFileSync(edited, `\n${OWN_RESOURCE}`);
   useExample(folder, 'terraform.tfvars');
-  const applied = await apply(folder, env, valuesFor(folder, { monthly_budget: null }, certificate));
+  const applied = await apply(folder, env, valuesFor(folder, { monthly_budget: null, log_retention_days: 90 }, certificate));
   report(`earlier version: ${applied.added} added`);
+
+  // A pipeline keeps only its state and its own files, and has no settings.
+  const empty = path.join(root, 'empty');
+  await run(process.execPath, [cli, 'export', 'terraform', design, '-o', empty, '--no-simulate'], root, env);
+  for (const name of fs.readdirSync(folder).filter((each) => /^(?:moto|terraform\.tf(?:state|vars)$)/.test(each)))
+    fs.cpSync(path.join(folder, name), path.join(empty, name));
+  fs.writeFileSync(path.join(empty, 'own.tf'), OWN_RESOURCE);
+  const planned = await check('empty folder', empty);
+  assert.ok(
+    planned.some((resource) => resource.retention_in_days === 90),
+    'The empty folder ignores an optional variable',
+  );
+  const outputs = fs.readFileSync(path.join(empty, 'outputs.tf'), 'utf8');
+  for (const name of Object.keys(applied.outputs))
+    assert.ok(outputs.includes(`output "${name}"`), `The empty folder lacks the output ${name}`);
 
   await write(cli, '--no-simulate');
   assert.ok((await check('upgrade')).some(shows), 'The upgrade loses the edit');

@@ -95,7 +95,7 @@ export function differencesOfModules(
   );
   const moves = adopted!.map(({ path, text }) => ({
     path,
-    text: path === 'moved.tf' ? text.replace(/(module\.network[\w-]*)\[0\]/g, '$1') : '',
+    text: path.startsWith('moved') ? text.replace(/(module\.network[\w-]*)\[0\]/g, '$1') : '',
   }));
   return withApplied(flat.files, adopted!, async (run) => {
     const changes: string[] = [];

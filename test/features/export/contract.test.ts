@@ -120,6 +120,11 @@ describe('The file system', () => {
       expect(textOf(exportArchitecture(await design(text), target)), target).toContain('/var/run');
   });
 
+  test('is read-only in Compose only with `writable`', async () => {
+    expect(await composeService(`app_server api { ${IMAGE} }`, 'api')).not.toHaveProperty('read_only');
+    expect(await composeService(`app_server api { ${IMAGE}  writable: [] }`, 'api')).toHaveProperty('read_only', true);
+  });
+
   test.each(['run', '', '/a/../etc', '/a:ro', '/proc/1', '/$HOME'])('has no folder %j', async (path) => {
     const { notes, files } = await exported(`app_server api { writable: ["${path}"] }`);
     expect(notes).toContain('Entry 1 of `writable` is not exported');
@@ -130,7 +135,7 @@ describe('The file system', () => {
 test.each([
   ['terraform', 'api=variables mailer=variables report=variables', /MAILS_REGION/],
   ['cdk', 'api=variables mailer=variables report=variables', /MAILS_REGION/],
-  ['compose', 'api=root mailer=root report=root report=schedule', /read_only|profiles/],
+  ['compose', 'report=schedule', /profiles/],
   ['kubernetes', 'api=variables mailer=port mailer=variables report=schedule report=variables', /MAILS_REGION|report--nightly/],
 ] as const)('A released folder of %s keeps its contract until its entries are deleted', async (target, entries, current) => {
   const architecture = await design(SHOP);

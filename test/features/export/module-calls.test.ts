@@ -27,7 +27,7 @@ const rootOf = ({ files }: Pick<Exported, 'files'>): string =>
   files.flatMap(({ path, text }) => (/^[^/]+\.tf$/.test(path) ? text : [])).join('');
 const modulesOf = ({ files }: Exported): string[] => files.flatMap(({ path }) => /^modules\/(\w+)\/main/.exec(path)?.[1] ?? []);
 const interfaceOf = (of: Exported): string[] => rootOf(of).match(/^(?:variable|output) "\w+"/gm) ?? [];
-const first = await exported(FIRST);
+const first = await exported(FIRST, { layout: 'modules' });
 
 test('the root of the first example has only calls, in at most 200 lines', () => {
   expect(rootOf(first).trimEnd().split('\n').length).toBeLessThanOrEqual(200);
@@ -40,7 +40,9 @@ test('only the modules in use are written', async () => {
 
 describe('in the designs of the proof', async () => {
   const previous = { retained: [], places: [], providers: [], paths: [], modules: [], components: [] };
-  const all = (await designs()).map(({ plan }) => terraformModule(plan, '', previous, modularFolder({}, NO_PREVIOUS_EXPORT, true)));
+  const all = (await designs()).map(({ plan }) =>
+    terraformModule(plan, '', previous, modularFolder({ layout: 'modules' }, NO_PREVIOUS_EXPORT, true)),
+  );
 
   test('each file of a module has one text', () => {
     const files = all.flatMap((each) => each.files.filter(({ path }) => path.startsWith('modules/')));
@@ -106,7 +108,7 @@ test('each input has a description and a type, and each output a description', (
 
 describe('a replaced role', () => {
   test('has its source and no files, and is not judged', async () => {
-    const replaced = await exported(FIRST, OWN);
+    const replaced = await exported(FIRST, { ...OWN, layout: 'modules' });
     expect(rootOf(replaced)).toContain('module "db" {\n  source  = "acme/database/aws"\n  version = "~> 2.1"');
     expect(modulesOf(replaced)).toEqual(modulesOf(first).filter((name) => name !== 'sql_database'));
     expect(replaced.consequences).toMatchObject([
@@ -165,6 +167,16 @@ describe('a flat folder', async () => {
     await expect(exported(FIRST, { layout: 'flat' }, adopted)).rejects.toThrow('cannot become flat');
   });
 
+  test('passes its state, its variables and its outputs to a new folder without settings', async () => {
+    const fresh = await exported(FIRST);
+    expect(interfaceOf(fresh)).toEqual(interfaceOf(flat));
+    for (const [, type, label] of rootOf(flat).matchAll(/^resource "(\w+)" "(\w+)"/gm))
+      expect(rootOf(fresh)).toContain(`from = ${type}.${label}`);
+    expect(fresh.warnings).toEqual([]);
+    expect(fresh.notes.filter((note) => !first.notes.includes(note))).toEqual([expect.stringContaining('`terraform.layout`')]);
+    expect((await exported(FIRST, {}, fresh)).files).toEqual(fresh.files);
+  });
+
   test('has a conflict for an edit of a resource that would move', () => {
     const edited = new Map(flat.files.map(({ path, text }) => [path, text.replace(/(backup_retention_period += )7/, '$135')]));
     expect(reconcile(adopted.files, manifestOf(flat), edited).conflicts).toMatchObject([{ path: 'data.tf' }]);
@@ -184,7 +196,7 @@ test('a store that leaves its call is retained until it returns', async () => {
 });
 
 test('a component can have the name of a shared module', async () => {
-  const labels = rootOf(await exported('app_server shared\napp_server cluster')).match(/(?<=^module ")[\w-]+/gm);
+  const labels = rootOf(await exported('app_server shared\napp_server cluster', { layout: 'modules' })).match(/(?<=^module ")[\w-]+/gm);
   expect(labels).toEqual(['shared', 'network', 'cluster', 'shared-component', 'cluster-component']);
 });
 

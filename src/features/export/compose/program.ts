@@ -33,16 +33,16 @@ export function programService(project: Project, workload: Workload, { image, ..
   });
   // Programs of the user wait for standard software, but not for each other: programs that call each other would never start.
   const first = called.filter((to) => plan.stores.has(to));
-  return { image, ...fileSystemOf(project, workload), ...service, environment, ...(first.length > 0 && whenReady(project, first)) };
+  return { image, ...fileSystemOf(workload), ...service, environment, ...(first.length > 0 && whenReady(project, first)) };
 }
 
 export function addressesOf(project: Project, ids: readonly string[], end = 'ADDRESS'): Record<string, string> {
   return Object.fromEntries(ids.map((id) => [variableName(project.hostOf(id), end), addressOf(project, id)]));
 }
 
-function fileSystemOf({ contract }: Project, workload: Workload): Pick<ComposeService, 'read_only' | 'tmpfs'> {
-  const { component, program } = workload;
-  if (program.hasWritableRoot || (!isSet(component, 'writable') && contract.keeps(workload, 'root'))) return {};
+/** Released exports let an image write everywhere, so only `writable` restricts it. */
+function fileSystemOf({ component, program }: Workload): Pick<ComposeService, 'read_only' | 'tmpfs'> {
+  if (program.hasWritableRoot || !isSet(component, 'writable')) return {};
   // The volumes of the other targets also allow every user to write, and programs to run.
   return { read_only: true, tmpfs: ['/tmp', ...program.writable].map((path) => `${path}:exec,mode=1777`) };
 }

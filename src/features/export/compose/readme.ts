@@ -29,7 +29,7 @@ export function readme(
     [
       '- Set your images as `…_IMAGE` in `.env`. Without one, a service runs its `image` of the design, or the stand-in, which plays its part of the flows. A stand-in calls no provider, so any text will do for their keys.',
       '- A service listens on the port in `PORT`, and serves `/metrics` on `METRICS_PORT` if it has one.',
-      '- It can write only to `/tmp`, to its volumes and to the folders in `writable`.',
+      '- With `writable`, it can write only to these folders, to `/tmp` and to its volumes. The other targets always have that limit.',
       '- The variables `…_ADDRESS`, `…_USER`, `…_PASSWORD` and `…_DATABASE` have the address and the login of each component that it calls. `…_CONSUMER_ADDRESS` is the broker of a queue that it consumes.',
       ...(architecture.components.some((each) => isKind(each, 'grafana'))
         ? ['- The first login of Grafana is `admin` with the password `admin`.']

@@ -31,6 +31,7 @@ import { relocationsOf } from './relocation.js';
 import { providersOf } from './providers.js';
 import type { ModularFolder } from './roles/folder.js';
 import { withCalls, type Arranged } from './roles/layout.js';
+import { EARLIER_ADDRESSES } from './roles/moves.js';
 import type { RootFiles } from './roles/printed.js';
 
 const ORDER: readonly FileName[] = [
@@ -93,6 +94,7 @@ export function terraformModule(
     { path: 'terraform.tf', text: printFile(terraformFile(plan.system === undefined ? [] : providers)) },
     ...['providers.tf', 'locals.tf', 'variables.tf', 'main.tf', ...ORDER].flatMap((path) => file(path)),
     ...file('moved.tf', moves.items),
+    ...file(EARLIER_ADDRESSES),
     ...protection.files,
     { path: 'outputs.tf', text: printFile(root.get('outputs.tf') ?? []) },
     { path: 'terraform.tfvars.example', text: printFile(exampleFile(scope)) },

@@ -12,6 +12,8 @@ export class ModularFolder {
   readonly adopted: readonly TerraformRole[];
   /** A variable stays once it was written, because its default could replace resources. */
   readonly exposed: ReadonlySet<string>;
+  /** True for a new folder without `layout`. A pipeline that keeps no folder can apply it to the state of any earlier export. */
+  readonly hasUnknownState: boolean;
 
   constructor(
     readonly settings: TerraformSettings,
@@ -20,8 +22,10 @@ export class ModularFolder {
   ) {
     const had = new Set(this.entries('roles').flat());
     this.roles = TERRAFORM_ROLES.filter((role) => isNew || settings.layout === 'modules' || had.has(role));
-    this.adopted = isNew ? [] : this.roles.filter((role) => !had.has(role));
-    const hasAll = last.system !== undefined || (!isNew && !last.calls);
+    this.hasUnknownState = isNew && settings.layout === undefined;
+    const startsEmpty = isNew && !this.hasUnknownState;
+    this.adopted = startsEmpty ? [] : this.roles.filter((role) => !had.has(role));
+    const hasAll = last.system !== undefined || (!startsEmpty && !last.calls);
     this.exposed = new Set([...this.entries('expose').flat(), ...(settings.expose ?? []), ...(hasAll ? ['*'] : [])]);
   }
 

@@ -14,7 +14,7 @@ import { Calls, type Call } from './call.js';
 import { passConnections } from './connections.js';
 import type { ModularFolder } from './folder.js';
 import { inputsOf, moduleFiles } from './library.js';
-import { callMoves, movesIn } from './moves.js';
+import { callMoves, EARLIER_ADDRESSES, movesIn } from './moves.js';
 import { layoutNotes, modulesSection } from './notes.js';
 import { hiddenOptions, withDefaults } from './options.js';
 import { addressIn, addressOfItem, argumentsOf, entriesOf, pathsIn, textOf, within, without, type RootFiles } from './printed.js';
@@ -55,10 +55,17 @@ export function withCalls(scope: Scope, printed: RootFiles, previous: PreviousMo
   );
   const own = calls.all.filter(({ role }) => !modules[role]);
   if (!folder.exposes('*')) files.set('variables.tf', withoutValidations(files.get('variables.tf') ?? [], own));
-  const { moves, kept } = withRetired(callMoves(calls, printed, previous, folder), calls, folder);
+  const { fromFlat, ...ofCalls } = callMoves(calls, printed, previous, folder);
+  const { moves, kept } = withRetired(ofCalls, calls, folder);
   const used = withoutUnused(files, calls, folder.exposes('*') ? ['local.tags', 'local.zones', 'data.aws_caller_identity.current'] : []);
+  const root = new Map([...used].map(([path, items]) => [path, readdressed(withOutputs(items, calls), moves.present)]));
+  if (fromFlat.length > 0)
+    root.set(EARLIER_ADDRESSES, [
+      comment('These blocks keep the resources in a state of Spandrel 0.2. They change no other state.'),
+      ...fromFlat,
+    ]);
   return {
-    root: new Map([...used].map(([path, items]) => [path, readdressed(withOutputs(items, calls), moves.present)])),
+    root,
     moves,
     files: moduleFiles([...new Set(own.map(({ role }) => role))]),
     sections: [modulesSection(hidden)],

@@ -36,6 +36,12 @@ export function declares(role: TerraformRole, address: string): boolean {
   return MODULES[role].main.includes(`resource "${address.replace('.', '" "')}"`);
 }
 
+/** The addresses of all resources of a module with the type of one variant. */
+export function variantsOf(role: TerraformRole, variant: string): string[] {
+  const resources = pairs(MODULES[role].main, /^resource "(\w+)" "(\w+)"/gm);
+  return resources.flatMap(([type, label]) => (variant.startsWith(`${type}.`) ? `${type}.${label}[0]` : []));
+}
+
 interface ModuleInput {
   readonly default: string | undefined;
   /** The defaults of the optional fields of its type. */

@@ -5,17 +5,20 @@ import { addressOf, movedBlock, movesOf, readdressed, type Moves } from '../move
 import type { PreviousModule } from '../protection.js';
 import type { Call, Calls } from './call.js';
 import type { ModularFolder } from './folder.js';
-import { declares } from './library.js';
+import { declares, variantsOf } from './library.js';
 import { addressIn, at, textOf, type RootFiles } from './printed.js';
 
 type Move = readonly [from: string, to: string];
+
+/** The file with the moves from the addresses of the flat layout. */
+export const EARLIER_ADDRESSES = 'moved_from_0.2.tf';
 
 export function callMoves(
   calls: Calls,
   printed: RootFiles,
   previous: PreviousModule & PreviousLayout,
   folder: ModularFolder,
-): { moves: Moves; kept: string[] } {
+): { moves: Moves; fromFlat: Item[]; kept: string[] } {
   const { scope, taken, all } = calls;
   const inRoot = scope.declared.filter((each) => !taken.has(addressOf(each)));
   const renamed = movesOf(inRoot, scope.plan.kept);
@@ -39,12 +42,12 @@ export function callMoves(
     own.push(...stepsOf(places));
     kept.push(`labels ${id} ${places.join(' ')}`);
     if (variant === undefined) continue;
-    const forms = [...(variants.get(id) ?? []).filter((other) => other !== variant && declares(each.role, addressIn(other))), variant];
+    const earlier = folder.hasUnknownState ? variantsOf(each.role, variant) : (variants.get(id) ?? []);
+    const forms = [...earlier.filter((other) => other !== variant && declares(each.role, addressIn(other))), variant];
     own.push(...stepsOf(forms.map((form) => `${address}.${form}`)));
     kept.push(`variants ${id} ${forms.join(' ')}`);
   }
   const before = new Map(own.map(([from, to]) => [to, from]));
-  const moves = [...adopted.map(([from, to]): Move => [from, before.get(to) ?? to]), ...own];
   // A protected resource needs no `removed` block while its module declares it.
   const declared = previous.retained.filter((address) => {
     const owner = owners.get(addressIn(address));
@@ -53,17 +56,25 @@ export function callMoves(
   return {
     moves: {
       present: new Map([...renamed.present, ...[...taken].map(([address, { by, inner }]): Move => [address, `${by.address}.${inner}`])]),
-      items: [...renamed.items, ...moves.flatMap(([from, to]): Item[] => [{ is: 'gap' }, movedBlock(from, to)])],
+      items: [...renamed.items, ...blocksOf(own)],
       sources: [...renamed.sources, ...adopted.map(([from]) => addressIn(from)), ...declared],
     },
+    fromFlat: blocksOf(adopted.map(([from, to]) => [from, before.get(to) ?? to])),
     kept: [...kept, ...adopted.map(([from, to]) => `moved ${from} ${to}`)],
   };
 }
 
 /** The moves of the flat layout, for states that lack them, and then those into the modules. */
-function adoption({ scope, taken }: Calls, printed: RootFiles, previous: PreviousLayout, { adopted }: ModularFolder): Move[] {
+function adoption(
+  { scope, taken }: Calls,
+  printed: RootFiles,
+  previous: PreviousLayout,
+  { adopted, hasUnknownState }: ModularFolder,
+): Move[] {
   if (adopted.length === 0) return [];
-  const { present, items } = new Layout(scope, previous).moves;
+  // Some releases had no local modules, so each of their callers may still be in the root.
+  const { components } = hasUnknownState ? scope.plan.kept : previous;
+  const { present, items } = new Layout(scope, { ...previous, components }).moves;
   const resources = new Map([...taken].filter(([, { by, inner }]) => inner !== '' && adopted.includes(by.role)));
   const ofInstances = [...printed.values()].flat().filter((item) => movesIn([item]).some(([from]) => resources.has(addressIn(from))));
   return [
@@ -78,6 +89,10 @@ export function movesIn(items: readonly Item[]): Move[] {
   return items.flatMap((item): Move[] =>
     item.is === 'block' && item.block.type === 'moved' ? [[textOf(at(item.block, 'from')), textOf(at(item.block, 'to'))]] : [],
   );
+}
+
+function blocksOf(moves: readonly Move[]): Item[] {
+  return moves.flatMap(([from, to]): Item[] => [{ is: 'gap' }, movedBlock(from, to)]);
 }
 
 function history(entries: readonly string[][]): Map<string, string[]> {

@@ -6,6 +6,7 @@ import type { Block } from '../hcl.js';
 import { ALLOW_DESTROY } from '../protection.js';
 import type { Call, Calls } from './call.js';
 import type { ModularFolder } from './folder.js';
+import { EARLIER_ADDRESSES } from './moves.js';
 
 export function modulesSection(hidden: ReadonlyMap<string, Block>): string {
   const options = ['variable', 'output'].flatMap((kind) => {
@@ -24,7 +25,11 @@ export function modulesSection(hidden: ReadonlyMap<string, Block>): string {
 - A module with \`prevent_destroy\` has its own \`${ALLOW_DESTROY}.example\`.${options.join('')}`;
 }
 
-export function layoutNotes({ scope, blocks }: Calls, { settings, adopted }: ModularFolder): PlanNote[] {
+const SHORTER = `${EARLIER_ADDRESSES} and the optional variables serve a state of version 0.2. For a new deployment without them, set \`terraform.layout\` to \`"modules"\` in .archrc.json and export into an empty folder.`;
+
+export function layoutNotes({ scope, blocks }: Calls, folder: ModularFolder): PlanNote[] {
+  const { settings, adopted, hasUnknownState } = folder;
+  const isLong = hasUnknownState || (settings.layout === undefined && folder.entries('moved').length > 0);
   const component = scope.plan.name;
   const unknown = (settings.expose ?? []).filter((name) => name !== '*' && !blocks.has(`var.${name}`) && !blocks.has(`output.${name}`));
   const message =
@@ -34,7 +39,8 @@ export function layoutNotes({ scope, blocks }: Calls, { settings, adopted }: Mod
       component,
       message: `\`terraform.expose\` has \`${name}\`, which is neither a variable nor an output of this export.`,
     })),
-    ...(adopted.length > 0 ? [{ component, message, warning: 'action' } as const] : []),
+    ...(isLong ? [{ component, message: SHORTER }] : []),
+    ...(adopted.length > 0 && !hasUnknownState ? [{ component, message, warning: 'action' } as const] : []),
   ];
 }
 
