@@ -45,7 +45,7 @@ const behindTheApi = [
   '^src/queueing/',
   '^src/analysis/(solve|simulate|explain/index|verdict/(index|regressions))\\.ts$',
   '^src/features/(calibrate|import|suggest)/index\\.ts$',
-  '^src/features/(edits/design-text|export/folder|import/update/update|optimize/optimize|review/(compare|review)|sweep/sweep)\\.ts$',
+  '^src/features/(edits/design-text|export/(draft|folder|index)|import/update/update|optimize/optimize|review/(compare|review)|sweep/sweep)\\.ts$',
 ];
 
 // The program that exports contain. It runs on Node, with libraries of its own.

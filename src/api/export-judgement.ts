@@ -4,11 +4,11 @@ import { NO_PREVIOUS_EXPORT } from '../catalogue/plan-parts/previous-export.js';
 import type { AsDeployed } from '../features/export/differences/as-deployed.js';
 import { namingNotes, type Judgement } from '../features/export/differences/index.js';
 import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';
-import { firstOutputOf, type Decisions, type Draft } from '../features/export/index.js';
+import type { Decisions, Draft } from '../features/export/index.js';
 import type { Architecture } from '../model/index.js';
 import type { Deployment } from '../catalogue/plan/deployed-design.js';
 import { advance, type Runtime } from './runtime.js';
-import { storedAnswer } from './stored.js';
+import { storedAnswer, withoutLibrary } from './stored.js';
 
 export interface JudgementOptions {
   /** The manifest of the last export into the same folder. Resources with data keep its names. */
@@ -37,7 +37,9 @@ export function judgeDeployed(
   isStrict = false,
 ): Promise<AsDeployed> {
   const plan = 'place' in planned ? planned : { ...planned, kept: NO_PREVIOUS_EXPORT };
-  return storedAnswer('as deployed', [design], { plan, isStrict, budget: runtime.budget }, async () => {
+  // A key with the kinds of the library would parse all their comments.
+  const built = 'place' in plan ? { ...plan, architecture: withoutLibrary(plan.architecture) } : plan;
+  return storedAnswer('as deployed', [design], { built, isStrict, budget: runtime.budget }, async () => {
     const { asDeployed } = await import('../features/export/differences/as-deployed.js');
     const { exportRuns } = await import('./export-runs.js');
     return asDeployed(design, plan, { simulate: exportRuns(design, runtime), isStrict });
@@ -52,7 +54,7 @@ function valuesOf(
 ): Promise<UnusedValues> {
   const { target, plan, outputOf } = draft;
   const { choices } = draft.exported;
-  const inEmptyFolder = previous === null ? outputOf : firstOutputOf(design, target, system, choices);
+  const inEmptyFolder = previous === null ? outputOf : draft.firstOutputOf();
   // A folder counts only when its history changes the resources or the notes.
   const hasHistory = previous !== null && inEmptyFolder(design) !== outputOf(design);
   const history = hasHistory ? [previous, decisions?.notDeployed, decisions?.acceptLoss] : null;

@@ -1,6 +1,9 @@
 import { isNotation, NOTATIONS, type Notation } from '../features/diagram/index.js';
-import { isShrinkFactor, SHRINK_RANGE, SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../features/export/choices.js';
-import { EXPORT_TARGETS, draftOf, isExportTarget, type Exported, type ExportTarget } from '../features/export/index.js';
+import { choicesFor, isShrinkFactor, SHRINK_RANGE, SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../features/export/choices.js';
+import { draftWith, type Exported } from '../features/export/draft.js';
+import { loadExporter } from '../features/export/load-exporter.js';
+import { choicesIn } from '../features/export/manifest.js';
+import { EXPORT_TARGETS, isExportTarget, type ExportTarget } from '../features/export/targets.js';
 import { variantOf } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
 import type { DiagramFileOptions } from './draw/export-file.js';
@@ -50,7 +53,11 @@ export async function startExport(design: Design, options: ExportOptions): Promi
   if (flow !== undefined && !isNotation(target))
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
   if (!isNotation(target)) {
-    const built = draftOf(architecture, target, previous, { ...decisions, terraform: decisions?.terraform ?? {} }, system);
+    const given = { ...decisions, terraform: decisions?.terraform ?? {} };
+    const standInFiles = choicesFor(target, given, choicesIn(previous))?.standIns
+      ? (await import('../features/export/stand-in/index.js')).standInFiles
+      : undefined;
+    const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions: given, system, standInFiles });
     const draft = withDifferences(architecture, built);
     if (draft.files.length === 0) return finished(draft);
     return {

@@ -21,7 +21,8 @@ import { callLimitNotes } from '../../catalogue/aws-plan/call-limits.js';
 import { vpcLinkNotes } from './cdk/gateways.js';
 import { zoneNotes } from './account-zones.js';
 import { lastExportIn, withChanges } from './edits/upgrade.js';
-import type { Decisions } from './edits/decisions.js';
+import type { Exporter, ExportRequest } from './exporter.js';
+import { protectsOnAws } from './protections/aws.js';
 import type { DataLoss } from './edits/data-loss.js';
 import { withLinkVariables } from './application/aws-links.js';
 import { layoutOf, roleNotes } from './cdk/roles.js';
@@ -29,7 +30,7 @@ import { withStandIns } from './aws-stand-ins/index.js';
 import { isTerraformCode, terraformExport } from './terraform/folder-export.js';
 import { withVpc } from './terraform/roles/folder.js';
 
-export interface AwsExport {
+interface AwsExport {
   readonly plan: Plan;
   /** The `printedPart` of the plan of another design for the same folder. */
   readonly planOf?: (other: Architecture) => object;
@@ -40,13 +41,17 @@ export interface AwsExport {
   readonly kept: PreviousExport | null;
 }
 
-/** Exports a design to AWS. `manifest` is that of the last export into the same folder. */
-export function awsExport(
+export function awsExporter(tool: Tool): Exporter {
+  return (architecture, request) => {
+    const built = awsExport(architecture, tool, request);
+    return { ...built, protects: protectsOnAws(architecture, built.plan), firstPlanOf: firstPlanOf(tool, request.system) };
+  };
+}
+
+function awsExport(
   architecture: Architecture,
   tool: Tool,
-  manifest: string | null,
-  decisions: Decisions,
-  system?: string,
+  { previous: manifest, decisions, system, standInFiles }: ExportRequest,
 ): AwsExport {
   refuseOtherProviders(architecture);
   const last = { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) };
@@ -56,8 +61,8 @@ export function awsExport(
     losses,
     ...edit
   } = assess(architecture, tool, tool === 'terraform' ? withVpc(last, decisions.terraform) : last, decisions);
-  const { plan: resources, files: standIns } = decisions.standIns
-    ? withStandIns(assessed, withoutStandbys(architecture), tool)
+  const { plan: resources, files: standIns } = standInFiles
+    ? withStandIns(assessed, withoutStandbys(architecture), tool, standInFiles)
     : { plan: assessed, files: [] };
   // A network without components would cost money and serve nothing.
   if (isEmpty(resources)) {
@@ -120,7 +125,7 @@ function isCdkCode({ path }: ExportFile): boolean {
 }
 
 /** `planOf` of an export into an empty folder. */
-export function firstPlanOf(tool: Tool, system: string | undefined): (design: Architecture) => object {
+function firstPlanOf(tool: Tool, system: string | undefined): (design: Architecture) => object {
   const earlier = { ...lastExportIn(null, {}), ...(system !== undefined && { system }) };
   return (design) => printedPart(plan(design, earlier), tool);
 }

@@ -10,11 +10,16 @@ import { programsOf, type ProgramPlan } from '../application/aws-endpoints.js';
 import type { Tool } from '../edits/stores.js';
 import type { ExportFile } from '../files.js';
 import { digest } from '../manifest.js';
-import { standInFiles } from '../stand-in/index.js';
+import type { StandInFiles } from '../stand-in/index.js';
 import { isStandIn, standInVariables } from '../stand-in/workloads.js';
 import { pushScript, standInSteps } from './steps.js';
 
-export function withStandIns(plan: Plan, design: Architecture, tool: Tool): { plan: Plan; files: ExportFile[] } {
+export function withStandIns(
+  plan: Plan,
+  design: Architecture,
+  tool: Tool,
+  standInFiles: StandInFiles,
+): { plan: Plan; files: ExportFile[] } {
   if (!plan.regions.flatMap(programsOf).some(({ program }) => program.image === null)) return { plan, files: [] };
   const neighbours = plan.regions.flatMap(({ connected = [] }) => connected).filter((each) => !isImitated(each));
   const prefixOf = (id: string): string | undefined =>

@@ -1,7 +1,6 @@
-import type { Architecture } from '../../../model/index.js';
+import { withoutStandbys, type Architecture } from '../../../model/index.js';
 import { neutralPlan } from '../../../catalogue/plan/index.js';
 import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
-import type { Decisions } from '../edits/decisions.js';
 import { addLocalProcesses } from '../local/index.js';
 import { Notes } from '../notes.js';
 import { partHost } from '../software.js';
@@ -22,13 +21,13 @@ import { addSpark } from './spark.js';
 import { addStandIns, standInImage } from './stand-ins.js';
 import { addStorage } from './storage.js';
 import { addTelemetry } from './telemetry.js';
+import type { Exporter } from '../exporter.js';
 
 /** Exports a design as a Docker Compose project for one machine, with real software for each component where it exists. */
-export function composeFiles(architecture: Architecture, previous: string | null, decisions: Decisions = {}): ComposeExport {
-  return withKeptNames(architecture, previous, decisions, (design, names, isTrial) =>
+export const composeExporter: Exporter = (architecture, { previous, decisions }) =>
+  withKeptNames(withoutStandbys(architecture), previous, decisions, (design, names, isTrial) =>
     projectFiles(design, previous, names, isTrial, decisions.shrink),
   );
-}
 
 /** A trial is only compared with others. It lacks the stand-ins, which compile the design, and the local processes. */
 function projectFiles(

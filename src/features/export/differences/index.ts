@@ -2,7 +2,7 @@ import { counted, groupBy, listed } from '../../../base/index.js';
 import { expectationCountText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { withoutStandbys, type Architecture } from '../../../model/index.js';
 import { README } from '../files.js';
-import type { Draft, Exported } from '../index.js';
+import type { Draft, Exported } from '../draft.js';
 import { markdownSentence, table } from '../markdown.js';
 import { protectionSection, refusalsOf, uncheckedNotes } from '../protections/report.js';
 import { protectionsOf } from '../protections/stated.js';

@@ -1,7 +1,7 @@
 // A value that changes nothing in an export is a difference from the design only if it is a setting of a resource.
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import type { ExportTarget } from '../index.js';
+import type { ExportTarget } from '../targets.js';
 import { isApplication } from '../software.js';
 import { toolOf } from '../telemetry/site.js';
 import type { Stated, UnusedValues } from './unused-values.js';

@@ -1,5 +1,5 @@
 import { shrunk } from '../../../analysis/capacity/shrunk.js';
-import { formatQuantity, type Architecture } from '../../../model/index.js';
+import { withoutStandbys, formatQuantity, type Architecture } from '../../../model/index.js';
 import { documentationSection } from '../documentation.js';
 import { readmeTitle } from '../environment.js';
 import type { ExportFile } from '../files.js';
@@ -8,6 +8,9 @@ import { knownDifferences, REGENERATE } from '../readme-parts.js';
 import { usersOf, type Users } from './load.js';
 import { DEFAULTS, script } from './script.js';
 import { thresholdsOf, type Threshold } from './thresholds.js';
+import type { Exporter } from '../exporter.js';
+
+export const k6Exporter: Exporter = (architecture, { decisions }) => k6Files(withoutStandbys(architecture), decisions.shrink);
 
 /** A load test for k6: the flows of a design in steps of load, with its expectations as thresholds. */
 export function k6Files(design: Architecture, shrink = 1): { files: ExportFile[]; notes: string[] } {

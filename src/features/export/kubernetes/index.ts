@@ -1,7 +1,6 @@
-import type { Architecture } from '../../../model/index.js';
+import { withoutStandbys } from '../../../model/index.js';
 import { neutralPlan } from '../../../catalogue/plan/index.js';
 import { NO_PREVIOUS_EXPORT } from '../../../catalogue/plan-parts/previous-export.js';
-import type { Decisions } from '../edits/decisions.js';
 import { Clusters } from './clusters.js';
 import { addComponents } from './components.js';
 import { deploymentOf } from './deployed.js';
@@ -14,15 +13,16 @@ import { afterLastExport, type KubernetesExport } from './second-apply.js';
 import { siteFiles } from './site.js';
 import { sitesOf } from './sites.js';
 import { standInFolder } from './stand-ins.js';
+import type { Exporter } from '../exporter.js';
+import type { StandInFiles } from '../stand-in/index.js';
 
-/** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. `manifest` is that of the last export. */
-export function kubernetesFiles(architecture: Architecture, manifest: string | null, decisions: Decisions): KubernetesExport {
-  return afterLastExport(architecture, manifest, decisions, (design, earlier, names, isTrial = false) =>
-    manifestsOf(new Clusters(neutralPlan(design, names), earlier, decisions.standIns === true), isTrial),
+/** Exports a design as Kubernetes manifests with a kustomization. Each region is a cluster with its own folder. */
+export const kubernetesExporter: Exporter = (architecture, { previous, decisions, standInFiles }) =>
+  afterLastExport(withoutStandbys(architecture), previous, decisions, (design, earlier, names, isTrial = false) =>
+    manifestsOf(new Clusters(neutralPlan(design, names), earlier, decisions.standIns === true), isTrial, standInFiles),
   );
-}
 
-function manifestsOf(clusters: Clusters, isTrial: boolean): KubernetesExport {
+function manifestsOf(clusters: Clusters, isTrial: boolean, standInFiles?: StandInFiles): KubernetesExport {
   const { plan, earlier, notes, warnings, note } = clusters;
   const { architecture } = plan;
   const { paths, namespace } = earlier;
@@ -38,7 +38,7 @@ function manifestsOf(clusters: Clusters, isTrial: boolean): KubernetesExport {
     note(architecture.name, message);
   });
   // The stand-ins read every value, which would hide those that no manifest has.
-  const standIns = isTrial ? [] : standInFolder(clusters);
+  const standIns = isTrial || !standInFiles ? [] : standInFolder(clusters, standInFiles);
   return {
     protects: protectsInClusters(architecture, sites),
     deployment: () => deploymentOf(clusters),

@@ -1,6 +1,6 @@
 import type { Component } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
-import { standInFiles } from '../stand-in/index.js';
+import type { StandInFiles } from '../stand-in/index.js';
 import { STAND_IN } from '../stand-in/layout.js';
 import { standInVariables } from '../stand-in/workloads.js';
 import { clientOf } from '../stand-in/clients.js';
@@ -26,7 +26,7 @@ export function isImitated({ plan }: Clusters, id: string): boolean {
   return !part || clientOf(part.component, plan.architecture, 'kubernetes') === undefined;
 }
 
-export function standInFolder(clusters: Clusters): ExportFile[] {
+export function standInFolder(clusters: Clusters, standInFiles: StandInFiles): ExportFile[] {
   const { architecture, parts, entries } = clusters.plan;
   if (![...clusters.workloads.values()].some(({ image }) => image === IMAGE)) return [];
   // A load balancer in front of several Services has no address inside the cluster.

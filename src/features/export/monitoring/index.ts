@@ -1,4 +1,4 @@
-import type { Architecture, Component } from '../../../model/index.js';
+import { withoutStandbys, type Architecture, type Component } from '../../../model/index.js';
 import { componentsOf, viewsOf } from '../../../catalogue/contracts/view.js';
 import { documentationSection } from '../documentation.js';
 import { readmeTitle } from '../environment.js';
@@ -15,6 +15,13 @@ import type { Job } from './jobs.js';
 import { prometheusFiles } from './prometheus.js';
 import { SERIES, type TestedRule } from './rules.js';
 import { folderOf, sentenceNote, toolFiles, type MonitoringSite } from './tools.js';
+import type { Exporter } from '../exporter.js';
+import { protectsTools } from './protections.js';
+
+export const monitoringExporter: Exporter = (architecture) => ({
+  ...monitoringFiles(withoutStandbys(architecture)),
+  protects: protectsTools,
+});
 
 /** The configuration of the tools of a design, for hosts that are named after its components. */
 export function monitoringFiles(architecture: Architecture): { files: ExportFile[]; notes: string[] } {

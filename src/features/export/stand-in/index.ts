@@ -12,6 +12,9 @@ import { isStandIn } from './workloads.js';
 
 export type { StandInTarget } from './target.js';
 
+/** A target with optional stand-ins gets this function from its caller, which loads the program only when it is needed. */
+export type StandInFiles = typeof standInFiles;
+
 /** The clients whose servers on AWS have a certificate of RDS, and those with a login in Secrets Manager. */
 const OF_RDS = ['postgres', 'mysql', 'mongodb'];
 const WITH_LOGIN = [...OF_RDS, 'redis', 'redis-queue', 'rabbitmq'];

@@ -1,6 +1,8 @@
 import path from 'node:path';
 import { variantOf, withVariant } from '../../../model/index.js';
-import { isMergeable, MANIFEST, type Comparison, type Conflict, type Exported } from '../../../features/export/index.js';
+import { MANIFEST } from '../../../features/export/manifest.js';
+import { isMergeable } from '../../../features/export/reconcile.js';
+import type { Comparison, Conflict, Exported } from '../../../features/export/index.js';
 import type { ExportOptions } from '../options.js';
 import { plural } from './findings.js';
 import { jsonText } from './json.js';

@@ -1,0 +1,108 @@
+// The steps that all targets share. It imports no target, so an export loads only its own.
+import { variantOf, type Architecture, type Variant } from '../../model/index.js';
+import { ExportRefused } from './export-lock.js';
+import { choicesFor, type Choices } from './choices.js';
+import { choicesIn, keptIn, otherSystem } from './manifest.js';
+import type { PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
+import type { ExportFile } from './files.js';
+import { collisions, isSafePath } from './paths.js';
+import type { Plan } from '../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../catalogue/plan-parts/note.js';
+import type { Deployment } from '../../catalogue/plan/deployed-design.js';
+import { withChanges } from './edits/upgrade.js';
+import type { Protects } from './protections/stated.js';
+import type { Consequence } from './differences/consequence.js';
+import type { Decisions } from './edits/decisions.js';
+import type { DataLoss } from './edits/data-loss.js';
+import type { Exporter, ExportRequest } from './exporter.js';
+import type { ExportTarget } from './targets.js';
+
+export interface Exported extends Variant {
+  /** In reading order. The paths are safe on every system, and no two differ only in case. */
+  readonly files: readonly ExportFile[];
+  /** Parts of the design that the target does not support: one sentence each, starting with the component. */
+  readonly notes: readonly string[];
+  /** The notes that the user must see before the files are written. */
+  readonly warnings: readonly PlanNote[];
+  /** Data that a deployment would destroy, compared with the earlier exports. Accepted losses are left out. */
+  readonly losses: readonly DataLoss[];
+  /** Missing protections, changed verdicts, broken flows and added cost, ranked by harm. Absent before `withDifferences`. */
+  readonly consequences?: readonly Consequence[];
+  /** Names of resources, for the manifest. The next export uses them again. */
+  readonly kept: PreviousExport | null;
+  /** For the manifest. Absent when all have their defaults. */
+  readonly choices?: Choices;
+}
+
+/** An export before it is compared with its design. */
+export interface Draft {
+  readonly target: ExportTarget;
+  readonly exported: Exported;
+  /** Null for a target that deploys nothing. */
+  readonly protects: Protects | null;
+  /** Null for a target other than AWS. */
+  readonly plan: Plan | null;
+  /** The design as it runs in another target. Absent for one that is not judged. */
+  readonly deployment?: (() => Deployment) | undefined;
+  /** The resources and notes of the same export for another design, as text. */
+  readonly outputOf: (other: Architecture) => string;
+  /** The same for an empty folder. */
+  readonly firstOutputOf: () => Draft['outputOf'];
+}
+
+export function draftWith(exporter: Exporter, architecture: Architecture, request: ExportRequest): Draft {
+  const { target, previous, decisions: given, system } = request;
+  const refusal = otherSystem(previous, system);
+  if (refusal !== null) throw new ExportRefused(refusal);
+  const choices = choicesFor(target, given, choicesIn(previous));
+  const decisions: Decisions = {
+    notDeployed: given.notDeployed,
+    acceptLoss: given.acceptLoss,
+    cdk: given.cdk,
+    terraform: given.terraform,
+    ...choices,
+  };
+  const decided = { ...request, decisions, standInFiles: choices?.standIns ? request.standInFiles : undefined };
+  const {
+    files,
+    notes,
+    warnings = [],
+    losses = [],
+    kept = null,
+    plan = null,
+    planOf,
+    deployment,
+    protects = null,
+    firstPlanOf,
+  } = exporter(architecture, decided);
+  const paths = files.map(({ path }) => path);
+  const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
+  if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
+  const outputOf = (other: Architecture): string => JSON.stringify(planOf ? planOf(other) : exporter(other, decided));
+  const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, kept, ...(choices && { choices }) };
+  const hasContainers = target === 'kubernetes' || target === 'compose';
+  return {
+    target,
+    protects,
+    exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built,
+    plan,
+    deployment,
+    outputOf,
+    firstOutputOf: () =>
+      firstPlanOf
+        ? (other) => JSON.stringify(firstPlanOf(other))
+        : draftWith(exporter, architecture, { ...request, previous: null, decisions: { ...choices } }).outputOf,
+  };
+}
+
+function withUpgrade(architecture: Architecture, built: Exported, previous: string | null, decisions: Decisions): Exported {
+  const { files, kept } = built;
+  if (kept === null) return built;
+  const { notes, ...upgraded } = withChanges(architecture, { files, kept }, previous, keptIn(previous), decisions);
+  return {
+    ...built,
+    ...upgraded,
+    notes: [...built.notes, ...notes.map(({ component, message }) => `${component}: ${message}`)],
+    warnings: [...built.warnings, ...notes.filter(({ warning }) => warning)],
+  };
+}
