@@ -102,15 +102,16 @@ if (has(TERRAFORM)) {
       expect(changes.filter((each) => /^\S+ module\.orders\.\S*(?:secret|security_group)/.test(each))).toEqual([]);
     });
 
-  test.runIf(changed.includes('pipeline'))('exports into empty folders keep the resources of a flat state', async () => {
-    const [flat = [], same = [], edited = []] = fromEmptyFolders.map(({ files }) => files);
-    const emptied = flat.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
-    await withApplied(flat, edited, async (run) => {
-      expect(await plannedChanges(run, [...emptied, ...same])).toEqual([]);
-      await succeeded(run, 'apply', '-input=false', 'next');
-      expect((await plannedChanges(run, edited)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
+  if (changed.includes('pipeline'))
+    test('exports into empty folders keep the resources of a flat state', async () => {
+      const [flat = [], same = [], edited = []] = fromEmptyFolders.map(({ files }) => files);
+      const emptied = flat.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
+      await withApplied(flat, edited, async (run) => {
+        expect(await plannedChanges(run, [...emptied, ...same])).toEqual([]);
+        await succeeded(run, 'apply', '-input=false', 'next');
+        expect((await plannedChanges(run, edited)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
+      });
     });
-  });
 
   test.each([...histories].filter(([layout]) => changed.includes(layout)))(
     'edits and renames keep the resources of a folder that started as %s',

@@ -78,7 +78,7 @@ export function sitesOf(
     );
   const [first] = sites;
   const home = first ?? emptySite(keys);
-  for (const component of regional) {
+  for (const component of first ? regional : regional.slice(0, 1)) {
     if (regionOf(component)) continue;
     note(
       component,

@@ -195,6 +195,14 @@ test('a store that leaves its call is retained until it returns', async () => {
   expect(rootOf(await exported('cache sessions', {}, before))).not.toContain('removed {');
 });
 
+test('only a new folder without `layout` has the variables and the role that version 0.2 needed', async () => {
+  const text = `users u { rate: 1/s } dns names "news.org" cdn front load_balancer entry app_server web search_engine docs
+    flow f { u -> names -> front -> entry -> web -> docs }`;
+  const earlier = /variable "(?:entry_certificate_arn|front_entry_name)"|removed \{\s+from = aws_iam_role.docs_administrators/g;
+  expect(rootOf(await exported(text, {}, await exported(text))).match(earlier)).toHaveLength(3);
+  expect(rootOf(await exported(text, { layout: 'modules' }))).not.toMatch(earlier);
+});
+
 test('a component can have the name of a shared module', async () => {
   const labels = rootOf(await exported('app_server shared\napp_server cluster', { layout: 'modules' })).match(/(?<=^module ")[\w-]+/gm);
   expect(labels).toEqual(['shared', 'network', 'cluster', 'shared-component', 'cluster-component']);

@@ -273,7 +273,7 @@ describe('Without regions or zones', () => {
   test('all components run in one region, with a note', async () => {
     const of = plan(await example('first.arch'));
     expect(of.regions.map(({ code, origin }) => [code, origin])).toEqual([['us-east-1', null]]);
-    expect(notesOf(of, 'web')).toContain('The design has no region, so it runs in');
+    expect(of.notes.filter(({ message }) => message.startsWith('The design has no region, so it runs in'))).toHaveLength(1);
   });
 
   test('a network has at least two zones', async () => {

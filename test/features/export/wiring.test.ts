@@ -38,6 +38,7 @@ describe('A load balancer behind CloudFront', () => {
   test('has one name in its record, its certificate and the origin', async () => {
     const site = await again(NAMED, await planned(NAMED));
     const subdomain = 'entry-origin';
+    expect(stepsOf(site)).toEqual(['names']);
     expect(site.domains[0]!.records).toMatchObject([{ on: 'cdn' }, { to: 'entry', subdomain }]);
     expect(only(site).balancers[0]!.certificate).toEqual({ from: 'domains', domains: ['names'], subdomain });
     expect(first(site, 'cdn').origins[0]!.name).toEqual({ from: 'domain', domain: 'names', subdomain });

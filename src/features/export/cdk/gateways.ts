@@ -22,7 +22,7 @@ export function vpcLinkNotes({ regions }: Plan): PlanNote[] {
     const message = `Its VPC link fails in the zone ${zone.id}. Set the context \`zonesWithoutVpcLinks\` to the name that \`aws ec2 describe-availability-zones --region ${region.code} --zone-ids ${zone.id}\` shows.`;
     return gatewaysOf(region)
       .filter(isInNetwork)
-      .map(({ origin }): PlanNote => ({ component: origin.component, message, ...(zone.isOneOfThree && { warning: 'action' }) }));
+      .map(({ origin }): PlanNote => ({ component: origin.component, message, ...(zone.isOneOfThree && { warning: 'step' }) }));
   });
 }
 

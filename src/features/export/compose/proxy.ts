@@ -133,11 +133,11 @@ function plainPath(path: string, note: (message: string) => void): string {
 function differences(view: View<'load_balancer'>): readonly string[] {
   const { product, isInCompose } = engineOf(view);
   return [
-    ...(product === null || isInCompose ? [] : [`HAProxy replaces ${product} here.`]),
+    ...(product === null || isInCompose ? [] : [`HAProxy replaces ${product} in the containers.`]),
     ...((view.connection_limit ?? 0) > MAX_CONNECTIONS
       ? [`It accepts ${MAX_CONNECTIONS} connections here instead of its \`connection_limit\`.`]
       : []),
-    ...(passiveCheckOf(view) ? ['Its passive health check is not exported.'] : []),
+    ...(passiveCheckOf(view) ? ['Its passive health check is not exported to HAProxy.'] : []),
     ...(view.rate_limit !== undefined && view.burst_delay
       ? ['`burst_delay` is not exported: HAProxy rejects requests above the rate limit.']
       : []),

@@ -56,12 +56,17 @@ export function servicesOf(standIns: readonly Component[], scene: Scene): Servic
   });
 }
 
-function machineOf(self: Component, { platform }: Scene): Pick<Service, 'cores'> & Partial<Service> {
+function machineOf(self: Component, scene: Scene): Pick<Service, 'cores'> & Partial<Service> {
   if (isKind(self, 'function')) {
-    if (platform === 'aws') return { cores: 1 };
+    if (scene.platform === 'aws') return { cores: 1 };
     const { concurrency_limit, cold_start, keep_warm: keepWarm, provisioned, timeout } = viewOf<'function'>(self);
     const cores = Math.ceil(concurrency_limit / replicasOf(self));
-    return { cores, threads: cores, queue: 0, instances: { coldStart: distributionOf(cold_start), keepWarm, provisioned, timeout } };
+    return {
+      cores,
+      threads: cores,
+      queue: queueOf(self, scene) ?? 0,
+      instances: { coldStart: distributionOf(cold_start), keepWarm, provisioned, timeout },
+    };
   }
   const view = viewOf<'app_server'>(self);
   const { authentication, unauthenticated } = view;
@@ -71,7 +76,7 @@ function machineOf(self: Component, { platform }: Scene): Pick<Service, 'cores'>
     cores: serversOf(view),
     threads: threadsOf(self),
     slice: timeSlicesOf(view, 1).timeSlice,
-    queue: view.queue,
+    queue: queueOf(self, scene),
     queueTimeout: view.queue_timeout,
     dropsCancelled: view.drop_cancelled || undefined,
     contention: view.contention || undefined,
@@ -79,6 +84,13 @@ function machineOf(self: Component, { platform }: Scene): Pick<Service, 'cores'>
     rejects: rejection?.do === 'refuse' ? rejection.probability : undefined,
     startup: view.startup,
   };
+}
+
+/** Replicas with a common queue in the design divide its places. */
+function queueOf(self: Component, { compiled }: Scene): number | undefined {
+  const { queue } = viewOf<'app_server'>(self);
+  const isCommon = compiled.network.stations.some(({ owner, queueing }) => owner === self.id && queueing === 'central');
+  return queue && isCommon ? Math.max(1, Math.round(queue / replicasOf(self))) : queue;
 }
 
 function scheduleOf(id: string, { architecture }: Scene): Schedule | null {

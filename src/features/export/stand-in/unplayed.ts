@@ -38,8 +38,9 @@ function listed(names: readonly string[]): string {
   return names.map((name) => `\`${name}\``).join(', ');
 }
 
+/** A value that `--shrink` adds has no text. */
 function statedOf({ written, setByKind = [] }: Component): string[] {
-  return [...new Set([...written.map(({ name }) => name), ...setByKind])];
+  return [...new Set([...written.flatMap(({ name, text }) => (text === '' ? [] : name)), ...setByKind])];
 }
 
 export function noteProperties(self: Component, { note }: Scene): void {

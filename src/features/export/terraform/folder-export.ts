@@ -37,8 +37,15 @@ export function terraformExport(
   const { retained = [], places = [], providers = [], components, hasGivenVpc } = earlier;
   const paths = pathsIn(manifest);
   const isNew = earlier.project === null && paths.length === 0;
-  const previous = { retained, places, providers, paths, components, modules: earlier.modules ?? (isNew ? [] : undefined) };
   const folder = modularFolder(decisions.terraform, earlier, isNew);
+  const previous = {
+    retained: folder?.hasUnknownState ? searchAdministrators(plan) : retained,
+    places,
+    providers,
+    paths,
+    components,
+    modules: earlier.modules ?? (isNew ? [] : undefined),
+  };
   const { files, layout, ...lists } = terraformModule(plan, sections, previous, folder);
   const replaced = folder && replacedStores(layout.calls, folder, earlier.stores ?? [], stores, decisions);
   const flat = (): ExportFile[] => (earlier.calls ? [] : terraformModule(plan, sections, previous, null).files.filter(isTerraformCode));
@@ -54,6 +61,12 @@ export function terraformExport(
     notes: [...layout.notes, ...replacementNotes(plan.name, layout.calls, folder, decisions.terraform)],
     losses: replaced?.losses ?? [],
   };
+}
+
+/** An OpenSearch domain of version 0.2 keeps its fine-grained access control, and so needs the role of its administrators. */
+function searchAdministrators({ regions }: Plan): string[] {
+  const domains = regions.flatMap(({ managed }) => managed.filter(({ is }) => is === 'search'));
+  return domains.map(({ origin }) => `aws_iam_role.${origin.key}_administrators`);
 }
 
 export function isTerraformCode({ path }: ExportFile): boolean {

@@ -31,7 +31,7 @@ import { isMailed } from './observability.js';
 import { withProjectTags, type Scope } from './scope.js';
 import { hasGeneratedPasswords } from './secret.js';
 import { standsBy, takeOverEffects, takeOverVariable } from './take-over.js';
-import { variableBlocks, type Input } from './input.js';
+import { retiredInput, variableBlocks, type Input } from './input.js';
 import { accountInputs } from './account-inputs.js';
 import { existingInputs } from './existing-inputs.js';
 import { migrationInputs } from './cluster-migration.js';
@@ -212,8 +212,9 @@ function inputsOf(scope: Scope): Input[] {
   for (const region of plan.regions) {
     inputs.push(...region.balancers.flatMap(signInInputs), ...authenticationInputs(region), ...region.caches.flatMap(migrationInputs));
     for (const { origin, certificate } of region.balancers) {
-      if (certificate?.from !== 'given') continue;
       const name = `${origin.key}_certificate_arn`;
+      if (certificate?.from === 'domains' && certificate.subdomain !== undefined) inputs.push(retiredInput(name));
+      if (certificate?.from !== 'given') continue;
       inputs.push({
         name,
         description: `ARN of the ACM certificate of ${origin.component} in ${region.code}. The design has no domain for it, so no certificate is created.`,
@@ -225,8 +226,9 @@ function inputsOf(scope: Scope): Input[] {
     }
     for (const plan of region.managed) {
       for (const each of plan.is === 'cdn' ? plan.origins : []) {
-        if (each.name?.from !== 'given') continue;
         const name = `${each.key}_name`;
+        if (each.name?.from === 'domain' && each.name.subdomain !== undefined) inputs.push(retiredInput(name));
+        if (each.name?.from !== 'given') continue;
         inputs.push({
           name,
           description: `Domain name under which ${plan.origin.component} calls the load balancer ${each.to}. It must resolve to that load balancer and be on its certificate.`,

@@ -45,6 +45,11 @@ describe('The folder of the stand-in', () => {
     }
   });
 
+  test('gives each replica behind a load balancer the whole `queue`', async () => {
+    const { textOf } = await exported(`${USERS}\nload_balancer entry\napp_server api { replicas: 4  queue: 8 }\npeople -> entry -> api`);
+    expect(JSON.parse(textOf('services.json'))).toMatchObject([{ queue: 8 }]);
+  });
+
   test('names each stated fact that it does not play', async () => {
     const { notes } = await exported(`${USERS}
       app_server api { codel: {}  queue: 5 }

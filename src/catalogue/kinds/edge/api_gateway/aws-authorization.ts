@@ -44,5 +44,11 @@ export function authorizationOf(view: View<'api_gateway'>, context: PlanContext,
 export function answersPreflights({ id, component, authentication }: View<'api_gateway'>, context: PlanContext): boolean {
   const hasBrowsers = !context.isPrivate(id) && context.callsTo(id).some(({ from }) => from === null);
   if (!hasBrowsers || (authentication !== 'oidc' && authentication !== 'api_key')) return false;
-  return !context.behaviour.keepsManual(component, 'an authorizer that rejects the CORS preflights of browsers');
+  if (context.behaviour.keepsManual(component, 'an authorizer that rejects the CORS preflights of browsers')) return false;
+  // docs.aws.amazon.com/apigateway/latest/developerguide/http-api-cors.html. An integration would get requests without credentials.
+  context.note(
+    component,
+    'Its routes for CORS preflights have no integration, although AWS documents them with one. Test a preflight after the deployment. If it fails, attach an integration that only answers 204.',
+  );
+  return true;
 }

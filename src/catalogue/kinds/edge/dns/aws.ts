@@ -49,6 +49,11 @@ function planDomain(view: Dns, context: PlanContext): PlannedResource {
       component,
       `Its title is not a domain name. Set one as \`${origin.key}_domain\` in Terraform, or under \`domains\` in the CDK.`,
     );
+  context.note(
+    component,
+    'Enter the name servers of its hosted zone at your registrar, or give the export the ID of your own zone.',
+    'step',
+  );
   const answers = oneGatewayPerRegion(answersOf(view, context), component, context);
   if (view.routing === 'geolocation' && !answers.some(({ routing }) => routing.policy === 'geolocation' && routing.continent === null)) {
     context.note(component, 'It has no default location, so clients at locations without a target get no answer.');

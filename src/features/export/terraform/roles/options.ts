@@ -1,6 +1,7 @@
 /** The optional variables and outputs of the root. One that is not exposed is left out, and its default takes its place. */
 import { LAYERS } from '../../subnet-layers.js';
 import { expression, object, template, type Block, type Expression, type Item } from '../hcl.js';
+import { RETIRED } from '../input.js';
 import { withExpressions } from '../references.js';
 import type { Calls } from './call.js';
 import type { ModularFolder } from './folder.js';
@@ -33,6 +34,7 @@ const OF_COMPONENT = ['release_parameter', 'env', 'secrets', 'task_role', 'addre
 export function hiddenOptions({ scope, blocks, all }: Calls, folder: ModularFolder): Map<string, Block> {
   const names = [
     ...COMMON,
+    ...[...blocks.values()].flatMap((each) => (textOf(at(each, 'description')) === `"${RETIRED}"` ? each.labels : [])),
     ...scope.plan.regions.flatMap((region) => OF_REGION.map((name) => scope.label(region, name))),
     ...all.flatMap(({ id }) => OF_COMPONENT.map((name) => `${id}_${name}`)),
   ];
