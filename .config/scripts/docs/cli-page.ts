@@ -1,4 +1,4 @@
-// The reference of the command line: the help of each verb, with explanations.
+// The reference of the command line: the usage and the exit codes of each verb, with explanations.
 import { run } from '../../../src/hosts/cli/program.js';
 import { sharedOptions } from './shared-options.js';
 
@@ -44,8 +44,6 @@ Neither option applies a fix that states a fact about code, people or quotas (su
 **Prices.** A fix that changes the monthly bill shows the difference: in JSON as \`fixPrices\` of a finding and \`price\` of an entry of \`repairs\`, in dollars. A design of n components gets prices for its
 first 1,000 / n fixes. The other prices are not known (\`null\`).
 
-**Environments.** The base design and all environments are checked. [Findings](environments.md#findings) that the base design lacks name their environments.
-
 **Baselines.** \`--baseline known.json --update-baseline\` stores the current findings. Later runs with \`--baseline known.json\` print, count and fail for new findings only. A finding is identified
 by its file, rule and component, so it can move in the file and its message can change. Findings that are gone are listed until the baseline is updated. Errors in the text are never part of a baseline. [Rules that are newer than the baseline](compatibility.md#new-rules-and-baselines) fail nothing.
 
@@ -62,13 +60,11 @@ spandrel check --baseline known.json --max-warnings 0 --format github shop.arch
   solve: `
 **Constants.** The calculated [constants](language.md#constants-and-arithmetic) come first; \`--details\` shows all. In JSON, \`constants\` has each one's \`name\`, \`value\` in SI units, \`dimension\`, \`text\`, \`shown\` result, and whether it is \`calculated\`.
 
-**Verdicts.** [A simulation decides](../concepts/verdicts.md) the expectations that formulas do not settle. The column \`By\` and \`engine\` in the JSON name the source of each verdict.
+**Verdicts.** [Expectations](expectations.md) tells which ones are simulated.
 
 **Scenarios.** With \`--scenario\` or \`--all\`, a scenario is simulated as long as its verdicts need, as in the editor. One that is too large for the budget of a verdict gives exit code 64; \`simulate\` has no such budget. With \`--all\`, the JSON has the results in \`runs\`.
 
 **Limit.** For a design beyond a limit of the solver, the first line says so, \`error\` in the JSON has the reason, and the exit code is 64. \`check\` reports it as the error \`load/not-solved\`.
-
-**Text.** The summary has expectations, flows, components with their cost, and the errors and warnings of \`check\`. \`--details\` adds the rest, such as hit ratios and the itemised bill.
 
 **JSON.** A metric has a \`value\` in SI units (seconds, per second, bytes, ratios from 0 to 1, US dollars per month), its \`unit\`, its \`accuracy\` and the formula (\`method\`). When \`value\` is \`null\`, the
 metric is not defined, and \`method\` gives the reason. With \`unbounded: true\` the metric grows without limit, for example latency when more requests arrive than can be served. An expectation of such
@@ -98,7 +94,7 @@ In JSON the strategies are in \`strategies\`, beside \`runs\`.
   report: `
 The title says when the design could not be solved (exit code 64), or when a simulation did not finish; \`gaps\` in the JSON has the reasons.
 
-[The scorecard](../concepts/scorecard.md) describes the aspects, their verdicts and the marks of faults. [Weaknesses](weaknesses.md) describes the search and its JSON.
+[The report](report.md) describes the aspects, their verdicts and the marks of faults. [Weaknesses](weaknesses.md) describes the search and its JSON.
 
 **JSON.** \`lines\` has the aspects in the order of that page. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
 first. A load limit that is a lower bound has \`atLeast\` and no value. \`expectations\` has the verdicts of \`solve\`, \`firstSteps\` the things to do first, and each fault its \`scenario\` as text. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`. In \`partitions\`, \`uncounted\` names the fields that no run has counted: their 0 is only a lower bound.
@@ -191,6 +187,9 @@ The script completes verbs, options, their values, file names, and the scenarios
 /** The lines of the exit codes that every verb has. The page prints them once. */
 const COMMON_EXITS = /^ {2}(?:64|70|130) .*\n?/gm;
 
+/** The help of a verb between its usage and its exit codes. */
+const OPTIONS = /\n\n.*(?=\n\nExit codes:)/s;
+
 /** The page, below a first line `note`. */
 export async function cliPage(note: string): Promise<string> {
   const help = await helpOf([]);
@@ -201,7 +200,7 @@ export async function cliPage(note: string): Promise<string> {
     note,
     '# The command line',
     '',
-    'The command `spandrel` checks, solves, simulates and exports architectures in a terminal and in CI.',
+    'The command `spandrel` checks, solves, simulates and exports architectures in a terminal and in CI. `spandrel VERB --help` lists the options of a verb; this page has what the help leaves out.',
     '',
     '```',
     help.trim(),
@@ -216,7 +215,7 @@ export async function cliPage(note: string): Promise<string> {
     sharedOptions(helps),
   ];
   for (const [verb, text] of helps) {
-    const own = text.replace(COMMON_EXITS, '').trim();
+    const own = text.replace(OPTIONS, '').replace(COMMON_EXITS, '').trim();
     lines.push(`## spandrel ${verb}`, '', '```', own, '```', '', ...(GUIDES[verb] ?? '').split('\n').slice(1));
   }
   lines.push(ENVIRONMENT);

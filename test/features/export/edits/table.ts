@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Tool } from '../../../../src/features/export/edits/stores.js';
 import type { Exported } from '../../../../src/features/export/index.js';
 import { table } from '../../../../src/features/export/markdown.js';
-import { propertiesText, ROUNDS, TOOLS, type Exports, type Round } from './rounds.js';
+import { propertiesText, ROUNDS, type Exports, type Round } from './rounds.js';
 import { SUBJECTS, type Subject } from './subjects.js';
 
 export const ANSWERS = new URL('answers.json', import.meta.url);
@@ -41,31 +41,57 @@ function cellOf(id: string, changes: readonly string[], { notes }: Exported): st
   return changes.length > 0 ? 'in place' : 'unchanged';
 }
 
-function sectionOf({ id, kind, before }: Subject, answers: Answers, exported: ReadonlyMap<Round, Exports>): string {
-  const rows = new Map<string, string[]>();
-  for (const round of ROUNDS.filter(({ edits }) => edits.has(id))) {
-    const cells = TOOLS.map((tool) => cellOf(id, answers.rounds[round.name]![tool].changes[id] ?? [], exported.get(round)![tool])).join(
-      '\n',
-    );
-    rows.set(cells, [...(rows.get(cells) ?? []), round.edits.get(id)!]);
-  }
-  return `## \`${kind}\` with ${propertiesText(before)}\n\n${table(
-    ['Edit', 'Terraform', 'CDK'],
-    [...rows].map(([cells, edits]) => [edits.join('; '), ...cells.split('\n')]),
-  )}`;
+/** Edits with their results. */
+type Results = readonly (readonly [edit: string, result: string])[];
+
+function resultsOf({ id }: Subject, answers: Answers, exported: ReadonlyMap<Round, Exports>): Results {
+  return ROUNDS.filter(({ edits }) => edits.has(id)).map((round) => {
+    const cell = (tool: Tool): string => cellOf(id, answers.rounds[round.name]![tool].changes[id] ?? [], exported.get(round)![tool]);
+    return [round.edits.get(id)!, [...new Set([cell('terraform'), cell('cdk')])].join('; CDK: ')];
+  });
+}
+
+const resultOf = (results: Results, edit: string): string | undefined => results.find(([each]) => each === edit)?.[1];
+
+/** The edits that all subjects get, with the result that most of them have. A loss of data stays at its subject. */
+function usualIn(all: readonly Results[]): Results {
+  return all[0]!.flatMap(([edit]): Results => {
+    const results = all.map((each) => resultOf(each, edit));
+    const usual = results.find((result) => results.filter((each) => each === result).length > all.length / 2);
+    return usual === undefined || usual.includes('**') || results.includes(undefined) ? [] : [[edit, usual]];
+  });
+}
+
+function tableOf(results: Results): string {
+  const editsOf = new Map<string, string[]>();
+  for (const [edit, result] of results) editsOf.set(result, [...(editsOf.get(result) ?? []), edit]);
+  const rows = [...editsOf].map(([result, edits]) => [edits.join('; '), result]);
+  return table(['Edit', 'Result'], rows);
 }
 
 export function pageOf(answers: Answers, exported: ReadonlyMap<Round, Exports>): string {
+  const all = SUBJECTS.map((subject) => resultsOf(subject, answers, exported));
+  const usual = usualIn(all);
+  const sections = SUBJECTS.map(({ kind, before }, index) => {
+    const own = all[index]!.filter(([edit, result]) => resultOf(usual, edit) !== result);
+    return `## \`${kind}\` with ${propertiesText(before)}\n\n${tableOf(own)}`;
+  });
   return `<!-- Written by \`npm run record:edits\`. Change test/features/export/edits, not this file. -->
 
 # Edit table
 
-What a deployment does to an existing store after an edit of the design. [Exports](exports.md#edits-of-a-deployed-design) explains the results and the protections. A property that no table of its kind lists changes no resource.
+What a deployment does to an existing store after an edit of the design. [Exports](exports.md#edits-of-a-deployed-design) explains the results and the protections. A property that neither the first table nor one of its kind lists changes no resource.
 
-The Terraform column is the plan of the AWS provider ${answers.provider} against the state of the first export. The CDK column compares the synthesised templates by the \`createOnlyProperties\` of the CloudFormation resource schemas. Nothing was deployed to AWS.
+A result applies to Terraform and the CDK, unless it has another one after "CDK". That of Terraform is the plan of the AWS provider ${answers.provider} against the state of the first export. That of the CDK compares the synthesised templates by the \`createOnlyProperties\` of the CloudFormation resource schemas. Nothing was deployed to AWS.
 
 \`home\`, \`away\`, \`third\`, \`north\` and \`south\` are regions. \`home\` has 3 zones, and \`north\` has one database. \`remote\` is a database in \`away\`. \`brokers\` and \`spare\` are Kafka clusters.
 
-${SUBJECTS.map((subject) => sectionOf(subject, answers, exported)).join('\n\n')}
+## Every store
+
+These results apply unless the table of a store lists the edit.
+
+${tableOf(usual)}
+
+${sections.join('\n\n')}
 `;
 }
