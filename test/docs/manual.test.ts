@@ -59,6 +59,14 @@ describe('the reference manual', () => {
     },
   );
 
+  test('sums up the accuracy with the counts of the validation', () => {
+    const counts = (page: string): string[] => textOf(page).match(/\d[\d,]* of \d+(?:,\d+)*/g) ?? [];
+    const summary = counts('docs/concepts/accuracy.md');
+    const measured = new Set(counts('docs/internals/validation.md'));
+    expect(summary).not.toEqual([]);
+    expect(summary.filter((count) => !measured.has(count))).toEqual([]);
+  });
+
   test.each(written)('the links of %s have existing targets', (page) => {
     for (const [, target = '', heading] of textOf(`docs/${page}`).matchAll(/\]\(([^)#\s:]*)(?:#([^)\s]+))?\)/g)) {
       const file = target === '' ? page : path.posix.join(path.posix.dirname(page), target);

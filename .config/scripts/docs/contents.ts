@@ -40,7 +40,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Environments](reference/environments.md): commands, findings, reviews and exports with \`--environment\` and \`--set\`
 - [Providers](reference/providers.md): Azure, Google Cloud and data centres, with their regions, machine types and prices
 - [Design rules](rules/README.md): what is checked, and why
-- [The command line](reference/cli.md): verbs, options, exit codes, JSON, and other editors
+- [The command line](reference/cli.md): verbs, exit codes, JSON, and other editors
 - [Definitions of metrics](reference/metric-definitions.md): resources, timeouts, unfinished work and queues
 - [Expectations](reference/expectations.md): causes, changing loads, and the cases without a verdict
 - [The report](reference/report.md): the criteria, the trials and the budget of the scorecard

@@ -45,7 +45,7 @@ const DESIGNS = [
   '',
   'One wrong failure of `solve` has solved errors of 2.5 % where the simulation has none. In a slight overload, the solver counts the requests of an endless queue as errors, and the simulator only from 5 % of the arrivals. The other two belong to a design that is overloaded at its daily peak. The longer run compresses the day, so its backlog stays short.',
   '',
-  '`test/accuracy/engines/stored.test.ts` compares the solved metrics of 300 other designs with stored simulations. A metric is compared when its simulated 99.9 % interval is within ± 30 % and the solver has no doubt about it. 19 of 22,312 are outside of their label. The solver was developed with these designs; `node test/bench/random-designs.mjs` measures others.',
+  '`test/accuracy/engines/stored.test.ts` compares the solved metrics of 300 other designs with stored simulations. A metric is compared when its simulated 99.9 % interval is within ± 30 % and the solver has no doubt about it. 19 of 22,312 are outside of their label. The solver is tuned on these designs; `node test/bench/random-designs.mjs` measures others.',
   '',
 ];
 

@@ -64,7 +64,7 @@ function calibration({ rows, times }: Fits): string[] {
     ...head('System', 'Metric', `Measured at ${percent(PREDICTED)}`, 'Simulated', 'Agrees'),
     ...rows.map(tableRow),
     '',
-    'These measurements were not used to develop the fit. Of those that were, 13 of 14 values agree: p99(order) of calibrate-postgres is 506 ± 67 ms, and its simulation 22 % higher.',
+    'These results are blind. In the measurements on which the fit is tuned, 13 of 14 values agree: p99(order) of calibrate-postgres is 506 ± 67 ms, and its simulation 22 % higher.',
     '',
     'The designs state the real numbers of replicas, workers and connections. `test/accuracy/reality/calibration/fitted/` has the results of the fit. A fitted time also contains the delays of timers, proxies and the busy machine. The log of calibrate-gunicorn shows only the sum of its two times. The fit says so, and changes one of them.',
     '',

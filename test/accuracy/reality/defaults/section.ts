@@ -28,7 +28,7 @@ function measuredCells({ program, title, unit, measured: { value, halfWidth } }:
 
 function scoredRow(row: Row): string {
   const { first, present, unit, measured } = row;
-  const both = (text: (value: number) => string): string => [...new Set([text(first!), text(present!)])].join(', now ');
+  const both = (text: (value: number) => string): string => [...new Set([text(first!), text(present!)])].join(', tuned ');
   return line(
     ...measuredCells(row),
     both((value) => metricText(value, unit, 'close')),
