@@ -25,7 +25,7 @@ import { COMPARISON_OFFERS, ExpectationOffers } from './expectations.js';
 import { faultOffers, targetsOf } from './faults.js';
 import { importDetails, ImportOffers } from './imports.js';
 import { keywordWords, MIN_TYPED, otherWordOffers } from './other-words.js';
-import { ARROWS, keyword, componentOffer, StatementOffers } from './statements.js';
+import { keyword, componentOffer, StatementOffers } from './statements.js';
 import { suppressionOffers } from './suppressions.js';
 import { quantitiesOf, quantityOffer, ValueOffers, withUnits, type Offer } from './values.js';
 import { CursorReader, type Cursor } from '../cursor.js';
@@ -174,7 +174,7 @@ export class ArchCompletion implements CompletionProvider {
       case 'key':
         return this.#keys(site, symbols);
       case 'callee':
-        return this.#statements.callees(symbols);
+        return site.isInFlow ? this.#statements.calls(symbols) : this.#statements.callees(symbols);
       case 'omitted':
         return changeableOffers(symbols, site.written);
       case 'removed': {
@@ -185,7 +185,7 @@ export class ArchCompletion implements CompletionProvider {
       case 'database':
         return this.#statements.databases(symbols);
       case 'start':
-        return this.#slots.component(site.path, symbols) ? ARROWS : [];
+        return this.#statements.arrows(site.path, symbols);
       case 'hop':
         return this.#statements.afterCall(site.callee, site.hasOptions, symbols);
       case 'index':

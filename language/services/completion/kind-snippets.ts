@@ -9,8 +9,8 @@ import { STARTER_PROPERTIES, STARTER_TITLES } from './starter-properties.js';
 
 /** The names in the current file that a snippet can refer to. */
 interface AvailableNames {
-  /** The first components of some kinds. */
-  readonly components: (kinds: readonly KindDeclaration[]) => readonly string[];
+  /** The first components of some kinds that a property is likely to name. */
+  readonly components: (kinds: readonly KindDeclaration[], property: string) => readonly string[];
   readonly flow: string | undefined;
   /** Empty inside the braces of another component, which gives the place. */
   readonly regions: readonly string[];
@@ -103,7 +103,10 @@ class Values {
     const kinds = (shape.lists.length > 0 ? this.types.items(shape) : shape)?.kinds ?? [];
     if (kinds.length > 0) {
       // A link has two ends.
-      const items = Array.from({ length: declaration.name === 'between' ? 2 : 1 }, () => this.#component(kinds) ?? []).flat();
+      const items = Array.from(
+        { length: declaration.name === 'between' ? 2 : 1 },
+        () => this.#component(kinds, declaration.name ?? '') ?? [],
+      ).flat();
       if (items.length === 0) return null;
       return shape.lists.length > 0 ? `[${items.join(', ')}]` : items.join('');
     }
@@ -112,8 +115,8 @@ class Values {
     return text === '' || text.startsWith('{') ? null : this.choice([text]);
   }
 
-  #component(kinds: readonly KindDeclaration[]): string | null {
-    const names = this.available.components(kinds).filter((name) => !this.#proposed.has(name));
+  #component(kinds: readonly KindDeclaration[], property: string): string | null {
+    const names = this.available.components(kinds, property).filter((name) => !this.#proposed.has(name));
     if (names[0] === undefined) return null;
     this.#proposed.add(names[0]);
     return this.choice(names);

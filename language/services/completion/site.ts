@@ -17,7 +17,7 @@ export type Site =
   /** After `50/s per`. */
   | { readonly at: 'per'; readonly slot: Slot }
   /** After an arrow: a component that can be called. */
-  | { readonly at: 'callee' }
+  | { readonly at: 'callee'; readonly isInFlow?: true }
   /** After `without` in an environment. `written` are the words of the statement so far. */
   | { readonly at: 'omitted'; readonly written: readonly string[] }
   /** After `without` in an override: a property. */
@@ -175,7 +175,7 @@ function inBody(body: Body, words: readonly string[], written: readonly string[]
     if (last === 'without' || last === ',') return { at: 'omitted', written: words };
     if (words.includes('without') || words.includes('{}')) return begin;
   }
-  if (isArrow(last)) return { at: 'callee' };
+  if (isArrow(last)) return { at: 'callee', ...((body.of === 'flow' || body.of === 'steps') && { isInFlow: true }) };
   if (first === 'at' && words.length === 1) return { at: 'quantity', dimension: 'duration', sample: '60s' };
   if (first === 'at' && isNumber(words[1] ?? '')) return inEvent(words);
   if (words.some(isArrow)) return inChain(words);

@@ -28,7 +28,7 @@ export const STARTER_PROPERTIES: ReadonlyMap<string, readonly string[]> = new Ma
     'web_server nginx': ['replicas: 2'],
     app_server: ['replicas: 2', 'workload: api_call'],
     system: ['owner'],
-    worker: ['replicas: 2', 'workload: api_call', 'concurrency: 8'],
+    worker: ['replicas: 2', 'workload: api_call', 'threads: 8'],
     function: ['workload: api_call'],
     stream_processor: ['engine', 'replicas: 3', 'time: 100us', 'window: 1m', 'keys: 100k', 'checkpoint_interval: 30s'],
     external_service: ['time: 300ms', 'availability: 99.9%', 'rate_limit: 100/s', 'price: $0.002 per request'],

@@ -7,10 +7,11 @@ import {
   type KindDeclaration,
   type PropertyDeclaration,
 } from '../../generated/ast.js';
+import { isComposite } from '../../references/composites.js';
 import type { KindTable } from '../../references/kinds.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import type { Types } from '../../types/types.js';
-import { PLACE_KIND, FACT_KIND, CANNOT_CONTAIN, CANNOT_BE_CALLED, TRANSACTIONAL_KIND } from '../../references/well-known-kinds.js';
+import { PLACE_KIND, FACT_KIND, QUEUE_KIND, STORE_KIND, CANNOT_BE_CALLED, TRANSACTIONAL_KIND } from '../../references/well-known-kinds.js';
 import { environmentOffers, withoutOffer } from './environments.js';
 import { componentDetails, type Offer, type ValueOffers } from './values.js';
 import { kindSnippet } from './kind-snippets.js';
@@ -23,7 +24,9 @@ import type { Body, Slot } from './site.js';
 import type { SlotResolver } from '../slot-resolver.js';
 import { isSystem, isSystemProperty } from '../../references/systems.js';
 import { engineDefaultIn } from '../../lowering/engine-defaults.js';
-import { TYPICAL_TIMEOUT } from '../../../src/model/index.js';
+import { flowSnippet } from './flow-snippet.js';
+import { likelyKinds } from './likely-references.js';
+import { memoiseByObject } from '../../../src/base/index.js';
 
 /** Kinds whose components are not part of flows. */
 const NOT_IN_FLOWS = [PLACE_KIND, FACT_KIND];
@@ -32,6 +35,17 @@ export const STATEMENT_KINDS = new Set(['flow', 'scenario', 'view', 'architectur
 
 /** Maximum number of components in a choice of a snippet. */
 const MAX_CHOICES = 20;
+
+/** The first components of each kind. */
+const namesByKind = memoiseByObject((symbols: VisibleSymbols): ReadonlyMap<KindDeclaration, readonly string[]> => {
+  const found = new Map<KindDeclaration, string[]>();
+  for (const { kind, name } of symbols.components()) {
+    if (!kind?.ref || name === undefined) continue;
+    const names = found.get(kind.ref) ?? [];
+    if (names.length < MAX_CHOICES) found.set(kind.ref, [...names, name]);
+  }
+  return found;
+});
 
 /** Offers the beginnings of statements in a body. */
 export class StatementOffers {
@@ -47,9 +61,14 @@ export class StatementOffers {
     const properties = this.properties(this.slots.table(body, symbols), written, symbols, body);
     switch (body.of) {
       case 'file':
-        return [...this.kinds(symbols, 1, body), this.flow(symbols), ...FILE, ...this.starts(symbols, 4)];
+        return [
+          ...this.kinds(symbols, 1, body),
+          keyword('flow', flowSnippet(symbols, this.slots), 'call tree of a request', 2),
+          ...FILE,
+          ...this.starts(symbols, 4),
+        ];
       case 'component':
-        return [...properties, ...(this.canContain(body.kind, symbols) ? this.kinds(symbols, 6, body) : [])];
+        return [...properties, ...(isContainer(this.slots.table(body, symbols)) ? this.kinds(symbols, 6, body) : [])];
       case 'environment':
         return symbols.kind('environment')
           ? this.of({ of: 'component', kind: 'environment', name: body.name }, written, symbols)
@@ -69,7 +88,7 @@ export class StatementOffers {
     }
   }
 
-  /** The offers of a body under the words of other tools. A component with machines seldom contains others, so it gets none for kinds. */
+  /** The offers of a body under the words of other tools. */
   otherWords(typed: string, body: Body, offers: readonly Offer[], symbols: VisibleSymbols): Offer[] {
     const table = this.slots.table(body, symbols);
     const tables = [...symbols.kinds()].map((kind) => this.slots.declared(kind));
@@ -120,6 +139,23 @@ export class StatementOffers {
       .map((component) => componentOffer(component, 0));
   }
 
+  /** The callees after an arrow. A store or a queue comes with its operation, unless the line has one already. */
+  calls(symbols: VisibleSymbols): Offer[] {
+    return this.callees(symbols).map((offer) => {
+      const component = symbols.component(offer.label);
+      const operations = usualOperations(component ? this.slots.of(component) : null);
+      const choice = operations.length > 1 ? `\${1|${operations.join(',')}|}` : operations[0];
+      return choice === undefined ? offer : { ...offer, snippet: `${offer.label}: ${choice}` };
+    });
+  }
+
+  /** The arrows after a component. */
+  arrows(path: readonly string[], symbols: VisibleSymbols): Offer[] {
+    const component = this.slots.component(path, symbols);
+    if (!component) return [];
+    return isOf(this.slots.of(component), QUEUE_KIND) ? [keyword('~>', '~> ', 'delivery to a consumer', 0)] : ARROWS;
+  }
+
   /** The databases that a transaction can name. The word can also be a component that starts a call. */
   databases(symbols: VisibleSymbols): Offer[] {
     const kind = symbols.kind(TRANSACTIONAL_KIND);
@@ -133,7 +169,11 @@ export class StatementOffers {
     if (!component) return [];
     const canMiss = this.slots.of(component)?.metrics.has('hit_ratio') === true;
     const options = keyword('{ … }', '{ ${1|timeout,retries,backoff,hedge_after|}: $0 }', 'call options', 1);
-    return [...ARROWS, ...(hasOptions ? [] : [options]), ...HANDLERS.filter(({ label }) => canMiss || label !== 'on miss')];
+    return [
+      ...this.arrows(callee, symbols),
+      ...(hasOptions ? [] : [options]),
+      ...HANDLERS.filter(({ label }) => canMiss || label !== 'on miss'),
+    ];
   }
 
   /** The kinds that a component can have, each with the snippet of a component. */
@@ -164,30 +204,18 @@ export class StatementOffers {
     return offers;
   }
 
-  /** True if a component of the kind can contain others. Sources of requests and facts cannot. */
-  private canContain(kind: string, symbols: VisibleSymbols): boolean {
-    const declared = symbols.kind(kind);
-    return (
-      declared === undefined ||
-      !CANNOT_CONTAIN.some((name) => {
-        const excluded = symbols.kind(name);
-        return excluded !== undefined && this.slots.isOf(declared, excluded);
-      })
-    );
-  }
-
   /** The snippet of a component, with the properties that most components of its kind set. */
   component(kind: KindDeclaration, symbols: VisibleSymbols, body?: Body, engine?: string): string {
-    const fitting = (kinds: readonly KindDeclaration[]): string[] => {
-      const names: string[] = [];
-      for (const component of symbols.components()) {
-        if (component.name !== undefined && this.slots.is(component, kinds) && names.push(component.name) === MAX_CHOICES) break;
-      }
-      return names;
+    const table = this.slots.declared(kind);
+    const firstOf = (wanted: KindDeclaration | undefined): string[] =>
+      [...namesByKind(symbols)].flatMap(([each, names]) => (wanted && this.slots.isOf(each, wanted) ? names : []));
+    const fitting = (kinds: readonly KindDeclaration[], property = ''): string[] => {
+      const likely = likelyKinds(table, property)?.map((name) => symbols.kind(name)) ?? kinds;
+      return [...new Set(likely.flatMap(firstOf))].slice(0, MAX_CHOICES);
     };
     const region = body?.of === 'file' ? symbols.kind('region') : undefined;
     const available = { components: fitting, flow: flowNames(symbols)[0], regions: region ? fitting([region]) : [] };
-    return kindSnippet(this.slots.declared(kind), this.types, this.samples, available, engine);
+    return kindSnippet(table, this.types, this.samples, available, engine);
   }
 
   /** A placeholder for the most likely value of a property, or a choice. */
@@ -213,17 +241,10 @@ export class StatementOffers {
   private starts(symbols: VisibleSymbols, rank: number): Offer[] {
     const excluded = NOT_IN_FLOWS.flatMap((name) => symbols.kind(name) ?? []);
     const components = [...symbols.components()].filter((component) => !this.slots.is(component, excluded) && !isSystem(component));
-    return components.map((component) => ({ ...componentOffer(component, rank), snippet: `${component.name ?? ''} -> ` }));
-  }
-
-  /** The snippet of a flow. It has the call of a client when the file has users and a component to call. */
-  private flow(symbols: VisibleSymbols): Offer {
-    const kind = symbols.kind('users');
-    const users = [...symbols.components()].flatMap((each) => (kind && this.slots.is(each, [kind]) ? (each.name ?? []) : []));
-    const ends = [users, this.callees(symbols).map(({ label }) => label)];
-    const arrow = ends.map((names, index) => `\${${index + 3}|${names.slice(0, MAX_CHOICES).join(',')}|}`).join(' -> ');
-    const call = ends.every(({ length }) => length > 0) ? `${arrow} { timeout: ${placeholder(5, `${TYPICAL_TIMEOUT}s`)} }` : '';
-    return keyword('flow', `flow \${1:name} "\${2:Title}" {\n  ${call}$0\n}`, 'call tree of a request', 2);
+    return components.map((component) => ({
+      ...componentOffer(component, rank),
+      snippet: `${component.name ?? ''} ${isOf(this.slots.of(component), QUEUE_KIND) ? '~>' : '->'} `,
+    }));
   }
 
   private scenario(symbols: VisibleSymbols): Offer[] {
@@ -234,6 +255,21 @@ export class StatementOffers {
       keyword('expect', `expect availability(\${1:${flow ?? 'flow'}}) >= \${2:99%}`, 'limit of a metric during the scenario', 1),
     ];
   }
+}
+
+/** True for places, systems and composites. Other components seldom contain any. */
+function isContainer(table: KindTable | null): boolean {
+  return table !== null && (isComposite(table) || isOf(table, PLACE_KIND) || isOf(table, 'system'));
+}
+
+function isOf(table: KindTable | null, kind: string): boolean {
+  return table?.lineage.some(({ name }) => name === kind) === true;
+}
+
+/** The operations that most calls of a kind name. */
+function usualOperations(table: KindTable | null): string[] {
+  if (isOf(table, QUEUE_KIND)) return ['publish'];
+  return isOf(table, STORE_KIND) || isOf(table, 'cache') ? ['read', 'write'] : [];
 }
 
 /** The names of the flows that an expectation can refer to, including the default flow. */
@@ -271,7 +307,7 @@ function kindName(kind: KindDeclaration, rank: number): Offer {
 }
 
 /** The arrows of synchronous and asynchronous calls. */
-export const ARROWS: Offer[] = [keyword('->', '-> ', 'synchronous call', 0), keyword('~>', '~> ', 'asynchronous call', 0)];
+const ARROWS: Offer[] = [keyword('->', '-> ', 'synchronous call', 0), keyword('~>', '~> ', 'asynchronous call', 0)];
 
 const HANDLERS: readonly Offer[] = [
   keyword('on miss', 'on miss -> $0', 'after a cache miss', 3),

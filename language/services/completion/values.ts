@@ -9,6 +9,7 @@ import type { Types } from '../../types/types.js';
 import { allows, anyQuantity, quantitiesAround, unitsOf } from '../quantity-suggestions.js';
 import { escapeSnippet, placeholder, type Samples } from '../samples.js';
 import type { ArchDocument } from '../../workspace/imports.js';
+import { likelyKinds } from './likely-references.js';
 import type { Slot } from './site.js';
 import type { ExpectedValue, SlotResolver } from '../slot-resolver.js';
 
@@ -107,7 +108,11 @@ export class ValueOffers {
     const excluded = this.unlikelyKinds(shape, slot).flatMap((name) => symbols.kind(name) ?? []);
     const fits = (component: Component): boolean =>
       component.name !== self && this.slots.isAssignable(component, shape.kinds) && !this.slots.is(component, excluded);
-    return [...symbols.components()].filter(fits);
+    const allowed = [...symbols.components()].filter(fits);
+    const likely = slot && likelyKinds(this.slots.table(slot.body, symbols), slot.property)?.flatMap((name) => symbols.kind(name) ?? []);
+    return likely
+      ? [...new Set([...likely.flatMap((kind) => allowed.filter((each) => this.slots.is(each, [kind]))), ...allowed])]
+      : allowed;
   }
 
   /**

@@ -75,7 +75,11 @@ describe("VS Code's snippets", () => {
     ['cdn', 'region home\n<|>', /\bin:/, false],
     ['users', '<|>', /from: /, true],
     ['flow', 'users u { rate: 1/s }\napp_server api\n<|>', /u -> api \{ timeout: 10s \}/, true],
-    ['flow', 'app_server api\n<|>', /->/, false],
+    ['flow', 'app_server api\n<|>', /^users visitors .*visitors -> api/s, true],
+    ['cdn', 'dns d\nobject_storage media\n<|>', /origin: media/, true],
+    ['grafana', 'dns d\nprometheus p\n<|>', /sources: \[p\]/, true],
+    ['grafana', 'dns d\n<|>', /sources/, false],
+    ['worker', '<|>', /threads/, true],
   ])('%s in %j has %s: %s', async (name, text, part, isWritten) => {
     const { completion } = await editor(text);
     const snippet = plainText((await completion()).find(({ label }) => label === name)?.textEdit?.newText ?? '');

@@ -55,6 +55,16 @@ describe('completion after a caller or a callee', () => {
     expect(await labels(`${DESIGN}flow f {\n api -> keep: read\n on miss <|> }`)).toEqual(['->', '~>']);
   });
 
+  test('writes the operation of a store, and the arrow of a queue', async () => {
+    const flow = (text: string): string => `${DESIGN}message_queue jobs\nflow f { ${text} }`;
+    expect(await accepted(flow('api -> <|>'), 'store')).toBe(flow('api -> store: read'));
+    expect(await accepted(flow('api -> st<|>: write'), 'store')).toBe(flow('api -> store: write'));
+    expect(await accepted(flow('api -> <|>'), 'jobs')).toBe(flow('api -> jobs: publish'));
+    expect(await accepted(flow('<|>'), 'jobs')).toBe(flow('jobs ~> '));
+    expect(await labels(flow('jobs <|>'))).toEqual(['~>']);
+    expect(await accepted(`${DESIGN}scenario s { at 1s: delay api -> <|> }`, 'store')).toContain('delay api -> store }');
+  });
+
   test('offers braces after a probability and a repetition', async () => {
     expect(await accepted(`${DESIGN}flow f { 30% <|> }`, '{ … }')).toBe(`${DESIGN}flow f { 30% {\n  \n} }`);
     expect(await labels(`${DESIGN}flow f { repeat 3 <|> }`)).toEqual(['{ … }']);
@@ -87,7 +97,9 @@ describe('completion leaves out unlikely names', () => {
     expect(await labels(`${DESIGN}scenario s { at 1s: partition api from <|> }`)).not.toContain('api');
   });
 
-  test('does not offer components inside a fact', async () => {
+  test('does not offer components inside a fact or a server', async () => {
+    expect(await labels('app_server a { <|> }')).not.toContain('cache');
+    expect(await labels('system s { <|> }')).toContain('cache');
     expect(await labels('dataset d { <|> }')).not.toContain('cache');
     expect(await labels('region r { <|> }')).toContain('cache');
   });

@@ -1,0 +1,124 @@
+import { memoiseByObject } from '../../../src/base/index.js';
+import { isProperty, type Component, type Flow, type Path, type Step } from '../../generated/ast.js';
+import { entryFlows, isComposite } from '../../references/composites.js';
+import type { KindTable } from '../../references/kinds.js';
+import { symbolTableOf } from '../../references/symbol-table.js';
+import type { VisibleSymbols } from '../../references/visible-symbols.js';
+import type { SlotResolver } from '../slot-resolver.js';
+
+/** The position of each kind on the path of a request. A kind that is not listed has that of its base. */
+const ROLES = {
+  users: 'users',
+  source: 'timer',
+  dns: 'dns',
+  cdn: 'cdn',
+  waf: 'waf',
+  api_gateway: 'gateway',
+  load_balancer: 'balancer',
+  web_server: 'web',
+  app_server: 'service',
+  function: 'function',
+  worker: 'consumer',
+  cache: 'cache',
+  data_store: 'database',
+  search_engine: 'search',
+  storage: 'files',
+  block_storage: 'disk',
+  message_queue: 'queue',
+  external_service: 'external',
+} as const;
+
+export type Role = (typeof ROLES)[keyof typeof ROLES];
+
+export interface Candidate {
+  readonly name: string;
+  readonly role: Role;
+  readonly node: Component;
+  /** True when no flow reaches it yet. */
+  readonly isNew: boolean;
+  /** The entry flow of a composite. */
+  readonly entry: string | undefined;
+}
+
+type Call = readonly [from: string, to: string];
+
+const roleOf = memoiseByObject((table: KindTable): { readonly role: Role | undefined; readonly entry?: string | undefined } => {
+  if (isComposite(table)) {
+    const entry = entryFlows(table)[0]?.name;
+    return { role: entry === undefined ? undefined : 'service', entry };
+  }
+  const listed = table.lineage.find(({ name = '' }) => Object.hasOwn(ROLES, name));
+  return { role: listed && ROLES[listed.name as keyof typeof ROLES] };
+});
+
+function nameOf(path: Path | undefined): string {
+  return path?.target?.$refText ?? '';
+}
+
+const callsIn: (node: Flow | Step) => readonly Call[] = memoiseByObject((node: Flow | Step): readonly Call[] => {
+  if (node.$type !== 'Connection') return node.steps.flatMap((step) => callsIn(step));
+  const caller = node.hops.at(-2)?.to ?? node.from;
+  return [node, ...node.handlers].flatMap(({ hops }, chain) =>
+    hops.map(({ to }, index): Call => [nameOf(hops[index - 1]?.to ?? (chain === 0 ? node.from : caller)), nameOf(to)]),
+  );
+});
+
+/** The components that a new flow can pass. Each is taken once. */
+export class Candidates {
+  readonly #byRole = new Map<Role, Candidate[]>();
+  readonly #calls: readonly Call[];
+  readonly #called = new Set<string>();
+  readonly #taken = new Set<Candidate>();
+
+  constructor(symbols: VisibleSymbols, slots: SlotResolver) {
+    const inFlows = [...symbols.flows()].flatMap((flow) => callsIn(flow));
+    const connections = symbols.documents.flatMap(({ parseResult }) => symbolTableOf(parseResult.value).connections);
+    this.#calls = inFlows.concat(connections.flatMap((each) => callsIn(each)));
+    const reached = new Set<string>();
+    for (const [from, to] of inFlows) reached.add(from).add(to);
+    for (const [, to] of this.#calls) this.#called.add(to);
+    for (const node of symbols.components()) {
+      const table = slots.of(node);
+      const { role, entry } = table ? roleOf(table) : {};
+      if (role === undefined || node.name === undefined) continue;
+      if (!this.#byRole.has(role)) this.#byRole.set(role, []);
+      this.#byRole.get(role)?.push({ name: node.name, role, node, entry, isNew: !reached.has(node.name) });
+    }
+  }
+
+  /** The components of some roles that are not taken. */
+  of(...roles: readonly Role[]): Candidate[] {
+    return roles.flatMap((role) => this.#byRole.get(role) ?? []).filter((each) => !this.#taken.has(each));
+  }
+
+  /** The components that one calls already, or names as its targets. */
+  calleesOf(caller: Candidate): ReadonlySet<string> {
+    const called = this.#calls.filter(([from]) => from === caller.name).map(([, to]) => to);
+    return new Set([...called, ...namesIn(caller, 'targets'), ...namesIn(caller, 'origin')]);
+  }
+
+  /** The likeliest callee: a new one that is connected to the caller, a new one that nothing calls, a connected one, then any. */
+  best(among: readonly Candidate[], caller?: Candidate): Candidate | undefined {
+    if (among.length < 2) return among[0];
+    const connected = caller && this.calleesOf(caller);
+    return (
+      among.find(({ name, isNew }) => isNew && connected?.has(name)) ??
+      among.find(({ name, isNew }) => isNew && !this.#called.has(name)) ??
+      among.find(({ name }) => connected?.has(name)) ??
+      among.find(({ isNew }) => isNew) ??
+      among[0]
+    );
+  }
+
+  take(among: readonly Candidate[], caller?: Candidate): Candidate | undefined {
+    const best = this.best(among, caller);
+    if (best) this.#taken.add(best);
+    return best;
+  }
+}
+
+/** The names in the value of a property. */
+export function namesIn({ node }: Candidate, property: string): string[] {
+  const written = node.members.filter(isProperty).find(({ declaration }) => declaration?.$refText === property);
+  return written?.value?.$cstNode?.text.match(/\w+/g) ?? [];
+}

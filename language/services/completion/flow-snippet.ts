@@ -1,0 +1,108 @@
+import { TYPICAL_TIMEOUT } from '../../../src/model/index.js';
+import { DEFAULT_FLOW } from '../../references/scope-provider.js';
+import type { VisibleSymbols } from '../../references/visible-symbols.js';
+import { placeholder } from '../samples.js';
+import type { SlotResolver } from '../slot-resolver.js';
+import { Candidates, namesIn, type Candidate, type Role } from './flow-candidates.js';
+
+/** The usual order of the components in front of a service. */
+const ENTRY: readonly Role[] = ['dns', 'cdn', 'waf', 'gateway', 'balancer', 'web'];
+const SERVICES: readonly Role[] = ['service', 'function'];
+const STORES: readonly Role[] = ['database', 'search', 'files'];
+
+/** Maximum number of services in a row. */
+const MAX_TIERS = 3;
+
+/** The text of a line, with the components in it. */
+type Line = readonly (string | Candidate)[];
+
+/** The snippet of a flow: a likely path through the design. It declares a source and a server when the design lacks them. */
+export function flowSnippet(symbols: VisibleSymbols, slots: SlotResolver): string {
+  const candidates = new Candidates(symbols, slots);
+  const source = candidates.take(candidates.of('users', 'timer'));
+  const chain = entryChain(candidates, source);
+  const last = chain.at(-1);
+  const isServed = last !== undefined && [...SERVICES, 'web', 'files'].includes(last.role);
+  const from = source ?? freeName('visitors', symbols);
+  const server = isServed ? last : freeName('service', symbols);
+  const hops = (isServed ? chain : [...chain, server]).flatMap((each, index): Line => {
+    const operation = typeof each === 'string' ? undefined : each.role === 'files' ? 'read' : each.entry;
+    return [' -> ', each, operation === undefined ? '' : `: ${operation}`, index === 0 ? ` { timeout: ${TYPICAL_TIMEOUT}s }` : ''];
+  });
+  const lines = [[from, ...hops], ...(last?.role === 'files' || last?.entry !== undefined ? [] : callsOf(server, candidates))];
+  // A component has a stop when another one can take its place. All its mentions change together.
+  const stops = [...new Set(lines.flat())].filter((each) => typeof each !== 'string' && candidates.of(each.role).length > 0);
+  const print = (each: string | Candidate): string => {
+    if (typeof each === 'string') return each;
+    return stops.includes(each) ? placeholder(stops.indexOf(each) + 3, each.name) : each.name;
+  };
+  return [
+    ...(source ? [] : [`users ${print(from)} { rate: 100/s }`]),
+    ...(isServed ? [] : [`app_server ${print(server)} { replicas: 2 }`]),
+    `flow ${placeholder(1, flowName(symbols))} "\${2:Title}" {`,
+    `${lines.map((line) => `  ${line.map(print).join('')}`).join('\n')}$0`,
+    '}',
+  ].join('\n');
+}
+
+/** The components from a source to the one that answers it. */
+function entryChain(candidates: Candidates, source: Candidate | undefined): Candidate[] {
+  const chain: Candidate[] = [];
+  const add = (among: readonly Candidate[]): void => {
+    const next = candidates.take(among, chain.at(-1) ?? source);
+    if (next) chain.push(next);
+  };
+  const bucketsOf = (cdn: Candidate): Candidate[] => {
+    const [origin] = namesIn(cdn, 'origin');
+    return origin === undefined ? [] : candidates.of('files').filter(({ name }) => name === origin);
+  };
+  for (const role of source?.role === 'timer' ? [] : ENTRY) {
+    const cdn = role === 'cdn' ? candidates.best(candidates.of(role), chain.at(-1) ?? source) : undefined;
+    if (!cdn || bucketsOf(cdn).length === 0) add(candidates.of(role));
+    // A CDN in front of a bucket has a flow of its own, after those of the services.
+    else if (cdn.isNew && !candidates.of(...SERVICES).some(({ isNew }) => isNew)) {
+      add([cdn]);
+      add(bucketsOf(cdn));
+      return chain;
+    }
+  }
+  add(candidates.of(...SERVICES));
+  for (let tier = 1; tier < MAX_TIERS; tier++) {
+    const last = chain.at(-1);
+    const connected = last && candidates.calleesOf(last);
+    add(candidates.of(...SERVICES).filter(({ name }) => connected?.has(name)));
+  }
+  return chain;
+}
+
+/** The calls of a service that reach new components. Without any, its first call. */
+function callsOf(service: Candidate | string, candidates: Candidates): Line[] {
+  const caller = typeof service === 'string' ? undefined : service;
+  const [cache, store, external, queue] = ([['cache'], STORES, ['external'], ['queue']] as const).map((roles) =>
+    candidates.take(candidates.of(...roles), caller),
+  );
+  const groups: Line[][] = [];
+  // A cache that is in use already belongs to another store than a new one.
+  if (cache && (cache.isNew || !store?.isNew))
+    groups.push([[service, ' -> ', cache, ': read'], ...(store ? [['  on miss -> ', store, ': read']] : [])]);
+  else if (store) groups.push([[service, ' -> ', store, queue?.isNew ? ': write' : ': read']]);
+  if (external) groups.push([[service, ' -> ', external, ' { timeout: 2s }']]);
+  const consumer = candidates.take(candidates.of('consumer'), queue) ?? (queue && candidates.take(candidates.of('function'), queue));
+  if (queue) groups.push([[service, ' -> ', queue, ': publish'], ...(consumer ? [[queue, ' ~> ', consumer]] : [])]);
+  else if (consumer) groups.push([[service, ' ~> ', consumer]]);
+  const reaching = groups.filter((group) => group.flat().some((each) => typeof each !== 'string' && each !== service && each.isNew));
+  return (reaching.length > 0 ? reaching : groups.slice(0, 1)).flat();
+}
+
+/** The first flow replaces the one that the connections form, so it takes the name that expectations use for that. */
+function flowName(symbols: VisibleSymbols): string {
+  const isExpected =
+    symbols.hasDefaultFlow && symbols.documents.some(({ textDocument }) => textDocument.getText().includes(`(${DEFAULT_FLOW})`));
+  return isExpected ? DEFAULT_FLOW : freeName('name', symbols);
+}
+
+function freeName(stem: string, symbols: VisibleSymbols): string {
+  let name = stem;
+  for (let number = 2; symbols.component(name) ?? symbols.flow(name) ?? symbols.constant(name); number++) name = `${stem}_${number}`;
+  return name;
+}
