@@ -93,7 +93,7 @@ describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
     expect(verdicts(results)).toEqual([false, false, false]);
     for (const metric of ['lag_time', 'end_to_end']) expectNear(value(results, `components.q.${metric}`), 580 ** 2 / 2 / 600);
     expect(runText(readResults(JSON.parse(JSON.stringify(results)))!).replace(/\s+/g, ' ')).toContain(
-      `The fault is still active: ${fault} w. The consumers of q are still behind`,
+      `The fault is still active: ${fault} w The consumers of q are still behind`,
     );
   });
 

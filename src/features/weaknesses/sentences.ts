@@ -57,7 +57,7 @@ function faultText({ fault, target: { component, part }, amount, flaw, other }: 
 function predicateOf({ mechanism, component, lasts, flows, anomaly }: Harm): string {
   const names = flows.length > 3 ? shortList(flows.map(code), 2) : listed(flows.map(code));
   if (anomaly) return `causes ${ANOMALY_WORDS[anomaly.metric][0]}s at ${code(component)}`;
-  if (lasts) return 'starts an outage that does not end';
+  if (lasts) return 'causes a lasting outage';
   if (mechanism === 'data-loss') return `loses data of ${code(component)}`;
   if (mechanism === 'backlog') return `delays ${names}`;
   return mechanism === 'no-alert' ? `stops ${names} without an alert` : `disrupts ${names}`;

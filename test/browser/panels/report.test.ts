@@ -141,7 +141,7 @@ test('the weaknesses arrive below the scorecard, can be stopped, and each offers
   await section.getByRole('button', { name: 'Stop' }).click();
   expect(await lastMessage()).toEqual({ type: 'stop' });
   await show({ ...scorecard, card: { ...scorecard.card, ...(await searched(RETRY_STORM)) } });
-  expect(await section.textContent()).toMatch(/Retry storm.*an outage that does not end.*Fix: Set retry_budget.*Tried \d+ faults/s);
+  expect(await section.textContent()).toMatch(/Retry storm.*a lasting outage.*Fix: Set retry_budget.*Tried \d+ faults/s);
   await section.getByRole('button', { name: 'Add as Scenario' }).click();
   expect(await lastMessage()).toEqual({ type: 'scenario', weakness: 'retry-storm/api' });
   expect(await page.locator('img').count()).toBe(0);
