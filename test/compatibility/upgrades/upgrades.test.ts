@@ -23,6 +23,7 @@ function folderOf(release: string, tool: Tool) {
   const files = new Map(Object.entries<string>(record[tool]));
   return {
     files,
+    text: record.design as string,
     code: () => [...files].flatMap(([file, text]) => (/\.tf$|stack\.ts$/.test(file) ? text.replace(/ +/g, ' ') : [])).join('\n'),
     edit: (file: string, from: string | RegExp, to: string) => files.set(file, files.get(file)!.replace(from, to)),
     async exportAgain(edit = (text: string) => text, decisions: Decisions = {}) {
@@ -107,6 +108,18 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
     expect(warnings).toMatch(/^door: .*POST \/borrow/m);
     expect(warnings).not.toMatch(/^(?:jobs|letters|prints|reminders|library): /m);
   });
+});
+
+// Commit 2922a3a5 already left out the security groups that the functions of earlier ones had.
+test('An empty folder takes the state and the variables of 2922a3a5', async () => {
+  const { files, text } = folderOf('0.2-2922a3a5', 'terraform');
+  const { exported } = draftOf(await design(text, 'library.arch'), 'terraform', null, { terraform: {} });
+  const rootOf = (all: readonly (readonly [string, string])[]): string => all.flatMap(([file, code]) => (/^[^/]+\.tf$/.test(file) ? code : [])).join('');
+  const root = rootOf(exported.files.map((file) => [file.path, file.text]));
+  const lost = [...rootOf([...files]).matchAll(/^(?:resource|variable|output|module) "(\w+)"(?: "(\w+)")?/gm)].filter(
+    ([block, type, label]) => !root.includes(block) && !new RegExp(`from = ${type}\\.${label}\\b`).test(root),
+  );
+  expect(lost.map(([block]) => block)).toEqual([]);
 });
 
 describe('A kept value', () => {

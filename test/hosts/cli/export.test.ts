@@ -99,7 +99,7 @@ describe('export', () => {
     expect(misspelt).toMatchObject({ exit: 64, err: expect.stringContaining('has a component c') as string });
     expect((await spandrel('export k6 a.arch -o tf --not-deployed b')).exit).toBe(64);
     expect((await spandrel('export terraform a.arch -o tf --not-deployed b')).err).not.toContain('warning');
-    expect(readFileSync(path.join(cwd, 'tf', 'storage.tf'), 'utf8')).toMatch(/ size += 100\n/);
+    expect(readFileSync(path.join(cwd, 'tf', 'main.tf'), 'utf8')).toMatch(/ storage_gib += 100\n/);
   });
 
   test('merges edits, and writes conflict markers on request', async () => {
