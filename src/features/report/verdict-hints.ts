@@ -5,6 +5,7 @@ import { likelyRemark, scopeText, solvedText, whyText } from '../../catalogue/co
 import type { Hint } from './hints.js';
 import { escaped } from './markdown.js';
 import { accuracyText, expectationSentence, mark, outcomeText, verdict } from './metric-text.js';
+import { outcomeAlone } from './answer.js';
 import { butText } from '../../catalogue/contracts/scenarios/caveat-text.js';
 
 /** The simulation behind some verdicts. `full` is a run that the user has started. */
@@ -58,7 +59,7 @@ function labelOf(result: ExpectationResult): string {
   if (result.lacksFault) return '? fault not simulated';
   const sign = signOf(result);
   const likely = likelyRemark(result);
-  return `${sign} ${sign === '✓' || sign === '✗' ? outcomeText(result) : outcomeOf(result)}${butText(result)}${likely ? ` (${likely})` : ''}`;
+  return `${sign} ${sign === '✓' || sign === '✗' ? outcomeAlone(result) : outcomeOf(result)}${butText(result)}${likely ? ` (${likely})` : ''}`;
 }
 
 /** The measured value and the outcome: `241ms, holds`. Without a verdict, `not known`. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import { expectationCountText, expectationSentence, overallOutcome } from '../../../src/catalogue/contracts/scenarios/expectation-text.js';
+import { shortOutcome } from '../../../src/features/report/answer.js';
 
 const SLOW: ExpectationResult = {
   text: 'p99(order) < 1s',
@@ -43,4 +44,9 @@ test.each<[(boolean | null)[], string, boolean | null]>([
 ])('the outcomes %j are "%s"', (outcomes, text, overall) => {
   const results = outcomes.map((passed) => ({ passed }));
   expect([expectationCountText(results), overallOutcome(results)]).toEqual([text, overall]);
+});
+
+test('an unbounded recovery time reads as no recovery', () => {
+  const outcomes = ['recovery_time', 'p99'].map((metric) => shortOutcome({ ...SLOW, metric, value: null, unbounded: true }));
+  expect(outcomes).toEqual(['no recovery', 'unbounded']);
 });
