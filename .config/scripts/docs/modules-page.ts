@@ -5,7 +5,6 @@ import { TERRAFORM_ROLES } from '../../../src/model/terraform-settings.js';
 interface Block {
   /** The name, as code in Markdown. */
   readonly name: string;
-  readonly description: string;
   readonly hasDefault: boolean;
 }
 
@@ -13,7 +12,6 @@ interface Block {
 function blocksOf(text: string): Block[] {
   return [...text.matchAll(/^(?:variable|output) "(\w+)"([\s\S]*?)^\}/gm)].map(([, name = '', body = '']) => ({
     name: `\`${name}\``,
-    description: /^ {2}description += "(.*?)\.?"$/m.exec(body)?.[1] ?? '',
     hasDefault: /^ {2}default +=/m.test(body),
   }));
 }
@@ -28,18 +26,16 @@ export function modulesPage(note: string): string {
     const inputs = blocksOf(variables);
     const required = inputs.filter(({ hasDefault }) => !hasDefault);
     const optional = inputs.filter(({ hasDefault }) => hasDefault);
-    const rows = blocksOf(outputs)
-      .filter(({ name }) => name !== '`facts`')
-      .map(({ name, description }) => `| ${name} | ${description} |`);
+    const offered = blocksOf(outputs).filter(({ name }) => name !== '`facts`');
     return [
       `## ${role}`,
       main.slice(2, main.indexOf('\n')),
       ...listOf('Required inputs', required),
       ...listOf('Optional inputs', optional),
-      ...(rows.length === 0 ? [] : [['| Output | Meaning |', '| --- | --- |', ...rows].join('\n')]),
+      ...listOf('Outputs', offered),
     ];
   });
   const start =
-    'These are the interfaces of the roles. `variables.tf` of each exported module has the meaning, the type and the default of its inputs. [Your own module](export-layout.md#your-own-modules) needs the same inputs, defaults and outputs.';
+    'These are the interfaces of the roles. `variables.tf` and `outputs.tf` of each exported module describe them, with types and defaults. [Your own module](export-layout.md#your-own-modules) needs the same inputs, defaults and outputs.';
   return `${note}\n${['# Terraform modules', start, ...sections].join('\n\n')}\n`;
 }
