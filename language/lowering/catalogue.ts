@@ -14,6 +14,7 @@ import type { Types } from '../types/types.js';
 import { toSpan } from '../validation/report.js';
 import { familyOf, isLibrary } from '../workspace/library.js';
 import { sourceTextOf } from '../workspace/serialized-tree.js';
+import { defaultText, keyIn } from '../references/spellings.js';
 
 /** Describes kinds as plain data, for code that does not know the syntax tree. */
 export class Catalogues {
@@ -66,6 +67,9 @@ export class Catalogues {
       get properties() {
         return lists().properties;
       },
+      get aliases() {
+        return lists().aliases;
+      },
       get metrics() {
         return lists().metrics;
       },
@@ -79,23 +83,31 @@ export class Catalogues {
     // The text of a library file is parsed when its comments or positions are first read. The tree of any other file changes with
     // its text, so these values are read now.
     if (builtin) return lowered;
-    const { properties, metrics } = lowered;
-    return { ...lowered, properties: properties.map((each) => ({ ...each })), metrics: metrics.map((each) => ({ ...each })) };
+    const { properties, aliases, metrics } = lowered;
+    return {
+      ...lowered,
+      properties: properties.map((each) => ({ ...each })),
+      aliases: aliases.map((each) => ({ ...each })),
+      metrics: metrics.map((each) => ({ ...each })),
+    };
   }
 
-  private members(table: KindTable): Pick<Lowered, 'properties' | 'metrics'> {
+  private members(table: KindTable): Pick<Lowered, 'properties' | 'aliases' | 'metrics'> {
+    const all = [...table.properties.values()].map((property) => this.property(property, table));
     return {
-      properties: [...table.properties.values()].map((property) => this.property(property, table.defaults.get(property.name ?? ''))),
+      properties: all.filter(({ name }) => keyIn(table, name) === name),
+      aliases: all.filter(({ name }) => keyIn(table, name) !== name),
       metrics: [...table.metrics.values()].map((metric) => this.metric(metric)),
     };
   }
 
-  private property(property: AstProperty, given: Value | undefined): PropertyDeclaration {
+  private property(property: AstProperty, table: KindTable): PropertyDeclaration {
+    const given = table.defaults.get(property.name ?? '');
     const texts = once(() => ({ defaultDoc: this.defaultDoc(given), doc: this.doc(property) }));
     return {
       name: property.name ?? '',
       type: textOf(property.type),
-      default: textOf(given) || null,
+      default: defaultText(table, property.name ?? '', textOf) ?? null,
       get defaultDoc() {
         return texts().defaultDoc;
       },

@@ -36,6 +36,8 @@ import { isLibrary } from '../workspace/library.js';
 import { applyEngineDefaults } from './engine-defaults.js';
 import { applyWorkload } from './workloads.js';
 import { standbyRegionIn } from '../references/standbys.js';
+import { defaultName, keyIn, spellingIn } from '../references/spellings.js';
+import { referredValue, withoutAliases } from './spellings.js';
 
 /** Maximum number of components after composites are expanded. Composites within composites multiply. */
 const MAX_COMPONENTS = 100_000;
@@ -47,7 +49,7 @@ const dependentDefaultsOf = memoiseByObject((kind: KindTable) => [...kind.defaul
 
 /** The defaults that the kinds of the design set. */
 const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKind'> => {
-  const setByKind = [...kind.defaults].flatMap(([name, value]) => (isLibrary(AstUtils.getDocument(value).uri) ? [] : name));
+  const setByKind = [...kind.defaults].flatMap(([name, value]) => (isLibrary(AstUtils.getDocument(value).uri) ? [] : keyIn(kind, name)));
   return setByKind.length > 0 ? { setByKind } : {};
 });
 
@@ -179,7 +181,15 @@ export class Components implements ComponentIds {
     this.globalReads++;
     const name = property.name;
     if (!owner || name === undefined || !property.type) return undefined;
-    const written = this.propertiesOf(owner).find(({ declaration }) => declaration?.$refText === name);
+    const written = this.propertiesOf(owner).find(
+      ({ declaration }) => keyIn(owner.kind, declaration?.$refText ?? '') === keyIn(owner.kind, name),
+    );
+    const spelling = spellingIn(owner.kind, name);
+    const other = spelling && owner.kind.properties.get(written?.declaration?.$refText ?? defaultName(owner.kind, spelling));
+    if (spelling && other?.type && other.name !== name) {
+      const given = this.propertyValue(other, this.context.types.of(other.type), owner);
+      return given === undefined ? undefined : referredValue(name, spelling, given, written ?? owner.node, this.context.report);
+    }
     const value = written ? written.value : owner.kind.defaults.get(name);
     if (!value) return undefined;
     const key = `${owner.id}.${name}`;
@@ -373,7 +383,7 @@ export class Components implements ComponentIds {
       ),
       parent: parent?.id ?? null,
       container: isExternalKind(kind) ? null : container,
-      ...withOwnNames(kind, properties, written),
+      ...withoutAliases(kind, withOwnNames(kind, properties, written)),
       ...ownDefaultsOf(kind),
       source: spanOf(node),
       nameSource: toSpan({ node, property: 'name' }),

@@ -9,6 +9,7 @@ import type { ComponentInstance } from './component-instance.js';
 import type { ComponentIds, LoweringContext } from './lowering-context.js';
 import type { Override as ConstantOverride } from './constants.js';
 import { PLAN_KIND, standbyRegionIn } from '../references/standbys.js';
+import { keyIn } from '../references/spellings.js';
 
 /** A component by its id, a flow or a scenario. */
 export interface Subject {
@@ -88,7 +89,10 @@ export class Overrides {
 
   constructor(
     private readonly context: LoweringContext,
-    private readonly ids: Pick<ComponentIds, 'of'> & { readonly instances: readonly ComponentInstance[] },
+    private readonly ids: Pick<ComponentIds, 'of'> & {
+      readonly instances: readonly ComponentInstance[];
+      get(id: string): ComponentInstance | undefined;
+    },
   ) {
     for (const owner of ids.instances)
       for (const member of owner.node.members) if (member.$type === 'Override') this.addOfPlan(member, owner);
@@ -121,9 +125,14 @@ export class Overrides {
     const settings = this.settings.size > 0 ? this.settings.get(`${of} ${name}`) : undefined;
     if (!settings) return base;
     return [
-      ...base.filter(({ declaration }) => !settings.has(declaration?.$refText ?? '')),
+      ...base.filter(({ declaration }) => !settings.has(this.keyOf({ of, name }, declaration?.$refText ?? ''))),
       ...[...settings.values()].filter((each) => each.$type === 'Property'),
     ];
+  }
+
+  /** An override replaces a property in any spelling. */
+  private keyOf({ of, name }: Subject, property: string): string {
+    return of === 'component' ? keyIn(this.ids.get(name)?.kind, property) : property;
   }
 
   private addOfPlan(node: Override, { kind }: ComponentInstance): void {
@@ -150,8 +159,8 @@ export class Overrides {
     const settings = this.settings.get(key) ?? new Map<string, Setting>();
     this.settings.set(key, settings);
     for (const setting of [...node.properties, ...node.removals]) {
-      const name = setting.declaration?.$refText;
-      if (name === undefined) continue;
+      if (!setting.declaration) continue;
+      const name = this.keyOf(subject, setting.declaration.$refText);
       const last = settings.get(name);
       // An environment can replace the value of a plan.
       const earlier = last?.$container.$container.$type === node.$container.$type ? last : undefined;

@@ -4,6 +4,7 @@ import { evaluateQuantity, quantityShape } from '../types/quantities.js';
 import { replacementFix } from '../validation/report.js';
 import type { Components } from './components.js';
 import type { LoweringContext } from './lowering-context.js';
+import { keyIn } from '../references/spellings.js';
 
 /** The component, or the part of one, that a path names. Null when there is none. */
 export function targetOf(path: Path | undefined, context: LoweringContext, components: Components): Target | null {
@@ -47,7 +48,7 @@ function indexOf(
     );
     return undefined;
   }
-  const available = components.valueOf(id, count);
+  const available = components.valueOf(id, keyIn(components.get(id)?.kind, count));
   const limit = typeof available === 'number' ? { max: String(available) } : {};
   const read = path.index.literal === undefined ? undefined : parseQuantity(path.index.literal);
   if (read && !('error' in read) && read.dimension === 'number' && typeof available === 'number' && read.value > available) {

@@ -13,6 +13,7 @@ import type {
 import type { Shape } from '../types/shape.js';
 import type { Vocabulary } from '../vocabulary/vocabulary.js';
 import type { ResultCache } from '../workspace/result-cache.js';
+import { SPELLINGS } from '../../src/model/index.js';
 
 const BOOLEANS = ['flag', 'isText', 'timeOfDay', 'operation', 'condition'] as const;
 const ARRAYS = ['lists', 'records', 'maps'] as const;
@@ -100,6 +101,10 @@ function lineageOf(kind: KindDeclaration): [KindDeclaration, ...KindDeclaration[
   return lineage;
 }
 
+function isSharedName(declaration: PropertyDeclaration | undefined): boolean {
+  return SPELLINGS.some(({ kind, property }) => declaration?.name === property && declaration.$container.name === kind);
+}
+
 function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {
   const properties = new Map<string, PropertyDeclaration>();
   const metrics = new Map<string, MetricDeclaration>();
@@ -122,6 +127,8 @@ function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {
     for (const member of members) {
       switch (member.$type) {
         case 'PropertyDeclaration':
+          // A design's own meaning of a shared name takes no default from the standard one.
+          if (isSharedName(properties.get(member.name ?? ''))) defaults.delete(member.name ?? '');
           declare(properties, member);
           if (member.name !== undefined && member.default) defaults.set(member.name, member.default);
           break;

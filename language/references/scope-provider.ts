@@ -31,6 +31,7 @@ import type { SymbolProvider } from './symbol-provider.js';
 import { endpointsOf } from './endpoints.js';
 import { USERS_KIND } from './well-known-kinds.js';
 import { originalsFor, plansFor } from './standbys.js';
+import { spellingIn } from './spellings.js';
 
 /** Determines which names are valid at a position. Every lookup reads a map. Lists are created only for completion. */
 export class ArchScopeProvider implements ScopeProvider {
@@ -239,7 +240,10 @@ export class ArchScopeProvider implements ScopeProvider {
   /** A property of the kind around a path. An added one that does not fit there hides no component or flow of an older design. */
   private propertyNamed(name: string, table: KindTable | undefined, shape: Shape | null, symbols: VisibleSymbols): AstNode | undefined {
     const property = table?.properties.get(name);
-    if (!property || !isAddedProperty(property) || this.isAllowed(property, shape)) return property;
+    if (!table || !property || !isAddedProperty(property)) return property;
+    // An older kind can have `replication: replication_factor`, with a constant of that name.
+    if (spellingIn(table, name) && (symbols.constant(name) ?? symbols.component(name))) return undefined;
+    if (this.isAllowed(property, shape)) return property;
     return (symbols.component(name) ?? symbols.flow(name)) ? undefined : property;
   }
 

@@ -34,6 +34,7 @@ import { engineDefaultIn } from '../lowering/engine-defaults.js';
 import { isPart } from '../workspace/designs.js';
 import { notImportedHint } from './parts.js';
 import { isEndpoint } from '../references/endpoints.js';
+import { defaultText } from '../references/spellings.js';
 
 /** Describes the name at the mouse pointer: its declaration, its documentation and its metrics. */
 export class ArchHover implements HoverProvider {
@@ -140,7 +141,7 @@ export class ArchHover implements HoverProvider {
     const type = sourceLine(declaration.type);
     const kind = declaration.$container.name ?? '';
     const ofEngine = owner ? engineDefaultIn(leaf.astNode.$container, owner, declaration.name ?? '') : undefined;
-    const usual = ofEngine ?? given?.$cstNode?.text;
+    const usual = ofEngine ?? (owner ? defaultText(owner, declaration.name ?? '') : given?.$cstNode?.text);
     const text = `${declaration.name ?? ''}: ${type}${usual === undefined ? '' : ` = ${usual}`}  // of ${kind}`;
     const source = ofEngine === undefined && given && isProperty(given.$container) ? given.$container : null;
     const explanation = source && this.comment(source);

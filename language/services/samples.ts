@@ -22,6 +22,7 @@ const UNIT_PRICE = '$0.002';
 
 /** Typical values by the name of a property, or by kind and name. A value is used only if its dimension fits. */
 const TYPICAL_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
+  ['acks', ['2']],
   ['age', ['30d']],
   ['at', ['10m']],
   ['availability', ['99.9%']],

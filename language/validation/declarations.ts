@@ -21,6 +21,7 @@ import type { ArchDocument } from '../workspace/imports.js';
 import { isLibrary } from '../workspace/library.js';
 import { replacementFix, type Report } from './report.js';
 import { checkTechnology } from './technology.js';
+import { keyIn } from '../references/spellings.js';
 
 const LABELS: Readonly<Record<NamedStatement['$type'], string>> = {
   Constant: 'constant',
@@ -232,12 +233,17 @@ function checkTypeNames(declared: KindDeclaration | TypeDeclaration, symbols: Vi
 
 /** Reports properties that are set twice in one body, and deprecated properties. */
 export function checkProperties(properties: readonly Property[], scopes: ArchScopeProvider, report: Report): void {
-  const seen = new Set<string>();
+  const seen = new Map<string, string>();
   for (const property of properties) {
     const name = property.declaration?.$refText;
     if (name === undefined) continue;
-    if (seen.has(name)) report.error('duplicate-property', `\`${name}\` is set twice`, { node: property, property: 'declaration' });
-    seen.add(name);
+    const key = keyIn(scopes.ownerTable(property), name);
+    const earlier = seen.get(key);
+    if (earlier !== undefined) {
+      const problem = earlier === name ? 'is set twice' : `and \`${earlier}\` are two spellings of one property: remove one`;
+      report.error('duplicate-property', `\`${name}\` ${problem}`, { node: property, property: 'declaration' });
+    }
+    seen.set(key, name);
     if (property.assumed && !HOLD_ASSUMPTIONS.has(property.$container.$type))
       report.error('assumed-place', '`assumed` marks a value of a component, a flow or a call', { node: property, property: 'assumed' });
     const replacement = property.declaration?.ref?.deprecated;

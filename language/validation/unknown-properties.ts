@@ -7,6 +7,7 @@ import type { Types } from '../types/types.js';
 import { PropertyGuesser, type Replacement } from '../vocabulary/properties.js';
 import { adviseRegion } from './region-suggestion.js';
 import { createFix, replacementFix, spanOf, type Advice } from './report.js';
+import { keyIn } from '../references/spellings.js';
 
 export interface Declarations {
   readonly symbols: VisibleSymbols;
@@ -41,9 +42,9 @@ export function adviseProperty(property: Property, table: KindTable, { symbols, 
   );
   const [other] = owners;
   if (other && owners.length === 1 && !other.abstract) return { text: `; only ${withArticle(other.name ?? '')} has it`, fixes: [] };
-  const own = table.lineage.flatMap(({ members }) =>
-    members.flatMap((each) => (each.$type === 'PropertyDeclaration' ? (each.name ?? []) : [])),
-  );
+  const own = table.lineage
+    .flatMap(({ members }) => members.flatMap((each) => (each.$type === 'PropertyDeclaration' ? (each.name ?? []) : [])))
+    .filter((each) => keyIn(table, each) === each);
   return { text: own.length === 0 ? '' : `, and nothing like it${listNames(own)}`, fixes: [] };
 }
 
@@ -56,7 +57,7 @@ export function listNames(names: readonly string[], most = MAX_NAMES): string {
 function replace(property: Property, guess: Replacement, guesser: PropertyGuesser): Advice {
   const { name, field, value } = guess;
   const siblings = siblingsOf(property);
-  const existing = siblings.find(({ declaration }) => declaration?.$refText === name);
+  const existing = siblings.find(({ declaration }) => keyIn(guesser.table, declaration?.$refText ?? '') === keyIn(guesser.table, name));
   if (field !== undefined) return replaceField(property, guess, existing, siblings, guesser);
   const isSame = (other: Property): boolean => {
     const found = other.declaration?.ref ? undefined : guesser.guess(other);

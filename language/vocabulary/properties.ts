@@ -31,7 +31,7 @@ export class PropertyGuesser {
   private readonly sections: readonly string[];
 
   constructor(
-    private readonly table: KindTable,
+    readonly table: KindTable,
     private readonly types: Types,
     private readonly vocabulary: Vocabulary,
   ) {

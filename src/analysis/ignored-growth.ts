@@ -6,11 +6,13 @@ import { needs, notApplicable, worsens, type Ignoring } from '../catalogue/contr
 import { insertedBytes, insertsOf, retentionOf, writtenGrowthOf } from '../catalogue/contracts/metrics/storage-growth.js';
 import { telemetryReceivers } from '../catalogue/kinds/observability/ingestion.js';
 import { property, type Architecture, type CallStep, type Component } from '../model/index.js';
+import { holdsCopies } from '../catalogue/contracts/view.js';
 
 const NO_SIZE = worsens(needs('the `size` of each write, or a `record_size` of the dataset', 'cost'));
 
 export function ignoredInsert(call: CallStep, store: Component, architecture: Architecture): Ignoring | false {
   if (call.options.insert !== true) return false;
+  if (holdsCopies(store)) return notApplicable(`${store.name} holds only copies`);
   if (!has(architecture, store, 'holds')) return notApplicable(`${store.name} cannot hold a dataset`);
   if (!storesRecord(call)) return notApplicable('the call is not a write');
   if (writtenGrowthOf(store, architecture) !== undefined) return notApplicable('the `growth` of the dataset replaces the inserts');

@@ -117,6 +117,8 @@ export interface System extends Component {
 
 export interface WrittenProperty {
   readonly name: string;
+  /** The name in the file, when that is another spelling. `name` and `text` are then translated. */
+  readonly alias?: string;
   /** The text of the value. */
   readonly text: string;
   /** The written fields, when the value is a record in braces. */

@@ -18,6 +18,8 @@ export interface KindDeclaration {
   readonly doc: string;
   /** Own and inherited. */
   readonly properties: readonly PropertyDeclaration[];
+  /** The other spellings of `properties`. No component has a value for one. */
+  readonly aliases: readonly PropertyDeclaration[];
   /** Own and inherited. */
   readonly metrics: readonly MetricDeclaration[];
   readonly operations: readonly string[];

@@ -18,6 +18,7 @@ export * from './quantity-text.js';
 export * from './quoted-text.js';
 export * from './route.js';
 export * from './source.js';
+export * from './spellings.js';
 export {
   isInherited,
   isServer,

@@ -98,6 +98,8 @@ function kindSection(kind: KindDeclaration, all: readonly KindDeclaration[], pag
 
   const own = kind.properties.filter(({ declaredBy }) => declaredBy === kind.name);
   if (own.length > 0) lines.push(...propertyTable(own));
+  const aliases = kind.aliases.filter(({ declaredBy }) => declaredBy === kind.name);
+  if (aliases.length > 0) lines.push(...aliases.map(({ name, doc }) => `- \`${name}\`: ${cell(doc)}`), '');
   const inherited = new Map(base?.properties.map((property) => [property.name, property]));
   const changed = kind.properties.filter(
     (property) => property.declaredBy !== kind.name && property.default !== (inherited.get(property.name)?.default ?? null),

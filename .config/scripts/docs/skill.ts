@@ -23,10 +23,10 @@ const ESSENTIALS: Readonly<Record<string, string>> = {
   external_service: 'availability rate_limit concurrency_limit price',
   cache: 'engine capacity ttl keys entry_size popularity shards',
   sql_database: 'engine replicas shards replication read_from failover connections pooler backup storage',
-  document_database: 'replicas shards read_preference write_concern',
-  wide_column_database: 'replicas N consistency',
+  document_database: 'replicas shards read_preference acks',
+  wide_column_database: 'replicas replication_factor consistency',
   key_value_store: 'engine replicas',
-  message_queue: 'engine partitions replication min_in_sync acks dead_letter',
+  message_queue: 'engine partitions replication_factor min_in_sync acks dead_letter',
   search_engine: 'nodes shards replicas',
   region: 'provider',
 };
@@ -42,7 +42,7 @@ const REMARKS: Readonly<Record<string, string>> = {
   cache: '`replicas: 2` adds a standby',
   sql_database: '`replicas` are in addition to the primary',
   document_database: '`replicas` are in addition to the primary',
-  wide_column_database: 'Cassandra; `replicas` are nodes, `N` is the replication factor',
+  wide_column_database: 'Cassandra; `replicas` are nodes',
   message_queue: 'each worker replica needs a partition; metrics `lag`, `oldest_age`, `delivery_p99`, `lost_messages`',
   search_engine: '`replicas` are further copies of each shard',
 };

@@ -11,6 +11,7 @@ import { ArchLexer } from '../../../language/parser/lexer.js';
 import { declaredTraits } from '../../../language/references/traits.js';
 import { parseEntries } from '../../../language/vocabulary/vocabulary.js';
 import { serializeTree } from '../../../language/workspace/serialized-tree.js';
+import { SPELLINGS } from '../../../src/model/spellings.js';
 import './generate-icons.js';
 import './generate-logos.mjs';
 import { sourceText } from './source-text.js';
@@ -146,7 +147,7 @@ for (const [name, type] of aliases) out += `\nexport type ${camel(name)} =\n  | 
 for (const kind of declared.values()) {
   const base = kind.base?.$refText;
   const own = kind.members.flatMap((member) =>
-    member.$type === 'PropertyDeclaration'
+    member.$type === 'PropertyDeclaration' && !SPELLINGS.some((each) => each.kind === kind.name && each.alias === member.name)
       ? [`${doc(member)}  readonly ${member.name ?? ''}${member.default ? '' : '?'}: ${typeOf(member.type)};`]
       : [],
   );

@@ -27,6 +27,7 @@ import { engineDefaultIn } from '../../lowering/engine-defaults.js';
 import { flowSnippet } from './flow-snippet.js';
 import { likelyKinds } from './likely-references.js';
 import { memoiseByObject } from '../../../src/base/index.js';
+import { defaultText, keyIn } from '../../references/spellings.js';
 
 /** Kinds whose components are not part of flows. */
 const NOT_IN_FLOWS = [PLACE_KIND, FACT_KIND];
@@ -110,13 +111,17 @@ export class StatementOffers {
     const usual = usualProperties(table);
     for (const name of new Set([...usual, ...table.properties.keys()])) {
       const declaration = table.properties.get(name);
-      if (!declaration) continue;
-      if (written.includes(name) || (isSystemProperty(declaration) && ![...symbols.components()].some(isSystem))) continue;
+      if (!declaration || keyIn(table, name) !== name) continue;
+      if (
+        written.some((each) => keyIn(table, each) === name) ||
+        (isSystemProperty(declaration) && ![...symbols.components()].some(isSystem))
+      )
+        continue;
       const distance = table.lineage.findIndex((kind) => kind === declaration.$container);
       const type = declaration.type?.$cstNode?.text.replace(/\s+/g, ' ') ?? '';
       const ofEngine = engineDefaultIn(component, table, name);
       const setting = table.defaults.get(name)?.$container;
-      const given = ofEngine ?? table.defaults.get(name)?.$cstNode?.text;
+      const given = ofEngine ?? defaultText(table, name);
       offers.push({
         label: name,
         kind: CompletionItemKind.Property,

@@ -10,7 +10,15 @@ import {
   URI,
 } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import { declarationAt, type Architecture, type Change, type Component as Part, type Span } from '../../../src/model/index.js';
+import {
+  declarationAt,
+  inOwnSpelling,
+  writtenAs,
+  type Architecture,
+  type Change,
+  type Component as Part,
+  type Span,
+} from '../../../src/model/index.js';
 import { isComponent, isProperty, type Component } from '../../generated/ast.js';
 
 /**
@@ -51,7 +59,7 @@ export function workspaceEdit(
       add(part.source.file, insertAfter(document, part, change.text));
       continue;
     }
-    const written = part.written.findLast((property) => property.name === change.property);
+    const written = writtenAs(part, change.property);
     if (change.change === 'remove') {
       if (!written) return null;
       // New properties take the place of a removed last one, because its removal can include their line or the braces.
@@ -62,13 +70,12 @@ export function workspaceEdit(
       const next = part.written.find(({ source }) => isAfterOnLine(source, written.source));
       const isNextRemoved = changes.some((each) => each.change === 'remove' && each.component === id && each.property === next?.name);
       add(part.source.file, removalOf(document, written.source, isNextRemoved ? undefined : next?.source));
-    } else if (written?.assumed) {
-      // The new value is a decision, so the mark goes.
-      const { file, start, end } = written.source;
-      add(file, { range: { start, end }, newText: `${change.property}: ${change.value}` });
     } else if (written) {
-      const { start, end } = written.valueSource;
-      add(written.valueSource.file, { range: { start, end }, newText: change.value });
+      const [name, value] = inOwnSpelling(part, change.property, change.value);
+      // The new value is a decision, so the mark `assumed` goes.
+      const isWhole = written.assumed ?? name !== (written.alias ?? written.name);
+      const { file, start, end } = isWhole ? written.source : written.valueSource;
+      add(file, { range: { start, end }, newText: isWhole ? `${name}: ${value}` : value });
     } else {
       additions.set(part.id, [...(additions.get(part.id) ?? []), { property: change.property, value: change.value }]);
     }
@@ -101,8 +108,8 @@ export function workspaceEdit(
   return { changes: Object.fromEntries(edits) };
 }
 
-function addsTo({ id, written }: Part, change: Change): boolean {
-  return change.change === 'set' && change.component === id && !written.some(({ name }) => name === change.property);
+function addsTo(part: Part, change: Change): boolean {
+  return change.change === 'set' && change.component === part.id && !writtenAs(part, change.property);
 }
 
 function documentOf(file: string, documents: LangiumDocuments): LangiumDocument | undefined {

@@ -6,6 +6,8 @@ import {
   parseQuantity,
   setField,
   isInherited,
+  modelName,
+  writtenAs,
   type Architecture,
   type Change,
   type Span,
@@ -30,8 +32,10 @@ export function throughConstants(change: Change, architecture: Architecture, doc
   if (!architecture.constants || (change.change !== 'set' && change.change !== 'replace')) return unchanged;
   const part = change.change === 'set' ? declarationAt(architecture, change.component) : null;
   // The constant of an inherited value belongs to the primary region.
-  if (part && change.change === 'set' && isInherited(part, change.property)) return unchanged;
-  const written = change.change === 'set' ? part?.written.findLast(({ name }) => name === change.property) : undefined;
+  if (part && change.change === 'set' && isInherited(part, modelName(part.lineage, change.property))) return unchanged;
+  const written = part && change.change === 'set' ? writtenAs(part, change.property) : undefined;
+  // The constant is a value of the spelling in the text.
+  if (written && change.change === 'set' && change.property !== (written.alias ?? written.name)) return unchanged;
   const range = change.change === 'replace' ? change.source : written?.valueSource;
   if (!range) return unchanged;
   let text = change.change === 'set' ? change.value : change.text;

@@ -1,7 +1,7 @@
 import { AstUtils, CstUtils, URI, type AstNode, type LangiumDocuments } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
 import { groupBy } from '../../../src/base/index.js';
-import { declarationAt, type Architecture, type Change } from '../../../src/model/index.js';
+import { declarationAt, modelName, writtenAs, type Architecture, type Change } from '../../../src/model/index.js';
 import { isConnection, isOverride, isProperty, type Override } from '../../generated/ast.js';
 import { changesIn, environmentsIn, type EnvironmentBlock } from '../../references/environments.js';
 import { spanOf } from '../../validation/report.js';
@@ -56,20 +56,20 @@ export function intoOverrides(
   const statements: string[] = [];
   for (const [id, own] of groupBy(changes.filter(isPropertyChange), ({ component }) => component)) {
     const part = declarationAt(architecture, id);
-    if (!part || own.some(({ change, property }) => change === 'remove' && part.written.every(({ name }) => name !== property)))
-      return null;
+    if (!part || own.some(({ change, property }) => change === 'remove' && !writtenAs(part, property))) return null;
     const bodies = overrides.filter(({ target }) => componentIdOf(target) === id);
     const added: string[] = [];
     for (const change of own) {
       const { property } = change;
-      const setting = bodies.flatMap(settingsOf).find(({ declaration }) => declaration?.$refText === property);
+      const isSame = (name = ''): boolean => modelName(part.lineage, name) === modelName(part.lineage, property);
+      const setting = bodies.flatMap(settingsOf).find(({ declaration }) => isSame(declaration?.$refText));
       const text = change.change === 'set' ? `${property}: ${change.value}` : `without ${property}`;
       const base = part.source.file === file ? componentAt(document, part) : null;
       // A property that the base design lacks needs no `without`. The environment of an imported file could set it.
       const isOnlyHere =
         (!part.standby || architecture.environment === undefined) &&
         document.parseResult.value.imports.length === 0 &&
-        base?.members.every((each) => !isProperty(each) || each.declaration?.$refText !== property);
+        base?.members.every((each) => !isProperty(each) || !isSame(each.declaration?.$refText));
       if (!setting) added.push(text);
       else if (change.change === 'set' && isProperty(setting)) result.push(change);
       else if (change.change === 'set' || own.length > 1 || !isOnlyHere) result.push({ change: 'replace', source: spanOf(setting), text });

@@ -48,7 +48,7 @@ function smallerLimits(component: Component, factor: number): Component {
   const cache = viewOf<'cache'>(component);
   return divided(
     withProperty(limited, 'capacity', capacityOf(cache)),
-    cache.content === undefined ? ['keys', 'capacity'] : ['capacity'],
+    cache.holds === undefined ? ['keys', 'capacity'] : ['capacity'],
     factor,
   );
 }

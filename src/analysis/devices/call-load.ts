@@ -4,7 +4,7 @@ import type { Device, MachineLoad } from '../../queueing/network/index.js';
 import { bandwidthsOf } from '../../catalogue/contracts/deployment/bandwidths.js';
 import { indexMissesOf, machineDataOf, missRatioOf, ratioInMemory } from '../../catalogue/contracts/deployment/data-share.js';
 import { scans } from '../../catalogue/contracts/primitives/index-scans.js';
-import { viewOf } from '../../catalogue/contracts/view.js';
+import { viewOf, storedDataset } from '../../catalogue/contracts/view.js';
 import type { CallSize } from '../../catalogue/contracts/call-size.js';
 import { infrastructureOf } from '../../catalogue/providers/infrastructure.js';
 import { INDEX_ENTRY, secondaryIndexesOf } from '../../catalogue/contracts/deployment/stored-size.js';
@@ -50,7 +50,7 @@ export function diskUseOf(store: Component, { access, request }: MachineLoad, ar
   // A page of an index that is not in memory is read, and written back.
   if (access === 'write')
     return { bytes: request + secondaryIndexesOf(store) * INDEX_ENTRY.logged, operations: 2 * indexMissesOf(store, architecture) };
-  const data = access === undefined || property(store, 'holds') === undefined ? null : machineDataOf(store, architecture);
+  const data = access === undefined || storedDataset(store) === undefined ? null : machineDataOf(store, architecture);
   if (!data) return { bytes: 0, operations: 0 };
   if (access === 'scan') return { bytes: data.bytes * (1 - ratioInMemory(store, data)), operations: 0 };
   const misses = missRatioOf(store, data);

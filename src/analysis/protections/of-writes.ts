@@ -38,7 +38,7 @@ export function againstLoss(id: string, architecture: Architecture): Protection[
   const database = viewAt(architecture, id, 'sql_database');
   if (database?.acid === false) return durable('acid', 'on');
   if (database && database.replicas > 0 && commitModeOf(database) === 'async') return durable('replication', 'sync');
-  if (viewAt(architecture, id, 'document_database')?.write_concern === 1) return durable('write_concern', 'majority');
+  if (viewAt(architecture, id, 'document_database')?.acks === 1) return durable('acks', 'majority');
   const cache = viewAt(architecture, id, 'cache');
   if (cache?.write === 'back') return durable('write', 'through');
   return cache && !cache.persistence && !hasStandby(cache) && engineOf(cache).persists ? durable('persistence', 'on') : [];

@@ -4,12 +4,12 @@ import type { Measured, View } from '../../catalogue/contracts/behaviour.js';
 import { derive, known, NEEDS_RECORDS, rough } from '../../catalogue/contracts/metrics/estimate.js';
 import { racedShare, refilledShare } from '../../catalogue/contracts/primitives/cache-staleness.js';
 import { selector } from '../../catalogue/contracts/selector.js';
-import { viewOf } from '../../catalogue/contracts/view.js';
+import { viewOf, storedDataset } from '../../catalogue/contracts/view.js';
 import { bypassesCache, isFilling } from '../../catalogue/kinds/data/cache/calls.js';
 import { storeOf } from '../../catalogue/kinds/data/cache/content.js';
 import { changeRate, FAILURES, LOAD, WRITING } from '../../catalogue/kinds/data/cache/metrics.js';
 import { replicationOf } from '../../catalogue/kinds/registry.js';
-import { property, type Architecture } from '../../model/index.js';
+import type { Architecture } from '../../model/index.js';
 import type { Distribution, Estimate } from '../../queueing/network/index.js';
 import { lags } from '../sites/stores.js';
 import { pathOf, precedes, type Site } from '../sites/sites.js';
@@ -28,14 +28,14 @@ interface Traffic {
   readonly bypasses: readonly Site[];
 }
 
-function trafficOf({ id, content }: Cache, architecture: Architecture): Traffic {
+function trafficOf({ id, holds }: Cache, architecture: Architecture): Traffic {
   const [sites, sources] = [sitesByStore(architecture), sourcesOfCaches(architecture)];
   const own = sites.get(id) ?? [];
   const loads = own.flatMap((site) => (changesCache(site) ? [] : (sources.get(site) ?? [])));
   const changes = own.flatMap((put) => (sources.get(put) ?? []).flatMap((write) => (write.isWrite ? { put, write } : [])));
-  const cached = new Set<unknown>([content ?? [], ...loads.map(({ call }) => call.options.record ?? [])].flat());
+  const cached = new Set<unknown>([holds ?? [], ...loads.map(({ call }) => call.options.record ?? [])].flat());
   const isCached = ({ call, callee }: Site): boolean =>
-    cached.has(call.options.record ?? property(callee, 'holds')) || (!own.some(changesCache) && call.options.record === undefined);
+    cached.has(call.options.record ?? storedDataset(callee)) || (!own.some(changesCache) && call.options.record === undefined);
   const writes = [...new Set(loads.map(({ store }) => store))].flatMap((store) => sites.get(store) ?? []).filter(({ isWrite }) => isWrite);
   return { loads, changes, bypasses: writes.filter((site) => isCached(site) && !changes.some(({ write }) => write === site)) };
 }

@@ -29,7 +29,7 @@ export function countOf(id: string, anomaly: (typeof ANOMALIES)[number], run: Ru
     if (hasImpliedRemovals(cache, architecture)) return `a flow changes its store without a call to ${id}`;
     return found.chances > 0
       ? found
-      : `its keys are not followed: it is too large, or its \`content\` is not the dataset that the flows write`;
+      : `its keys are not followed: it is too large, or its \`holds\` is not the dataset that the flows write`;
   }
   const colliding = calls.filter(({ site, group }) => (anomaly === 'stale_reads' ? !site.isWrite : site.isWrite && group.length > 1));
   return colliding.every(({ space }) => space.isKnown) ? found : 'no dataset with a number of records';

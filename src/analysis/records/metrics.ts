@@ -5,8 +5,8 @@ import { known, NEEDS_RECORDS, notModelled, unknown } from '../../catalogue/cont
 import type { Metrics, MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { metricValue } from '../../catalogue/contracts/metrics/units.js';
 import { metricText } from '../../catalogue/contracts/metrics/value-text.js';
-import { viewAt } from '../../catalogue/contracts/view.js';
-import { copyTable, property, type Component } from '../../model/index.js';
+import { viewAt, storedDataset } from '../../catalogue/contracts/view.js';
+import { copyTable, type Component } from '../../model/index.js';
 import type { Estimate } from '../../queueing/network/index.js';
 import { lags } from '../sites/stores.js';
 import { measuredOf, type Run } from '../metrics/component.js';
@@ -78,7 +78,7 @@ function solvedStale({ id, run: { compiled, experiment }, measured }: Subject, o
   if (own.value === null && sites.some(({ isWrite }) => !isWrite) && !sites.some((site) => lags(site, design)))
     return known(0, 'every read sees the last acknowledged write');
   if (!isPossible(id, 'stale_reads', design)) return own;
-  if (sites.some(({ call: { options }, callee }) => options.record !== undefined && options.record !== property(callee, 'holds')))
+  if (sites.some(({ call: { options }, callee }) => options.record !== undefined && options.record !== storedDataset(callee)))
     return NEEDS_RECORDS;
   const isSplit = experiment.dataFaults?.some(({ owner }) => owner === id) === true;
   return isSplit || countedCasesAt(id, 'stale_reads', design).length > 0 ? withLowerBound(NEEDS_RECORDS, own) : own;

@@ -1,10 +1,10 @@
 // The calls of a request that share one key.
 import { recordsOf, type Records } from '../../catalogue/contracts/metrics/records.js';
 import { leaseOf } from '../../catalogue/contracts/leases.js';
-import { viewAt, viewOf } from '../../catalogue/contracts/view.js';
+import { viewAt, viewOf, storedDataset } from '../../catalogue/contracts/view.js';
 import { isLookup } from '../../catalogue/kinds/data/cache/calls.js';
 import { contentOf } from '../../catalogue/kinds/data/cache/content.js';
-import { isKind, property, type Architecture } from '../../model/index.js';
+import { isKind, type Architecture } from '../../model/index.js';
 import { dataCallsOf, isCache, isStore } from './program-order.js';
 import { updateConflictOf } from '../../catalogue/kinds/data/sql_database/isolation.js';
 import { lags } from '../sites/stores.js';
@@ -110,7 +110,7 @@ const COUNTLESS: Records = { count: 2 ** 30, popularity: { type: 'uniform' } };
 
 /** The name of the keys of a cache. */
 export function keysNameOf({ callee }: Site): string {
-  return viewOf<'cache'>(callee).content ?? callee.id;
+  return viewOf<'cache'>(callee).holds ?? callee.id;
 }
 
 /** The records of the calls with one key: those of their dataset, else of their cache, else of their store. */
@@ -125,7 +125,7 @@ export function keySpaceOf(group: readonly Site[], architecture: Architecture): 
     return { name, count, popularity, isKnown: recordsOf(architecture, name) !== null };
   }
   const [held = ''] = group.flatMap(({ store, callee }) => {
-    const holds = viewAt(architecture, store, 'sql_database')?.holds ?? property(callee, 'holds');
+    const holds = viewAt(architecture, store, 'sql_database')?.holds ?? storedDataset(callee);
     return typeof holds === 'string' ? holds : [];
   });
   const name = named ?? held;

@@ -1,12 +1,13 @@
 // The way of a record through the stores, queues and providers of a request.
 import { writesOwnData } from '../../catalogue/contracts/own-data.js';
 import { selector } from '../../catalogue/contracts/selector.js';
-import { property, type Architecture } from '../../model/index.js';
+import type { Architecture } from '../../model/index.js';
 import { groupsOf, pathOf, precedes, sameRecordOf, separationOf, type Site } from '../sites/sites.js';
 import { undoingCallsOf } from '../sites/undoing.js';
 import { carriersOf, commitOf } from './carriers.js';
 import { areConcurrent, besides, dataCallsOf, isCache, isProvider, isQueue, isStore, wayTo, endsBefore } from './program-order.js';
 import { copyingCaches } from './same-records.js';
+import { storedDataset } from '../../catalogue/contracts/view.js';
 
 /** A write, with the writes of its request that must last together with it. */
 export interface Lineage {
@@ -97,7 +98,7 @@ function sourceOf(write: Site, others: readonly Site[], architecture: Architectu
 }
 
 function keyOf({ store, call, callee }: Site): string {
-  return JSON.stringify([store, call.options.record ?? property(callee, 'holds')]);
+  return JSON.stringify([store, call.options.record ?? storedDataset(callee)]);
 }
 
 const firstStores = selector(

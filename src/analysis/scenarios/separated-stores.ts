@@ -85,7 +85,7 @@ function ofShard(set: ReplicaSet, index: number, shard: number, split: Split): S
 function ofCache(view: View<'cache'>, split: Split): Separation | null {
   const { event, near, far, compiled } = split;
   const { builder, architecture } = compiled;
-  const { id: store, takeover: after } = view;
+  const { id: store, failover: after } = view;
   const station = builder.lookup(store, MAIN);
   if (station === null || !hasStandby(view) || !far.members.some(({ id }) => id === store)) return null;
   // The invalidations that a standby misses are not modelled.

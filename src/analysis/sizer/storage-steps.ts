@@ -25,7 +25,7 @@ function spreadOf(component: Component): { readonly machines: number; readonly c
   const count = (name: string): number => Number(property(component, name) ?? 1);
   if (operationOf(component).hosting === 'serverless' || isInMemory(component) || hasClusterVolume(component)) return null;
   if (isKind(component, 'search_engine')) return { machines: count('nodes'), copies: count('replicas') + 1 };
-  if (isKind(component, 'wide_column_database')) return { machines: count('replicas'), copies: count('N') };
+  if (isKind(component, 'wide_column_database')) return { machines: count('replicas'), copies: count('replication_factor') };
   const hasPrimary = (['sql_database', 'document_database', 'graph_database'] as const).some((kind) => isKind(component, kind));
   return hasPrimary ? { machines: count('shards'), copies: 1, isSharded: true } : null;
 }

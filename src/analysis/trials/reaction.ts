@@ -77,7 +77,7 @@ function takeoverOf(component: Component, solved: Results): number {
   if (isKind(component, 'dns')) return 0;
   if (isInMemory(component)) return failoverOf(component);
   const metrics = solved.components[component.id]?.metrics ?? {};
-  const takeover = metrics.takeover_time ? metrics.takeover_time.value : property(component, 'takeover');
+  const takeover = isKind(component, 'cache') ? property(component, 'failover') : metrics.takeover_time?.value;
   return Math.max(metrics.failover_time?.value ?? 0, typeof takeover === 'number' ? takeover : 0);
 }
 

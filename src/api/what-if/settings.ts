@@ -1,5 +1,5 @@
 /** Converts new values of properties to changes of a design. */
-import type { Architecture, Change, Component } from '../../model/index.js';
+import { modelName, writtenAs, type Architecture, type Change, type Component } from '../../model/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import { didYouMean } from '../did-you-mean.js';
 import { Refusal } from '../refusal.js';
@@ -19,8 +19,8 @@ export function changesOf(settings: readonly Setting[], architecture: Architectu
     const { component } = setting;
     const found = componentNamed(component, architecture);
     const [, property = setting.property, field] = /^(\w+)\.(\w+)$/.exec(setting.property) ?? [];
-    const key = `${component} ${property}`;
-    const written = found.written.findLast(({ name }) => name === property)?.text;
+    const key = `${component} ${modelName(found.lineage, property)}`;
+    const written = writtenAs(found, property)?.text;
     let value = textOf(setting.value);
     if (field !== undefined) {
       const earlier = changes.get(key);

@@ -405,8 +405,8 @@ class Planner {
 
   private makeOrigin(component: Component): Origin {
     const site = this.sites.all.find((each) => each.component === component);
-    const { holds, content } = component.properties;
-    const data = [holds, content].flatMap((id) => (typeof id === 'string' ? [this.byId.get(id)] : []))[0] ?? null;
+    const { holds } = component.properties;
+    const data = typeof holds === 'string' ? (this.byId.get(holds) ?? null) : null;
     const former = this.matched.known.get(component.id);
     const origin = originOf(this.architecture, component, site?.key ?? former?.key ?? this.keys.take(component.id), data, (message) => {
       this.note(component, message);

@@ -63,7 +63,7 @@ export function describeAnalytics(built: PlannedResource): string | null {
 /** Properties that EMR Serverless or each job sets, with the text of their notes. */
 export const SERVERLESS_DECIDES = {
   block_size: 'is up to S3 and to each job',
-  replication: 'is up to S3, where the data is',
+  replication_factor: 'is up to S3, where the data is',
   instance: 'only sets the limits of vCPUs and memory: EMR Serverless has no instance types',
   scaling: 'is up to EMR Serverless, which allocates machines while jobs run',
 } as const;

@@ -21,9 +21,9 @@ export function has(architecture: Architecture, component: Component, name: stri
 
 const propertyNames = memoiseByObject(({ properties }: KindDeclaration) => new Set(properties.map(({ name }) => name)));
 
-/** The dataset that a component stores, from `holds` or `content`. */
+/** The dataset that a component stores or caches. */
 export function datasetOf(architecture: Architecture, component: Component): View<'dataset'> | null {
-  const id = property(component, 'holds') ?? property(component, 'content');
+  const id = property(component, 'holds');
   return typeof id === 'string' ? viewAt(architecture, id, 'dataset') : null;
 }
 

@@ -12,8 +12,8 @@ export function writesOwnData(call: CallStep, architecture: Architecture): boole
   const cache = record !== undefined && storesRecord(call) ? viewAt(architecture, call.to, 'cache') : null;
   if (!cache || call.then.length > 0 || leaseOf(call, architecture)) return false;
   const loaded = loadedRecords(architecture).get(cache.id);
-  if (loaded?.has(record) || (loaded?.has(undefined) && (cache.content ?? record) === record)) return false;
-  const isCopy = cache.consistency === 'invalidate' || (cache.content !== undefined && holdersOf(architecture, cache.content).length > 0);
+  if (loaded?.has(record) || (loaded?.has(undefined) && (cache.holds ?? record) === record)) return false;
+  const isCopy = cache.consistency === 'invalidate' || (cache.holds !== undefined && holdersOf(architecture, cache.holds).length > 0);
   return atomic === true || !isCopy;
 }
 

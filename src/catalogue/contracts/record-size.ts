@@ -10,7 +10,7 @@ export function itemSize(data: View<'dataset'> | null, form: 'record' | 'object'
 
 /** Bytes of one item in a component: by its dataset, or else by its own property. Undefined when unknown. */
 export function recordSize(store: Component, architecture: Architecture): number | undefined {
-  const named = property(store, 'content') ?? property(store, 'holds');
+  const named = property(store, 'holds');
   const data = typeof named === 'string' ? viewAt(architecture, named, 'dataset') : null;
   const hasObjects = isKind(store, 'cache') || isKind(store, 'cdn') || isKind(store, 'object_storage');
   const size = itemSize(data, hasObjects ? 'object' : 'record') ?? (isKind(store, 'cache') ? property(store, 'entry_size') : undefined);

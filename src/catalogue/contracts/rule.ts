@@ -1,4 +1,14 @@
-import type { CallStep, Architecture, Change, Component, Fix, Severity, Span } from '../../model/index.js';
+import {
+  inOwnSpelling,
+  writtenAs,
+  type CallStep,
+  type Architecture,
+  type Change,
+  type Component,
+  type Fix,
+  type Severity,
+  type Span,
+} from '../../model/index.js';
 import type { Demand, Visits } from '../../queueing/network/index.js';
 import type { View } from './behaviour.js';
 import type { CompiledDesign } from './compiled-design.js';
@@ -146,11 +156,17 @@ export function wholeRule(code: string, options: Omit<RuleOptions<null>, 'on'>, 
 /** A fix that writes a property: "Add `ttl: 5m`", or "Set" when the text has the property. */
 export function setProperty(component: Component, property: string, value: string): Fix {
   const verb = component.written.some((written) => written.name === property) ? 'Set' : 'Add';
-  return { title: `${verb} \`${property}: ${value}\``, changes: [{ change: 'set', component: component.id, property, value }] };
+  return {
+    title: `${verb} \`${inOwnSpelling(component, property, value).join(': ')}\``,
+    changes: [{ change: 'set', component: component.id, property, value }],
+  };
 }
 
 export function removeProperty(component: Component, property: string): Fix {
-  return { title: `Remove \`${property}\``, changes: [{ change: 'remove', component: component.id, property }] };
+  return {
+    title: `Remove \`${writtenAs(component, property)?.alias ?? property}\``,
+    changes: [{ change: 'remove', component: component.id, property }],
+  };
 }
 
 export function repair(title: string, ...changes: Change[]): Fix {

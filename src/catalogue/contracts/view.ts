@@ -59,7 +59,17 @@ export function holdersOf(architecture: Architecture, dataset: string): readonly
   return byDataset(architecture).get(dataset) ?? [];
 }
 
-const byDataset = selector(({ components }) => groupBy(components, ({ properties }) => properties.holds));
+const byDataset = selector(({ components }) => groupBy(components, storedDataset));
+
+/** The id of the dataset that a component stores. A cache or a CDN holds only copies of its dataset. */
+export function storedDataset(component: Component): string | undefined {
+  const { holds } = component.properties;
+  return typeof holds === 'string' && !holdsCopies(component) ? holds : undefined;
+}
+
+export function holdsCopies(component: Component): boolean {
+  return isKind(component, 'cache') || isKind(component, 'cdn');
+}
 
 /** The component with an id, or null. */
 export function componentAt(architecture: Architecture, id: string): Component | null {

@@ -94,7 +94,7 @@ export function defaultsOf(architecture: Architecture, subject: string): Default
 export function contentDefaults(component: Component, architecture: Architecture): DefaultValue[] {
   const isCdn = isKind(component, 'cdn');
   if (!isCdn && !isKind(component, 'cache')) return [];
-  const dataset = viewAt(architecture, viewOf<'cdn' | 'cache'>(component).content, 'dataset');
+  const dataset = viewAt(architecture, viewOf<'cdn' | 'cache'>(component).holds, 'dataset');
   const unlessSet = (name: string, unit: '1' | 'B'): DefaultValue[] =>
     isSet(component, name) ? [] : [{ component: component.id, property: name, unit, value: Number(property(component, name)) }];
   const needsCount = (dataset?.objects ?? dataset?.size) === undefined && property(component, 'mode') !== 'push';

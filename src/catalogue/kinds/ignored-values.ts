@@ -176,7 +176,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       weights: view.algorithm !== 'weighted_round_robin' && worsens(needs('`algorithm: weighted_round_robin`', ...TRAFFIC)),
       layer: isManaged && view.layer !== layer && { ...fixed, changes: TRAFFIC },
       redundancy: isManaged && view.redundancy !== 'active_active' && fixed,
-      takeover: isManaged && otherEngine(view, 'it has no standby', 'errors'),
+      failover: isManaged && otherEngine(view, 'it has no standby', 'errors'),
       retry: isManaged && fixed,
       'retry.errors':
         !isManaged &&
@@ -223,7 +223,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       flush_every: view.write !== 'back' && worsens(needs('`write: back`', 'own')),
       key_size: view.entry_overhead !== undefined && notApplicable('`entry_overhead` includes the key', 'own'),
       replicas: noStandby && { ...noStandby, hasRule: true },
-      takeover: noStandby || (view.replicas <= 1 && needs('a standby in `replicas`', 'errors')),
+      failover: noStandby || (view.replicas <= 1 && needs('a standby in `replicas`', 'errors')),
       persistence: !persists && { ...otherEngine(view, 'it has no disk', 'own'), hasRule: true },
     };
   },
@@ -240,8 +240,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
   }),
   document_database: (view) => ({
     scaling: FIXED_SIZE,
-    write_concern:
-      documentEngine(view).sharedStorage !== undefined && otherEngine(view, 'every write waits for the shared storage', ...TRAFFIC),
+    acks: documentEngine(view).sharedStorage !== undefined && otherEngine(view, 'every write waits for the shared storage', ...TRAFFIC),
     ...sharding(view),
   }),
   time_series_database: (view) => ({ cardinality: view.series_memory === 0 && needs('`series_memory`', 'own') }),
@@ -291,8 +290,8 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       iops: NO_MACHINES,
       storage: ELASTIC_STORAGE,
       disk_bandwidth: NO_MACHINES,
-      N: copies,
-      W: copies,
+      replication_factor: copies,
+      acks: copies,
       ...recordLimit(view),
     };
   },
@@ -305,7 +304,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       isInMemory(view.component) && otherEngine(view, 'the primary acknowledges alone, and `replicas` counts all copies', ...TRAFFIC);
     return {
       ...oneThread(view),
-      replication: noQuorum,
+      replication_factor: noQuorum,
       min_in_sync: noQuorum,
       acks: noQuorum,
       retention: isInMemory(view.component) && otherEngine(view, 'jobs do not expire; `storage` limits the backlog', 'own'),

@@ -1,4 +1,4 @@
-import { isAboutProperty, type Architecture, type Component } from '../../model/index.js';
+import { isAboutProperty, spellingOf, valueFor, type Architecture, type Component } from '../../model/index.js';
 import type { PreviousExport, PreviousComponent } from '../plan-parts/previous-export.js';
 import { hash, type Keys, MAX_KEY_LENGTH, shorten, slug } from '../plan-parts/names.js';
 
@@ -94,13 +94,20 @@ function pairs(
   });
 }
 
+/** Released exports have stored the hashes of aliases. */
+function hashedEntry({ lineage, properties }: Component, name: string): readonly [string, unknown] {
+  const spelling = spellingOf(lineage, name);
+  const value = properties[name];
+  return spelling && value !== undefined ? [spelling.alias, valueFor(spelling.alias, spelling, value) ?? value] : [name, value ?? null];
+}
+
 /** Returns a function that hashes the properties of a component. References to other components are left out, because those can be renamed too. */
 function propertyHashes({ components }: Architecture): (component: Component) => string {
   const names = new Set(components.flatMap(({ id, name }) => [id, name]));
   const withoutNames = (_: string, value: unknown): unknown => (typeof value === 'string' && names.has(value) ? '' : value);
   return (component) => {
     const written = component.written.flatMap(({ name }) => (isAboutProperty(component, name) ? [] : name));
-    const values = written.sort().map((name) => [name, component.properties[name] ?? null]);
+    const values = written.map((name) => hashedEntry(component, name)).sort(([a], [b]) => Number(a > b) - Number(a < b));
     return hash(JSON.stringify(values, withoutNames));
   };
 }

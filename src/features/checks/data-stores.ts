@@ -4,7 +4,7 @@ import { regionOf, regionRoundTrip } from '../../catalogue/contracts/primitives/
 import { zonesOf } from '../../catalogue/contracts/topology.js';
 import { backupsOf, hasAvailabilityObjective, hasOtherReplicas } from '../../catalogue/contracts/design-index.js';
 import { at, removeProperty, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
-import { componentAt, entries, holdersOf } from '../../catalogue/contracts/view.js';
+import { componentAt, entries, holdersOf, storedDataset } from '../../catalogue/contracts/view.js';
 import { kindWithTrait } from '../../catalogue/contracts/traits.js';
 import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
 import { isInMemory } from '../../catalogue/contracts/deployment/in-memory.js';
@@ -91,7 +91,7 @@ export const dataStoreRules: readonly Rule[] = [
     (store, found, { architecture }) => {
       if (!store.public || isKind(store.component, 'sql_database')) return;
       if (!['data', 'storage', 'search', 'messaging'].includes(familyOf(architecture, store.component))) return;
-      const holds = property(store.component, 'holds');
+      const holds = storedDataset(store.component);
       const dataset = typeof holds === 'string' ? componentAt(architecture, holds) : null;
       if (dataset && property(dataset, 'classification') === 'public') return;
       found(at(store, 'public'), `${store.name} is reachable from the internet`, setProperty(store.component, 'public', 'off'));
@@ -114,7 +114,7 @@ export const dataStoreRules: readonly Rule[] = [
     },
     (store, found, { architecture }) => {
       const kind = kindWithTrait(store.component, 'no_transactions');
-      const holds = property(store.component, 'holds');
+      const holds = storedDataset(store.component);
       const dataset = typeof holds === 'string' ? componentAt(architecture, holds) : null;
       if (kind === undefined || !dataset || property(dataset, 'classification') !== 'payment') return;
       if (holdersOf(architecture, dataset.id).some((other) => isKind(other, 'sql_database'))) return;

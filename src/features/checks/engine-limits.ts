@@ -25,7 +25,7 @@ export const engineLimitRules: readonly Rule[] = [
       if (!excess) return;
       const setting = engineOfComponent(component)?.limits?.recordSetting;
       found(
-        at({ component }, ['holds', 'content'].find((name) => property(component, name) !== undefined) ?? 'entry_size'),
+        at({ component }, property(component, 'holds') === undefined ? 'entry_size' : 'holds'),
         `the records of ${component.name} have ${formatQuantity(excess.size, 'size')}, and ${engineName(component)} accepts ${formatQuantity(excess.limit, 'size')}${setting === undefined ? ' at most' : ` unless \`${setting}\` is raised`}`,
         ...(setting === undefined
           ? []

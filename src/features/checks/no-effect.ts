@@ -42,11 +42,15 @@ function report(component: Component, worsens: boolean, found: Found, architectu
   for (const value of ignoredValuesAt(architecture, component)) {
     if (value.hasRule || (value.worsens ?? false) !== worsens) continue;
     const { property, call } = value;
-    const isWritten = !call && component.written.some(({ name }) => name === property);
+    const written = call ? undefined : component.written.find(({ name }) => name === property);
     const place = call
       ? (call.written?.findLast(({ name }) => name === property)?.source ?? call.source)
       : at({ component }, property.split('.')[0] ?? property);
     // The value may describe the real system, which its removal does not change.
-    found(place, ignoredText(value), ...(isWritten ? [{ ...removeProperty(component, property), interactive: true as const }] : []));
+    found(
+      place,
+      ignoredText({ ...value, property: written?.alias ?? property }),
+      ...(written ? [{ ...removeProperty(component, property), interactive: true as const }] : []),
+    );
   }
 }

@@ -86,7 +86,7 @@ export const securityRules: readonly Rule[] = [
 ];
 
 function datasetOf(component: Component): string | undefined {
-  const id = property(component, 'holds') ?? property(component, 'content');
+  const id = property(component, 'holds');
   return typeof id === 'string' ? id : undefined;
 }
 

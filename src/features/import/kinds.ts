@@ -175,8 +175,8 @@ export function setMachineCount(component: Component, machines: number | undefin
     if (count === 1) set(component, 'replicas', 0, derived);
   } else if (cacheEngineOf(component)?.replicates === false) set(component, 'shards', count, remark);
   else set(component, 'replicas', hasPrimary(component) ? count - 1 : count, remark);
-  if (count < 3 && kind === 'message_queue') set(component, 'replication', count, derived);
-  if (count < 3 && kind === 'wide_column_database') set(component, 'N', count, derived);
+  if (count < 3 && kind === 'message_queue') set(component, 'replication_factor', count, derived);
+  if (count < 3 && kind === 'wide_column_database') set(component, 'replication_factor', count, derived);
   if (count > 1 && kind === 'load_balancer') set(component, 'redundancy', 'active_active', derived);
 }
 

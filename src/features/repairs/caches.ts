@@ -1,8 +1,8 @@
 // Repairs that answer from a cache.
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { unusedName } from '../../catalogue/contracts/design-index.js';
-import { componentAt } from '../../catalogue/contracts/view.js';
-import { isKind, property } from '../../model/index.js';
+import { componentAt, storedDataset } from '../../catalogue/contracts/view.js';
+import { isKind } from '../../model/index.js';
 import { insertion, placeKey, type Lever, type Option } from './option.js';
 import { callersAbove, choices, isService, onComponent, ownCalls, type Site } from './site.js';
 
@@ -41,13 +41,13 @@ export function cacheBefore(site: Site): Lever[] {
   const lever = { component: id, key: reads[0] ? placeKey(reads[0]) : id, type: 'ladder' } as const;
   if (!callee || !caller || isKind(callee, 'cache')) return [];
   const name = unusedName(architecture, `${callee.name}_cache`);
-  const held = property(callee, 'holds');
+  const held = storedDataset(callee);
   const content = typeof held === 'string' && componentAt(architecture, held)?.properties.objects !== undefined ? held : null;
   const options = ['1m', '10m', '1h'].map((ttl): Option => {
     const properties = [
       ...(caller.container === null ? [] : [`in: ${caller.container}`]),
       `ttl: ${ttl}`,
-      content === null ? `keys: ${ASSUMED_KEYS}` : `content: ${content}`,
+      content === null ? `keys: ${ASSUMED_KEYS}` : `holds: ${content}`,
     ];
     return {
       title: `Cache the answers of ${id} for ${ttl}`,

@@ -11,9 +11,8 @@ import { isShared } from '../../catalogue/kinds/messaging/message_queue/members.
 const DURABILITY: readonly Values[] = [
   { replication: 'semi_sync' },
   { replication: 'sync' },
-  { write_concern: 'majority' },
   { acks: 'all', min_in_sync: '2' },
-  { acks: 'all', min_in_sync: '2', replication: '3' },
+  { acks: 'all', min_in_sync: '2', replication_factor: '3' },
   { delivery: 'at_least_once' },
   { persistence: 'on' },
   { write: 'through' },
@@ -21,6 +20,7 @@ const DURABILITY: readonly Values[] = [
 
 export function durability(site: Site): Lever[] {
   const { component: id } = site;
+  if (viewAt(site.architecture, id, 'document_database')) return choices(id, 'acks', onComponent(site, id, { acks: 'majority' }));
   if (viewAt(site.architecture, id, 'sql_database')?.acid !== false)
     return DURABILITY.flatMap((values) => choices(id, Object.keys(values).join(), onComponent(site, id, values)));
   return choices(

@@ -27,8 +27,8 @@ export function fasterFailover(site: Site): Lever[] {
   const database = viewAt(architecture, id, 'sql_database');
   const times = database ? failoverOf(database) : component?.properties.failover;
   if (!component) return [];
-  if (isKind(component, 'cache') && operationOf(component).hosting === 'self_hosted' && Number(property(component, 'takeover')) > 6)
-    return choices(id, 'takeover', onComponent(site, id, { takeover: '6s' }, FALSE_ALARMS));
+  if (isKind(component, 'cache') && operationOf(component).hosting === 'self_hosted' && Number(property(component, 'failover')) > 6)
+    return choices(id, 'failover', onComponent(site, id, { failover: '6s' }, FALSE_ALARMS));
   if (typeof times !== 'object') return [];
   const detect = Number((times as Fields).detect);
   const least = Math.max(1, shortestFailover(component) - Number((times as Fields).promote));

@@ -7,7 +7,7 @@ import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { changesOf, writtenText } from '../../model/assignments.js';
-import { isBefore, isKind, property, type Architecture, type CallStep, type Flow } from '../../model/index.js';
+import { isBefore, isKind, property, inOwnSpelling, type Architecture, type CallStep, type Flow } from '../../model/index.js';
 import { distinct, titleOf, type Lever, type Option, type Values } from './option.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 
@@ -53,7 +53,8 @@ export function onComponent({ architecture }: Pick<Site, 'architecture'>, id: st
   const isNew = changes.some(
     (each) => each.change === 'set' && (writtenText(component, each.property) ?? property(component, each.property)) !== each.value,
   );
-  return applies && isNew ? [{ title: titleOf(values, id), changes, condition }] : [];
+  const spelled = Object.fromEntries(Object.entries(values).map(([name, text]) => inOwnSpelling(component, name, text)));
+  return applies && isNew ? [{ title: titleOf(spelled, id), changes, condition }] : [];
 }
 
 /** Several edits as one. */

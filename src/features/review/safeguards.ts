@@ -42,7 +42,7 @@ const order =
     return rank < 0 ? null : rank;
   };
 /** A number of acknowledgements, or a word for many. */
-const acknowledgements: Strength = (value) => (value === 'all' ? Infinity : value === 'majority' ? 2 : high()(value));
+const acknowledgements: Strength = (value) => (value === 'all' ? Infinity : value === 'majority' ? 2 : high(null)(value));
 const covers =
   (part: string): Strength =>
   (value) =>
@@ -64,7 +64,7 @@ const REDUNDANCY = [
   ),
   safeguard('', 'health_check', set, 'keeps sending requests to a failed target'),
   safeguard('', 'health_check.interval health_check.failures', low, 'sends requests to a failed target for longer'),
-  safeguard('', 'failover failover.detect failover.promote takeover election_timeout', low, 'is unavailable for longer after a failure'),
+  safeguard('', 'failover failover.detect failover.promote election_timeout', low, 'is unavailable for longer after a failure'),
   safeguard('message_queue', 'session_timeout', low, 'notices a failed consumer later'),
   safeguard('message_queue', 'visibility_timeout', high(), 'delivers a slow message again sooner'),
   safeguard('message_queue', 'max_poll_interval', high(300), 'delivers a slow batch again sooner'),
@@ -133,11 +133,9 @@ const PEAKS = [
 const DURABILITY = [
   safeguard('', 'backup snapshots versioning', set, 'cannot be restored after data is deleted or corrupted'),
   safeguard('', 'immutable', set, 'can be overwritten or deleted by an attacker'),
-  safeguard('', 'replication_factor N erasure_code.parity', high(null), 'stores fewer copies of its data'),
-  safeguard('message_queue analytics_cluster', 'replication', high(), 'stores fewer copies of its data'),
+  safeguard('', 'replication_factor erasure_code.parity', high(null), 'stores fewer copies of its data'),
   safeguard('data_store', 'replication', order('async', 'semi_sync', 'sync chain'), 'can lose more acknowledged writes in a failover'),
-  safeguard('', 'acks min_in_sync write_concern', acknowledgements, 'acknowledges a write that fewer machines have stored'),
-  safeguard('', 'W', high(null), 'acknowledges a write that fewer machines have stored'),
+  safeguard('', 'acks min_in_sync', acknowledgements, 'acknowledges a write that fewer machines have stored'),
   safeguard('', 'lag', low, 'loses more writes in a failover and serves older data from its replicas'),
   safeguard('', 'retention keep snapshots.keep', high(), 'deletes its data earlier'),
   safeguard('backup storage', 'every snapshots.every', low, 'loses more data in a restore'),
@@ -152,7 +150,7 @@ const DURABILITY = [
   ),
   safeguard('disaster_recovery', 'scale', high(), 'has less capacity in its standby region'),
   safeguard('disaster_recovery', 'promise', set, 'promises nothing after the loss of a region'),
-  safeguard('', 'holds content', set, 'no longer names its data, so rules and cost leave it out'),
+  safeguard('', 'holds', set, 'no longer names its data, so rules and cost leave it out'),
   safeguard('disaster_recovery', 'promise.rpo promise.rto', low, 'promises less after the loss of a region'),
   safeguard('cache', 'persistence', set, 'starts empty after a failure'),
   safeguard('cache', 'write', order('back', 'around through'), 'loses acknowledged writes when it fails'),

@@ -45,8 +45,8 @@ export function axisOf(text: string, architecture: Architecture): Axis | string 
     )}`;
   }
   const [property = '', field, ...rest] = name.slice(component.id.length + 1).split('.');
-  const declared = declarationOf(architecture, component)?.properties ?? [];
-  const type = declared.find((each) => each.name === property)?.type;
+  const { properties: declared = [], aliases = [] } = declarationOf(architecture, component) ?? {};
+  const type = [...declared, ...aliases].find((each) => each.name === property)?.type;
   if (type === undefined)
     return `${component.id} has no property ${property}${hint(
       property,

@@ -26,7 +26,7 @@ const CHOICES: Readonly<Record<string, string>> = {
   function: 'provisioned concurrency_limit',
   cache: 'capacity ttl eviction shards replicas stampede consistency persistence',
   sql_database: 'replicas shards replication read_from connections pooler',
-  document_database: 'replicas shards write_concern read_preference',
+  document_database: 'replicas shards acks read_preference',
   wide_column_database: 'replicas N R W consistency',
   key_value_store: 'replicas consistency read_capacity write_capacity',
   message_queue: 'partitions replication min_in_sync acks',

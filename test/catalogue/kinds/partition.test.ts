@@ -280,9 +280,7 @@ test('HDFS goes on on the side of its name node', async () => {
 
 test('every kind that stores data has a class', async () => {
   const { kinds } = await standardCatalogue(LIBRARY);
-  const keep = kinds.filter(
-    ({ abstract, properties }) => !abstract && properties.some(({ name }) => name === 'holds' || name === 'content'),
-  );
+  const keep = kinds.filter(({ abstract, properties }) => !abstract && properties.some(({ name }) => name === 'holds'));
   for (const { name } of keep) expect((await cut(`${name} d {}`)).cap, name).toMatch(/CP|AP|neither/);
   expect(partitions(await design('app_server a {} worker w {}'))).toEqual([]);
 });

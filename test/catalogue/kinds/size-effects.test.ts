@@ -42,7 +42,7 @@ async function messagesOf(text: string): Promise<string> {
 
 describe.each(SUBJECTS)('%s', (_, kind, engine) => {
   const first = (...names: string[]) => names.find((each) => kind.properties.some(({ name }) => name === each));
-  const holds = first('holds', 'content');
+  const holds = first('holds');
   const readsDataset = holds !== undefined || kind.lineage.includes('analytics_cluster');
   const text = (written = {}, data = 'objects: 100k  object_size: 1KiB') =>
     designOf(kind.name, true, { engine, instance: '"m6g.large"', ...(holds && { [holds]: 'd' }), ...written }, {}).replace(

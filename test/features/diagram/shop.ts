@@ -51,7 +51,7 @@ export const KINDS: readonly KindDeclaration[] = [
   kind('web_server', 'edge', [['replicas', 'number', '1']]),
   kind('app_server', 'compute', [['replicas', 'number', '1']]),
   kind('cache', 'data', [
-    ['content', 'dataset', null],
+    ['holds', 'dataset', null],
     ['replicas', 'number', '1'],
   ]),
   kind('sql_database', 'data', [
@@ -137,7 +137,7 @@ const PARTS: readonly Part[] = [
   { id: 'api', kind: 'app_server', title: 'Shop API', in: 'virginia', properties: { replicas: 20 } },
   { id: 'products', kind: 'dataset', title: 'Product pages' },
   { id: 'orders_data', kind: 'dataset', title: 'Orders' },
-  { id: 'sessions', kind: 'cache', title: 'Product cache', in: 'virginia', properties: { replicas: 2, content: 'products' } },
+  { id: 'sessions', kind: 'cache', title: 'Product cache', in: 'virginia', properties: { replicas: 2, holds: 'products' } },
   { id: 'orders', kind: 'sql_database', title: 'Orders', in: 'virginia', properties: { replicas: 2, shards: 4, holds: 'orders_data' } },
   { id: 'queue', kind: 'component', title: 'Order events', in: 'virginia' },
 ];

@@ -13,8 +13,8 @@ const CONTEXT = 'users u { rate: 1/s }\napp_server api\nmessage_queue q\ncache c
 
 describe('quick fixes translate the words of other tools', () => {
   test.each([
-    ['wide_column_database a { nodes: 6  replication_factor: 3 }', 'wide_column_database a { replicas: 6  N: 3 }'],
-    ['message_queue a { replication_factor: 3  minInsyncReplicas: 2 }', 'message_queue a { replication: 3  min_in_sync: 2 }'],
+    ['wide_column_database a { nodes: 6  rf: 3 }', 'wide_column_database a { replicas: 6  replication_factor: 3 }'],
+    ['message_queue a { replicationFactor: 3  minInsyncReplicas: 2 }', 'message_queue a { replication_factor: 3  min_in_sync: 2 }'],
     ['search_engine a { instances: 4 }', 'search_engine a { nodes: 4 }'],
     ['worker a { instances: 4  instanceType: t3.medium }', 'worker a { replicas: 4  instance: "t3.medium" }'],
     ['worker a { instance: t3.medium }', 'worker a { instance: "t3.medium" }'],

@@ -110,7 +110,7 @@ function failover(seconds: number, component: Component): Values {
 }
 
 function topicValues({ partitions, replication, inSync }: TopicPlan): Values {
-  return { partitions, replication, min_in_sync: inSync };
+  return { partitions, replication_factor: replication, min_in_sync: inSync };
 }
 
 function serviceValues({ machine: own, cpu }: ServicePlan, component: Component): Values {

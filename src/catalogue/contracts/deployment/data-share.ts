@@ -4,6 +4,7 @@ import { recordsOf, type Records } from '../metrics/records.js';
 import { datasetSize } from '../metrics/storage-use.js';
 import { machineSizeOf } from './machine.js';
 import { INDEX_ENTRY, secondaryIndexesOf, storageFactorOf } from './stored-size.js';
+import { storedDataset } from '../view.js';
 
 /** The part of a store's dataset that is on one of its machines. */
 export interface MachineData {
@@ -15,14 +16,14 @@ export interface MachineData {
 /** The largest part of the data on one machine: its shard, or its replicas. */
 export function dataShareOf(store: Component): number {
   const count = (name: string, least = 1): number => Math.max(least, Math.round(Number(property(store, name) ?? least)));
-  if (isKind(store, 'wide_column_database')) return Math.min(1, count('N') / count('replicas'));
+  if (isKind(store, 'wide_column_database')) return Math.min(1, count('replication_factor') / count('replicas'));
   if (isKind(store, 'search_engine')) return Math.min(1, (1 + count('replicas', 0)) / count('nodes'));
   return isKind(store, 'sql_database') || isKind(store, 'document_database') ? 1 / count('shards') : 1;
 }
 
 /** Null without a dataset that has a size. */
 export function machineDataOf(store: Component, architecture: Architecture): MachineData | null {
-  const dataset = property(store, 'holds');
+  const dataset = storedDataset(store);
   const size = typeof dataset === 'string' ? datasetSize(architecture, dataset) : null;
   if (size === null || typeof dataset !== 'string') return null;
   const share = dataShareOf(store);

@@ -7,7 +7,7 @@ import { profileOf } from './profiles.js';
 /** Bytes for data when neither `storage` nor a machine type gives them. Our estimate. */
 const USUAL_MEMORY = 2 * 2 ** 30;
 
-/** Seconds until a replica takes over: the default of `takeover` of a cache. */
+/** Seconds until a replica takes over: the default of `failover` of a cache. */
 const USUAL_FAILOVER = 16;
 
 export function isInMemory(component: Component): boolean {

@@ -1,7 +1,7 @@
 // The space that the records of a dataset take in the files of a store.
 import { isKind, property, type Architecture, type Component } from '../../../model/index.js';
 import { recordsOf } from '../metrics/records.js';
-import { viewAt } from '../view.js';
+import { viewAt, storedDataset } from '../view.js';
 import { operationOf, softwareNamesOf } from './operation.js';
 import { ROW_SIZES } from '../../providers/row-sizes.js';
 import { storageOf } from './in-memory.js';
@@ -20,7 +20,7 @@ export function secondaryIndexesOf(store: Component): number {
 /** Stored bytes for each byte of the dataset in `holds`. In a database, a written `size` already has the overhead of its rows. */
 export function storageFactorOf(store: Component, architecture: Architecture): number {
   if (isKind(store, 'search_engine')) return SEARCH_INDEX;
-  const dataset = property(store, 'holds');
+  const dataset = storedDataset(store);
   const data = typeof dataset === 'string' ? viewAt(architecture, dataset, 'dataset') : null;
   if (!data) return 1;
   const indexes = secondaryIndexesOf(store) * INDEX_ENTRY.stored;

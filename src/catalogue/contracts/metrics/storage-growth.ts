@@ -8,7 +8,7 @@ import { storesRecord } from '../data-calls.js';
 import { storageFactorOf, storedRecordSize } from '../deployment/stored-size.js';
 import { primaryOf } from '../followers.js';
 import { itemSize } from '../record-size.js';
-import { componentAt, viewAt, viewOf } from '../view.js';
+import { componentAt, viewAt, viewOf, storedDataset } from '../view.js';
 
 export interface Growth {
   /** Stored bytes per second, without replicas. */
@@ -34,7 +34,7 @@ export function growthOf(store: Component, architecture: Architecture, rates: Ca
 }
 
 export function writtenGrowthOf(store: Component, architecture: Architecture): number | undefined {
-  const dataset = property(store, 'holds');
+  const dataset = storedDataset(store);
   return typeof dataset === 'string' ? viewAt(architecture, dataset, 'dataset')?.growth : undefined;
 }
 

@@ -1,8 +1,8 @@
-import { property, type Architecture, type Component } from '../../../model/index.js';
+import type { Architecture, Component } from '../../../model/index.js';
 import type { Estimate } from '../../../queueing/network/index.js';
 import { known, rough, unknown } from './estimate.js';
 import type { CallRates } from '../call-table.js';
-import { viewAt } from '../view.js';
+import { viewAt, storedDataset } from '../view.js';
 import { storageFactorOf } from '../deployment/stored-size.js';
 import { operationOf } from '../deployment/operation.js';
 import { itemSize } from '../record-size.js';
@@ -33,7 +33,7 @@ export interface StoredData {
 }
 
 export function storedData({ architecture, callRates }: Loaded, component: Component): StoredData {
-  const dataset = property(component, 'holds');
+  const dataset = storedDataset(component);
   const written = typeof dataset === 'string' ? datasetSize(architecture, dataset) : null;
   const present = written === null ? null : written * storageFactorOf(component, architecture);
   const growth = growthOf(component, architecture, callRates);

@@ -19,18 +19,22 @@ export const analyticsClusterRules: readonly Rule[] = [
       safe: false,
     },
     (cluster, found) => {
-      if (cluster.replication > cluster.nodes) {
+      if (cluster.replication_factor > cluster.nodes) {
         found(
-          at(cluster, 'replication'),
-          `${cluster.name} needs a node for each of ${cluster.replication} replicas, and has ${cluster.nodes} ${cluster.nodes === 1 ? 'node' : 'nodes'}`,
-          setProperty(cluster.component, 'nodes', String(cluster.replication)),
+          at(cluster, 'replication_factor'),
+          `${cluster.name} needs a node for each of ${cluster.replication_factor} replicas, and has ${cluster.nodes} ${cluster.nodes === 1 ? 'node' : 'nodes'}`,
+          setProperty(cluster.component, 'nodes', String(cluster.replication_factor)),
         );
-      } else if (cluster.replication === 1 && isKind(cluster.component, 'hadoop_cluster') && property(cluster.component, 'nodes') !== 1) {
+      } else if (
+        cluster.replication_factor === 1 &&
+        isKind(cluster.component, 'hadoop_cluster') &&
+        property(cluster.component, 'nodes') !== 1
+      ) {
         const copies = Math.min(3, cluster.nodes);
         found(
-          at(cluster, 'replication'),
+          at(cluster, 'replication_factor'),
           `${cluster.name} stores each block only once`,
-          setProperty(cluster.component, 'replication', String(copies)),
+          setProperty(cluster.component, 'replication_factor', String(copies)),
         );
       }
     },

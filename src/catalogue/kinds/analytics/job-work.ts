@@ -121,7 +121,7 @@ function readRate(job: View<'job'>, cluster: Cluster, nodes: number, running: nu
   if (job.from !== undefined) return Math.min(cluster.core_bandwidth, network / each);
   const local = Math.min(cluster.core_bandwidth, input / each);
   const remote = Math.min(local, network / each);
-  const localShare = Math.min(1, Math.max(1, cluster.replication) / nodes);
+  const localShare = Math.min(1, Math.max(1, cluster.replication_factor) / nodes);
   return 1 / (localShare / local + (1 - localShare) / remote);
 }
 
@@ -139,7 +139,7 @@ function spillTime(cluster: Cluster, shuffledBytes: number, nodes: number, tasks
 /** Seconds to store bytes on the cluster. Every replica goes to a disk, and all but the first cross the network meanwhile. */
 function replicatedTime(cluster: Cluster, bytes: number, nodes: number): number {
   const { network, disk } = nodeRatesOf(cluster);
-  const replicas = Math.min(nodes, cluster.replication);
+  const replicas = Math.min(nodes, cluster.replication_factor);
   return (bytes / nodes) * Math.max(replicas / disk, (replicas - 1) / network);
 }
 

@@ -39,7 +39,7 @@ export const traceStore: Behaviour<'trace_store'> = {
       dropped_spans:
         senders.length === 0 ? known(0, 'no component sends spans') : total('dropped by collectors and by the store', [before, own]),
       failures_traced: withoutDropped(failuresTraced(measured, sent, spans, discarded, before), spans, own),
-      ...storedTelemetry(bytes, view.compressed_to, view.retention),
+      ...storedTelemetry(bytes, view.compression, view.retention),
     };
   },
 };

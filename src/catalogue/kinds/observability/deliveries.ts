@@ -1,6 +1,6 @@
 // The telemetry that collectors, Prometheus servers and Jaeger write to a store.
 import { groupBy } from '../../../base/index.js';
-import { isKind, type Component } from '../../../model/index.js';
+import { isKind, restOf, type Component } from '../../../model/index.js';
 import type { Estimate } from '../../../queueing/network/index.js';
 import { replicaRange } from '../../contracts/deployment/scaling.js';
 import { known, total } from '../../contracts/metrics/estimate.js';
@@ -42,7 +42,7 @@ export function deliveriesTo(store: Component, activity: Activity): Delivery[] {
   });
   const traces = (jaegers(architecture).get(store.id) ?? []).map((jaeger): Delivery => ({
     items: acceptedAt(jaeger.id, inflow(jaeger.component, activity).spans, activity),
-    size: jaeger.span_size * jaeger.compressed_to,
+    size: jaeger.span_size * restOf(jaeger.compression),
     retention: jaeger.retention,
   }));
   return [...forwarded, ...traces, ...remoteWrites(store, activity), ...collectedFor(store, activity)];

@@ -166,9 +166,9 @@ function annotated(text: string, values: readonly NewValue[], before: Architectu
     const written = writtenOf(value, architecture);
     return written ? { value, written } : [];
   });
-  const marks = placed.flatMap(({ value: { isAssumed = false }, written: { assumed = false, name, source, valueSource } }) =>
+  const marks = placed.flatMap(({ value: { isAssumed = false }, written: { assumed = false, name, alias, source, valueSource } }) =>
     assumed !== isAssumed && source.file === file && source.start.line === valueSource.start.line
-      ? { range: { start: source.start, end: valueSource.start }, newText: `${name}: ${isAssumed ? 'assumed ' : ''}` }
+      ? { range: { start: source.start, end: valueSource.start }, newText: `${alias ?? name}: ${isAssumed ? 'assumed ' : ''}` }
       : [],
   );
   const comments = placed.flatMap(({ value, written }) => {

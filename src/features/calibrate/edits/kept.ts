@@ -14,7 +14,7 @@ export function isKept(keep: readonly string[], name: string, property: string):
 export function unknownKept(keep: readonly string[], { components, flows, catalogue }: Architecture): string | null {
   if (keep.length === 0) return null;
   const propertiesOf = (kind: string): string[] =>
-    catalogue.kinds.find(({ name }) => name === kind)?.properties.map(({ name }) => name) ?? [];
+    catalogue.kinds.flatMap((each) => (each.name === kind ? [...each.properties, ...each.aliases] : [])).map(({ name }) => name);
   const known = new Set([
     ...components.flatMap(({ id, kind }) => propertiesOf(kind).flatMap((property) => patternsOf(id, property))),
     ...flows.flatMap(({ name }) => ['share', 'errors', 'network', 'retries'].flatMap((property) => patternsOf(name, property))),

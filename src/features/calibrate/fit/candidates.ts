@@ -164,8 +164,8 @@ function countsOf(component: Component): Candidate[] {
 /** The values behind a hit ratio. A skew only raises the hit ratio of uniform keys, so their number is a candidate too. */
 function contentOf(cache: Component, architecture: Architecture): Candidate[] {
   if (!isKind(cache, 'cache') && !isKind(cache, 'cdn')) return [];
-  const { content } = cache.properties;
-  const owner = (typeof content === 'string' ? componentAt(architecture, content) : null) ?? cache;
+  const { holds } = cache.properties;
+  const owner = (typeof holds === 'string' ? componentAt(architecture, holds) : null) ?? cache;
   const more = { shownBy: cache.id };
   const count = candidate(owner, isKind(owner, 'cache') ? 'keys' : 'objects', more);
   return [

@@ -4,7 +4,7 @@ import { protectionsOf } from '../../../analysis/hazards/protections.js';
 import { expectationsOf } from '../../../catalogue/contracts/design-index.js';
 import { UNPROVEN, type RuleContext, type Unproven } from '../../../catalogue/contracts/rule.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
-import { viewAt } from '../../../catalogue/contracts/view.js';
+import { viewAt, storedDataset } from '../../../catalogue/contracts/view.js';
 import { isKind, property, type CallStep, type Fix } from '../../../model/index.js';
 import { fixesOf } from '../../repairs/records.js';
 
@@ -28,8 +28,8 @@ export function isOneOf(id: string, kinds: readonly string[], context: RuleConte
 
 /** The dataset of a call: its `record`, or the one that its callee holds. */
 export function datasetOf({ to, options }: CallStep, context: RuleContext): string | undefined {
-  const holds = context.component(to)?.properties.holds;
-  return options.record ?? (typeof holds === 'string' ? holds : undefined);
+  const callee = context.component(to);
+  return options.record ?? (callee ? storedDataset(callee) : undefined);
 }
 
 export function isPayment(call: CallStep, context: RuleContext): boolean {
@@ -63,7 +63,7 @@ export interface Lagging {
 export function laggingOf(read: CallStep, context: RuleContext): Lagging | null {
   const store = context.component(read.to);
   if (!store || property(store, 'consistency') === 'strong') return null;
-  const isBrief = property(store, 'replication') === 'sync' || property(store, 'write_concern') === 'all';
+  const isBrief = property(store, 'replication') === 'sync' || (isKind(store, 'document_database') && property(store, 'acks') === 'all');
   const replica = { place: `a replica of ${store.id}`, advice: '', isBrief };
   if (hasPrimary(store)) return replica;
   if (isKind(store, 'search_engine')) return { ...replica, place: `the index of ${store.id}`, advice: '; a `read` by id needs no refresh' };

@@ -77,7 +77,7 @@ export function noteCallee(self: Component, callee: Component, { id, client, cap
   const { stampede, delivery } = callee.properties;
   const names = statedOf(callee).filter(
     (name) =>
-      OF_CLIENTS.has(name) ||
+      (OF_CLIENTS.has(name) && !isKind(callee, 'cdn')) ||
       (name === 'concurrency' && !capacity) ||
       (name === 'stampede' && stampede === 'early_refresh') ||
       (name === 'delivery' && delivery === 'exactly_once') ||

@@ -159,7 +159,7 @@ function firewall({ component, resource, resources }: Reading): void {
 function cdn({ component, resource, resources, isOn }: Reading): void {
   const ttl = [...resources.targets(resource, 'cachepolicyid'), resource].map((each) => resources.number(each, 'defaultttl')).find(Boolean);
   if (ttl !== undefined) set(component, 'ttl', duration(ttl));
-  if (isOn('compress')) set(component, 'compress', 'on');
+  if (isOn('compress')) set(component, 'compression', 'on');
   component.exposed = true;
 }
 

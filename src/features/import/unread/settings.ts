@@ -23,7 +23,7 @@ const COUNT = subject(
   'replicas nodes scaling',
   'shards partitions provisioned concurrency_limit',
 );
-const ZONES = subject('(?<!time_)(?:zones?|azs?)(?:_\\w+)?', 'zone zones', 'replication');
+const ZONES = subject('(?<!time_)(?:zones?|azs?)(?:_\\w+)?', 'zone zones', 'replication replication_factor');
 /** The first subject that matches the path of a setting counts. The keys of a path are in snake case. */
 const SUBJECTS: readonly Subject[] = [
   subject('(?:probe|health_?check)[\\w.]*timeout\\w*', ''),

@@ -3,6 +3,7 @@ import { updateCaveat } from './first-line.js';
 import { mergeLines } from './merge-lines.js';
 import { codeOf, masked, outlineOf, soleConstant, type Item } from './outline.js';
 import { updateQuestions } from './questions.js';
+import { comparable, respelled, hasAlias } from './spellings.js';
 
 export interface Updated {
   readonly text: string;
@@ -48,7 +49,8 @@ export function updateDesign(previous: string, design: string, current: string):
       ),
     );
   };
-  return design === previous ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
+  const isReplaceable = design === previous && ![...own.items.values()].some(hasAlias);
+  return isReplaceable ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
 }
 
 /**
@@ -142,7 +144,7 @@ class Update {
 
   private change(old: Item | undefined, mine: Item, theirs: Item): void {
     const { base, own, next } = this;
-    if (old && base.of(old) === own.of(mine)) {
+    if (old && base.of(old) === own.of(mine) && !(mine.word === theirs.word && hasAlias(mine))) {
       if (this.isUsable(mine.key, next.of(theirs))) this.replace(mine.start, mine.lineEnd, next.of(theirs));
     } else if (mine.word === 'flow' || theirs.word === 'flow' || theirs.word === 'environment') {
       if (old?.code !== theirs.code && mine.code !== theirs.code) this.changeFlow(old, mine, theirs);
@@ -173,8 +175,9 @@ class Update {
     const isExpanded = own.of(mine).includes('\n');
     const isNested = own.text[mine.start - 1] === ' ';
     const added: Item[] = [];
-    for (const key of new Set([...theirs.properties, ...(old?.properties ?? [])].map((each) => each.key))) {
-      const [was, is, wanted] = [old, mine, theirs].map((item) => item?.properties.find((each) => each.key === key));
+    const [before = [], present = [], after = []] = [old, mine, theirs].map((item) => comparable(item, theirs.word));
+    for (const key of new Set([...after, ...before].map((each) => each.key))) {
+      const [was, is, wanted] = [before, present, after].map((items) => items.find((each) => each.key === key));
       if (was?.code === wanted?.code || is?.code === wanted?.code) continue;
       if (was && is && wanted && this.changeConstant(was, is, wanted)) continue;
       if (was?.code !== is?.code || ((key === 'in' || key === 'system') && isNested)) {
@@ -190,8 +193,9 @@ class Update {
         if (is) this.remove(is.start, was && base.of(was) === own.of(is) ? is.lineEnd : is.end);
       } else if (!this.isUsable(mine.key, bare(wanted))) continue;
       else if (!is) added.push(wanted);
-      else if (was && base.of(was) === own.of(is) && own.text[is.lineEnd] === '\n') this.replace(is.start, is.lineEnd, next.of(wanted));
-      else this.replace(is.start, is.end, bare(wanted));
+      else if (was && base.of(was) === own.of(is) && own.text[is.lineEnd] === '\n')
+        this.replace(is.start, is.lineEnd, respelled(next.of(wanted), theirs.word, is.name));
+      else this.replace(is.start, is.end, respelled(bare(wanted), theirs.word, is.name));
     }
     if (added.length === 0) return;
     const inline = added.map(bare).join('  ');

@@ -47,7 +47,7 @@ function kindJson(kind: KindDeclaration): unknown {
     abstract: kind.abstract,
     family: kind.family,
     doc: kind.doc,
-    properties: kind.properties.map(({ name, type, default: value, defaultDoc, doc, deprecated, declaredBy }) => ({
+    properties: [...kind.properties, ...kind.aliases].map(({ name, type, default: value, defaultDoc, doc, deprecated, declaredBy }) => ({
       name,
       type,
       default: value,

@@ -51,11 +51,11 @@ function defaultsOf(architecture: Architecture, { kind, lineage, written }: Comp
 }
 
 function isDecisive(name: string, component: Component): boolean {
-  const { instance, workers, managed, content, count } = component.properties;
+  const { instance, workers, managed, holds, count } = component.properties;
   if (name === 'concurrency' && (instance ?? workers) !== undefined) return false;
   if ((name === 'concurrency' || name === 'replicas') && managed === true) return false;
   if (name === 'think') return isKind(component, 'users') && count !== undefined;
-  return DECISIVE.has(name) && !(FROM_CONTENT.has(name) && content !== undefined);
+  return DECISIVE.has(name) && !(FROM_CONTENT.has(name) && holds !== undefined);
 }
 
 function flowAssumptions({ flows }: Architecture): string[] {

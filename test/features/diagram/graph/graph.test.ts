@@ -85,7 +85,7 @@ describe('the graph of an architecture', () => {
   });
 
   test('connects a dataset to the component that refers to it, and draws it in the same place', () => {
-    expect(graph.edges.find((each) => each.to === 'products')).toMatchObject({ from: 'sessions', mode: 'reference', label: 'content' });
+    expect(graph.edges.find((each) => each.to === 'products')).toMatchObject({ from: 'sessions', mode: 'reference', label: 'holds' });
     expect(node(graph, 'products').parent).toBe('virginia');
     expect(graph.edges.filter((each) => each.from === 'names')).toHaveLength(1);
   });

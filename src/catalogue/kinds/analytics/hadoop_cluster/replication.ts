@@ -9,7 +9,7 @@ const PIPELINE_TIMEOUT = 60;
  */
 export const hadoopReplication: Replication<'hadoop_cluster'> = {
   protocol: (view) => {
-    const members = Math.max(1, Math.round(view.replication));
+    const members = Math.max(1, Math.round(view.replication_factor));
     return ledProtocol(members, { acknowledgements: members - 1, election: 'kept', failover: PIPELINE_TIMEOUT });
   },
 };

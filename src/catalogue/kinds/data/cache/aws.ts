@@ -17,7 +17,7 @@ export const cacheOnAws = cloudKind<'cache'>({
     'engine',
     'eviction',
     'capacity',
-    'content',
+    'holds',
     'shards',
     'persistence',
     'instance',
@@ -36,7 +36,7 @@ export const cacheOnAws = cloudKind<'cache'>({
   unsupported: {
     max_record_size: 'is not exported: set it in the parameter group',
     connections: 'is not exported: ElastiCache sets its own limit',
-    takeover: 'is up to ElastiCache',
+    failover: 'is up to ElastiCache',
     scaling: 'is not exported: the number and size of the ElastiCache nodes are fixed',
   },
   unsupportedValues: {

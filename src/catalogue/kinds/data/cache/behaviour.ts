@@ -31,7 +31,7 @@ export const cache: Behaviour<'cache'> = {
       zones: net.zones(view.component, shards),
       queueing: 'per_replica',
       detection: engineOf(view).spreadsLostKeys ? 0 : Infinity,
-      takeover: hasStandby(view) ? view.takeover : 0,
+      takeover: hasStandby(view) ? view.failover : 0,
     });
     net.register(view.id, 'store', net.store(storeOf(view, net.architecture)));
   },

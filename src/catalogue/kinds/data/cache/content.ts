@@ -46,7 +46,7 @@ export function contentOf(
   view: Cache,
   architecture: Architecture,
 ): { readonly keys: number; readonly entrySize: number; readonly popularity: Popularity } {
-  const dataset = viewAt(architecture, view.content, 'dataset');
+  const dataset = viewAt(architecture, view.holds, 'dataset');
   const entrySize = Math.max(1, recordSize(view.component, architecture) ?? 0);
   const total = dataset?.size;
   const keys = dataset?.objects ?? (total === undefined ? view.keys : total / entrySize);

@@ -64,7 +64,7 @@ function staleReads(view: Cache, lookups: Estimate, measured: Measured): Estimat
   if (view.write !== 'around' || view.consistency === 'invalidate') return NEEDS_RECORDS;
   const own = measured.calls(WRITING)?.throughput;
   const writes = changeRate(view, measured);
-  if (!writes) return unknown('no flow writes to it, and no database with a leader holds its `content`');
+  if (!writes) return unknown('no flow writes to it, and no database with a leader holds its dataset');
   const calls = callsByCallee(measured.architecture).get(view.id) ?? [];
   if (own && !calls.some(({ call }) => isFilling(call) && bypassesCache(view, call))) return NEEDS_RECORDS;
   const store = storeOf(view, measured.architecture);
@@ -82,8 +82,8 @@ export function changeRate(view: Cache, measured: Measured): Estimate | null {
 }
 
 /** Writes per second to the databases that hold the dataset of a cache. Null without such a database. */
-function writesOfContent({ content }: Cache, measured: Measured): Estimate | null {
-  const writes = (content === undefined ? [] : holdersOf(measured.architecture, content)).flatMap(({ id }) => {
+function writesOfContent({ holds }: Cache, measured: Measured): Estimate | null {
+  const writes = (holds === undefined ? [] : holdersOf(measured.architecture, holds)).flatMap(({ id }) => {
     const set = measured.indexOf(id, 'set');
     return set === null ? [] : (measured.measurements.replicaSets[set]?.writes ?? []);
   });

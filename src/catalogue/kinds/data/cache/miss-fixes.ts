@@ -22,9 +22,9 @@ export function missFixes(cache: View<'cache'>, lookups: readonly CallStep[], co
   const handlers = (store: string): Change[] =>
     [...ends.values()].map((source) => ({ change: 'replace', source, text: ` on miss -> ${store}: read` }));
   const called = new Set(lookups.flatMap(({ from }) => context.callees(from).filter(isStore)));
-  const { content } = cache.component.properties;
+  const { holds } = cache.component.properties;
   const { all, holders } = storesOf(architecture);
-  const holding = (holders.get(content) ?? []).toSorted((a, b) => Number(called.has(b)) - Number(called.has(a)));
+  const holding = (holders.get(holds) ?? []).toSorted((a, b) => Number(called.has(b)) - Number(called.has(a)));
   const stores = [...new Set([...holding, ...called, ...all.slice(0, MAX_STORES)])];
   if (stores.length === 0) {
     const name = unusedName(`${cache.name}_source`, architecture);

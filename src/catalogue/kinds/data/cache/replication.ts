@@ -10,6 +10,6 @@ export const cacheReplication: Replication<'cache'> = {
     if (!hasStandby(view))
       return copyProtocol({ ttl: view.ttl ?? null, invalidated: view.consistency === 'invalidate', write: view.write });
     const members = Math.round(view.replicas);
-    return ledProtocol(members, { election: 'outside', failover: view.takeover, stepsDown: view.shards > 1 ? view.takeover : null });
+    return ledProtocol(members, { election: 'outside', failover: view.failover, stepsDown: view.shards > 1 ? view.failover : null });
   },
 };

@@ -30,7 +30,7 @@ export function isOnlyCopy(view: Cache, write: CallIn, architecture: Architectur
 }
 
 function onlyCopyTest(view: Cache, architecture: Architecture): (write: CallIn) => boolean {
-  const holders = view.content === undefined ? [] : holdersOf(architecture, view.content).map(({ id }) => id);
+  const holders = view.holds === undefined ? [] : holdersOf(architecture, view.holds).map(({ id }) => id);
   const sources = new Set([...sourcesOf(view, architecture), ...holders]);
   const isStore = (id: string): boolean => {
     const component = componentAt(architecture, id);

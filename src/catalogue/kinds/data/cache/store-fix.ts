@@ -9,7 +9,7 @@ import { selector } from '../../../contracts/selector.js';
 
 /** The properties of a cache with their names in a store. Null for those that a store does not need. */
 const IN_A_STORE: ReadonlyMap<string, string | null> = new Map(
-  Object.entries({ capacity: 'storage', content: 'holds', takeover: 'election_timeout', persistence: 'backup', ttl: null, eviction: null }),
+  Object.entries({ capacity: 'storage', holds: 'holds', failover: 'election_timeout', persistence: 'backup', ttl: null, eviction: null }),
 );
 
 /** The subjects of all expectations and alerts. */
@@ -31,11 +31,11 @@ export function storeFix(cache: Cache, context: RuleContext): Fix[] {
   const common = kindNamed(architecture, 'placed')?.properties.map(({ name }) => name) ?? [];
   const fits = written.every(({ name }) => name === 'engine' || common.includes(name) || IN_A_STORE.has(name));
   if (isNamed || hasSource || !fits || architecture.environments) return [];
-  const renamed = written.flatMap(({ name, source: { start } }): Change[] => {
+  const renamed = written.flatMap(({ name, alias = name, source: { start } }): Change[] => {
     const text = IN_A_STORE.get(name);
     if (text === undefined) return [];
     if (text === null) return [{ change: 'remove', component: id, property: name }];
-    return [{ change: 'replace', source: { ...source, start, end: { ...start, character: start.character + name.length } }, text }];
+    return [{ change: 'replace', source: { ...source, start, end: { ...start, character: start.character + alias.length } }, text }];
   });
   // A store has other defaults.
   const stated = (['engine', 'replicas'] as const)

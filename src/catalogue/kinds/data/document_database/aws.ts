@@ -20,7 +20,7 @@ export const documentDatabaseOnAws = cloudKind<'document_database'>({
     ...VOLUME_PROPERTIES,
     zones: 'is up to DocumentDB, which spreads instances over the zones of the network',
     zone: 'is up to DocumentDB, which spreads instances over the zones of the network',
-    write_concern: 'is up to DocumentDB, which acknowledges a write when it is on disk in three zones',
+    acks: 'is up to DocumentDB, which acknowledges a write when it is on disk in three zones',
     connections: 'is up to the size of the instance',
     failover: 'is up to DocumentDB, which promotes a reader in about 30 s',
     scaling: 'is not exported: the number and size of the instances are fixed',

@@ -68,7 +68,7 @@ export function documentLeader(view: Documents): Leader {
     shards: shardShares(view.shards, view.key_skew),
     servers,
     waiting: waitingPlaces(view.queue, view.connections, servers),
-    acknowledgements: Math.min(followers, acknowledgementsOf(view.write_concern, followers)),
+    acknowledgements: Math.min(followers, acknowledgementsOf(view.acks, followers)),
     flush: FLUSH,
     lag: distributionOf(view.lag),
     failover: failover ?? { detect: meanDetection(TIMERS, followers + 1), promote: 0 },
@@ -84,7 +84,7 @@ export function documentLeader(view: Documents): Leader {
 }
 
 /** Acknowledgements of other members. The primary counts as one, so a majority of five members needs two others. */
-function acknowledgementsOf(concern: Documents['write_concern'], followers: number): number {
+function acknowledgementsOf(concern: Documents['acks'], followers: number): number {
   if (concern === 'all') return followers;
   if (concern === 'majority') return Math.floor((followers + 1) / 2);
   return Math.max(0, Math.round(concern) - 1);

@@ -18,12 +18,12 @@ export const documentDatabaseRules: readonly Rule[] = [
       fixable: true,
     },
     (database, found, { architecture }) => {
-      if (database.write_concern !== 1 || database.replicas === 0) return;
+      if (database.acks !== 1 || database.replicas === 0) return;
       const dataset = datasetOf(architecture, database.component);
       found(
-        at(database, 'write_concern'),
+        at(database, 'acks'),
         `${database.name} acknowledges writes${dataset ? ` of ${dataset.name}` : ''} that only one of its ${database.replicas + 1} members has: they are lost with that member`,
-        setProperty(database.component, 'write_concern', 'majority'),
+        setProperty(database.component, 'acks', 'majority'),
       );
     },
   ),
@@ -43,12 +43,12 @@ export const documentDatabaseRules: readonly Rule[] = [
       fixable: true,
     },
     (database, found) => {
-      const { write_concern: concern } = database;
+      const { acks: concern } = database;
       if (typeof concern !== 'number' || concern <= database.replicas + 1) return;
       found(
-        at(database, 'write_concern'),
+        at(database, 'acks'),
         `a write to ${database.name} waits for ${concern} members, and there are only ${formatQuantity(database.replicas + 1, 'number')}`,
-        setProperty(database.component, 'write_concern', 'majority'),
+        setProperty(database.component, 'acks', 'majority'),
       );
     },
   ),

@@ -98,13 +98,20 @@ function visibility(view: Ring, { copies, read, write }: Quorum): Estimate {
   return { value: time, ci: null, accuracy: typeof view.lag === 'number' ? 'close' : 'rough', method: 'partial quorums (Bailis et al.)' };
 }
 
+/** The number of copies that must answer. */
+export function neededCopies(level: NonNullable<Ring['acks']> | Ring['consistency'], copies: number): number {
+  if (typeof level === 'number') return level;
+  if (level === 'one') return 1;
+  return level === 'all' ? copies : Math.floor(copies / 2) + 1;
+}
+
 /** N, R and W. Missing values of R and W follow from `consistency`. */
 export function quorumOf(view: Ring): Quorum {
   if (engineOf(view).units) return { copies: 3, read: readsOne(view) ? 1 : 2, write: 2 };
-  const copies = Math.max(1, Math.min(Math.round(view.N), replicaRange(view).initial));
-  const needed = view.consistency === 'one' ? 1 : view.consistency === 'all' ? copies : Math.floor(copies / 2) + 1;
-  const within = (wanted: number | undefined): number => Math.min(copies, Math.max(1, Math.round(wanted ?? needed)));
-  return { copies, read: within(view.R), write: within(view.W) };
+  const copies = Math.max(1, Math.min(Math.round(view.replication_factor), replicaRange(view).initial));
+  const within = (wanted: Ring['acks']): number =>
+    Math.min(copies, Math.max(1, Math.round(neededCopies(wanted ?? view.consistency, copies))));
+  return { copies, read: within(view.R), write: within(view.acks) };
 }
 
 /** The calls that read. They are measured separately when they need more replicas than writes. */

@@ -2,6 +2,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { expectationsOf, hasAvailabilityObjective } from '../../../contracts/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
 import type { Change } from '../../../../model/index.js';
+import { neededCopies } from './behaviour.js';
 
 const ON = 'wide_column_database';
 
@@ -24,13 +25,13 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       const [read, write] = copies(database);
-      if (read + write > database.N) return;
+      if (read + write > database.replication_factor) return;
       const promise = expectationsOf(architecture, database.id).find(({ metric }) => metric === 'stale_reads');
-      // `consistency: one` chooses speed on purpose. `R` and `W` that undo a quorum are probably a mistake.
+      // `consistency: one` chooses speed on purpose. `R` and `acks` that undo a quorum are probably a mistake.
       if (!promise && database.consistency === 'one') return;
       found(
         at(database, database.R === undefined ? 'consistency' : 'R'),
-        `${database.name} reads ${read} and writes ${write} of ${database.N} replicas: ${read} + ${write} is not more than ${database.N}`,
+        `${database.name} reads ${read} and writes ${write} of ${database.replication_factor} replicas: ${read} + ${write} is not more than ${database.replication_factor}`,
         quorum(database),
         ...(promise ? [see(promise.source, 'the expectation')] : []),
       );
@@ -53,11 +54,11 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found) => {
-      if (database.N <= database.replicas || database.replicas === 0) return;
+      if (database.replication_factor <= database.replicas || database.replicas === 0) return;
       found(
-        at(database, 'N'),
-        `${database.name} needs a node for each of ${database.N} replicas, and has ${database.replicas} ${database.replicas === 1 ? 'node' : 'nodes'}`,
-        setProperty(database.component, 'replicas', String(database.N)),
+        at(database, 'replication_factor'),
+        `${database.name} needs a node for each of ${database.replication_factor} replicas, and has ${database.replicas} ${database.replicas === 1 ? 'node' : 'nodes'}`,
+        setProperty(database.component, 'replicas', String(database.replication_factor)),
       );
     },
   ),
@@ -79,11 +80,11 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found) => {
-      if (database.N !== 1) return;
-      const changes: Change[] = [{ change: 'set', component: database.id, property: 'N', value: '3' }];
+      if (database.replication_factor !== 1) return;
+      const changes: Change[] = [{ change: 'set', component: database.id, property: 'replication_factor', value: '3' }];
       if (database.replicas < 3) changes.push({ change: 'set', component: database.id, property: 'replicas', value: '3' });
       found(
-        at(database, 'N'),
+        at(database, 'replication_factor'),
         `${database.name} stores each row on one node: a node that fails takes its rows with it`,
         repair('Store three replicas', ...changes),
       );
@@ -106,10 +107,15 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       const [read, write] = copies(database);
-      if (database.N < 2 || (read < database.N && write < database.N) || !hasAvailabilityObjective(architecture)) return;
+      if (
+        database.replication_factor < 2 ||
+        (read < database.replication_factor && write < database.replication_factor) ||
+        !hasAvailabilityObjective(architecture)
+      )
+        return;
       found(
         at(database, 'consistency'),
-        `${write >= database.N ? 'writes' : 'reads'} of ${database.name} need all ${database.N} replicas: the failure of one node stops them`,
+        `${write >= database.replication_factor ? 'writes' : 'reads'} of ${database.name} need all ${database.replication_factor} replicas: the failure of one node stops them`,
         quorum(database),
       );
     },
@@ -117,13 +123,12 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
 ];
 
 /** The numbers of replicas that a read and a write need. */
-function copies({ N, R, W, consistency }: View<'wide_column_database'>): readonly [number, number] {
-  const each = consistency === 'one' ? 1 : consistency === 'all' ? N : Math.floor(N / 2) + 1;
-  return [R ?? each, W ?? each];
+function copies({ replication_factor: total, R, acks, consistency }: View<'wide_column_database'>): readonly [number, number] {
+  return [neededCopies(R ?? consistency, total), neededCopies(acks ?? consistency, total)];
 }
 
 export function quorum(database: View<'wide_column_database'>): ReturnType<typeof repair> {
-  const written = ['R', 'W'].filter((name) => database.component.written.some((each) => each.name === name));
+  const written = ['R', 'acks'].filter((name) => database.component.written.some((each) => each.name === name));
   return repair(
     'Read and write a quorum (`consistency: quorum`)',
     ...written.map((property) => ({ change: 'remove', component: database.id, property }) as const),

@@ -19,9 +19,9 @@ export const wideColumnDatabaseKind = defineKind('wide_column_database', {
           dataRange(view, architecture, {
             name: 'replicas',
             written: view.replicas,
-            least: Math.max(3, view.N),
+            least: Math.max(3, view.replication_factor),
             storage: view.storage,
-            copies: view.N,
+            copies: view.replication_factor,
           }),
           instanceRange(view),
         ],

@@ -9,7 +9,7 @@ type Cdn = View<'cdn'>;
 export const cdnOnAws = cloudKind<'cdn'>({
   kind: 'cdn',
   phase: 'distributions',
-  exported: ['origin', 'mode', 'ttl', 'compress', 'tls', 'public', 'owner', 'tags'],
+  exported: ['origin', 'mode', 'ttl', 'compression', 'tls', 'public', 'owner', 'tags'],
   external: {
     stale_while_revalidate: 'is a setting of the origin: send `stale-while-revalidate` in the `Cache-Control` header',
     encryption: 'is exported by `tls`',
@@ -67,7 +67,7 @@ function planCdn(view: Cdn, context: PlanContext): PlannedResource {
       port: null,
       ...sources,
       ttl,
-      compress: view.compress,
+      compress: Boolean(view.compression),
       firewall: firewallOf(view, true, context),
       domains: context.domainsOf(view.id),
     },

@@ -1,4 +1,4 @@
-import type { FlowStep } from '../../../../model/index.js';
+import { restOf, type FlowStep } from '../../../../model/index.js';
 import type { Estimate, Popularity, Step, Store } from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
 import { withinGrace } from '../../../contracts/primitives/cache-staleness.js';
@@ -18,8 +18,8 @@ import { sum } from '../../../../base/index.js';
 
 type Cdn = View<'cdn'>;
 
-/** Compressed size of text, as a share of its size. Our estimate. */
-const COMPRESSED = 0.3;
+/** Share of text that compression saves. Our estimate. */
+const TEXT_COMPRESSION = 0.7;
 
 /**
  * Requests are spread evenly over P points of presence. One store represents all of them: it has the capacity of one point, receives all requests, and
@@ -49,7 +49,7 @@ export const cdn: Behaviour<'cdn'> = {
   measure: (view, measured) => {
     const calls = measured.calls();
     if (!calls) return {};
-    const sent = responseSize(view, measured) * (view.compress ? COMPRESSED : 1);
+    const sent = responseSize(view, measured) * restOf(view.compression === true ? TEXT_COMPRESSION : Number(view.compression));
     const egress = derive('requests × size of a response', [calls.throughput], (rate) => rate * sent);
     return { ...hits(view, measured), egress };
   },
@@ -207,7 +207,7 @@ function together(one: Lookups, other: Lookups): Lookups {
 
 function publishTime(view: Cdn, measured: Measured): number {
   const { objects, size } = contentOf(view, measured);
-  return (datasetSize(measured.architecture, view.content) ?? objects * size) / Math.max(1, view.publish_bandwidth);
+  return (datasetSize(measured.architecture, view.holds) ?? objects * size) / Math.max(1, view.publish_bandwidth);
 }
 
 interface Content {
@@ -218,7 +218,7 @@ interface Content {
 
 /** Served objects: those of the dataset, or those that the properties of the CDN describe. */
 function contentOf(view: Cdn, { architecture }: Pick<NetworkBuilder, 'architecture'>): Content {
-  const dataset = viewAt(architecture, view.content, 'dataset');
+  const dataset = viewAt(architecture, view.holds, 'dataset');
   const size = Math.max(1, recordSize(view.component, architecture) ?? view.object_size);
   const objects = dataset?.objects ?? (dataset?.size === undefined ? view.objects : dataset.size / size);
   const popularity = dataset ? dataset.popularity : view.popularity;

@@ -21,16 +21,16 @@ export const cdnRules: readonly Rule[] = [
       on: ON,
       severity: 'error',
       title: 'The CDN caches private data',
-      doc: 'A point of presence returns its cached copy to any client that requests the same address. Personal, confidential, payment and health data must bypass the CDN: let the flow call the origin directly, as the fix does in a chain, or remove the dataset from `content`.',
+      doc: 'A point of presence returns its cached copy to any client that requests the same address. Personal, confidential, payment and health data must bypass the CDN: let the flow call the origin directly, as the fix does in a chain, or remove the dataset from `holds`.',
       standard: 'OWASP Top 10:2025 A01 (Broken Access Control); CWE-524 (Use of Cache Containing Sensitive Information)',
       fixable: true,
       safe: false,
     },
     (cdn, found, context) => {
-      const content = viewAt(context.architecture, cdn.content, 'dataset');
+      const content = viewAt(context.architecture, cdn.holds, 'dataset');
       if (!content || !PRIVATE.includes(content.classification)) return;
       found(
-        at(cdn, 'content'),
+        at(cdn, 'holds'),
         `${cdn.name} caches ${content.name} (${PERSONAL.get(content.classification) ?? content.classification}), and any client can request it`,
         ...bypass(cdn.component, context),
         see(content.component, `${content.name} is classified here`),
@@ -219,7 +219,7 @@ function bypass(cdn: Component, context: RuleContext): Fix[] {
     const end = next?.step === 'call' ? next.source.start : source.end;
     return { change: 'replace', source: { ...source, end }, text: '' };
   });
-  return [repair(`Bypass \`${cdn.id}\` and call the origin`, ...changes, { change: 'remove', component: cdn.id, property: 'content' })];
+  return [repair(`Bypass \`${cdn.id}\` and call the origin`, ...changes, { change: 'remove', component: cdn.id, property: 'holds' })];
 }
 
 /** The first change that a hit skips. A file that is written after a read can be a rendition, which only a miss needs. */

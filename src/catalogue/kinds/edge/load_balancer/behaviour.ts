@@ -21,7 +21,7 @@ export const loadBalancer: Behaviour<'load_balancer'> = {
   build: (view, net) => {
     // Standbys do not serve requests. Without redundancy, only one balancer serves, for any number of `replicas`.
     if (redundancyOf(view) === 'active_active') addStation(view, net, { replicas: view.replicas });
-    else addStation(view, net, { replicas: 1, takeover: redundancyOf(view) === 'active_passive' && view.replicas > 1 ? view.takeover : 0 });
+    else addStation(view, net, { replicas: 1, takeover: redundancyOf(view) === 'active_passive' && view.replicas > 1 ? view.failover : 0 });
     addProxyLimiter(view, engineOf(view).burst, net);
     addConnections(view, net);
   },
@@ -134,7 +134,7 @@ function takeoverTime(view: Balancer, measured: Measured): Estimate {
   if (outages.some(({ replicas }) => replicas === null)) return unknown('all its replicas fail, so none takes over');
   switch (redundancyOf(view)) {
     case 'active_passive':
-      return view.replicas > 1 ? known(view.takeover, '`takeover`') : unknown('it has no standby');
+      return view.replicas > 1 ? known(view.failover, '`failover`') : unknown('it has no standby');
     case 'active_active':
       return known(0, 'the other replicas continue');
     case 'none':

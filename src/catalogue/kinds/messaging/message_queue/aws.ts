@@ -18,7 +18,7 @@ export const messageQueueOnAws = cloudKind<'message_queue'>({
     'zones',
     'zone',
     'partitions',
-    'replication',
+    'replication_factor',
     'min_in_sync',
     'retention',
     'compression',

@@ -103,10 +103,11 @@ export const messageQueueRules: readonly Rule[] = [
     (queue, found, { architecture }) => {
       // A dead-letter queue has few messages, and people inspect them anyway.
       if (deadLetterQueues(architecture).has(queue.id)) return;
-      if (queue.acks !== 'all' || queue.min_in_sync !== 1 || queue.replication < 2 || engineOf(queue).acknowledgement !== 'in-sync') return;
+      if (queue.acks !== 'all' || queue.min_in_sync !== 1 || queue.replication_factor < 2 || engineOf(queue).acknowledgement !== 'in-sync')
+        return;
       found(
         at(queue, 'min_in_sync'),
-        `${queue.name} acknowledges a message that only one of its ${queue.replication} replicas has, when the others lag behind`,
+        `${queue.name} acknowledges a message that only one of its ${queue.replication_factor} replicas has, when the others lag behind`,
         setProperty(queue.component, 'min_in_sync', '2'),
       );
     },
@@ -159,12 +160,12 @@ export const messageQueueRules: readonly Rule[] = [
         );
         return;
       }
-      if (queue.replication !== 1) return;
-      const changes: Change[] = [{ change: 'set', component: queue.id, property: 'replication', value: '3' }];
+      if (queue.replication_factor !== 1) return;
+      const changes: Change[] = [{ change: 'set', component: queue.id, property: 'replication_factor', value: '3' }];
       const keeper = brokersFor(queue, context.component);
       if (keeper.replicas < 3) changes.push({ change: 'set', component: keeper.id, property: 'replicas', value: '3' });
       found(
-        at(queue, 'replication'),
+        at(queue, 'replication_factor'),
         `${queue.name} stores each message on one broker: a broker that is lost takes its messages with it`,
         repair('Store three replicas', ...changes),
       );
@@ -187,11 +188,11 @@ export const messageQueueRules: readonly Rule[] = [
     },
     (queue, found) => {
       if (isInMemory(queue.component)) return;
-      if (queue.replication < 2 || queue.min_in_sync < queue.replication || queue.acks !== 'all') return;
+      if (queue.replication_factor < 2 || queue.min_in_sync < queue.replication_factor || queue.acks !== 'all') return;
       found(
         at(queue, 'min_in_sync'),
-        `${queue.name} rejects all messages as soon as one of its ${queue.replication} replicas is unavailable`,
-        setProperty(queue.component, 'min_in_sync', String(queue.replication - 1)),
+        `${queue.name} rejects all messages as soon as one of its ${queue.replication_factor} replicas is unavailable`,
+        setProperty(queue.component, 'min_in_sync', String(queue.replication_factor - 1)),
       );
     },
   ),

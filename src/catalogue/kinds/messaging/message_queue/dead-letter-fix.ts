@@ -10,7 +10,7 @@ export function deadLetterFix(queue: View<'message_queue'>, architecture: Archit
   const name = unusedName(architecture, `${queue.name}_dead`);
   const brokers = brokersFor(queue, (id) => componentAt(architecture, id));
   const place = engineOf(queue).hasDeadLetterTopic ? brokers.id : brokers.component.container;
-  const inherited = queue.component.written.filter((each) => ['replication', 'min_in_sync', 'encryption'].includes(each.name));
+  const inherited = queue.component.written.filter((each) => ['replication_factor', 'min_in_sync', 'encryption'].includes(each.name));
   const properties = [
     ...(place === null ? [] : [`in: ${place}`]),
     `engine: ${queue.engine}`,

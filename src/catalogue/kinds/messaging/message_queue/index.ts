@@ -14,12 +14,12 @@ export const messageQueueKind = defineKind('message_queue', {
   rules: messageQueueRules,
   descriptive: ['ordered'],
   clouds: { aws: { plan: messageQueueOnAws, bill: queueBill } },
-  sizing: ({ component, replicas, replication }) => {
+  sizing: ({ component, replicas, replication_factor: copies }) => {
     if (operationOf(component).hosting === 'serverless') return [];
     const limits = isInMemory(component)
       ? { least: 2, most: replicas, floor: 'the primary keeps a standby', effect: () => 'the primary has fewer standbys' }
       : {
-          least: Math.max(3, replication),
+          least: Math.max(3, copies),
           floor: 'each replica of a partition keeps its own broker',
           effect: () => 'partitions must be moved between the brokers',
         };

@@ -17,8 +17,8 @@ export function storedSize(view: Queue, size = view.message_size): number {
 }
 
 /** Number of replicas of each message. There are at most as many as brokers, of the queue or of its cluster. */
-export function messageReplicas({ component, replicas, replication }: Queue, brokers = replicas): number {
-  return Math.min(Math.max(1, Math.round(brokers)), isInMemory(component) ? Infinity : Math.max(1, Math.round(replication)));
+export function messageReplicas({ component, replicas, replication_factor: copies }: Queue, brokers = replicas): number {
+  return Math.min(Math.max(1, Math.round(brokers)), isInMemory(component) ? Infinity : Math.max(1, Math.round(copies)));
 }
 
 /** Largest message that a queue accepts, in bytes. */

@@ -20,7 +20,7 @@ export const loki: Behaviour<'loki'> = {
       ingestion: bytes,
       dropped_lines: droppedAt(view.id, lines, measured),
       active_streams: known(streams, view.streams === undefined ? 'replicas that log' : '`streams`'),
-      ...storedTelemetry(bytes, view.compressed_to, view.retention),
+      ...storedTelemetry(bytes, view.compression, view.retention),
     };
   },
 };

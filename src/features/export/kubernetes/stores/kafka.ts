@@ -138,9 +138,9 @@ function nodePool(
 }
 
 function topicSpec({ view, context }: Topic, brokers: number): object {
-  const replicas = Math.min(brokers, view.replication);
-  if (replicas < view.replication)
-    context.note(`Its \`replication\` is ${replicas} instead of ${view.replication}, because there are no more brokers.`);
+  const replicas = Math.min(brokers, view.replication_factor);
+  if (replicas < view.replication_factor)
+    context.note(`Its \`replication_factor\` is ${replicas} instead of ${view.replication_factor}, because there are no more brokers.`);
   return {
     partitions: keptNumber(context, 'KafkaTopic', 'partitions', view.partitions),
     replicas,

@@ -23,7 +23,7 @@ export const mongodb: DocumentEngine = {
       ['A document has 16 MiB at most. Writes of larger ones fail.', LIMITS],
       ['A replica set has 50 members at most.', LIMITS],
       [
-        'A write waits for a majority (`write_concern`), and reads go to the primary (`read_preference`).',
+        'A write waits for a majority (`acks`), and reads go to the primary (`read_preference`).',
         { text: 'MongoDB manual, “Write Concern”', url: 'https://www.mongodb.com/docs/manual/reference/write-concern/' },
       ],
       [

@@ -175,7 +175,7 @@ function topicOf(view: Queue, zones: readonly string[], context: PlanContext): T
     if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publishers and consumers of Kafka.`);
   }
   const previous = context.previous(component, 'topic');
-  const supported = Math.min(zones.length, Math.max(2, Math.round(view.replication)));
+  const supported = Math.min(zones.length, Math.max(2, Math.round(view.replication_factor)));
   const replication = Math.min(zones.length, Math.max(2, previous.replicas ?? supported));
   if (replication !== supported)
     noteKept(
@@ -183,10 +183,10 @@ function topicOf(view: Queue, zones: readonly string[], context: PlanContext): T
       `${replication} replicas of each partition instead of ${supported}, because another number would replace the topic`,
       context,
     );
-  else if (replication !== view.replication)
+  else if (replication !== view.replication_factor)
     context.note(
       component,
-      `MSK has the replicas of a partition in different zones: ${replication} replicas instead of ${view.replication}.`,
+      `MSK has the replicas of a partition in different zones: ${replication} replicas instead of ${view.replication_factor}.`,
     );
   const inSync = Math.min(replication - 1, Math.max(1, Math.round(view.min_in_sync)));
   if (inSync !== view.min_in_sync)

@@ -67,7 +67,7 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
   if (hours !== wanted) context.note(component, `Kinesis supports retention times of 24 h to a year: ${hours} h instead of ${wanted} h.`);
   if (view.compression !== 'none')
     context.note(component, '`compression` is a setting of the publisher, because Kinesis does not compress records.');
-  for (const name of ['replicas', 'zones', 'zone', 'replication', 'min_in_sync', 'storage', 'instance', 'delivery']) {
+  for (const name of ['replicas', 'zones', 'zone', 'replication_factor', 'min_in_sync', 'storage', 'instance', 'delivery']) {
     if (isWritten(component, name)) context.note(component, `\`${name}\` is up to Kinesis, which has three replicas in three zones.`);
   }
   for (const name of ['key', 'ordered']) {

@@ -110,7 +110,7 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
     context.note(component, '`partitions` is not exported, because SQS has no partitions.');
   if (view.compression !== 'none')
     context.note(component, '`compression` is a setting of the publisher, because SQS does not compress messages.');
-  for (const name of ['replicas', 'zones', 'zone', 'replication', 'min_in_sync', 'storage', 'instance']) {
+  for (const name of ['replicas', 'zones', 'zone', 'replication_factor', 'min_in_sync', 'storage', 'instance']) {
     if (isWritten(component, name)) context.note(component, `\`${name}\` is up to SQS, which has no instances.`);
   }
   if (isFifo(view))

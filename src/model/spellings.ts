@@ -1,0 +1,86 @@
+// Other spellings of properties. The language translates them when it builds a component, so no other code reads an alias.
+import type { Component, WrittenProperty } from './architecture.js';
+import { parseQuantity } from './quantity.js';
+import type { Value } from './value.js';
+
+/** Undefined when the other spelling has no such value. */
+type Convert = (value: Value) => Value | undefined;
+
+export interface Spelling {
+  /** The standard kind that has both names. */
+  readonly kind: string;
+  readonly alias: string;
+  /** The name in the model. */
+  readonly property: string;
+  /** Absent when a value stays as it is. */
+  readonly toProperty?: Convert;
+  readonly toAlias?: Convert;
+}
+
+/** The rounding makes the rest of 90% equal to 10%. */
+export function restOf(share: number): number {
+  return Number((1 - share).toFixed(14));
+}
+
+const rest: Convert = (share) => (typeof share === 'number' ? restOf(share) : undefined);
+
+export const SPELLINGS: readonly Spelling[] = [
+  { kind: 'cache', alias: 'content', property: 'holds' },
+  { kind: 'cdn', alias: 'content', property: 'holds' },
+  { kind: 'cache', alias: 'takeover', property: 'failover' },
+  { kind: 'load_balancer', alias: 'takeover', property: 'failover' },
+  { kind: 'cdn', alias: 'compress', property: 'compression', toAlias: (value) => (typeof value === 'boolean' ? value : undefined) },
+  { kind: 'loki', alias: 'compressed_to', property: 'compression', toProperty: rest, toAlias: rest },
+  { kind: 'trace_store', alias: 'compressed_to', property: 'compression', toProperty: rest, toAlias: rest },
+  { kind: 'document_database', alias: 'write_concern', property: 'acks' },
+  { kind: 'wide_column_database', alias: 'W', property: 'acks', toAlias: (value) => (typeof value === 'number' ? value : undefined) },
+  { kind: 'wide_column_database', alias: 'N', property: 'replication_factor' },
+  { kind: 'message_queue', alias: 'replication', property: 'replication_factor' },
+  { kind: 'analytics_cluster', alias: 'replication', property: 'replication_factor' },
+];
+
+/** The row that has a name as its alias or as its property. */
+export function spellingOf(lineage: readonly string[], name: string): Spelling | undefined {
+  return SPELLINGS.find(({ kind, alias, property }) => (name === alias || name === property) && lineage.includes(kind));
+}
+
+/** The name that a property has in the model. */
+export function modelName(lineage: readonly string[], name: string): string {
+  return spellingOf(lineage, name)?.property ?? name;
+}
+
+/** The value for one name of a spelling, from that of its other name. */
+export function valueFor(name: string, { alias, toAlias, toProperty }: Spelling, value: Value): Value | undefined {
+  const convert = name === alias ? toAlias : toProperty;
+  return convert ? convert(value) : value;
+}
+
+/** The same for the text of a value. Undefined also for a calculation that would need a conversion. */
+export function textFor(name: string, spelling: Spelling, text: string): string | undefined {
+  const quantity = parseQuantity(text);
+  const flag = text === 'on' || text === 'off' ? text === 'on' : undefined;
+  const value = 'error' in quantity ? (flag ?? text) : quantity.value;
+  const converted = valueFor(name, spelling, value);
+  return converted === value ? text : convertedText(spelling, converted);
+}
+
+/** The literal for the result of a conversion. */
+export function convertedText({ toProperty }: Spelling, value: Value | undefined): string | undefined {
+  if (typeof value !== 'number') return typeof value === 'string' ? value : undefined;
+  return toProperty === rest ? `${Number((value * 100).toFixed(12))}%` : String(value);
+}
+
+/** The statement that sets a property, in any spelling. */
+export function writtenAs({ lineage, written }: Component, name: string): WrittenProperty | undefined {
+  const property = modelName(lineage, name);
+  return written.findLast((each) => each.name === property);
+}
+
+/** A new value in the spelling that the component has, if that spelling can state it. */
+export function inOwnSpelling(component: Component, name: string, text: string): readonly [name: string, text: string] {
+  const spelling = spellingOf(component.lineage, name);
+  const written = spelling && writtenAs(component, name);
+  const own = written?.alias ?? written?.name ?? name;
+  const converted = spelling && own !== name ? textFor(own, spelling, text) : undefined;
+  return converted === undefined ? [name, text] : [own, converted];
+}
