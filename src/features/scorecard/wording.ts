@@ -9,7 +9,7 @@ import { butText, caveatsOf } from '../../catalogue/contracts/scenarios/caveat-t
 
 /** How the metrics of a scorecard are measured. */
 export const SCORECARD_METHOD =
-  'The load was raised until the design failed. Simulations then covered normal operation, the loss of one part at a time, and a flood of requests.';
+  'The load was raised to find its limit. Simulations then covered normal operation, the loss of one part at a time, and a flood of requests.';
 
 /** The runs that the budget has left out or shortened, and how to get them. */
 export function budgetNotes({ budget: { events, leftOut }, faults, search }: Scorecard): string[] {

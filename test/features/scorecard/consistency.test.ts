@@ -24,7 +24,7 @@ test('a store without writes keeps its class, and loses nothing', async () => {
 test('a loss that no run counts is marked as uncounted', async () => {
   const card = await cardOf(5, 'message_queue x { replication: 3  acks: 1 }  flow f { u -> api -> x: publish }');
   expect(card.partitions).toMatchObject([{ lostWrites: 0, uncounted: expect.arrayContaining(['lostWrites']) }]);
-  expect(scorecardText(card, String)).toMatch(/x +message_queue +AP .* possible/);
+  expect(scorecardText(card, String)).toMatch(/x +message_queue +available .* possible/);
 });
 
 const LEDGER = `sql_database ledger { holds: rows  replicas: 1  replication: sync }  message_queue paid { engine: sqs }

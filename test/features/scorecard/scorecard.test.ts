@@ -286,7 +286,7 @@ test('consistency: each store gets a partition and a class by its behaviour', as
   expect(scored(stores, 'consistency', /CP/).value).toBe(0.5);
   const [events] = line(stores, 'consistency').heldBackBy;
   expect(events).toMatchObject({ component: 'events', line: 2 });
-  expect(scorecardText(stores, () => 'x.arch')).toMatch(/locks +key_value_store +CP +PC\/EC/);
+  expect(scorecardText(stores, () => 'x.arch')).toMatch(/locks +key_value_store +consistent +consistency/);
 });
 
 test('every security concern refers to existing rules', () => {
