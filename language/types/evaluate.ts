@@ -285,6 +285,8 @@ export class Evaluation implements Evaluator {
       return undefined;
     }
     if (isComponent(target)) {
+      // An unknown kind is reported where it is written.
+      if (target.kind?.error && (this.types.items(shape) ?? shape).kinds.length > 0) return undefined;
       const kind = target.kind?.$refText ?? '';
       if (this.isOf(target, shape.kinds)) return context.id(path);
       const items = this.types.items(shape);
@@ -299,7 +301,10 @@ export class Evaluation implements Evaluator {
         const fitting = report ? context.ids(shape.kinds) : [];
         const fixes = fitting.slice(0, MAX_ALTERNATIVES).map((id) => replacementFix(value, id));
         report?.error('wrong-kind', `Expected ${describeShape(shape)}, but \`${text}\` is ${withArticle(kind)}`, value, ...fixes);
-      } else report?.error('wrong-type', `Expected ${describeShape(shape)}, found the ${kind} \`${text}\``, value);
+      } else if (report) {
+        const advice = adviseValue(value, shape, this.kinds);
+        report.error('wrong-type', `Expected ${describeShape(shape)}, found the ${kind} \`${text}\`${advice.text}`, value, ...advice.fixes);
+      }
       return undefined;
     }
     if (target) {

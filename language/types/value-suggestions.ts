@@ -103,7 +103,19 @@ export function adviseValue(value: Value, shape: Shape, kinds: Kinds, similar?: 
   const notes = text === undefined ? vocabulary.find(wordsOf(property), 'value-note') : [];
   const note = notes.find(({ kind }) => lineage.some(({ name }) => name === kind)) ?? notes.find(({ kind }) => kind === ANY_KIND);
   if (note) return { text: `; ${note.target}`, fixes: [] };
-  return { text: didYouMean(text), fixes: text === undefined ? [] : [replacementFix(value, text)] };
+  const shares = text === undefined ? adviseShares(value, shape) : undefined;
+  return shares ?? { text: didYouMean(text), fixes: text === undefined ? [] : [replacementFix(value, text)] };
+}
+
+/** Advice for one word in the place of shares by word: `from: europe`. */
+function adviseShares(value: Value, { maps: [map] }: Shape): Advice | undefined {
+  if (map?.value?.$cstNode?.text !== 'percent' || map.key.members.size === 0) return undefined;
+  const words = [...map.key.members.keys()];
+  const written = (value.$cstNode?.text ?? '').replaceAll('"', '').toLowerCase();
+  const [word, other] = words.filter((each) => each.startsWith(written));
+  const text = `{ ${word ?? words[0] ?? ''}: 100% }`;
+  if (word !== undefined && other === undefined) return { text: didYouMean(text), fixes: [replacementFix(value, text)] };
+  return { text: `; write shares such as \`${text}\`, for ${words.map((each) => `\`${each}\``).join(', ')}`, fixes: [] };
 }
 
 /** The field that an unknown one stands for. The fix moves a unit from the name to the value: `interval_ms: 500`. */

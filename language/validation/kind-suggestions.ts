@@ -24,7 +24,7 @@ interface Suggestions {
 /** Maximum number of components that are read with a suggested kind. A text with more is not written by hand. */
 const MAX_PRESUMED = 100;
 
-const suggested = memoiseByObject((_: VisibleSymbols) => new Map<Component, Suggestions | string>());
+const suggested = memoiseByObject<VisibleSymbols, Map<Component, Suggestions | string>>(() => new Map());
 
 /**
  * The kind that the only fix gives a component of an unknown kind. Its properties, operations and metrics are checked against it, so the fix

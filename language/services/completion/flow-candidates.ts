@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../../../src/base/index.js';
-import { isProperty, type Component, type Flow, type Path, type Step } from '../../generated/ast.js';
+import type { Component, Flow, Path, Step } from '../../generated/ast.js';
 import { entryFlows, isComposite } from '../../references/composites.js';
 import type { KindTable } from '../../references/kinds.js';
 import { symbolTableOf } from '../../references/symbol-table.js';
@@ -40,6 +40,9 @@ export interface Candidate {
   readonly entry: string | undefined;
 }
 
+/** Properties that name a component which requests do not pass: a dead-letter queue, or a store of telemetry. */
+const SIDE_USES = ['dead_letter', 'store', 'exports_to'];
+
 type Call = readonly [from: string, to: string];
 
 const roleOf = memoiseByObject((table: KindTable): { readonly role: Role | undefined; readonly entry?: string | undefined } => {
@@ -77,10 +80,12 @@ export class Candidates {
     const reached = new Set<string>();
     for (const [from, to] of inFlows) reached.add(from).add(to);
     for (const [, to] of this.#calls) this.#called.add(to);
-    for (const node of symbols.components()) {
+    const components = [...symbols.components()];
+    const aside = new Set(components.flatMap((node) => namesIn(node, SIDE_USES)).filter((name) => !this.#called.has(name)));
+    for (const node of components) {
       const table = slots.of(node);
       const { role, entry } = table ? roleOf(table) : {};
-      if (role === undefined || node.name === undefined) continue;
+      if (role === undefined || node.name === undefined || aside.has(node.name)) continue;
       if (!this.#byRole.has(role)) this.#byRole.set(role, []);
       this.#byRole.get(role)?.push({ name: node.name, role, node, entry, isNew: !reached.has(node.name) });
     }
@@ -94,7 +99,7 @@ export class Candidates {
   /** The components that one calls already, or names as its targets. */
   calleesOf(caller: Candidate): ReadonlySet<string> {
     const called = this.#calls.filter(([from]) => from === caller.name).map(([, to]) => to);
-    return new Set([...called, ...namesIn(caller, 'targets'), ...namesIn(caller, 'origin')]);
+    return new Set([...called, ...namesIn(caller.node, ['targets', 'origin'])]);
   }
 
   /** The likeliest callee: a new one that is connected to the caller, a new one that nothing calls, a connected one, then any. */
@@ -117,8 +122,12 @@ export class Candidates {
   }
 }
 
-/** The names in the value of a property. */
-export function namesIn({ node }: Candidate, property: string): string[] {
-  const written = node.members.filter(isProperty).find(({ declaration }) => declaration?.$refText === property);
-  return written?.value?.$cstNode?.text.match(/\w+/g) ?? [];
+/** The names in the values of some properties. */
+function namesIn({ members }: Component, properties: readonly string[]): string[] {
+  const names: string[] = [];
+  for (const member of members) {
+    if (member.$type === 'Property' && properties.includes(member.declaration?.$refText ?? ''))
+      names.push(...(member.value?.$cstNode?.text.match(/\w+/g) ?? []));
+  }
+  return names;
 }

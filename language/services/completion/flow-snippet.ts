@@ -3,7 +3,7 @@ import { DEFAULT_FLOW } from '../../references/scope-provider.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import { placeholder } from '../samples.js';
 import type { SlotResolver } from '../slot-resolver.js';
-import { Candidates, namesIn, type Candidate, type Role } from './flow-candidates.js';
+import { Candidates, type Candidate, type Role } from './flow-candidates.js';
 
 /** The usual order of the components in front of a service. */
 const ENTRY: readonly Role[] = ['dns', 'cdn', 'waf', 'gateway', 'balancer', 'web'];
@@ -53,8 +53,8 @@ function entryChain(candidates: Candidates, source: Candidate | undefined): Cand
     if (next) chain.push(next);
   };
   const bucketsOf = (cdn: Candidate): Candidate[] => {
-    const [origin] = namesIn(cdn, 'origin');
-    return origin === undefined ? [] : candidates.of('files').filter(({ name }) => name === origin);
+    const origins = candidates.calleesOf(cdn);
+    return candidates.of('files').filter(({ name }) => origins.has(name));
   };
   for (const role of source?.role === 'timer' ? [] : ENTRY) {
     const cdn = role === 'cdn' ? candidates.best(candidates.of(role), chain.at(-1) ?? source) : undefined;

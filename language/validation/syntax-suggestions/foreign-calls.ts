@@ -64,7 +64,7 @@ export const FOREIGN_CALLS: readonly Mistake[] = [
   },
   // `a -> b { on failure -> c }`.
   {
-    pattern: new RegExp(String.raw`(?<=${HOP})[ \t]*\{([^{}]*?)[ \t,]*\b(on[ \t]+(?:miss|failure))((?:[ \t]*${HOP})+)[ \t]*\}`),
+    pattern: new RegExp(String.raw`(?<=${HOP})[ \t]*\{([^{}]*?[^{} \t,])?[ \t,]*\b(on[ \t]+(?:miss|failure))((?:[ \t]*${HOP})+)[ \t]*\}`),
     explain: (_, __, [, options = '', handler = '', hops = '']) =>
       explanation(`\`${handler}\` follows the call, outside of its braces`, `${options === '' ? '' : ` {${options} }`} ${handler}${hops}`),
   },

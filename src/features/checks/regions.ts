@@ -65,6 +65,13 @@ export const regionRules: readonly Rule[] = [
     },
     ({ component, name, location }, found) => {
       if (location === undefined || siteOf(component).place !== null) return;
+      if (infrastructureOf(component) !== INFRASTRUCTURES.on_premises && infrastructureOf(component).regions.includes(location)) {
+        found(
+          at({ component }, 'location'),
+          `the code of a cloud region is its title: write \`region ${name} "${location}"\` without \`location\``,
+        );
+        return;
+      }
       const near = nearest(location, INFRASTRUCTURES.on_premises.regions);
       found(
         at({ component }, 'location'),

@@ -108,6 +108,13 @@ export const EDGE_CASES: readonly Case[] = [
     `${ENTRY} cdn c app_server s object_storage o flow f { u -> c: read -> s -> o: write }`,
     `${ENTRY} cdn c app_server s object_storage o flow f { u -> c: read -> s  s -> o: read  s -> o: write }`,
   ),
+  quiet(
+    'cdn/wrong-origin',
+    'with a name that leads to a server',
+    'web_server w dns d { targets: [c] } cdn c { origin: d }',
+    'web_server w dns d { targets: [w] } cdn c { origin: d }',
+  ),
+  quiet('cdn/wrong-origin', 'with a bucket', 'sql_database s cdn c { origin: s }', 'object_storage s cdn c { origin: s }'),
   fixed('cdn/no-ttl', 'set a TTL of one day', 'cdn c { ttl: 0s }', 'cdn c { ttl: 1d }'),
   fixed(
     'cdn/never-published',

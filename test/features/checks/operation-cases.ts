@@ -200,6 +200,12 @@ export const OPERATION_CASES: readonly Case[] = [
   fixed('observability/no-store', 'set the only object storage', 'object_storage o loki l', 'object_storage o loki l { store: o }'),
   fixed('observability/no-store', 'add object storage', 'loki l', 'loki l { store: l_kept }\nobject_storage l_kept\n'),
   quiet('observability/exports-nowhere', 'with an export destination', 'loki l fluent_bit f', 'loki l fluent_bit f { exports_to: [l] }'),
+  quiet(
+    'grafana/not-a-data-source',
+    'with a store of metrics',
+    'dns s grafana g { sources: [s] }',
+    'prometheus s grafana g { sources: [s] }',
+  ),
   fixed('prometheus/single', 'add a second server', 'prometheus p alert x', 'prometheus p { replicas: 2 } alert x'),
   fixed(
     'prometheus/no-long-term-store',

@@ -9,6 +9,7 @@ cache keep {
   eviction: lru
 }
 sql_database store
+backup nightly { of: [store] }
 message_queue jobs { partitions: 6 }
 worker mailer
 flow browse {
@@ -40,6 +41,7 @@ const MISTAKES: readonly Mistake[] = [
   ['time: 5ms', 'time: 5 ms'],
   ['ttl: 5m', 'ttl 5m'],
   ['lru', 'lrv'],
+  ['sql_database', 'postgres'],
   ['message_queue', 'kafka'],
   ['90%', '90s'],
   ['keep: read', 'keep.read'],

@@ -14,7 +14,7 @@ const COMPONENTS = [
   'cache timeline',
   'sql_database posts',
   'search_engine finder',
-  'message_queue events',
+  'message_queue failed\nmessage_queue events { dead_letter: failed }',
 ];
 
 const withFlow = (text: string): Promise<string> => accepted(`${text}\n<|>`, 'flow');

@@ -13,6 +13,8 @@ const ON = 'cdn';
 const PRIVATE: readonly string[] = ['confidential', 'pii', 'payment', 'health'];
 /** Noticeable round-trip time, in seconds: 0.1 s is the limit for an instantaneous response (Nielsen, "Response Times", 1993). */
 const NOTICEABLE = 0.1;
+/** Kinds that answer no HTTP requests. */
+const WITHOUT_HTTP = ['sql_database', 'wide_column_database', 'block_storage', 'file_storage', 'message_queue', 'worker'];
 
 export const cdnRules: readonly Rule[] = [
   rule(
@@ -75,6 +77,22 @@ export const cdnRules: readonly Rule[] = [
           see(write.source, 'the write'),
         );
       }
+    },
+  ),
+  rule(
+    'cdn/wrong-origin',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The origin cannot answer the CDN',
+      doc: 'A CDN fetches over HTTP from a bucket, a load balancer, a gateway or a server. A DNS name is an origin only if it leads to one of these, and not back to the CDN.',
+      sources: [{ text: 'Definition of `cdn`', url: 'kinds/edge.md#cdn' }],
+    },
+    (cdn, found, context) => {
+      const origin = cdn.origin === undefined ? null : context.component(cdn.origin);
+      const problem = origin && problemOfOrigin(origin, cdn.id, context);
+      if (problem)
+        found(at(cdn, 'origin'), `${cdn.name} fetches from ${origin.name}, which ${problem}; name a bucket, a load balancer or a server`);
     },
   ),
   rule(
@@ -236,4 +254,11 @@ const STORING_FAMILIES: readonly string[] = ['data', 'storage', 'search'];
 /** True when users or a DNS name call the origin without the CDN. */
 function calledByOthers(origin: Component, cdn: string, callers: readonly Component[]): boolean {
   return callers.some((caller) => caller.id !== cdn && caller.id !== origin.id && (isKind(caller, 'users') || isKind(caller, 'dns')));
+}
+
+function problemOfOrigin(origin: Component, cdn: string, context: RuleContext): string | null {
+  if (!isKind(origin, 'dns')) return WITHOUT_HTTP.some((kind) => isKind(origin, kind)) ? 'serves no content over HTTP' : null;
+  const targets = [...(viewOf<'dns'>(origin).targets ?? []), ...context.callees(origin.id).map(({ id }) => id)];
+  if (targets.length === 0) return 'is a DNS name without targets';
+  return targets.includes(cdn) ? 'leads back to the CDN' : null;
 }

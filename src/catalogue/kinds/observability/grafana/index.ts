@@ -1,10 +1,11 @@
 import { grafanaOnAws } from './aws.js';
 import { grafana } from './behaviour.js';
+import { grafanaRules } from './checks.js';
 import { defineKind, inherited } from '../../define-kind.js';
 
 export const grafanaKind = defineKind('grafana', {
   behaviour: grafana,
-  rules: [],
+  rules: grafanaRules,
   descriptive: ['dashboards'],
   clouds: { aws: { plan: grafanaOnAws, bill: inherited } },
   partition: inherited,
