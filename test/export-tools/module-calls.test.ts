@@ -67,13 +67,14 @@ if (has(TERRAFORM)) {
     (text) => `${text}\napp_server admin { replicas: 2 }`,
   );
   const fromEmptyFolders = [await exported(fixed, undefined, { layout: 'flat' }), await exported(fixed), await exported(scaled)];
+  const renamed = await exported(scaled.replaceAll('api', 'backend'), await exported(scaled, fromEmptyFolders[1]));
   const changed = toProve(
     'module-calls',
     new Map([
       ...all.map(({ name, terraform }) => [name, [...terraform, ...modular.get(name)!]] as const),
       ['engines', [...engines.files, ...otherEngines.files]],
       ...[...histories].map(([layout, exports]) => [layout, exports.flatMap(({ files }) => files)] as const),
-      ['pipeline', fromEmptyFolders.flatMap(({ files }) => files)],
+      ['pipeline', [...fromEmptyFolders, renamed].flatMap(({ files }) => files)],
     ]),
     [],
   );
@@ -109,7 +110,8 @@ if (has(TERRAFORM)) {
       await withApplied(flat, edited, async (run) => {
         expect(await plannedChanges(run, [...emptied, ...same])).toEqual([]);
         await succeeded(run, 'apply', '-input=false', 'next');
-        expect((await plannedChanges(run, edited)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
+        for (const files of [edited, renamed.files])
+          expect((await plannedChanges(run, files)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
       });
     });
 
