@@ -43,7 +43,8 @@ export function objectiveGaps(objectives: readonly Objective[], comparisons: rea
     const comparedOf = (subject: string): Comparison[] => comparisons.filter((each) => each.subject === subject && each.metric === metric);
     const cover = covers.map((subjects) => subjects.map(comparedOf)).find((lists) => lists.every(({ length }) => length > 0));
     const start = `\`${expectation.text}\``;
-    if (!cover) return `${start} is not compared, because no source gives that metric. Measure it, or ignore \`${name}\`.`;
+    if (!cover)
+      return `${start} is not compared, because no source gives that metric, or has enough requests for it. Measure it, or ignore \`${name}\`.`;
     // The table already has a drift, and the reason of an unknown value.
     if (cover.flat().some(({ verdict }) => verdict === 'drifted' || verdict === 'unknown')) return [];
     // The flows of the same users can meet a limit together that one of them misses.
