@@ -27,7 +27,7 @@ const CHOICES: Readonly<Record<string, string>> = {
   cache: 'capacity ttl eviction shards replicas stampede consistency persistence',
   sql_database: 'replicas shards replication read_from connections pooler',
   document_database: 'replicas shards acks read_preference',
-  wide_column_database: 'replicas N R W consistency',
+  wide_column_database: 'replicas replication_factor R acks consistency',
   key_value_store: 'replicas consistency read_capacity write_capacity',
   message_queue: 'partitions replication min_in_sync acks',
   search_engine: 'nodes shards replicas',

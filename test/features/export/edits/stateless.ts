@@ -31,7 +31,7 @@ const SUBJECTS: readonly Subject[] = [
     'in: home',
     'rate_limit: 50/s | timeout: 5s | authentication: oidc; identity_provider: staff | public: off',
   ),
-  subject('cdn', 'near', 'ttl: 1h', 'ttl: 1d | compress: off | mode: push'),
+  subject('cdn', 'near', 'ttl: 1h', 'ttl: 1d | compression: off | mode: push'),
   subject(
     'dns',
     'names',

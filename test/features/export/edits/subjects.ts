@@ -65,7 +65,7 @@ export const SUBJECTS: readonly Subject[] = [
     'sessions',
     'in: home; persistence: on; replicas: 2',
     `engine: memcached | shards: 2 | replicas: 3 | replicas: 1 | capacity: 20GiB | instance: "r7g.xlarge" | instance: "r6gd.xlarge"
-     eviction: lfu | persistence: off | zones: 1 | zone: 2 | content: records`,
+     eviction: lfu | persistence: off | zones: 1 | zone: 2 | holds: records`,
   ),
   subject('cache', 'clustered', 'in: home; persistence: on; replicas: 2; shards: 2', 'shards: 3 | shards: 1 | replicas: 3'),
   subject(
@@ -120,7 +120,7 @@ export const SUBJECTS: readonly Subject[] = [
     'message_queue',
     'events',
     'in: home; engine: kafka; replicas: 6; partitions: 6; storage: 100GiB',
-    `engine: kinesis | replicas: 9 | replicas: 3 | zones: 2 | partitions: 12 | partitions: 3 | replication: 2 | storage: 200GiB
+    `engine: kinesis | replicas: 9 | replicas: 3 | zones: 2 | partitions: 12 | partitions: 3 | replication_factor: 2 | storage: 200GiB
      storage: 50GiB | instance: "m7g.xlarge" | min_in_sync: 2 | retention: 14d`,
   ),
   subject(
