@@ -1,3 +1,4 @@
+import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { isDeepEqual } from '../../base/index.js';
 import { fieldText, variantOf, type Architecture, type Variant } from '../../model/index.js';
@@ -111,7 +112,7 @@ export async function planSweep(
   const solved = solveArchitecture(architecture);
   const columns: Column[] = [];
   for (const name of new Set(metrics.length > 0 ? metrics : usualMetrics(architecture))) {
-    const column = columnOf(name, solved);
+    const column = columnOf(name, solved, typeof simulation?.scenario === 'string');
     if (typeof column === 'string') return `--metric ${name}: ${column}`;
     columns.push(column);
   }
@@ -147,13 +148,15 @@ function usualMetrics({ flows }: Architecture): string[] {
   return [...flows.slice(0, USUAL_FLOWS).flatMap(({ name }) => [`p99(${name})`, `availability(${name})`]), 'cost()'];
 }
 
-function columnOf(name: string, solved: Results): Column | string {
+function columnOf(name: string, solved: Results, hasScenario: boolean): Column | string {
   const [, metric, inside] = /^(\w+)\(([^()]*)\)$/.exec(name.trim()) ?? [];
   if (metric === undefined) return 'write a metric as in an expectation, such as p99(browse) or cost()';
   const subject = inside === undefined || inside.trim() === '' ? null : inside.trim();
   const metrics = metricsNamed(solved, subject);
   if (!metrics)
     return `there is no flow${solved.systems ? ', system' : ''} or component ${subject ?? ''}${hint(subject ?? '', [...Object.keys(solved.flows), ...Object.keys(solved.components), ...Object.keys(solved.systems ?? {})])}`;
+  if (metric === RECOVERY_TIME && subject !== null && Object.hasOwn(solved.flows, subject))
+    return hasScenario ? { name: `${metric}(${subject})`, metric, subject, unit: 's' } : 'only a scenario has this metric; add --scenario';
   const unit = Object.hasOwn(metrics, metric) ? metrics[metric]?.unit : undefined;
   if (unit === undefined) return `${subject ?? 'the architecture'} has no metric ${metric}${hint(metric, Object.keys(metrics))}`;
   return { name: `${metric}(${subject ?? ''})`, metric, subject, unit };

@@ -46,6 +46,14 @@ describe('sweep', () => {
     }
   });
 
+  test('the recovery time of a scenario is as long as its outage', async () => {
+    const outage = workspace({ 'o.arch': `${QUEUE}let down = 5s\nscenario s { duration: 1m  at 10s: fail a for down }` });
+    const command = 'sweep o.arch --vary down=5s,20s --metric recovery_time(default)';
+    const { points } = (await outage.spandrel(`${command} --scenario s --format json`)).json as Sweep;
+    expect(points.map(({ metrics }) => metrics[0]?.value)).toEqual([5, 20]);
+    expect((await outage.spandrel(command)).err).toContain('add --scenario');
+  });
+
   test('text of the user stays text in CSV and in the heat map', async () => {
     const hostile = 'sweep q.arch --vary a.owner="<b>,&","=1"';
     expect((await spandrel(`${hostile} --format csv`)).out).toContain('\r\n"""<b>,&""",');
