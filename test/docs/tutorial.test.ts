@@ -10,10 +10,10 @@ import { GIT, needs } from '../support/platform.js';
 const AUTHOR = ['-c', 'user.name=Reader', '-c', 'user.email=reader@example.com'];
 const GIT_ENVIRONMENT = { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
 
-/** The pattern of a printed output. A line `…` stands for one or more lines. */
+/** The pattern of a printed output. A line `…` stands for one or more lines, and ` …` for the rest of its line. */
 function patternOf(output: string): RegExp {
   const escaped = output.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
-  return new RegExp(`^${escaped.replaceAll(/^…\n/gm, String.raw`(?:.*\n)+?`)}$`);
+  return new RegExp(`^${escaped.replaceAll(/^…\n/gm, String.raw`(?:.*\n)+?`).replaceAll(/ …$/gm, '.+')}$`);
 }
 
 test('each command of the tutorial prints the output on the page', async () => {
@@ -24,12 +24,13 @@ test('each command of the tutorial prints the output on the page', async () => {
 });
 
 const DOCS = new URL('../../docs/', import.meta.url);
-const GUIDES = ['start/your-own-system.md', ...readdirSync(new URL('guides', DOCS)).map((file) => `guides/${file}`)];
+const pagesIn = (folder: string): string[] => readdirSync(new URL(folder, DOCS)).map((file) => `${folder}/${file}`);
+const PAGES = ['start/your-own-system.md', ...pagesIn('guides'), ...pagesIn('kinds')];
 
-test.each(GUIDES.filter((page) => tutorialSteps(page).length > 0))('each command of %s prints the output on the page', async (page) => {
+test.each(PAGES.filter((page) => tutorialSteps(page).length > 0))('each command of %s prints the output on the page', async (page) => {
   needs(GIT);
   const text = readFileSync(new URL(page, DOCS), 'utf8').replaceAll('\r\n', '\n');
-  const inputs = [...text.matchAll(/`([\w.]+)`:\n\n```(?:csv|yaml)\n([^`]*)/g)];
+  const inputs = [...text.matchAll(/`([\w.]+)`:\n\n```(?:csv|json|yaml)\n([^`]*)/g)];
   await follow(tutorialSteps(page), 'design.arch', Object.fromEntries(inputs.map(([, name = '', content = '']) => [name, content])));
 });
 

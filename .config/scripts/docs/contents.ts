@@ -12,12 +12,16 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 
 ## Guides
 
-- [Size for a peak](guides/size-for-a-peak.md): the load limit, the bottleneck and the cheapest sizes
-- [Test faults](guides/test-faults.md): a failover or an outage as a test
+- [Write flows](guides/write-flows.md): calls, shares, timeouts, retries and fallbacks
+- [Size for a peak](guides/size-for-a-peak.md): the bottleneck, the cheapest sizes, autoscaling and a budget
+- [Size a cache](guides/size-a-cache.md): memory, TTL, and the database behind a lost cache
+- [Size a queue and its consumers](guides/size-a-queue.md): workers, partitions and the time to catch up
+- [Test faults](guides/test-faults.md): a failover, a retry storm and a lost zone
+- [Survive a lost region](guides/survive-a-lost-region.md): the cheapest standby that keeps a promise
 - [Keep data right](guides/keep-data-right.md): from a double charge to a design that survives its faults
 - [Review a change](guides/review-a-change.md): in a terminal, in pull requests and in CI
 - [Run a design before its code exists](guides/run-before-the-code.md): stand-ins, real stores and a load test
-- [Deploy a design](guides/deploy.md): export Terraform, and update it
+- [Deploy a design](guides/deploy.md): export Terraform for two environments, and update it
 - [Import a system](guides/import-a-system.md): a first design from deployment files
 - [Match a load test](guides/match-a-load-test.md): calibrate service times with measurements
 - [Share a design](guides/share-a-design.md): a picture, a page or a link

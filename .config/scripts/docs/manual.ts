@@ -1,5 +1,6 @@
 // The reference manual, as Markdown: what the standard library, the design rules and the command line say of themselves. The guide to the language
-// (docs/reference/language.md) is written by hand.
+// (docs/reference/language.md) and the openings in families/ are written by hand.
+import { readFileSync } from 'node:fs';
 import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
@@ -76,9 +77,15 @@ function familyPage(
   pageOf: ReadonlyMap<string, string>,
 ): string {
   const lines = [NOTE, `# ${FAMILIES[family] ?? family}`, ''];
+  if (family !== 'common') lines.push(openingOf(family), '## Kinds', '');
   lines.push(...members.map(({ name, doc }) => `- [\`${name}\`](#${name}): ${firstSentence(doc)}`), '');
   for (const kind of members) lines.push(...kindSection(kind, all, pageOf));
   return `${lines.join('\n').trimEnd()}\n`;
+}
+
+/** The uses of a family, and one trade-off. test/docs/tutorial.test.ts runs its command. */
+function openingOf(family: string): string {
+  return readFileSync(new URL(`families/${family}.md`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
 }
 
 function kindSection(kind: KindDeclaration, all: readonly KindDeclaration[], pageOf: ReadonlyMap<string, string>): string[] {
