@@ -6,6 +6,7 @@ import { axisOf } from '../../../src/features/sweep/axes.js';
 import type { Sweep } from '../../../src/features/sweep/sweep.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { design } from '../../catalogue/kinds/design.js';
+import { withoutThreads } from '../optimize/threads.js';
 
 const QUEUE = `users u { rate: 50/s }
 app_server a { replicas: 1  time: 10ms }
@@ -49,7 +50,7 @@ describe('sweep', () => {
   test('the recovery time of a scenario is as long as its outage', async () => {
     const outage = workspace({ 'o.arch': `${QUEUE}let down = 5s\nscenario s { duration: 1m  at 10s: fail a for down }` });
     const command = 'sweep o.arch --vary down=5s,20s --metric recovery_time(default)';
-    const { points } = (await outage.spandrel(`${command} --scenario s --format json`)).json as Sweep;
+    const { points } = (await withoutThreads(() => outage.spandrel(`${command} --scenario s --format json`))).json as Sweep;
     expect(points.map(({ metrics }) => metrics[0]?.value)).toEqual([5, 20]);
     expect((await outage.spandrel(command)).err).toContain('add --scenario');
   });
