@@ -47,3 +47,17 @@ function hiddenSubjects(folder: string): string[] {
 test.each(['src', 'language', '.config'])('comments in %s name their subject first', (folder) => {
   expect(hiddenSubjects(folder)).toEqual([]);
 });
+
+const SYNONYM_OF_FIX = /\b(?:remed(?:y|ies)|repairs?|suggest(?:ed)? edits?)\b/i;
+/** Code, the targets of links, and the repair of machines and replicas. */
+const OTHER_SENSES = /`[^`]*`|\]\([^)]*\)|time to repair|read repair|repair failures/gi;
+
+test('the manual and the texts of rules, kinds and commands have one word for a fix', () => {
+  const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
+  const lines = ['README.md', 'package.json', ...pages.map((page) => path.join('docs', page))].flatMap((file) =>
+    readFileSync(file, 'utf8')
+      .split('\n')
+      .map((line) => [file, line] as const),
+  );
+  expect([...TEXTS, ...lines].filter(([, text]) => SYNONYM_OF_FIX.test(text.replace(OTHER_SENSES, '')))).toEqual([]);
+});
