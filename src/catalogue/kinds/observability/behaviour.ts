@@ -1,4 +1,4 @@
-import { isKind } from '../../../model/index.js';
+import { isKind, restOf } from '../../../model/index.js';
 import type { Estimate } from '../../../queueing/network/index.js';
 import type { Behaviour, Measured, View } from '../../contracts/behaviour.js';
 import { derive, known, total, unknown } from '../../contracts/metrics/estimate.js';
@@ -39,7 +39,7 @@ export const traceStore: Behaviour<'trace_store'> = {
       dropped_spans:
         senders.length === 0 ? known(0, 'no component sends spans') : total('dropped by collectors and by the store', [before, own]),
       failures_traced: withoutDropped(failuresTraced(measured, sent, spans, discarded, before), spans, own),
-      ...storedTelemetry(bytes, view.compression, view.retention),
+      ...storedTelemetry(bytes, restOf(view.compression), view.retention),
     };
   },
 };

@@ -1,4 +1,4 @@
-import { SECONDS_PER_MONTH, restOf } from '../../../model/index.js';
+import { SECONDS_PER_MONTH } from '../../../model/index.js';
 import type { Estimate } from '../../../queueing/network/index.js';
 import { derive } from '../../contracts/metrics/estimate.js';
 
@@ -12,7 +12,7 @@ export function storedTelemetry(
 ): Readonly<Record<'storage_used' | 'bytes_per_day', Estimate>> {
   const retained = Math.min(retention, 1200 * SECONDS_PER_MONTH);
   return {
-    storage_used: derive('bytes per second × retention', [bytes], (rate) => rate * restOf(compression) * retained),
-    bytes_per_day: derive('bytes per second × a day', [bytes], (rate) => rate * restOf(compression) * DAY),
+    storage_used: derive('bytes per second × retention', [bytes], (rate) => rate * compression * retained),
+    bytes_per_day: derive('bytes per second × a day', [bytes], (rate) => rate * compression * DAY),
   };
 }

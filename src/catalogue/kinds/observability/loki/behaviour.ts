@@ -7,6 +7,7 @@ import { inflow } from '../pipeline.js';
 import { telemetryOf } from '../telemetry.js';
 import { storedTelemetry } from '../retention.js';
 import { replicaRange } from '../../../contracts/deployment/scaling.js';
+import { restOf } from '../../../../model/index.js';
 
 export const loki: Behaviour<'loki'> = {
   ...server,
@@ -20,7 +21,7 @@ export const loki: Behaviour<'loki'> = {
       ingestion: bytes,
       dropped_lines: droppedAt(view.id, lines, measured),
       active_streams: known(streams, view.streams === undefined ? 'replicas that log' : '`streams`'),
-      ...storedTelemetry(bytes, view.compression, view.retention),
+      ...storedTelemetry(bytes, restOf(view.compression), view.retention),
     };
   },
 };
