@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import { elkInProcess } from '../../../src/features/diagram/layout/elk-in-process.js';
-import { graphOf, layout, LIGHT, render, toSvgText, type DiagramGraph } from '../../../src/features/diagram/index.js';
+import { graphOf, layout, LIGHT, render, toSvgText, withMarks, type DiagramGraph } from '../../../src/features/diagram/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
 import type { Architecture } from '../../../src/model/index.js';
@@ -33,6 +33,11 @@ describe.each(['first', 'shop'])('examples/%s.arch', (name) => {
     expect(drawn).toMatch(/>p99 [\d.]+ms<\/text>/);
     expect(drawn).toMatch(/>\d+%<\/text>/);
   });
+});
+
+test('the equal channels of the notifications stand in a row', async () => {
+  const all = boxes(await layout(withMarks(await graphOfText(example('notifications'))), elkInProcess()));
+  expect(new Set(['pushes', 'emails', 'texts'].map((id) => sure(all.get(id)).y)).size).toBe(1);
 });
 
 describe('a view in a file', () => {

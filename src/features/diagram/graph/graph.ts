@@ -7,6 +7,8 @@ export interface DiagramGraph {
   readonly title: string;
   /** With `auto` the layout takes `right` or `down`, whichever is more readable in its frame. */
   readonly direction: Direction | 'auto';
+  /** Set when the graph is arranged for a slide instead of a panel. */
+  readonly isSlide?: true;
   /** In source order; a container comes before its contents. */
   readonly nodes: readonly DiagramNode[];
   readonly edges: readonly DiagramEdge[];

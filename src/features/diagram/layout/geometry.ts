@@ -81,6 +81,10 @@ export function near(a: number, b: number): boolean {
   return Math.abs(a - b) < 0.01;
 }
 
+export function countBends(lines: readonly Route[]): number {
+  return lines.reduce((sum, { points }) => sum + Math.max(0, points.length - 2), 0);
+}
+
 /** Counts the visible crossings of lines. Lines on top of each other count as one. */
 export function countCrossings(lines: readonly Route[]): number {
   return new Set(crossingPoints(lines).map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`)).size;

@@ -44,7 +44,7 @@ export async function layeredGeometry(original: DiagramGraph, course: Orientatio
     const headers = [place, ...[...peers.models].flatMap(([twin, its]) => (its === place ? twin : []))].map((node) => graph.nodes[node]);
     const level = model
       ? copiedLevel(mirror, levels, place, model)
-      : headers.reduce(withRoomForHeader, tidied(await layoutLevel(graph, levels, place, context), sizes, course.direction));
+      : headers.reduce(withRoomForHeader, tidied(await layoutLevel(graph, levels, place, context), sizes, course));
     done.set(place, level);
     if (place !== OUTERMOST) sizes[place] = { width: level.width, height: level.height };
   }

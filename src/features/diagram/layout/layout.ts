@@ -33,10 +33,11 @@ export function structureOf(graph: DiagramGraph): string {
   return automaticStructureOf(graph) + JSON.stringify(pinSetOf(graph));
 }
 
-function automaticStructureOf({ direction, nodes, edges }: DiagramGraph): string {
+function automaticStructureOf({ direction, isSlide, nodes, edges }: DiagramGraph): string {
   const size = (node: DiagramNode): Size => (node.container ? placeSize(node) : cardSize(node));
   return JSON.stringify([
     direction,
+    isSlide,
     nodes.map((node) => [node.id, node.parent, node.container, node.icon, node.role, size(node)]),
     edges.map((edge) => [edge.from, edge.to, edge.mode, labelSize(edge)]),
   ]);

@@ -100,7 +100,7 @@ export async function layoutLevel(graph: DiagramGraph, levels: Levels, place: nu
     // Labels with only a rate are placed after the layout, where there is room.
     return piece.labelled && !repeated.has(piece) && edge && edgeLabel(edge) !== '' ? labelSize(edge, isHorizontal) : null;
   };
-  const gap = isHorizontal && !pieces.some((piece) => labelOf(piece) !== null) ? LAYER_GAP.forRates : LAYER_GAP.usual;
+  const gap = isHorizontal && (graph.isSlide ?? !pieces.some((piece) => labelOf(piece) !== null)) ? LAYER_GAP.forRates : LAYER_GAP.usual;
   const isFree = (node: number): boolean => !context.done.has(node);
   const trunks = trunksOf(graph, pieces, isFree, (piece) => labelOf(piece) !== null, context.orientation.isTight);
   const endName = (end: End, edge: number): string =>

@@ -1,7 +1,8 @@
-import { readability, zoomOf } from './fit.js';
+import { SLIDE, zoomOf } from './fit.js';
 import type { Geometry, Orientation } from './geometry.js';
 import type { DiagramGraph, Direction } from '../graph/graph.js';
 import { levelsOf, type Levels } from './levels.js';
+import { scoreOf } from './score.js';
 import { fannedOut } from './tiers.js';
 
 /** Each trial takes time at every edit. Graphs with more nodes than this have one orientation. */
@@ -12,12 +13,12 @@ const MAX_ELEMENTS = { narrowed: 110, thorough: 36 } as const;
 const READABLE_ZOOM = 0.95;
 /** Factor by which a narrowed layout must be more readable to replace a simpler one. */
 const MIN_GAIN = 1.08;
-/** Share of its readability with which a tight layout counts, because its lines bend more. */
-const TIGHT = 0.92;
 /** A diagram runs to the right only below this zoom, and when it is more readable by this factor. Edits thus rarely turn it. */
 const TURN = { zoom: 0.6, gain: 1.2 } as const;
+/** Factor in favour of a slide that runs to the right, which fills its width. */
+const WIDE_GAIN = 1.3;
 
-type LayOut = (orientation: Orientation, isTrial: boolean) => Promise<Geometry>;
+export type LayOut = (orientation: Orientation, isTrial: boolean) => Promise<Geometry>;
 
 interface Trial {
   readonly orientation: Orientation;
@@ -35,10 +36,25 @@ export async function bestGeometry(graph: DiagramGraph, layOut: LayOut): Promise
   return layOut((turned.score > TURN.gain * first.score ? turned : first).orientation, false);
 }
 
+/** Lays out a graph for a slide: to the right or in undivided layers, unless the arrangement of the panel is more readable there. */
+export async function slideGeometry(graph: DiagramGraph, layOut: LayOut): Promise<Geometry> {
+  let best = await bestGeometry(graph, layOut);
+  if (graph.nodes.length > MAX_NODES) return best;
+  const score = (geometry: Geometry): number => {
+    const isWide = geometry.orientation?.direction === 'right' && geometry.width > geometry.height;
+    return scoreOf(graph, geometry, SLIDE) * (isWide && zoomOf(geometry, SLIDE) >= TURN.zoom ? WIDE_GAIN : 1);
+  };
+  for (const direction of graph.direction === 'auto' ? (['down', 'right'] as const) : [graph.direction]) {
+    const other = await layOut({ direction }, false);
+    if (score(other) >= score(best)) best = other;
+  }
+  return best;
+}
+
 async function bestTrial(graph: DiagramGraph, direction: Direction, layOut: LayOut): Promise<Trial> {
   const tried = async (orientation: Orientation): Promise<Trial> => {
     const geometry = await layOut(orientation, true);
-    return { orientation, geometry, score: readability(geometry) * (orientation.isTight ? TIGHT : 1) };
+    return { orientation, geometry, score: scoreOf(graph, geometry) };
   };
   let best = await tried({ direction });
   if (!needsNarrowing(best)) return best;

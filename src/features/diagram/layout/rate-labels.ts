@@ -39,7 +39,8 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
     const [words, rate] = [edgeLabel(edge) === '' ? null : labelSize(edge), labelSize({ ...edge, label: null })];
     const label =
       (words && positionOnLine(route, index, words, occupied)) ??
-      (rate && freePosition(route, index, rate, occupied, geometry.orientation ? CORRIDOR.layered : CORRIDOR.packed));
+      (rate && freePosition(route, index, rate, occupied, geometry.orientation ? CORRIDOR.layered : CORRIDOR.packed)) ??
+      (rate && geometry.orientation && positionAtEnd(route, index, rate, occupied));
     if (!label) return route;
     occupied.add(label, null);
     return { ...route, label };
@@ -102,6 +103,20 @@ function freePosition({ points }: Route, edge: number, { width, height }: Size, 
       const label = corners.map((corner) => ({ ...corner, width, height })).find((each) => occupied.isFree(withClearance(each)));
       if (label) return label;
     }
+  }
+  return null;
+}
+
+/** A position beside the short vertical piece with which a line leaves or reaches its card. */
+function positionAtEnd({ points }: Route, edge: number, size: Size, occupied: OccupiedCells): Box | null {
+  for (const [end, corner] of [points.toReversed(), points]) {
+    if (!end || end.x !== corner?.x) continue;
+    const y = corner.y > end.y ? end.y + LABEL.clear + 1 : end.y - LABEL.clear - 1 - size.height;
+    if (!occupied.isFree({ x: end.x - 1, y: y + size.height / 2, width: 2, height: 0 }, edge)) continue;
+    const label = [end.x + OFFSET, end.x - OFFSET - size.width]
+      .map((x) => ({ x, y, ...size }))
+      .find((each) => occupied.isFree(withClearance(each)));
+    if (label) return label;
   }
   return null;
 }

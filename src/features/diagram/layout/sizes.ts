@@ -101,6 +101,12 @@ export function detailOf(node: DiagramNode): string {
   return detailWords(node) + machinesText(node);
 }
 
+/** The line below the heading, then shorter forms of it. Each has the number of machines. */
+export function shortDetails(node: DiagramNode): string[] {
+  const words = node.contents === undefined ? [node.about?.technology ?? node.engine ?? [], kindWords(node.kind)].flat() : [];
+  return [detailOf(node), ...words.map((each) => fitted(each, Infinity, FONT.detail) + (node.isManaged ? '' : machinesText(node)))];
+}
+
 /** The kind gives way to the technology. */
 function detailWords(node: DiagramNode): string {
   const owner = node.system?.owner ? [node.system.owner] : [];

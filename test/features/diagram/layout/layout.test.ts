@@ -59,7 +59,7 @@ describe('the layout', () => {
     const callees = Array.from({ length: 5 }, (_, i) => nodeOf(`n${i}`));
     const chain = ['a', 'b', 'c', 'd'].map((id) => nodeOf(id));
     const edges = [edgeOf('a', 'b'), edgeOf('b', 'c'), edgeOf('c', 'd'), ...callees.map(({ id }) => edgeOf('d', id))];
-    const size = { width: 540, height: 770 };
+    const size = { width: 690, height: 735 };
     const laidOut = await layout({ title: '', direction: 'auto', nodes: [...chain, ...callees], edges }, elk);
     expect(laidOut.geometry.width).toBeLessThan(size.width);
     expect([...misplaced(laidOut), ...crossing(laidOut), ...crooked(laidOut, boxes(laidOut))]).toEqual([]);
