@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 // Compares the diagram's layout with plain ELK, D2 and Mermaid on 30 designs, each fitted into a panel: the font size of the names, the blank
-// share of the panel, crossings, and the movement of the cards after a component is added. Each peer gets the better of its two directions.
-//   node test/bench/layout-quality.mjs [--width 540] [--height 770] [--only REGEXP] [--pictures FOLDER]
-// `--pictures` writes the SVG files of Spandrel, D2 and Mermaid.
+// share of the panel, crossings, bends, and the movement of the cards after a component is added. Each peer gets the better of its two directions.
+//   node test/bench/layout-quality.mjs [--width 690] [--height 735] [--only REGEXP] [--pictures FOLDER] [--alone]
+// `--pictures` writes the SVG files of Spandrel, D2 and Mermaid. `--alone` leaves out the peers.
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { launchBrowser } from '../../.config/scripts/vscode/browser.mjs';
 import { bundled } from './bundle.mjs';
 import { designs } from './layout/designs.mjs';
-import { blankShare, crossings, movement, textSize, zoomOf } from './layout/measures.mjs';
+import { bends, blankShare, crossings, movement, textSize, zoomOf } from './layout/measures.mjs';
 import { installPeers, startD2, startMermaid } from './layout/peers.mjs';
 import { args, isSmallest, sized } from './size.mjs';
 
@@ -17,15 +17,17 @@ const text = { type: 'string' };
 const { values: options } = parseArgs({
   args,
   options: {
-    width: { ...text, default: '540' },
-    height: { ...text, default: '770' },
+    width: { ...text, default: '690' },
+    height: { ...text, default: '735' },
     only: { ...text, default: sized('', '^first$') },
     pictures: text,
+    alone: { type: 'boolean' },
   },
 });
 const panel = { width: Number(options.width), height: Number(options.height) };
 
-if (!isSmallest) installPeers();
+const hasBrowser = !isSmallest && !options.alone;
+if (hasBrowser) installPeers();
 const spandrel = await bundled(`
   export { createArchServices, loadArchitecture } from './language/index.ts'; export { LIBRARY } from './src/catalogue/contracts/generated/library.ts';
   export * from './src/features/diagram/index.ts'; export { solveArchitecture } from './src/analysis/index.ts';
@@ -59,7 +61,9 @@ function cardsOf({ nodes }, boxes, origin = { x: 0, y: 0 }) {
 async function bySpandrel(graph, isExpanded) {
   const opened = isExpanded ? { graph, by: null } : spandrel.withGroups(spandrel.withMarks(graph));
   const systems = spandrel.openingLevel(opened.graph) === 'overview' ? spandrel.closedSystems(opened.graph, null) : [];
-  const collapsed = isExpanded ? new Set() : spandrel.placesToCollapse(opened.graph, systems);
+  const collapsed = isExpanded
+    ? new Set()
+    : new Set([...spandrel.placesToCollapse(opened.graph, systems), ...spandrel.idleStandbys(graph)]);
   const cache = new Map();
   const draw = async (source) => {
     const marked = isExpanded ? source : spandrel.withMarks(source);
@@ -104,6 +108,7 @@ function summary(rows) {
     'median blank, %': Math.round(median('blank')),
     'all cards': sum('cards'),
     'all crossings': sum('crossings'),
+    'all bends': sum('bends'),
     'median movement, px': Math.round(median('movement')),
   };
 }
@@ -116,16 +121,16 @@ async function peersIn(browser) {
   };
 }
 
-const browser = isSmallest ? null : await launchBrowser();
+const browser = hasBrowser ? await launchBrowser() : null;
 const results = new Map();
 try {
   const tools = {
     Spandrel: (graph) => bySpandrel(graph, false),
     'Spandrel, all expanded': (graph) => bySpandrel(graph, true),
-    ELK: (graph) => byPeer(graph, byElk),
+    ...(!options.alone && { ELK: (graph) => byPeer(graph, byElk) }),
     ...(browser && (await peersIn(browser))),
   };
-  console.log('For each tool: names in px / blank in % / crossings / movement in px');
+  console.log('For each tool: names in px / blank in % / crossings / bends / movement in px');
   for (const [name, source] of designs()) {
     if (!new RegExp(options.only).test(name)) continue;
     const graph = await graphOfText(name, source);
@@ -137,10 +142,11 @@ try {
         blank: 100 * blankShare(before, panel),
         cards: before.cards.size,
         crossings: crossings(before),
+        bends: bends(before),
         movement: movement(before, after, panel),
       };
       results.set(tool, [...(results.get(tool) ?? []), row]);
-      cells.push(`${tool} ${row.text.toFixed(1)}/${row.blank.toFixed(0)}/${row.crossings}/${row.movement.toFixed(0)}`);
+      cells.push(`${tool} ${row.text.toFixed(1)}/${row.blank.toFixed(0)}/${row.crossings}/${row.bends}/${row.movement.toFixed(0)}`);
       if (!options.pictures || !before.svg) continue;
       fs.mkdirSync(options.pictures, { recursive: true });
       fs.writeFileSync(path.join(options.pictures, `${name} ${tool}.svg`), await before.svg());

@@ -11,6 +11,7 @@ export { isSequenceFormat, SEQUENCE_FORMATS } from './flow/sequence-formats.js';
 export { graphOf, type GraphOptions } from './graph/graph-of.js';
 export { isGroup, withGroups, type Grouping } from './graph/groups.js';
 export { withMarks, withMarksFor } from './graph/supporting.js';
+export { idleStandbys } from './graph/standbys.js';
 export { deploymentOf } from './graph/deployment.js';
 export { withFailedZones } from './graph/failed-zones.js';
 export { withHidden, type Hidden } from './graph/hidden.js';
@@ -40,7 +41,7 @@ export { FORMATS, isFormat, isLaidOut, isNotation, isPicture, NOTATIONS, type Fo
 export { SOURCE_VERSION, sourceOf, withSource, type Source } from './notation/source.js';
 export { nodeBeside } from './navigate.js';
 export type { Elk, LevelCache } from './layout/level.js';
-export { cardTextSize, detailAt, hasSameBareCard, readableSize, type Detail } from './drawing/draw-zoomed-out.js';
+export { cardTextSize, detailAt, hasSameBareCard, keepsDetails, readableSize, type Detail } from './drawing/draw-zoomed-out.js';
 export { machinesText } from './drawing/machines-text.js';
 export { coveredPlaces } from './drawing/draw-map.js';
 export {

@@ -211,6 +211,8 @@ const State = v.object({
   /** The place shown on its own. `collapsed` are the collapsed places, `shown` is the view of the file. */
   inside: v.exactOptional(v.nullable(Text)),
   collapsed: v.exactOptional(v.array(Text)),
+  /** The idle standbys that the user has opened. */
+  opened: v.exactOptional(v.array(Text)),
   grouped: v.exactOptional(v.boolean()),
   /** True when supporting components have cards. */
   supporting: v.exactOptional(v.boolean()),

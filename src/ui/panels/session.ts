@@ -8,8 +8,10 @@ import {
   withFlowMetrics,
   withDifferences,
   withHeat,
+  idleStandbys,
   inRows,
   layout,
+  pinSetOf,
   structureOf,
   type RunPlayback,
   type DiagramGraph,
@@ -28,6 +30,7 @@ import type { Engine } from './layout/engine.js';
 import { Following } from './flows/following.js';
 import type { State } from './messages.js';
 import { Outline, type Part, type SavedOutline } from './navigation/outline.js';
+import { isPresenting } from './presenting/presenting.js';
 
 /** Seconds after which the layout of an outdated diagram is cancelled. */
 const OUTDATED_TIMEOUT = 5;
@@ -92,6 +95,8 @@ export class Session {
     const graph = this.#withMetrics(part.expanded);
     return graph === part.expanded ? laidOut : { ...laidOut, graph: part.fold(graph, this.point.value !== null) };
   });
+  /** The run whose metrics are shown. */
+  readonly #replayed = computed(() => (this.comparison.value || this.point.value !== null ? this.shownRun.value : null));
   uri: string | null = null;
   /** The document and the view of the latest graph. */
   #source: { readonly uri: string; readonly view: string | null } | null = null;
@@ -125,6 +130,13 @@ export class Session {
     // The heat metrics are calculated ones, so choosing one leaves the run.
     this.heat.subscribe(() => {
       if (!this.comparison.peek()) this.point.value = null;
+    });
+    for (const source of [this.#replayed, this.overlay])
+      source.subscribe(() => {
+        if (this.#updateStandbys()) this.#showPart();
+      });
+    isPresenting.subscribe(() => {
+      this.#showPart();
     });
   }
 
@@ -187,11 +199,21 @@ export class Session {
     this.#showPart();
   }
 
+  /** Folds the standbys to which neither the design, the replay nor the what-if gives traffic. Returns true after a change. */
+  #updateStandbys(): boolean {
+    const graph = this.following.whole.value;
+    if (!graph?.nodes.some(({ role }) => role === 'standby')) return this.outline.setIdle([]);
+    const shown = { ...(this.overlay.value?.(graph) ?? graph), level: this.outline.level.value };
+    return this.outline.setIdle(idleStandbys(shown, this.#replayed.value));
+  }
+
   #showPart(): void {
+    this.#updateStandbys();
     const { part } = this.outline;
     if (!part || !this.#source) return;
     const direction = this.direction.value ?? part.graph.direction;
-    const graph = { ...part.graph, direction };
+    // Pins refer to the arrangement of the panel.
+    const graph: DiagramGraph = { ...part.graph, direction, ...(isPresenting.value && !pinSetOf(part.graph) && { isSlide: true }) };
     this.#request({ ...part, graph, expanded: { ...part.expanded, direction }, uri: this.#source.uri });
   }
 

@@ -52,6 +52,12 @@ export function crossings({ lines }) {
   return found.size;
 }
 
+/** Number of right angles in the lines. A curve has none. */
+export function bends({ lines }) {
+  const isCorner = (a, b, c) => Math.abs((b.x - a.x) * (c.x - b.x) + (b.y - a.y) * (c.y - b.y)) < 1e-6;
+  return lines.flatMap((points) => points.slice(2).filter((point, index) => isCorner(points[index], points[index + 1], point))).length;
+}
+
 /** Mean distance in pixels of the panel by which the cards of both pictures move. */
 export function movement(before, after, panel) {
   const centre = (picture, { x, y, width, height }) => toPanel(picture, panel)({ x: x + width / 2, y: y + height / 2 });

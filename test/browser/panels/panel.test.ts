@@ -369,7 +369,7 @@ describe('a large diagram', () => {
     const whole = page.locator('.nodes > .card:not(.bare)');
     await whole.first().waitFor();
     expect(await whole.count()).toBeLessThan(60);
-    expect(await page.locator('.label text').count()).toBeLessThan(60);
+    expect(await page.locator('.label > text').count()).toBeLessThan(60);
     await tell(page, { type: 'select', component: 'n299' });
     await page.locator('[aria-current]:not(.bare) .title').waitFor();
     const box = sure((await page.locator('[aria-current]').boundingBox()) ?? undefined);

@@ -46,7 +46,7 @@ function linesOf(element: Element, isMap: boolean, indent = ''): string[] {
   // The tab stop stays at the node that had the focus last.
   const isIgnored = (name: string): boolean => name === 'tabindex' || (isMap && name === 'font-size' && element.matches('.heading'));
   // The size of the large names, and with it the icon beside them, follows the zoom only while the cards are readable.
-  if (isMap && element.matches('.afar, .icon, .busiest > .large')) return [];
+  if (isMap && element.matches('.afar, .icon, .busiest > .large, .short-legend, .supports')) return [];
   const attributes = [...element.attributes].flatMap(({ name, value }) => (isIgnored(name) ? [] : `${name}="${value}"`));
   if (isMap && element.matches('[data-covered]:not([aria-current])'))
     return [`${indent}covered ${element.getAttribute('data-node') ?? ''}`];

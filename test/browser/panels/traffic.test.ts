@@ -109,7 +109,7 @@ describe('metrics in the diagram', () => {
     await card.waitFor();
     expect(await card.locator('tr').allTextContents()).toEqual(['utilisation50%', 'p9912ms', 'own time4ms', 'errors1%', 'cost$120/mo']);
     expect(await card.locator('polyline').count()).toBe(2);
-    await page.locator('.label text').hover({ force: true });
+    await page.locator('.label text:visible').hover({ force: true });
     await card.getByText('web → db').waitFor();
     expect(await card.locator('tr').allTextContents()).toEqual(['rate1.2k/s', 'fail5%']);
     await page.mouse.move(5, 5);

@@ -1,7 +1,7 @@
 import { IMAGE_DATA } from '../../../model/images.js';
 import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
 import { heatWords, LEAST_HEAT, shownBadge, shownHeatLabel } from './badges.js';
-import { drawZoomedOutCard, keepsIcon } from './draw-zoomed-out.js';
+import { drawZoomedOutCard, keepsDetails } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
 import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, type Problem } from '../graph/graph.js';
 import { badgeText, CARD, detailOf, FONT, headerHeight, headingLines, PURPOSE, purposeLines, titleHeight } from '../layout/sizes.js';
@@ -34,7 +34,7 @@ export function drawCard(node: DiagramNode, number: number, box: Box, theme: The
   return element('g', { class: `node card ${level}${isDown(node) ? ' down' : ''}`, ...at }, [
     afarSize === null ? tooltip(node) : null,
     ...drawBody(node, level, { ...box, x: 0, y: 0 }, theme),
-    afarSize !== null && keepsIcon(afarSize) ? { ...icon, attributes: { class: 'icon kept' } } : icon,
+    afarSize !== null && keepsDetails(afarSize) ? { ...icon, attributes: { class: 'icon kept' } } : icon,
     ...headingLines(node).map((line, index) => heading(line, textX, inner.y + 22 + index * CARD.titleLine, theme)),
     textElement('text', { class: 'detail', x: textX, y: belowTitle - 9, ...small }, detailOf(node)),
     ...purposeLines(node).map((line, index) =>

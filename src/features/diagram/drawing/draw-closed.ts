@@ -5,7 +5,7 @@ import { CARD, FONT, headerHeight, headingOf, titleHeight } from '../layout/size
 import { metricText, shownBadge, shownHeatLabel } from './badges.js';
 import { drawCard, drawIcon, METRICS_INSET } from './draw-card.js';
 import { drawZones, zonesStart } from './draw-zones.js';
-import { keepsIcon } from './draw-zoomed-out.js';
+import { keepsDetails } from './draw-zoomed-out.js';
 import { drawNameLine, nameLines } from './name-lines.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { fitted, widthOf } from './text.js';
@@ -25,7 +25,12 @@ export function drawClosed(node: DiagramNode, number: number, box: Box, theme: T
   );
   const canOpen = afarSize !== null && (hasList || node.isNeighbour === true);
   const near = hasList ? drawList(node, summary, box, canOpen, theme) : drawIcons(node, summary, box, theme);
-  return { ...card, children: [...children, element('g', { class: 'contents' }, near), ...(canOpen ? [drawButton(box, theme)] : [])] };
+  const attributes = { ...card.attributes, ...(hasList && afarSize !== null && { 'data-list': '' }) };
+  return {
+    ...card,
+    attributes,
+    children: [...children, element('g', { class: 'contents' }, near), ...(canOpen ? [drawButton(box, theme)] : [])],
+  };
 }
 
 function drawList(node: DiagramNode, { rows, rate }: Summary, { width }: Box, canOpen: boolean, theme: Theme): SvgElement[] {
@@ -70,7 +75,7 @@ function drawButton({ width }: Box, theme: Theme): SvgElement {
 
 /** Draws the zoomed-out variant: the name, the rows that fit in large letters, and the busiest part. Entries and stores stay longest. */
 function drawAfar(node: DiagramNode, { rows }: Summary, { width, height }: Box, theme: Theme, size: number): SvgElement {
-  const x = keepsIcon(size) ? CARD.padding + CARD.tile + 6 : CARD.padding;
+  const x = keepsDetails(size) ? CARD.padding + CARD.tile + 6 : CARD.padding;
   const zones = zoneColumns(node);
   // The rows of a region stay beside their cells, so they are left out when their letters do not fit.
   const line = zones > 0 ? LIST.row : Math.max(LIST.row, size);

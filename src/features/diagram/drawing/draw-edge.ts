@@ -1,9 +1,11 @@
-import type { Box, LaidOut, Point, Route } from '../layout/geometry.js';
+import { centre, type Box, type LaidOut, type Point, type Route } from '../layout/geometry.js';
 import { FAILING_ERRORS, type DiagramEdge, type EdgeMode } from '../graph/graph.js';
 import { metricText } from './badges.js';
 import { CARD, edgeLabel, FONT, LABEL, labelSize, rateText } from '../layout/sizes.js';
+import { keepsDetails } from './draw-zoomed-out.js';
+import { drawNameLine, SLIGHTLY_CONDENSED } from './name-lines.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
-import { drawable } from './text.js';
+import { drawable, widthOf } from './text.js';
 import type { Theme } from './theme.js';
 
 const CORNER = 8;
@@ -11,7 +13,9 @@ const ARROW = { length: 8, half: 4.5 } as const;
 const DASHES: Readonly<Record<EdgeMode, string>> = { sync: '', async: '7 5', replication: '12 3 2 3', backup: '2 4', reference: '1.5 4.5' };
 /** Call rates at which an edge has its minimum and its maximum width. */
 const THIN = { rate: 10, width: 1.25 } as const;
-const THICK = { rate: 10_000, width: 3 } as const;
+const THICK = { rate: 10_000, width: 4.5 } as const;
+/** A panel widens thinner lines when they are highlighted or far away. */
+const FAINT = 1.75;
 
 /** Draws an edge with its arrowhead. `titles` (node names by id) add a tooltip; `number` is the index of the edge in the graph. */
 export function drawEdge(
@@ -29,11 +33,12 @@ export function drawEdge(
   const linePoints = hasArrow ? [...points.slice(0, -1), toward(end, before, ARROW.length - 1)] : points;
   const line = curve ? smooth(linePoints) : pathOf(linePoints);
   const colour = (edge.errors ?? edge.flowErrors ?? 0) >= FAILING_ERRORS ? theme.bad : edge.isIdle ? theme.placeBorder : theme.edge;
+  const width = lineWidth(edge.rate);
   return element('g', { class: `edge ${edge.mode}${colour === theme.bad ? ' failing' : ''}`, 'data-edge': number }, [
     titles && textElement('title', {}, describeEdge(edge, titles)),
     element('path', { class: 'reach', d: line, fill: 'none', stroke: 'none', 'stroke-width': 14, 'pointer-events': 'stroke' }),
-    drawLine(line, edge.mode, theme, { colour, width: widthOf(edge.rate) }),
-    hasArrow ? drawArrow(end, before, theme, colour) : null,
+    drawLine(line, edge.mode, theme, { colour, width }),
+    hasArrow ? drawArrow(end, before, theme, colour, Math.max(ARROW.half, width + 1.5)) : null,
   ]);
 }
 
@@ -48,7 +53,7 @@ export function beforeStack(route: Route): Route {
 }
 
 /** Line width by the logarithm of the call rate, from 10 to 10,000 calls per second. */
-function widthOf(rate: number | null): number {
+function lineWidth(rate: number | null): number {
   if (rate === null || rate <= THIN.rate) return rate === null ? 1.5 : THIN.width;
   const share = Math.log(rate / THIN.rate) / Math.log(THICK.rate / THIN.rate);
   return round(THIN.width + (THICK.width - THIN.width) * Math.min(1, share));
@@ -63,15 +68,16 @@ export function drawLine(line: string, mode: EdgeMode, theme: Theme, { colour = 
     fill: 'none',
     stroke: colour,
     'stroke-width': width,
+    ...(width < FAINT && { 'data-thin': '' }),
     'stroke-linejoin': 'round',
     ...dash,
   });
 }
 
-export function drawArrow(tip: Point, from: Point, theme: Theme, colour = theme.edge): SvgElement {
+export function drawArrow(tip: Point, from: Point, theme: Theme, colour = theme.edge, half: number = ARROW.half): SvgElement {
   const base = toward(tip, from, ARROW.length);
   const along = toward({ x: 0, y: 0 }, { x: from.x - tip.x, y: from.y - tip.y }, 1);
-  const side = { x: -along.y * ARROW.half, y: along.x * ARROW.half };
+  const side = { x: -along.y * half, y: along.x * half };
   const corners = [tip, { x: base.x + side.x, y: base.y + side.y }, { x: base.x - side.x, y: base.y - side.y }];
   return element('polygon', { class: 'arrow', points: corners.map(pair).join(' '), fill: colour });
 }
@@ -98,6 +104,32 @@ export function drawEdgeLabel(edge: DiagramEdge, number: number, { points, label
           textElement('tspan', { fill: theme.text, ...rateAt }, rate),
         ]),
   ]);
+}
+
+/** Adds the variant for a zoomed-out panel to a drawn label. It has the same room, so the operations give way to the rate. */
+export function withZoomedOutLabel(
+  drawn: SvgElement,
+  edge: DiagramEdge,
+  { points, label: box }: Route,
+  theme: Theme,
+  size: number,
+): SvgElement {
+  if (!box || !keepsDetails(size)) return drawn;
+  const isBeside = box.height < LABEL.height;
+  const [words, rate] = [isBeside ? '' : (edgeLabel(edge) ?? ''), rateText(edge)];
+  const room = { width: isBeside ? box.width : box.width - LABEL.padding, lines: 1, size };
+  const both = `${words} ${rate}`.trim();
+  const text = rate === '' || widthOf(both, size) * SLIGHTLY_CONDENSED <= room.width ? both : rate;
+  if (text === '') return drawn;
+  const { x, y } = centre(box);
+  const [width, height] = [Math.min(room.width, widthOf(text, size)) + 2 * LABEL.padding, size + 4];
+  const capsule = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2, fill: theme.card, stroke: theme.border };
+  const at = { x, y: y + size * 0.35, 'text-anchor': 'middle', fill: theme.muted, ...(isBeside && alignedToLine(box, points)) };
+  const afar = element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
+    isBeside ? null : element('rect', capsule),
+    drawNameLine(text, at, room),
+  ]);
+  return { ...drawn, children: [...drawn.children, afar] };
 }
 
 /** Aligns a text beside a vertical line to that line, because most rates are narrower than their box. */

@@ -3,6 +3,7 @@ import { busiestOf } from '../graph/busiest.js';
 import { levelOf, type DiagramNode, type Support } from '../graph/graph.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { CARD, FONT } from '../layout/sizes.js';
+import { keepsDetails } from './draw-zoomed-out.js';
 import { element, layer, textElement, type SvgElement } from './svg.js';
 import { drawable, widthOf } from './text.js';
 import { colourOf, type Theme } from './theme.js';
@@ -27,7 +28,7 @@ export function withCardMarks(card: SvgElement, node: DiagramNode, box: Box, the
     word === undefined ? [] : [drawTag(word, name, { ...box, x: 0, y: 0 }, size, theme.muted, theme)];
   const step = MARK.size + MARK.gap;
   const capsule = { x: CARD.padding, y: box.height - OVERLAP, width: supportedBy.length * step + 5, height: MARK.size + 4 };
-  const marks = element('g', { class: 'detail supports' }, [
+  const marks = element('g', { class: afarSize !== null && keepsDetails(afarSize) ? 'supports' : 'detail supports' }, [
     element('rect', { ...capsule, rx: capsule.height / 2, fill: theme.card, stroke: theme.border }),
     ...supportedBy.map(({ as, hasWarning }, index) =>
       drawSupport(as, capsule.x + 4 + index * step, capsule.y + 2, hasWarning ? theme.busy : theme.muted),

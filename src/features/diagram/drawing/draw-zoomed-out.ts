@@ -1,8 +1,21 @@
 import type { Box } from '../layout/geometry.js';
 import { stateOf, type DiagramNode } from '../graph/graph.js';
-import { badgeText, CARD, FONT, headerHeight, headingOf, MIN_TEXT, purposeLines, purposeOf, titleHeight } from '../layout/sizes.js';
+import {
+  badgeText,
+  CARD,
+  FONT,
+  headerHeight,
+  headingLines,
+  headingOf,
+  MIN_TEXT,
+  PURPOSE,
+  purposeLines,
+  purposeOf,
+  shortDetails,
+  titleHeight,
+} from '../layout/sizes.js';
 import { heatWords, shownBadge, shownHeatLabel } from './badges.js';
-import { drawNameLine, nameLines } from './name-lines.js';
+import { drawNameLine, nameLines, SLIGHTLY_CONDENSED } from './name-lines.js';
 import { outlineOf, paintOf, shapeOf } from './shapes.js';
 import { element, textElement, type SvgElement } from './svg.js';
 import { drawable, fittedLines, widthOf } from './text.js';
@@ -11,8 +24,10 @@ import { colourOf, heatColour, type Theme } from './theme.js';
 /** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
 export type Detail = 'near' | 'afar' | 'map';
 
-/** Font sizes of a zoomed-out card. There are few, so that cards are rarely redrawn. Up to the first, a card keeps its icon. */
+/** Font sizes of a zoomed-out card. There are few, so that cards are rarely redrawn. */
 const SIZES = [16, 18, 20, 22, 25, 28, 32] as const;
+/** Width for the icon of a zoomed-out card, which the style sheet of the panel shrinks. */
+const ICON_WIDTH = 24;
 /** Factor between two font sizes of the map. */
 const MAP_STEP = 1.2;
 const LINE_HEIGHT = 1.08;
@@ -39,35 +54,56 @@ export function cardTextSize(zoom: number): number {
   return Math.min(Math.max(...SIZES), Math.max(SIZES[0], readableSize(zoom)));
 }
 
-/** Draws the zoomed-out variant of a card: its name, and its most important metrics where there is room. `box` is that of its contents. */
+/** Draws the zoomed-out variant of a card. `box` is that of its contents. */
 export function drawZoomedOutCard(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement {
-  const hasIcon = size <= SIZES[0];
-  const x = hasIcon ? CARD.padding + CARD.tile + 6 : CARD.padding + 1;
+  const contents = keepsDetails(size) ? drawRows(node, box, theme, size) : drawLargeName(node, box, theme, size);
+  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, contents);
+}
+
+/** True when icons, kinds, counts, rates and marks have room beside text of this size. */
+export function keepsDetails(size: number): boolean {
+  return size <= SIZES[1];
+}
+
+/** Draws the rows of the full card in larger letters. They use its padding, and the room below its icon. */
+function drawRows(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement[] {
+  const x = box.x + CARD.padding;
+  const row = { width: box.width - CARD.padding - 4, lines: 1, size };
+  const nameSize = Math.max(size, Math.floor(Math.min(SIZES[2], (row.width - ICON_WIDTH) / widthOf(headingOf(node), 1))));
+  const name = { x: x + ICON_WIDTH, 'font-size': nameSize, 'font-weight': 500, fill: theme.text };
+  const details = shortDetails(node);
+  const detail = details.find((each) => widthOf(each, size) * SLIGHTLY_CONDENSED <= row.width) ?? details.at(-1) ?? '';
+  const count = purposeLines(node).length;
+  const purpose = count > 0 ? fittedLines(purposeOf(node), row.width, size, count) : [];
+  return [
+    ...headingLines(node).map((line, index) =>
+      drawNameLine(line, { ...name, y: box.y + 20 + index * CARD.titleLine }, { ...row, width: row.width - ICON_WIDTH }),
+    ),
+    ...[detail, ...purpose].map((line, index) =>
+      drawNameLine(line, { x, y: box.y + titleHeight(node) - 7 + index * (PURPOSE.line + 1.5), fill: theme.muted }, row),
+    ),
+    ...(box.height > headerHeight(node)
+      ? drawMetrics(node, { ...box, width: box.width + 4 }, box.y + box.height - CARD.heat - 5, size, theme)
+      : []),
+  ];
+}
+
+/** Draws the name, and the most important metrics where there is room. */
+function drawLargeName(node: DiagramNode, box: Box, theme: Theme, size: number): SvgElement[] {
+  const x = CARD.padding + 1;
   const lineHeight = size * LINE_HEIGHT;
-  const header = headerHeight(node);
-  const height = hasIcon ? titleHeight(node) : box.height - (node.heat === null ? 0 : CARD.heat);
+  const height = box.height - (node.heat === null ? 0 : CARD.heat);
   const room = { width: box.width - x - 3, lines: Math.floor((height + 6) / lineHeight), size };
   const lines = nameLines(headingOf(node), room);
   const nameSize = Math.max(size, Math.floor(Math.min(NAME.growth * size, NAME.largest, (room.width - 4) / widthOf(headingOf(node), 1))));
-  const hasMetrics = box.height > header && (hasIcon || (lines.length + 1) * lineHeight <= height - 4);
-  const top = box.y + (height - (lines.length + (hasMetrics && !hasIcon ? 1 : 0)) * lineHeight) / 2 + size * 0.88;
-  const metricsY = hasIcon ? box.y + header + CARD.metrics - 5 : top + lines.length * lineHeight;
-  const rows = hasIcon ? purposeLines(node).length : 0;
-  const purpose = rows > 0 ? fittedLines(purposeOf(node), box.width - CARD.padding - 3, size, rows) : [];
-  return element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
+  const hasMetrics = box.height > headerHeight(node) && (lines.length + 1) * lineHeight <= height - 4;
+  const top = box.y + (height - (lines.length + (hasMetrics ? 1 : 0)) * lineHeight) / 2 + size * 0.88;
+  return [
     ...lines.map((line, index) =>
       drawNameLine(line, { x: box.x + x, y: top + index * lineHeight, 'font-size': nameSize, 'font-weight': 500, fill: theme.text }, room),
     ),
-    ...purpose.map((line, index) =>
-      textElement('text', { x: box.x + CARD.padding, y: box.y + height + 6 + index * lineHeight, fill: theme.muted }, line),
-    ),
-    ...(hasMetrics ? drawMetrics(node, box, metricsY, size, theme) : []),
-  ]);
-}
-
-/** True when the icon of the full card stays visible beside text of this size. */
-export function keepsIcon(size: number): boolean {
-  return size <= SIZES[0];
+    ...(hasMetrics ? drawMetrics(node, box, top + lines.length * lineHeight, size, theme) : []),
+  ];
 }
 
 /** Draws a short text and the value of the heat bar. When only one fits, the one that needs attention wins. */
@@ -81,7 +117,7 @@ function drawMetrics(node: DiagramNode, { x, width }: Box, y: number, size: numb
   const isFirst = value === '' || level !== 'plain' || (node.contents !== undefined && heatLevel === 'good');
   // A percentage keeps its word before a text without trouble gets room.
   const keepsHeat = (text: string): boolean => !['', heats.length > 1 ? value : ''].includes(heatBeside(text));
-  const left = shortTexts(node).find((text) => (isFirst ? widthOf(text, size) <= available : keepsHeat(text))) ?? '';
+  const left = shortTexts(node, size).find((text) => (isFirst ? widthOf(text, size) <= available : keepsHeat(text))) ?? '';
   const heat = heatBeside(left);
   const fill = level === 'plain' ? theme.muted : colourOf(theme, level);
   return [
@@ -93,12 +129,12 @@ function drawMetrics(node: DiagramNode, { x, width }: Box, y: number, size: numb
 }
 
 /** Texts for a zoomed-out card, preferred ones first. A latency and a state are clear without their title. */
-function shortTexts(node: DiagramNode): string[] {
+function shortTexts(node: DiagramNode, size: number): string[] {
   const { contents } = node;
   const badge = shownBadge(node);
-  if (!badge) return contents === undefined ? [] : [`${contents} components`, `${contents} parts`];
+  if (!badge) return contents === undefined || keepsDetails(size) ? [] : [`${contents} components`, `${contents} parts`];
   if (badge.level !== 'plain') return [badge.title, badge.title.replace(/ .*/, ''), ''].map((title) => badgeText({ ...badge, title }));
-  return [badge.title === 'p99' ? drawable(badge.text) : badgeText(badge)];
+  return badge.title === 'p99' ? [...(keepsDetails(size) ? [badgeText(badge)] : []), drawable(badge.text)] : [badgeText(badge)];
 }
 
 /**

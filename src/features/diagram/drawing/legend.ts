@@ -4,14 +4,17 @@ import { drawMark, drawSign } from './draw-card.js';
 import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
 import { drawSupport } from './draw-marks.js';
+import { keepsDetails } from './draw-zoomed-out.js';
 import { machinesText } from './machines-text.js';
 import { busiestOf } from '../graph/busiest.js';
 import { titleOf } from '../graph/summary.js';
+import type { Box } from '../layout/geometry.js';
 import type { Size } from '../layout/sizes.js';
 import { FONT } from '../layout/sizes.js';
 import {
   BUSY,
   hasMetrics,
+  kindWords,
   levelOf,
   OVERLOADED,
   SUPPORTS,
@@ -29,11 +32,13 @@ import { colourOf, familyOf, type Theme } from './theme.js';
 
 const ROW = 24;
 const GAP = 16;
+const WIDEST_NAMES = 260;
 const SAMPLE = { width: 22, height: 16, scale: 0.5 } as const;
 
 interface Entry {
   readonly words: string;
   readonly width: number;
+  readonly isObvious?: boolean;
   /** Draws the sample from its left end, vertically centred on `y`. */
   readonly sample: (x: number, y: number) => SvgElement[];
 }
@@ -48,6 +53,21 @@ export function drawLegend(
 ): { readonly drawn: SvgElement; readonly size: Size } | null {
   const entries = entriesOf(graph, theme);
   if (entries.length === 0) return null;
+  const { children, size } = inRows(entries, { x: left, y: top, width: maxWidth, height: Infinity }, ROW, theme);
+  return { drawn: layer('legend', children), size };
+}
+
+/** Draws the legend of a zoomed-out panel in the room of the full one: larger, and without the signs that the cards explain. */
+export function drawShortLegend(graph: DiagramGraph, top: number, room: Size, theme: Theme, fontSize: number): SvgElement {
+  const scale = fontSize / FONT.label;
+  const entries = keepsDetails(fontSize) ? entriesOf(graph, theme).filter(({ isObvious }) => !isObvious) : [];
+  const { children } = inRows(entries, { x: 0, y: 0, width: room.width / scale, height: room.height / scale }, ROW / scale, theme);
+  return layer('short-legend', children, { transform: `translate(0 ${top}) scale(${scale})` });
+}
+
+/** Draws the entries that fit into a box. */
+function inRows(entries: readonly Entry[], box: Box, row: number, theme: Theme): { readonly children: SvgElement[]; readonly size: Size } {
+  const { x: left, y: top, width: maxWidth } = box;
   const children: SvgElement[] = [];
   let x = left;
   let y = top;
@@ -56,9 +76,10 @@ export function drawLegend(
     const entryWidth = width + 8 + widthOf(words, FONT.label);
     if (x > left && x + entryWidth > left + maxWidth) {
       x = left;
-      y += ROW;
+      y += row;
     }
-    const middle = y + ROW / 2;
+    const middle = y + row / 2;
+    if (middle > top + box.height) break;
     children.push(
       ...sample(x, middle),
       textElement('text', { x: x + width + 8, y: middle + 3.7, 'font-size': FONT.label, fill: theme.muted }, words),
@@ -66,7 +87,7 @@ export function drawLegend(
     right = Math.max(right, x + entryWidth);
     x += entryWidth + GAP;
   }
-  return { drawn: layer('legend', children), size: { width: right - left, height: y + ROW - top } };
+  return { children, size: { width: right - left, height: y + row - top } };
 }
 
 function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
@@ -80,6 +101,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
   const line = (mode: EdgeMode, words: string): Entry => ({
     words,
     width: 34,
+    isObvious: mode === 'sync',
     sample: (x, y) => [
       drawLine(`M${x} ${y}h${mode === 'reference' ? '34' : '27'}`, mode, theme),
       ...(mode === 'reference' ? [] : [drawArrow({ x: x + 34, y }, { x, y }, theme)]),
@@ -88,6 +110,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
   const bar = (level: Level, words: string, fill = colourOf(theme, level)): Entry => ({
     words,
     width: level === 'good' ? 22 : 36,
+    isObvious: words === 'saturation',
     sample: (x, y) => [
       element('rect', { x, y: y - 2.5, width: 22, height: 5, rx: 2.5, fill }),
       ...(level === 'good' ? [] : [drawSign(level, x + 31, y, theme)]),
@@ -113,7 +136,11 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     .map((change): Entry => ({ words: change, width: 18, sample: (x, y) => [drawChangeSign(change, { x: x + 9, y }, theme)] }));
   const marks = SUPPORTS.filter((each) =>
     graph.nodes.some((node) => !node.container && node.supportedBy?.some(({ as }) => as === each)),
-  ).map((each): Entry => ({ words: each, width: 12, sample: (x, y) => [drawSupport(each, x, y - 6, theme.muted)] }));
+  ).map((each): Entry => ({
+    words: each === 'telemetry' ? monitoringText(graph) : each === 'plan' ? 'recovery plan' : each,
+    width: 12,
+    sample: (x, y) => [drawSupport(each, x, y - 6, theme.muted)],
+  }));
   return [
     ...edits,
     ...shapeEntries(cards, theme),
@@ -137,6 +164,16 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
   ];
 }
 
+/** Names the monitoring that has no cards: "monitored by prom (prometheus), dash (grafana)". */
+function monitoringText({ hidden = [] }: DiagramGraph): string {
+  const tools = hidden.filter(({ supports, family }) => supports?.as === 'telemetry' && family === 'observability');
+  const described = tools.map((node) => (titleOf(node) === node.kind ? node.kind : `${titleOf(node)} (${kindWords(node.kind)})`));
+  const titles = tools.map(titleOf);
+  const short = titles.length > 3 ? `${titles.slice(0, 2).join(', ')} and ${titles.length - 2} more` : titles.join(', ');
+  const names = [described.join(', '), titles.join(', ')].find((text) => widthOf(text, FONT.label) <= WIDEST_NAMES) ?? short;
+  return tools.length === 0 ? 'monitored' : `monitored by ${fitted(names, WIDEST_NAMES, FONT.label)}`;
+}
+
 /** The shapes of the components, when there are several. */
 function shapeEntries(cards: readonly DiagramNode[], theme: Theme): Entry[] {
   const entries = SHAPES.flatMap((shape): Entry[] => {
@@ -149,7 +186,7 @@ function shapeEntries(cards: readonly DiagramNode[], theme: Theme): Entry[] {
       const cap = drawCap(shape, box, paint.stroke, SAMPLE.scale);
       return [element('rect', { ...outlineOf(shape, box, SAMPLE.scale), ...paint }), ...(cap ? [cap] : [])];
     };
-    return [{ words: shape, width: SAMPLE.width, sample }];
+    return [{ words: shape, width: SAMPLE.width, isObvious: true, sample }];
   });
   return entries.length > 1 ? entries : [];
 }

@@ -7,6 +7,8 @@ const WORD_BREAK = /(?<=[ _./-])|(?<=\p{Ll})(?=\p{Lu}|(?:service|server|worker|d
 
 /** Share of its width down to which a line is condensed before a word is split. */
 const BEFORE_SPLITTING = 0.75;
+/** Share of its width down to which a text is condensed before a shorter one replaces it. */
+export const SLIGHTLY_CONDENSED = 0.88;
 /** Share of its width below which a condensed line is not readable. */
 export const NARROWEST = 0.5;
 

@@ -5,12 +5,12 @@ import { drawGround, drawPlace } from './draw-place.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawClosed } from './draw-closed.js';
 import { drawBareCard } from './draw-zoomed-out.js';
-import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates } from './draw-edge.js';
+import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates, withZoomedOutLabel } from './draw-edge.js';
 import { drawSteps, fadedIfAside, fadedIfIdle } from '../flow/draw-steps.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { isStack, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
 import { drawCovers, drawMapNames, type CoveredPlaces } from './draw-map.js';
-import { drawLegend } from './legend.js';
+import { drawLegend, drawShortLegend } from './legend.js';
 import { FONT } from '../layout/sizes.js';
 import { element, layer, SVG_NAMESPACE, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
@@ -54,7 +54,7 @@ export function renderGround(laidOut: LaidOut, map: MapLayers, theme: Theme, hea
   const busiest = drawBusiest(laidOut, theme, headingSize);
   const steps = drawSteps(laidOut, theme, headingSize);
   const layers = [edges, map.covers, nodes, labels, steps, busiest, map.names];
-  return document(laidOut, theme, layers, Math.max(FONT.heading, headingSize));
+  return document(laidOut, theme, layers, headingSize);
 }
 
 /** Map layers of a zoomed-out panel, below and above the components. */
@@ -111,7 +111,9 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
     label: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
       repeated ??= repeatedRates({ graph, geometry });
-      return edge && route && !edge.isAside && !repeated.has(index) ? drawEdgeLabel(edge, index, route, theme) : null;
+      if (!edge || !route || edge.isAside || repeated.has(index)) return null;
+      const label = drawEdgeLabel(edge, index, route, theme);
+      return label && afarSize !== null ? withZoomedOutLabel(label, edge, route, theme, afarSize) : label;
     },
   };
 }
@@ -127,7 +129,7 @@ export function sameConnections(before: DiagramGraph, after: DiagramGraph): Reco
   };
 }
 
-function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement | null)[], headingSize: number = FONT.heading): SvgElement {
+function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement | null)[], afarSize: number | null = null): SvgElement {
   const { graph, geometry, notice } = laidOut;
   const origin = originOf(laidOut);
   const heading = fitted(graph.title, WIDEST_HEADING, FONT.heading, 'bold');
@@ -146,6 +148,7 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement |
   const height = below + (legend?.size.height ?? 0);
   const size = { width: Math.ceil(width + 2 * MARGIN), height: Math.ceil(height + origin.y + MARGIN) };
 
+  const shortLegend = legend && afarSize !== null ? drawShortLegend(graph, below, { ...legend.size, width }, theme, afarSize) : null;
   const grounds = boxesOf(laidOut).flatMap(({ node, box }, index) => (node.container ? [drawGround(node, index, box, theme)] : []));
   const drawing = declined ? [] : [layer('grounds', grounds), drawChangeBands(laidOut, theme), ...layers, drawChanges(laidOut, theme)];
   const texts = lines.map((line, index) =>
@@ -169,10 +172,17 @@ function document(laidOut: LaidOut, theme: Theme, layers: readonly (SvgElement |
         ? null
         : textElement(
             'text',
-            { class: 'heading', x: MARGIN, y: MARGIN + 16, 'font-size': headingSize, 'font-weight': 600, fill: theme.text },
+            {
+              class: 'heading',
+              x: MARGIN,
+              y: MARGIN + 16,
+              'font-size': Math.max(FONT.heading, afarSize ?? 0),
+              'font-weight': 600,
+              fill: theme.text,
+            },
             heading,
           ),
-      layer('drawing', [...drawing, ...texts, legend?.drawn ?? null], { transform: `translate(${origin.x} ${origin.y})` }),
+      layer('drawing', [...drawing, ...texts, legend?.drawn ?? null, shortLegend], { transform: `translate(${origin.x} ${origin.y})` }),
     ],
   );
 }

@@ -1,3 +1,4 @@
+import { keepsDetails } from '../drawing/draw-zoomed-out.js';
 import { element, layer, textElement, type SvgElement } from '../drawing/svg.js';
 import { widthOf } from '../drawing/text.js';
 import type { Theme } from '../drawing/theme.js';
@@ -15,14 +16,14 @@ const OPACITY = { idle: 0.5, aside: 0.25 } as const;
 /**
  * Draws the numbers of the calls on the edges of a flow; null for other graphs.
  *
- * @param afarSize - Adds a variant in this font size for a zoomed-out panel, which shows no labels.
+ * @param afarSize - Adds a variant in this font size for a zoomed-out panel.
  */
 export function drawSteps(laidOut: LaidOut, theme: Theme, afarSize: number | null): SvgElement | null {
   if (laidOut.graph.flow === undefined) return null;
   const labels = laidOut.geometry.edges.flatMap(({ label }) => label ?? []);
   return layer('step-numbers', [
     layer('near', drawNumbers(laidOut, labels, theme, FONT.label)),
-    afarSize === null ? null : layer('large', drawNumbers(laidOut, [], theme, afarSize)),
+    afarSize === null ? null : layer('large', drawNumbers(laidOut, keepsDetails(afarSize) ? labels : [], theme, afarSize)),
   ]);
 }
 

@@ -32,7 +32,7 @@ export function collapse(graph: DiagramGraph, collapsed: ReadonlySet<string>): D
   const nodes = shown.map((node) => {
     const contents = inside.get(node.id);
     if (!contents) return node;
-    const rows = hasLists && !node.isNeighbour ? rowsOf(contents, entries) : [];
+    const rows = hasLists && !node.isNeighbour && node.role !== 'standby' ? rowsOf(contents, entries) : [];
     return cardOf(node, contents, rows, node.isNeighbour ? null : (rates.get(node.id) ?? null));
   });
   return { ...graph, nodes, edges };
@@ -129,6 +129,8 @@ export function mergeEdges(edges: readonly DiagramEdge[], cards: ReadonlyMap<str
       steps: [...(existing?.steps ?? []), ...(edge.steps ?? [])],
       ...mergedTraffic(existing, edge),
       ...mergedMark(existing, edge),
+      ...(edge.isAside && (!existing || existing.isAside) && { isAside: true }),
+      ...((edge.isIdle ?? existing?.isIdle) && !edge.rate && !existing?.rate && { isIdle: true }),
       ...(edge.flowErrors === undefined ? {} : { flowErrors: Math.max(edge.flowErrors, existing?.flowErrors ?? 0) }),
     });
   }

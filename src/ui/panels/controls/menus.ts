@@ -99,7 +99,7 @@ export function moreMenu({
   const { outline } = session;
   const isCurved = session.edges.value === 'splines';
   const hasPlaces = session.part.value?.expanded.nodes.some(({ container }) => container) === true;
-  const isCollapsed = outline.collapsed.value.size > 0;
+  const isCollapsed = outline.hasCollapsed;
   const formats = Object.entries(FORMATS).flatMap(([format, { title }]) =>
     isFormat(format) && (!session.following.asSequence.value || isSequenceFormat(format))
       ? [action(`${title.charAt(0).toUpperCase()}${title.slice(1)} (.${format})`, save.bind(null, format))]

@@ -25,7 +25,7 @@ import {
 import { levelInside } from '../../../model/pins.js';
 import type { State } from '../messages.js';
 
-export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'grouped' | 'supporting' | 'level' | 'hidden'>;
+export type SavedOutline = Pick<State, 'inside' | 'collapsed' | 'opened' | 'grouped' | 'supporting' | 'level' | 'hidden'>;
 
 /** The part of a graph that the panel shows. */
 export interface Part {
@@ -58,6 +58,9 @@ export class Outline {
   #outside: ReadonlySet<string> | null = null;
   /** The neighbours of the system that is shown on its own. They are always collapsed. */
   #neighbours: readonly string[] = [];
+  /** The standbys without traffic. They are collapsed until the user opens them. */
+  #idle: readonly string[] = [];
+  #opened = new Set<string>();
   /** The system of the edited file. */
   #edited: string | undefined;
   #isGrouped = false;
@@ -74,6 +77,7 @@ export class Outline {
       inside: this.inside.value.at(-1)?.id ?? null,
       collapsed: [...this.collapsed.value],
       grouped: this.#isGrouped,
+      ...(this.#opened.size > 0 && { opened: [...this.#opened] }),
       ...(this.supporting.value && { supporting: true }),
       ...(this.level.value !== 'components' && { level: this.level.value }),
       ...(Object.values(this.hidden.value).includes(true) && { hidden: this.hidden.value }),
@@ -87,6 +91,7 @@ export class Outline {
     const graph = this.#setSource(source);
     const level = saved?.collapsed ? (saved.level ?? 'components') : (saved?.level ?? openingLevel(graph, isView));
     this.#outside = null;
+    this.#opened = new Set(saved?.opened);
     batch(() => {
       this.level.value = this.choices.value.levels.includes(level) ? level : 'components';
       this.hidden.value = saved?.hidden ?? this.hidden.value;
@@ -109,7 +114,7 @@ export class Outline {
     const [place, hidden] = [this.inside.value.at(-1), this.hidden.value];
     const chosen = place?.system ? aroundSystem(this.#graph, place.system.id) : place ? contentsOf(this.#graph, place.id) : this.#graph;
     this.#neighbours = chosen.nodes.flatMap(({ id, isNeighbour }) => (isNeighbour ? id : []));
-    const collapsed = new Set([...this.collapsed.value, ...this.#neighbours]);
+    const collapsed = new Set([...this.collapsed.value, ...this.#neighbours, ...this.#folded]);
     const isDeployment = this.level.value === 'deployment';
     const fold = (graph: DiagramGraph, isRun: boolean): DiagramGraph => {
       // The marks of a run are its faults, so they stay.
@@ -119,6 +124,30 @@ export class Outline {
     const level = place ? levelInside(place.system?.id ?? place.id) : this.level.value;
     const expanded = withHidden(level === 'components' ? chosen : { ...chosen, level }, hidden);
     return { graph: fold(expanded, false), expanded, collapsed, fold };
+  }
+
+  /** Sets the standbys without traffic. Returns true when that changes the part. */
+  setIdle(standbys: readonly string[]): boolean {
+    const before = this.#folded.join();
+    this.#idle = standbys;
+    return before !== this.#folded.join();
+  }
+
+  /** Opens a standby that is collapsed only because it is idle. Returns false for other nodes. */
+  unfold(place: string): boolean {
+    if (!this.#folded.includes(place)) return false;
+    this.#opened.add(place);
+    this.#setCollapsed([...this.collapsed.value].filter((each) => each !== place));
+    return true;
+  }
+
+  /** The deployment and the pictures of single places show every region. */
+  get #folded(): readonly string[] {
+    return this.level.value !== 'deployment' && this.inside.value.length === 0 ? this.#idle.filter((id) => !this.#opened.has(id)) : [];
+  }
+
+  get hasCollapsed(): boolean {
+    return this.collapsed.value.size + this.#folded.length > 0;
   }
 
   /** Shows the whole design at a level. Returns false when the graph lacks the level. */
@@ -161,14 +190,18 @@ export class Outline {
 
   /** Collapses or expands a place. */
   toggle(place: string): void {
+    if (this.unfold(place)) return;
     const { value: before } = this.collapsed;
     if (this.#neighbours.includes(place) || this.level.value === 'deployment') this.enter(place);
+    else if (!before.has(place) && this.#opened.delete(place) && this.#folded.includes(place)) this.#setCollapsed(before);
     else this.#setCollapsed(before.has(place) ? [...before].filter((each) => each !== place) : [...before, place]);
   }
 
   /** Expands all places, or collapses the innermost ones when all are expanded. */
   toggleAll(): void {
-    if (this.#graph) this.#setCollapsed(this.collapsed.value.size > 0 ? [] : innermostPlaces(this.#graph));
+    const { hasCollapsed } = this;
+    for (const standby of this.#folded) this.#opened.add(standby);
+    if (this.#graph) this.#setCollapsed(hasCollapsed ? [] : innermostPlaces(this.#graph));
   }
 
   /** Adds collapsed groups, or removes all groups. */
@@ -216,6 +249,7 @@ export class Outline {
     if ((isolates && this.shownAs(id) !== id) || this.#neighbours.includes(this.shownAs(id))) this.enter(this.shownAs(id));
     if (this.shownAs(id) === id) return;
     const places = this.#placesOf(id);
+    for (const standby of this.#folded) if (places.includes(standby)) this.#opened.add(standby);
     this.#setCollapsed([...this.collapsed.value].filter((each) => !places.includes(each)));
   }
 
@@ -228,7 +262,7 @@ export class Outline {
 
   isCollapsed(place: string): boolean {
     if (this.level.value === 'deployment') return this.#nodes.get(place)?.zones !== undefined;
-    return this.collapsed.value.has(place) || this.#neighbours.includes(place);
+    return this.collapsed.value.has(place) || this.#neighbours.includes(place) || this.#folded.includes(place);
   }
 
   /** True for the card of a system, which a double click enters. */

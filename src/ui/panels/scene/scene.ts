@@ -221,13 +221,13 @@ export class Scene {
     if (this.#level.target !== detail) this.#level.setTarget(detail, groupsOf(laidOut, this.#map.covered));
     const relativeFocus = { x: focusPoint.x - origin.x, y: focusPoint.y - origin.y };
     this.#level.prioritise(visible, relativeFocus);
-    this.#invalidate(this.#detailed?.addVisible(laidOut, visible, relativeFocus, detail), true);
+    this.#invalidate(this.#detailed?.addVisible(laidOut, visible, relativeFocus, zoom), true);
     this.#isMoving = true;
     clearTimeout(this.#idleTimer);
     this.#idleTimer = setTimeout(() => {
       this.#isMoving = false;
       this.#resizeMap(zoom);
-      if (this.#laidOut) this.#invalidate(this.#detailed?.removeHidden(this.#laidOut, visible, detail), false);
+      if (this.#laidOut) this.#invalidate(this.#detailed?.removeHidden(this.#laidOut, visible, zoom), false);
       this.#slices.run(SLICE);
     }, IDLE_DELAY);
     // A small diagram changes its level of detail at once.
@@ -249,6 +249,7 @@ export class Scene {
       if (this.#layers?.nodes.at(index) && (container || this.#detailed?.nodes.has(index) !== false))
         this.#layers.nodes.invalidate(index, !container);
     });
+    for (const index of laidOut.graph.edges.keys()) if (this.#layers?.labels.at(index)) this.#layers.labels.invalidate(index);
   }
 
   #invalidate(indices: ReturnType<DetailedElements['addVisible']> | undefined, isUrgent: boolean): void {

@@ -67,6 +67,8 @@ export class Stage {
   /** Position of the mouse; null outside the stage. The stage starts at the corner of the window, so no offset is needed. */
   #pointer: Point | null = null;
   #frame = 0;
+  /** True when the latest click has opened a standby. The rest of a double click would hit another card. */
+  #hasUnfolded = false;
 
   constructor(
     element: HTMLElement,
@@ -115,6 +117,7 @@ export class Stage {
       true,
     );
     element.addEventListener('click', (event) => {
+      if (event.detail > 1 && this.#hasUnfolded) return;
       const node = this.#scene.nodeAt(event.target);
       if (event.target instanceof Element && event.target.closest('.open')) session.outline.enter(node);
       else if (node === null || !this.events.clicked({ x: event.clientX, y: event.clientY }, node, event.target)) this.#activate(node);
@@ -136,6 +139,7 @@ export class Stage {
       this.events.menuRequested({ x: event.clientX, y: event.clientY }, id, this.#kindOf(id), event.target);
     });
     element.addEventListener('dblclick', (event) => {
+      if (this.#hasUnfolded) return;
       const node = this.#scene.nodeAt(event.target);
       if (node !== null && session.outline.isClosedSystem(node)) session.outline.enter(node);
       else this.#toggle(node);
@@ -307,10 +311,13 @@ export class Stage {
     this.#pendingFocus = null;
   }
 
-  /** Completes the connection that is being drawn; otherwise shows the component in the source. */
+  /** Completes the connection that is being drawn; otherwise shows the component in the source, and opens a folded standby. */
   #activate(component: string | null): void {
     if (component !== null && this.editing.connectionSource.value !== null) this.editing.connectTo(component);
-    else this.#reveal(component);
+    else {
+      this.#reveal(component);
+      this.#hasUnfolded = component !== null && this.session.outline.unfold(component);
+    }
   }
 
   #reveal(component: string | null): void {
