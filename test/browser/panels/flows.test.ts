@@ -45,10 +45,11 @@ describe('flows in the panel', () => {
     expect(await heard(page)).toEqual([{ type: 'flow', flow: null }]);
   });
 
-  test('every slide fits and keeps the arrangement, also after zooming in', async () => {
+  test('every slide fits and keeps the arrangement of the first, also after zooming in', async () => {
     const page = await open({ width: 900, height: 360 });
     await draw(page, graph);
-    const before = await positions(page);
+    const inPanel = await positions(page);
+    let first: unknown[] | undefined;
     const isCutOff = (): Promise<boolean> =>
       page.locator('.sheet .canvas').evaluate((canvas) => {
         const { left, top, right, bottom } = canvas.getBoundingClientRect();
@@ -64,8 +65,10 @@ describe('flows in the panel', () => {
       await expect.poll(isCutOff).toBe(true);
       await page.keyboard.press(key);
       await page.locator('.sheet', { hasText: heading }).waitFor({ state: 'attached' });
+      await expect.poll(() => positions(page), { timeout: 30_000 }).not.toEqual(inPanel);
       await expect.poll(isCutOff).toBe(false);
-      expect(await positions(page)).toEqual(before);
+      first ??= await positions(page);
+      expect(await positions(page)).toEqual(first);
     }
   });
 

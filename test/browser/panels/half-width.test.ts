@@ -1,17 +1,19 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import { solveArchitecture } from '../../../src/analysis/index.js';
-import { graphOf, idleStandbys, type DiagramGraph } from '../../../src/features/diagram/index.js';
+import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
+import { graphOf, idleStandbys, playbackOf, type DiagramGraph } from '../../../src/features/diagram/index.js';
+import type { Architecture } from '../../../src/model/index.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { TAXIS } from '../../features/diagram/taxis.js';
 import { heard, node, panelTests, tell, URI } from './panel.js';
 
 const { open } = panelTests();
 const FAILOVER = 'route -> gate_west';
+let architecture: Architecture;
 let graph: DiagramGraph;
 
 beforeAll(async () => {
-  const architecture = await design(TAXIS);
+  architecture = await design(TAXIS);
   graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
 });
 
@@ -42,15 +44,16 @@ test('a zoomed-out design shows kinds, counts, rates and its monitoring, and a c
 
 test('a standby is open while a replay or a what-if gives it traffic', async () => {
   const page = await shown();
-  const replay = (rate: number[]): Promise<void> => {
-    const course = { title: 'lost', step: 1, points: 3, faults: [], components: [], flows: [], calls: [{ id: FAILOVER, rate }] };
+  const replay = (scenario: string): Promise<void> => {
+    const course = playbackOf(simulateArchitecture(architecture, { scenario, seed: 1, replications: 2, playback: true }));
     return tell(page, { type: 'course', course, isNew: true });
   };
-  await replay([0, 20, 0]);
+  await replay('lost');
   await standby(page, 'attached');
-  await replay([0, 0, 0]);
+  await replay('slow');
   await standby(page, 'detached');
 
+  await tell(page, { type: 'course', course: null });
   await page.keyboard.press('w');
   await page.waitForFunction(() => window.said.some(({ type }) => type === 'whatIf'));
   const { id, request } = (await heard(page)).findLast((each) => each.type === 'whatIf')!;

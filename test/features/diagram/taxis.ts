@@ -20,9 +20,11 @@ const calls = (name: string): string => `
 /** A region of ten components with its monitoring, and a standby without traffic. */
 export const TAXIS = `architecture taxis "Taxis"
 users people { rate: 20/s }
-dns route { routing: failover  primary: gate_east  secondary: gate_west }
+dns route { routing: failover  primary: gate_east  secondary: gate_west  ttl: 2s  health_check: { interval: 2s  failures: 2 } }
 external_service bank
 prometheus prom { scrapes: [trips_east] }
 ${region('east')}${region('west')}
 flow ride {${calls('east')}${calls('west').replace('people -> ', '')}
-}`;
+}
+scenario lost { duration: 20s  at 5s: fail east }
+scenario slow { duration: 20s  at 5s: slow bank by 2x }`;
