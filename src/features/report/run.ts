@@ -322,10 +322,12 @@ function leftOutSection({ leftOut = [] }: Results): Section {
 }
 
 /** The faults, and the alert that reported each of them. Empty when no alert can. */
-function faultSection({ faults }: Results): Section {
+function faultSection({ faults, components }: Results): Section {
+  // An alert whose condition the run has not recorded may have fired.
+  const silence = Object.values(components).some(({ metrics }) => metrics.pages?.value === null) ? 'not known' : 'undetected';
   const rows = faults.flatMap(({ text, at, detected, notSimulated }) => {
     if (detected === undefined || (notSimulated && !detected)) return [];
-    return [[text, metricText(at, 's'), detected ? `after ${metricText(detected.after, 's')}` : 'undetected', detected?.alert ?? '']];
+    return [[text, metricText(at, 's'), detected ? `after ${metricText(detected.after, 's')}` : silence, detected?.alert ?? '']];
   });
   return { title: 'Faults', head: ['', 'At', 'Alert', 'By'], align: ['left', 'right', 'right', 'left'], rows };
 }

@@ -234,3 +234,12 @@ test('metrics are formatted with units, and an undefined one as a dash', () => {
   expect(withInterval({ ...figure(1.9e-6, [1.8e-6, 2e-6]), unit: 'ratio' })).toBe('0.00019%');
   expect(withInterval({ ...figure(0.00007, [0, 0.00015]), unit: '1' })).toBe('0');
 });
+
+test.each([
+  ['errors(f)', 'undetected'],
+  ['errors(api)', 'not known'],
+])('a fault without a message of an alert on %s is %s', async (metric, word) => {
+  const text = `users u { rate: 5/s }  app_server api { time: 1ms  instrument: [metrics] }  flow f { u -> api }  prometheus m { scrapes: [api] }
+    alert a { when: ${metric} > 5%  evaluated_by: m  notify: "on-call" }  scenario s { duration: 30s  at 10s: slow api by 2x }`;
+  expect(runText(await simulated(text, { scenario: 's', replications: 2 }))).toMatch(new RegExp(`slow api +10s +${word}`));
+});
