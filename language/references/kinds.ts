@@ -102,7 +102,9 @@ function lineageOf(kind: KindDeclaration): [KindDeclaration, ...KindDeclaration[
 }
 
 function isSharedName(declaration: PropertyDeclaration | undefined): boolean {
-  return SPELLINGS.some(({ kind, property }) => declaration?.name === property && declaration.$container.name === kind);
+  return SPELLINGS.some(
+    ({ kind, property, isShared }) => !isShared && declaration?.name === property && declaration.$container.name === kind,
+  );
 }
 
 function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {

@@ -15,6 +15,8 @@ export interface Spelling {
   /** Absent when a value stays as it is. */
   readonly toProperty?: Convert;
   readonly toAlias?: Convert;
+  /** Set when the alias is the shared name, and the model keeps the name of the kind. */
+  readonly isShared?: true;
 }
 
 /** The rounding makes the rest of 90% equal to 10%. */
@@ -23,6 +25,25 @@ export function restOf(share: number): number {
 }
 
 const rest: Convert = (share) => (typeof share === 'number' ? restOf(share) : undefined);
+
+const COPIES = { alias: 'replication_factor', property: 'replicas', isShared: true } as const;
+const WITHOUT_PRIMARY: Omit<Spelling, 'kind'> = {
+  ...COPIES,
+  toProperty: (copies) => (typeof copies === 'number' ? copies - 1 : undefined),
+  toAlias: (replicas) => (typeof replicas === 'number' ? replicas + 1 : undefined),
+};
+
+/** `acks` for the modes of `replication`. */
+function modes(acks: Readonly<Record<string, Value>>): Omit<Spelling, 'kind'> {
+  const pairs = Object.entries(acks);
+  return {
+    alias: 'acks',
+    property: 'replication',
+    isShared: true,
+    toProperty: (value) => pairs.find(([, each]) => each === value)?.[0],
+    toAlias: (value) => pairs.find(([mode]) => mode === value)?.[1],
+  };
+}
 
 export const SPELLINGS: readonly Spelling[] = [
   { kind: 'cache', alias: 'content', property: 'holds' },
@@ -37,6 +58,14 @@ export const SPELLINGS: readonly Spelling[] = [
   { kind: 'wide_column_database', alias: 'N', property: 'replication_factor' },
   { kind: 'message_queue', alias: 'replication', property: 'replication_factor' },
   { kind: 'analytics_cluster', alias: 'replication', property: 'replication_factor' },
+  { kind: 'sql_database', ...WITHOUT_PRIMARY },
+  { kind: 'document_database', ...WITHOUT_PRIMARY },
+  { kind: 'graph_database', ...WITHOUT_PRIMARY },
+  { kind: 'search_engine', ...WITHOUT_PRIMARY },
+  { kind: 'cache', ...COPIES },
+  { kind: 'key_value_store', ...COPIES },
+  { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
+  { kind: 'storage', ...modes({ async: 1, sync: 'all' }) },
 ];
 
 /** The row that has a name as its alias or as its property. */

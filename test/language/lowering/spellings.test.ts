@@ -43,6 +43,14 @@ const PAIRS = [
   ['wide_column_database', 'N: 2', 'replication_factor: 2'],
   ['message_queue', 'replication: 2', 'replication_factor: 2'],
   ['hadoop_cluster', 'replication: 2', 'replication_factor: 2'],
+  ['sql_database', 'replication_factor: 5', 'replicas: 4'],
+  ['document_database', 'replication_factor: 5', 'replicas: 4'],
+  ['graph_database', 'replication_factor: 5', 'replicas: 4'],
+  ['search_engine', 'replication_factor: 5', 'replicas: 4'],
+  ['cache', 'replication_factor: 5', 'replicas: 5'],
+  ['key_value_store', 'replication_factor: 5', 'replicas: 5'],
+  ['sql_database', 'acks: 2', 'replication: semi_sync'],
+  ['block_storage', 'acks: 1', 'replication: async'],
 ] as const;
 
 const DATA = 'dataset d { objects: 1M  object_size: 4KiB }';
@@ -124,6 +132,8 @@ test.each([
   ['loki x { compression: 20% }', 'compressed_to', '75%', 'loki x { compression: 25% }'],
   ['loki x { compressed_to: assumed 20% }', 'compression', '75%', 'loki x { compressed_to: 25% }'],
   ['let n = 20%\nloki x { compressed_to: n }', 'compression', '75%', 'let n = 25%\nloki x { compressed_to: n }'],
+  ['sql_database x { replication_factor: 1 }', 'replicas', '2', 'sql_database x { replication_factor: 3 }'],
+  ['sql_database x { acks: 1 }', 'replication', 'sync', 'sql_database x { acks: all }'],
   ['wide_column_database x { W: 1 }', 'acks', 'all', 'wide_column_database x { acks: all }'],
   ['wide_column_database x { W: 1 }', 'W', null, 'wide_column_database x'],
   ['cache x\nenvironment e { x { takeover: 2s } }', 'failover', '1s', 'cache x\nenvironment e { x { takeover: 1s } }'],
