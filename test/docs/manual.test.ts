@@ -59,9 +59,9 @@ describe('the reference manual', () => {
     },
   );
 
-  test('sums up the accuracy with the counts of the validation', () => {
+  test.each(['README.md', 'docs/concepts/accuracy.md'])('%s sums up the accuracy with the counts of the validation', (file) => {
     const counts = (page: string): string[] => textOf(page).match(/\d[\d,]* of \d+(?:,\d+)*/g) ?? [];
-    const summary = counts('docs/concepts/accuracy.md');
+    const summary = counts(file);
     const measured = new Set(counts('docs/internals/validation.md'));
     expect(summary).not.toEqual([]);
     expect(summary.filter((count) => !measured.has(count))).toEqual([]);

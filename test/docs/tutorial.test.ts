@@ -23,6 +23,12 @@ test('each command of the tutorial prints the output on the page', async () => {
   await follow(steps, 'first.arch');
 });
 
+test('the design of the README has the outage and the fixes that it shows', async () => {
+  const steps = tutorialSteps('../README.md');
+  expect(steps).toHaveLength(1);
+  await follow(steps, 'design.arch');
+});
+
 const DOCS = new URL('../../docs/', import.meta.url);
 const pagesIn = (folder: string): string[] => readdirSync(new URL(folder, DOCS)).map((file) => `${folder}/${file}`);
 const PAGES = ['start/your-own-system.md', ...pagesIn('guides'), ...pagesIn('kinds')];

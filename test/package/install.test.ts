@@ -70,8 +70,6 @@ describe('the installed package', { timeout: 5 * MINUTE }, () => {
     const { code, stdout } = spandrel('check', 'first.arch');
     expect(code).toBe(0);
     expect(stdout).toContain('first.arch:4:14  warning  db has no backup');
-    const [, shown] = /^\$ spandrel check first\.arch\n([\s\S]*?)```$/m.exec(readFileSync(path.join(ROOT, 'README.md'), 'utf8')) ?? [];
-    expect(stdout.trim(), 'README.md shows this output').toBe(shown?.trim());
   });
 
   test('ends with 1 for a design with an error', () => {

@@ -11,6 +11,8 @@ const example = (name, folder = 'examples') => ({
 /** The design of the tutorial at the last command of a section. */
 const tutorial = (section) => ({ name: 'first.arch', text: tutorialSteps().findLast((step) => step.section === section).design });
 
+const readme = { name: 'design.arch', text: tutorialSteps('../README.md')[0].design };
+
 const WIDE = { width: 1440, height: 860, scale: 1.35 };
 const manual = (height) => ({ width: 1000, height, scale: 1.4 });
 
@@ -23,6 +25,7 @@ export const SCENES = {
   scorecard: { picture: 'manual/scorecard.png', ...manual(860), ...tutorial(5), act: showScorecard },
   review: { picture: 'manual/review.png', ...manual(860), ...tutorial(6), committed: tutorial(5).text, act: compare },
   cheapest: { picture: 'manual/cheapest.png', ...manual(760), ...example('storage.arch', 'test/fixtures/designs'), act: findCheapest },
+  outage: { picture: 'recording.png', width: 1280, height: 680, scale: 1, ...readme, act: recordOutage },
   shop: { picture: 'screenshot.png', ...WIDE, ...example('shop.arch'), act: showDiagram },
   estate: { picture: 'screenshot-estate.png', ...WIDE, name: 'estate.arch', text: estate(200), act: showDiagram },
 };
@@ -104,4 +107,25 @@ async function findCheapest(page) {
   await page.locator('.quick-input-list .monaco-list-row', { hasText: '1.5 times' }).click();
   await maximisePanel(page);
   await webview(page).getByRole('button', { name: 'Preview Edits…' }).waitFor();
+}
+
+async function recordOutage(page, recording) {
+  await showDiagram(page);
+  await page.mouse.move(400, 20);
+  await page.locator('.codelens-decoration a', { hasText: 'Replay the Failure' }).waitFor();
+  await recording.show(3);
+  await recording.click(page.locator('.codelens-decoration a', { hasText: 'Simulate' }).first());
+  const fix = panel(page).getByRole('button', { name: 'Apply Fix and Simulate' });
+  await fix.waitFor();
+  await recording.show(5);
+  await recording.click(panel(page).getByText('Replay the Failure'));
+  await untilDrawn(page);
+  await page.waitForTimeout(2000);
+  await recording.show(4);
+  await webview(page).getByRole('tab', { name: 'Results' }).click();
+  await recording.click(fix);
+  await panel(page).getByRole('heading', { name: /holds/ }).first().waitFor();
+  await page.locator('.view-line', { hasText: '✓' }).waitFor();
+  await page.waitForTimeout(2000);
+  await recording.show(5);
 }

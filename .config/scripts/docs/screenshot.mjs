@@ -11,6 +11,7 @@ import { ensureBrowser, launchTestBrowser, NO_BROWSER } from '../vscode/browser.
 import { ensureHost } from '../vscode/install.mjs';
 import { builtInExtensions } from '../vscode/test-profile.mjs';
 import { main, root, run, say, Stop } from '../say.mjs';
+import { Recording } from './recording.mjs';
 import { SCENES } from './screenshot-scenes.mjs';
 
 /** Time limit of each step, in milliseconds. */
@@ -79,20 +80,18 @@ async function shoot(theme, shots) {
       const page = await browser.newPage({ viewport: { width: scene.width, height: scene.height }, deviceScaleFactor: scene.scale });
       page.setDefaultTimeout(PATIENCE);
       const openFile = ['openFile', `vscode-remote://127.0.0.1:${String(server.port)}${path.join(folder, scene.name)}`];
+      const recording = new Recording(page, path.dirname(folder));
       try {
         await show(page, workbenchUrl(server, { folder, payload: [openFile] }));
-        await scene.act(page);
+        await scene.act(page, recording);
       } catch (error) {
         await page.screenshot({ path: path.join(root, 'out', `failed-${name}.png`) });
         await page.close();
         failures.push(`The scene ${name} did not appear (see out/failed-${name}.png): ${error.message}`);
         continue;
       }
-      await page.mouse.move(scene.width * 0.4, 20); // The empty part of the tab bar has no hover.
-      await page.waitForTimeout(2500); // Waits for animations to end.
-      await page.screenshot({ path: file });
+      await (recording.frames.length > 0 ? recording.write(file) : writeStill(page, file));
       await page.close();
-      await reduce(file);
       say(`Wrote ${path.relative(process.cwd(), file)}.`);
     }
   } finally {
@@ -103,8 +102,11 @@ async function shoot(theme, shots) {
   if (failures.length > 0) throw new Stop(failures.join('\n'));
 }
 
-/** With 256 colours, a picture has 40 % of its size. */
-async function reduce(file) {
+async function writeStill(page, file) {
+  await page.mouse.move(page.viewportSize().width * 0.4, 20); // The empty part of the tab bar has no hover.
+  await page.waitForTimeout(2500); // Waits for animations to end.
+  await page.screenshot({ path: file });
+  // With 256 colours, a picture has 40 % of its size.
   const { code, output } = await run('pngquant', ['--force', '--nofs', '--strip', '--output', file, file]);
   if (code !== 0) throw new Stop(`pngquant could not reduce ${file}:\n${output}`);
 }

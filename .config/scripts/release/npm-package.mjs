@@ -38,7 +38,7 @@ const REQUIRED = [
   'docs/README.md',
   'docs/rules/README.md',
   'examples/shop.arch',
-  'media/screenshot.png',
+  'media/recording.png',
   'media/screenshot-estate.png',
   'syntaxes/archrc.schema.json',
 ];

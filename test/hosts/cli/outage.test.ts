@@ -9,7 +9,7 @@ import { independentRuns } from '../../support/independent-runs.js';
 
 independentRuns();
 
-/** A tenth of the load is enough for these three runs. The README's command has all of it. */
+/** A tenth of the load is enough for these three runs. */
 const shop = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace('duration: 90s', '$&  load: shoppers * 0.1');
 const { cwd } = workspace({
   'shop.arch': shop,
@@ -65,12 +65,4 @@ test('the failure of a zone in shop.arch is visible in the timeline, ends, and a
       expect(Math.abs(first.value - second.value), `${metric} of ${flow}`).toBeLessThan(2 * (half(first) + half(second)));
     }
   }
-});
-
-test('the README shows the real output of its command', () => {
-  const readme = readFileSync(path.join(ROOT, 'README.md'), 'utf8');
-  const [, args = '', shown = ''] = /^\$ node dist\/cli\.js (simulate .*)\n {2}…\n([^`]*)```/m.exec(readme) ?? [];
-  const { stdout } = spawnSync(process.execPath, [CLI, ...args.split(' ')], { cwd: ROOT, encoding: 'utf8', timeout: 600_000 });
-  expect(shown.trimEnd().split('\n').length).toBeGreaterThan(3);
-  expect(stdout).toContain(shown);
 });
