@@ -135,7 +135,7 @@ describe.each(cases)('$name at a load of $load, seed $seed', ({ name, load, seed
       const lines = design.results.bill!.filter(({ component }) => component === 'it');
       const hours = lines.reduce(
         (sum, { unit, what, quantity }) =>
-          sum + (unit === 'hour' ? quantity! : unit === 'vCPU-hour' ? quantity! / Number(/(\d+) each/.exec(what)![1]) : 0),
+          sum + (unit === 'hour' ? quantity! : unit === 'vCPU-hour' ? quantity! / Number(/(\d+) vCPU each/.exec(what)![1]) : 0),
         0,
       );
       const found = {

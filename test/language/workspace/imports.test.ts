@@ -76,7 +76,7 @@ describe('an import', () => {
     const files = { 'b.arch': 'import "./c.arch"\ncache b { content: own }', 'c.arch': 'import "./main.arch"\ncache c { content: own }' };
     const a = await architecture('import "./b.arch"\ndataset own\nusers u\nflow f { u -> b\n u -> c }', files);
     expect(a.components.map(({ id }) => id)).toEqual(['b', 'c', 'own', 'u']);
-    expect(a.components[0]?.properties.content).toBe('own');
+    expect(a.components[0]?.properties.holds).toBe('own');
   });
   test('can refer to the file itself', async () => {
     expect(await problems('import "./main.arch"\ncache c')).toEqual([]);
