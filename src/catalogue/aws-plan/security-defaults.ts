@@ -47,7 +47,7 @@ export const BASELINE = {
   securityHeaders: '67f7725c-6f97-4210-82d7-5512b31e9d03',
   /** TLS 1.2 or later with forward secrecy for OpenSearch. */
   searchTlsPolicy: 'Policy-Min-TLS-1-2-PFS-2023-10',
-  /** The logs of OpenSearch: application, slow queries and audit (AwsSolutions-OS9, CKV_AWS_317). */
+  /** The logs of OpenSearch: application, slow queries and audit (AwsSolutions-OS9, CKV_AWS_317). Audit needs fine-grained access control. */
   searchLogs: ['AUDIT_LOGS', 'ES_APPLICATION_LOGS', 'INDEX_SLOW_LOGS', 'SEARCH_SLOW_LOGS'],
   /** The access log format of API Gateway. */
   requestLog: {

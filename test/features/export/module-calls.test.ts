@@ -228,3 +228,9 @@ describe('the configuration file', () => {
     expect((await read(terraform)).findings).toMatchObject([{ severity: 'error', message: expect.stringContaining(message) }]);
   });
 });
+
+test('a domain without fine-grained access control publishes no audit logs, which AWS would reject', async () => {
+  const root = rootOf(await exported('search_engine docs', { layout: 'flat' }));
+  expect(root).toContain('SEARCH_SLOW_LOGS');
+  expect(root).not.toMatch(/advanced_security_options|AUDIT_LOGS/);
+});

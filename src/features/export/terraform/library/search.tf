@@ -176,8 +176,9 @@ resource "aws_opensearch_domain" "this" {
     auto_software_update_enabled = true
   }
 
+  # Audit logs need fine-grained access control.
   dynamic "log_publishing_options" {
-    for_each = ["AUDIT_LOGS", "ES_APPLICATION_LOGS", "INDEX_SLOW_LOGS", "SEARCH_SLOW_LOGS"]
+    for_each = concat(var.maps_roles ? ["AUDIT_LOGS"] : [], ["ES_APPLICATION_LOGS", "INDEX_SLOW_LOGS", "SEARCH_SLOW_LOGS"])
 
     content {
       log_type                 = log_publishing_options.value

@@ -120,12 +120,14 @@ export function printSearch(scope: Scope, region: RegionPlan, plan: SearchPlan):
         ]),
       nested('auto_tune_options', [['desired_state', 'ENABLED']]),
       nested('software_update_options', [['auto_software_update_enabled', true]]),
-      ...BASELINE.searchLogs.map((type) =>
-        nested('log_publishing_options', [
-          ['log_type', type],
-          ['cloudwatch_log_group_arn', ref(`aws_cloudwatch_log_group.${key}_search.arn`)],
-        ]),
-      ),
+      ...BASELINE.searchLogs
+        .filter((type) => plan.mapsRoles || type !== 'AUDIT_LOGS')
+        .map((type) =>
+          nested('log_publishing_options', [
+            ['log_type', type],
+            ['cloudwatch_log_group_arn', ref(`aws_cloudwatch_log_group.${key}_search.arn`)],
+          ]),
+        ),
       ['depends_on', list([ref(`aws_cloudwatch_log_resource_policy.${key}`)])],
       PREVENT_DESTROY,
     ],

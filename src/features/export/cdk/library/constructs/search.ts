@@ -88,7 +88,10 @@ export class Search extends Managed {
         ],
       },
       logPublishingOptions: Object.fromEntries(
-        SEARCH_LOGS.map((type) => [type, { enabled: true, cloudWatchLogsLogGroupArn: logGroup.logGroupArn }]),
+        SEARCH_LOGS.filter((type) => !props.iamOnly || type !== 'AUDIT_LOGS').map((type) => [
+          type,
+          { enabled: true, cloudWatchLogsLogGroupArn: logGroup.logGroupArn },
+        ]),
       ),
     });
     domain.applyRemovalPolicy(RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE);
