@@ -96,7 +96,8 @@ function withUncopiedWrites({ components, strategies }: Results, { architecture 
     if (viewAt(architecture, plan, 'disaster_recovery')?.strategy !== strategy) continue;
     for (const { store, lostWrites } of stores) {
       const own = changed[store];
-      if (own && (lostWrites.value ?? 0) > (own.metrics.lost_writes?.value ?? Infinity))
+      const counted = own?.metrics.lost_writes;
+      if (own && (lostWrites.value ?? 0) > (counted?.value ?? (counted?.bounds ? 0 : Infinity)))
         changed[store] = { ...own, metrics: Object.assign(copyTable(own.metrics), { lost_writes: lostWrites }) };
     }
   }

@@ -1,7 +1,8 @@
+import { UNSEEN_CASES } from '../../catalogue/contracts/metrics/unseen.js';
 import type { AnomalyFigures, AnomalyStep } from '../../catalogue/contracts/metrics/anomalies.js';
 import { ANOMALIES, type RecordEvent } from '../../queueing/network/index.js';
 import type { Run } from '../metrics/component.js';
-import { countOf, UNSEEN_CASES, unseenRatio } from './counts.js';
+import { countOf, unseenRatio } from './counts.js';
 import { recordPlanOf } from './plan.js';
 import { isPossible, missingCause, presumedAt } from './possible.js';
 import { undeliveredAt } from './undelivered.js';

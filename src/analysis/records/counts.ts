@@ -1,3 +1,4 @@
+import { UNSEEN_CASES } from '../../catalogue/contracts/metrics/unseen.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { ANOMALIES, type AnomalyMeasure } from '../../queueing/network/index.js';
 import type { Run } from '../metrics/component.js';
@@ -5,9 +6,6 @@ import { hasImpliedRemovals } from './cache-reads.js';
 import { recordPlanOf } from './plan.js';
 import { sourcesOfCaches } from './same-records.js';
 import { meetsBatches } from './possible.js';
-
-/** n chances without a case mean a ratio below 3 / n, with a confidence of 95 % (Hanley & Lippman-Hand, JAMA 1983). */
-export const UNSEEN_CASES = 3;
 
 /** The cases that a run has seen, also where they give no ratio. */
 export function casesOf(id: string, anomaly: (typeof ANOMALIES)[number], { compiled, measurements }: Run): AnomalyMeasure | undefined {

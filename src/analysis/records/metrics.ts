@@ -1,4 +1,5 @@
 // The metrics of the anomalies: ruled out by the design, solved, counted, or bounded.
+import { possibleLoss } from '../../catalogue/contracts/metrics/unseen.js';
 import type { Measured } from '../../catalogue/contracts/behaviour.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
 import { known, NEEDS_RECORDS, notModelled, unknown } from '../../catalogue/contracts/metrics/estimate.js';
@@ -12,7 +13,7 @@ import { lags } from '../sites/stores.js';
 import { measuredOf, type Run } from '../metrics/component.js';
 import { solvedStaleReads } from './cache-reads.js';
 import { omittedContention } from './contention.js';
-import { casesOf, countOf, isMeasure, UNSEEN_CASES, unseenRatio } from './counts.js';
+import { casesOf, countOf, isMeasure, unseenRatio } from './counts.js';
 import { countedCasesAt, isPossible, missingCause, presumedAt, readsOfSecondStore, sitesByCallee } from './possible.js';
 import { openCasesAt, openCasesByComponent } from './proofs/index.js';
 import { RULED_OUT } from './ruled-out.js';
@@ -146,13 +147,5 @@ function lostWrites({ id, run }: Subject, own: Estimate): Estimate {
   const count = countOf(id, 'lost_writes', run);
   if (!isMeasure(count)) return own;
   if (own.lacks === 'mechanism') return withLowerBound(own, count.perRun);
-  if (count.count > 0) return count.perRun;
-  const high = UNSEEN_CASES / (run.measurements.run?.replications ?? 1);
-  return {
-    ...count.perRun,
-    value: null,
-    ci: null,
-    bounds: { high },
-    method: `possible, but not seen, so probably below ${metricText(high, '1')} in a run`,
-  };
+  return possibleLoss(count.perRun, run.measurements);
 }

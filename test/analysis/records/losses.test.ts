@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { value } from '../../catalogue/kinds/design.js';
+import { figure, value } from '../../catalogue/kinds/design.js';
 import { anomaly, exampleOf, expectTheory, FAST, followed } from './run.js';
 
 const WRITES = 'users u { rate: 100/s } flow f { u -> api -> x: write { timeout: 200ms } }';
@@ -95,4 +95,24 @@ describe('a partition that separates one of three nodes without a leader', () =>
     expectTheory(results, 'x.stale_reads', (4 / 9) * 0.99);
     expect(value(results, 'flows.f.errors')).toBe(0);
   });
+});
+
+test.each([
+  ['sql_database x { replicas: 1  lag: 1us  acks: ACKS }', 'write', 'x.primary', 'lost_writes'],
+  ['document_database x { lag: 1us  acks: ACKS }', 'write', 'x.primary', 'lost_writes'],
+  ['message_queue x { acks: ACKS }', 'publish', 'x.replica(1)', 'lost_messages'],
+])('a failover of %s that happens to lose nothing proves nothing', async (store, operation, target, metric) => {
+  const lost = async (acks: string) => {
+    const text = `${store.replace('ACKS', acks)} users u { rate: 1/s } flow f { u -> api -> x: ${operation} }`;
+    return figure(await followed(text, 100, `at 20s: fail ${target}`), `components.x.${metric}`);
+  };
+  expect(await lost('1')).toMatchObject({ value: null, bounds: { high: 3 / 8 } });
+  expect(await lost('all')).toMatchObject({ value: 0 });
+});
+
+test('neither does the loss of a region', async () => {
+  const text = `region a region b sql_database x { in: a } sql_database y { in: b  follows: x } users u { rate: 1/min }
+    disaster_recovery plan { strategy: pilot_light  primary: a  secondary: b } flow f { u -> api -> x: write }`;
+  const results = await followed(text, 400, 'at 300s: fail a');
+  expect(figure(results, 'components.plan.lost_writes')).toMatchObject({ value: null, bounds: { high: 3 / 8 } });
 });

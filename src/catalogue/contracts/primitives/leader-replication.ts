@@ -13,6 +13,7 @@ import { mean } from '../../../queueing/network/moments.js';
 import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
 import { derive, known, notModelled, total, unknown, weighted } from '../metrics/estimate.js';
 import { recordsOf } from '../metrics/records.js';
+import { possibleLoss } from '../metrics/unseen.js';
 import { CROSS_ZONE_RTT } from '../../../queueing/network/geography.js';
 import { breakdowns, disruption, slow, stationFault } from './server.js';
 import { primaryRole, replicasRole } from './leader-roles.js';
@@ -298,7 +299,7 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
     primary_utilisation: utilisation(measured, 'primary:'),
     replica_utilisation: leader.followers > 0 ? utilisation(measured, 'replicas:') : withoutReplicas,
     replication_lag: copy ? withBacklog(copy.lag, measured, 'primary:') : leader.followers > 0 ? lag : withoutReplicas,
-    lost_writes: set.lostWrites,
+    lost_writes: canLoseWrites(leader, set) ? possibleLoss(set.lostWrites, measured.measurements) : set.lostWrites,
     stale_reads: copy ? staleShare(leader, copy, measured) : staleReads(leader, set, measured),
     failover_time: failoverTime(leader, set, measured),
     rpo: copy
@@ -306,6 +307,12 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
       : (rpoWithoutRegion(leader.component, measured) ?? recoveryPoint(leader, measured)),
     shard_imbalance: known(leader.shards.length * Math.max(...leader.shards), 'load of the hottest shard / mean'),
   };
+}
+
+/** True for a run with a failover, when commits wait for no follower or for no disk. */
+function canLoseWrites({ acknowledgements, sharesVolume, flushInterval }: Leader, { writes, failovers }: ReplicaSetMeasure): boolean {
+  const isAsynchronous = acknowledgements === 0 && !sharesVolume;
+  return Boolean(writes.value && failovers.value && (isAsynchronous || flushInterval));
 }
 
 /** The measured time of a failover. Without one it is the configured time, unless the run contradicts that. */

@@ -1,3 +1,4 @@
+import { possibleLoss } from '../../contracts/metrics/unseen.js';
 import { formatQuantity, type Architecture, type FaultEvent } from '../../../model/index.js';
 import type { Estimate, ReplicaSetMeasure } from '../../../queueing/network/index.js';
 import type { Measured, View } from '../../contracts/behaviour.js';
@@ -123,7 +124,8 @@ export function measuredRpo(view: View<'disaster_recovery'>, measured: Measured,
     'acknowledged writes without a copy in the other region',
     counted.map((each) => each.writes),
   );
-  return { point, writes, stores: counted };
+  const isAtRisk = sets.some(({ set }) => set.writes.value && set.copyAge.value);
+  return { point, writes: isAtRisk ? possibleLoss(writes, measured.measurements) : writes, stores: counted };
 }
 
 /** The recovery point of the plan, with the wait of changes at network links. */

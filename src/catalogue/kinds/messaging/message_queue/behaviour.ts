@@ -1,3 +1,4 @@
+import { possibleLoss } from '../../../contracts/metrics/unseen.js';
 import type { FlowStep } from '../../../../model/index.js';
 import { isKind } from '../../../../model/index.js';
 import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, LogMeasure, Step } from '../../../../queueing/network/index.js';
@@ -209,7 +210,7 @@ export const messageQueue: Behaviour<'message_queue'> = {
         (rate, factor) => (rate * factor * (partitioning.lanes ?? 1)) / partitioning.partitions,
       ),
       under_replicated: log.underReplicated,
-      lost_messages: lostMessages(view, log),
+      lost_messages: canLoseMessages(view, log) ? possibleLoss(lostMessages(view, log), measured.measurements) : lostMessages(view, log),
       duplicates: totalOf(groups, ({ duplicates }) => duplicates),
       dead_letters: discardsDeadLetters(view) ? known(0, 'it has no dead-letter queue') : totalOf(groups, ({ deadLetters }) => deadLetters),
       rebalances: totalOf(groups, ({ rebalances }) => rebalances),
@@ -235,6 +236,11 @@ function brokerMetrics(view: Queue, host: Queue, measured: Measured): Readonly<R
     utilisation: isBusier ? bandwidth.utilisation : servers.utilisation,
     queue_length: total('sum over its queues', [servers.queueLength, bandwidth.queueLength]),
   };
+}
+
+/** True for a run with a lost broker, when publishers wait for no follower. */
+function canLoseMessages(view: Queue, { published, underReplicated }: LogMeasure): boolean {
+  return view.acks !== 'all' && hasBrokers(view) && Boolean(published.value && underReplicated.value);
 }
 
 /** The messages that brokers have lost, and those that the group with the most losses has never processed. */
