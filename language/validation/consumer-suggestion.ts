@@ -12,6 +12,6 @@ export function adviseConsumer(start: Path, queues: readonly string[], isConsume
   const call = `${queue} ~> ${start.$cstNode?.text ?? ''}`;
   const { end } = polled === undefined ? spanOf(start) : toSpan({ node: hop, property: hop.operation ? 'operation' : 'to' });
   // In a block, the fix would repeat or skip the delivery too.
-  const isCertain = chain?.$container.$type === 'Flow' && (polled !== undefined || queues.length === 1);
+  const isCertain = chain.$container.$type === 'Flow' && (polled !== undefined || queues.length === 1);
   return { text: `; a queue calls its consumer: \`${call}\``, fixes: isCertain ? [replacementFix({ ...spanOf(start), end }, call)] : [] };
 }

@@ -29,7 +29,7 @@ export function hintOf(results: Results | null, id: string): string | null {
   if (!metrics || (metrics.utilisation?.value === 0 && !metrics.throughput?.value && !metrics.errors?.value)) return null;
   const saturation = fullnessOf(metrics);
   const isIdle = !saturation || (metrics.saturation?.likely ? (metrics.saturation.likely[1] ?? Infinity) : saturation.ratio) < IDLE;
-  const isRange = (!isIdle && metrics.saturation?.likely) || (metrics.p99?.value && metrics.p99.likely);
+  const isRange = Boolean(!isIdle && metrics.saturation?.likely) || Boolean(metrics.p99?.value && metrics.p99.likely);
   const parts = [
     isIdle ? null : (likelyFullness(metrics) ?? fullnessText(saturation)),
     lagText(metrics),
