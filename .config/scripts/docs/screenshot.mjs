@@ -53,8 +53,11 @@ function writeDesign(folder, { name, text, committed }) {
 /** Opens a file, and waits until the server has analysed it. */
 async function show(page, address) {
   await page.goto(address);
-  // The inlay hints with percentages appear when the server has responded.
-  await page.locator('.view-line', { hasText: '%' }).nth(1).waitFor();
+  // The inlay hints appear when the server has responded.
+  await page
+    .locator('.view-line', { hasText: /%|p99\s/ })
+    .nth(1)
+    .waitFor();
   await page.locator('.tab').first().click();
   await page.keyboard.press('Control+b'); // Closes the explorer to make room for the panel.
 }
