@@ -22,7 +22,8 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
   const warnings = exported.warnings.filter(({ warning }) => warning !== 'broken');
   const blocking = blockingOf(exported);
   const differs = blocking.some(({ about }) => about !== 'unknown');
-  if (losses.length === 0 && warnings.length === 0 && !differs) return 'continue';
+  // No edit clears a manual step, so a dialog would return with each export. The README opens with the steps.
+  if (losses.length === 0 && warnings.every(({ warning }) => warning === 'step') && !differs) return 'continue';
   const lost = componentsOf(losses);
   const affected = componentsOf([...losses, ...warnings.filter(({ warning }) => warning === 'kept')]);
   const headlines = [
