@@ -49,7 +49,7 @@ test('a limit within the interval stays open', async () => {
 test('a part of the requests does not prove that none is lost, unless none can be', async () => {
   const lossWith = async (database: string) =>
     (await judged(system(`${DAY}  expect lost_writes(db) == 0`, { database }), { events: 4e6 }))[0];
-  expect(await lossWith('lag: 1us')).toMatchObject({ value: 0, passed: null });
+  expect(await lossWith('lag: 1us')).toMatchObject({ value: null, passed: null });
   expect(await lossWith('lag: 1s')).toMatchObject({ passed: false });
   expect(await lossWith('replication: sync')).toMatchObject({ value: 0, passed: true });
 });

@@ -46,7 +46,7 @@ test.each(['text', 'json', 'markdown', 'junit'])('the output as %s is the same w
   const plain = await output();
   expect(await withStore(async () => [await output(), await output()])).toEqual([plain, plain]);
   if (format === 'text')
-    expect(plain).toMatch(/holds\n\nRemarks\n.*\n +mean\(f\) < 25ms +holds; while a write of db .*\n +cost.* an export adds/);
+    expect(plain).toMatch(/holds\n\nRemarks\n.*\n +mean\(f\) < 25ms +holds; as long as a write of db .*\n +cost.* an export adds/);
 });
 
 test.each([

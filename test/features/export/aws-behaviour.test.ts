@@ -116,7 +116,9 @@ describe('A domain of an API gateway', () => {
   test('is a custom domain of the gateway, with a certificate', async () => {
     const { domains, notes } = plan(await design(door('')));
     expect(domains[0]?.records).toMatchObject([{ to: 'door', on: 'gateway' }]);
-    expect(notes.filter(({ component }) => component === 'site')).toEqual([]);
+    expect(notes.filter(({ component }) => component === 'site')).toMatchObject([
+      { warning: 'step', message: expect.stringContaining('registrar') },
+    ]);
     const terraform = await written('terraform', door(''));
     expect(terraform).toMatch(/"aws_apigatewayv2_domain_name" "door" \{\s+for_each = toset\(\[var\.site_domain\]\)/);
     expect(terraform).toContain('aws_apigatewayv2_domain_name.door[var.site_domain].domain_name_configuration[0].target_domain_name');

@@ -46,5 +46,5 @@ test('solve names the largest costs, and gives a lower bound when a price is mis
   });
   const { out } = await spandrel('solve a.arch');
   expect(out).toMatch(/total +at least \$460\/mo/);
-  expect(out).toMatch(/Largest costs\n.*\n *s +total +\S+ +75%\n *d +storage +\S+ +25%/);
+  expect(out).toMatch(/Largest costs\n.*\n *s +the whole component +\S+ +75%\n *d +storage +\S+ +25%/);
 });

@@ -32,22 +32,27 @@ describe('a route and an event source before the existing ones', async () => {
 
 /** With `simple` routing, the name has a record for only one of its two targets. */
 const NO_RECORD: [string, string] = ['names', 'No record points to `spare`'];
+const DELEGATION: [string, string] = ['names', 'at your registrar'];
 
 test.each<[string, [component: string, text: string][]]>([
-  ['edit 11', [['front', 'has one target'], NO_RECORD, ['front', 'replaces the load balancer']]],
+  ['edit 11', [['front', 'has one target'], DELEGATION, NO_RECORD, ['front', 'replaces the load balancer']]],
   [
     'edit 4',
     [
       ['gate', 'IAM authorization'],
+      DELEGATION,
       ['inner', 'replaces the load balancer'],
       ['gate', 'permission of the gateway'],
       ['names', 'different routing policies'],
     ],
   ],
-  ['edit 6', [NO_RECORD, ['web', 'replace the ECS service'], ['api', 'replace the ECS service']]],
-  ['edit 1', [['front', 'only clients in the network'], NO_RECORD, ['front', 'replaces the load balancer'], ['inner', 'loses a zone']]],
-  ['region with a zone more', [NO_RECORD]],
-  ['tags', [NO_RECORD]],
+  ['edit 6', [DELEGATION, NO_RECORD, ['web', 'replace the ECS service'], ['api', 'replace the ECS service']]],
+  [
+    'edit 1',
+    [['front', 'only clients in the network'], DELEGATION, NO_RECORD, ['front', 'replaces the load balancer'], ['inner', 'loses a zone']],
+  ],
+  ['region with a zone more', [DELEGATION, NO_RECORD]],
+  ['tags', [DELEGATION, NO_RECORD]],
 ])('%s has a warning for each setting that one deployment cannot change', async (name, expected) => {
   const { warnings } = exportArchitecture(await design(STATELESS_EDITS.get(name)!), 'terraform', manifestOf(first.terraform));
   expect(warnings).toMatchObject(expected.map(([component, text]) => ({ component, message: expect.stringContaining(text) })));

@@ -46,7 +46,6 @@ describe('A replica', () => {
     ['threads: 3  concurrency: 1  time: constant(6ms)', [12, 15, 18]],
     ['cpu_share: 0.5  time: constant(10ms)', [20, 40, 60]],
     ['queue: 1  time: constant(10ms)', [10, 20, 0]],
-    ['replicas: 4  queue: 4  time: constant(10ms)', [10, 20, 0]],
     ['queue_timeout: 15ms  time: constant(10ms)', [10, 20, 15]],
   ])('with %s answers three requests after %j ms', async (properties, expected) => {
     expect(await (await stage(`app_server api { ${properties} }\npeople -> api`)).times(3)).toEqual(expected);

@@ -45,6 +45,11 @@ describe('The folder of the stand-in', () => {
     }
   });
 
+  test('divides a common `queue` among the replicas', async () => {
+    const { textOf } = await exported(`${USERS}\napp_server api { replicas: 4  queue: 8 }\npeople -> api`);
+    expect(JSON.parse(textOf('services.json'))).toMatchObject([{ queue: 2 }]);
+  });
+
   test('gives each replica behind a load balancer the whole `queue`', async () => {
     const { textOf } = await exported(`${USERS}\nload_balancer entry\napp_server api { replicas: 4  queue: 8 }\npeople -> entry -> api`);
     expect(JSON.parse(textOf('services.json'))).toMatchObject([{ queue: 8 }]);
