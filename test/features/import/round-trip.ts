@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { isKind, type Architecture, type Component } from '../../../src/model/index.js';
+import { isKind, withoutStandbys, type Architecture, type Component } from '../../../src/model/index.js';
 import { callsOf, readDesign } from './design.js';
 import { SMALL_EXAMPLES } from '../../support/examples.js';
 
@@ -49,8 +49,10 @@ const LIMITS: readonly (readonly [string, RegExp, string])[] = [
 
 /** Components by their name in an export, and the calls between them. Calls pass through firewalls, whose place AWS determines. */
 function structureOf(architecture: Architecture) {
-  // The exports reserve the name `logs`.
-  const plain = (id: string): string => id.replaceAll('.', '_').replace(/^logs_2$/, 'logs');
+  const written = new Set(withoutStandbys(architecture).components.map(({ id }) => id));
+  // The name of a derived copy ends with its region. The exports reserve the name `logs`.
+  const plain = (id: string): string =>
+    (written.has(id) ? id : id.replace(/^(\w+)\.(.+)$/, '$2.$1')).replaceAll('.', '_').replace(/^logs_2$/, 'logs');
   const kindOf = ({ lineage }: Component): string | undefined => lineage.find((kind) => KINDS.includes(kind));
   const ancestors = (component: Component): Component[] =>
     architecture.components.filter(({ id }) => id === component.container).flatMap((outer) => [outer, ...ancestors(outer)]);
@@ -82,7 +84,8 @@ function structureOf(architecture: Architecture) {
 export async function unexplained(original: Architecture, target: Target, imported: string): Promise<string[]> {
   const { architecture, errors } = await readDesign(imported);
   if (!architecture) return errors;
-  const [before, after] = [structureOf(original), structureOf(architecture)];
+  const buildsStandbys = target === 'terraform' || target === 'cdk';
+  const [before, after] = [structureOf(buildsStandbys ? original : withoutStandbys(original)), structureOf(architecture)];
   const onlyIn = (one: typeof before, other: typeof before, word: string): string[] => [
     ...[...one.components].filter(([name]) => !other.components.has(name)).map(([, { label }]) => `${word} ${label}`),
     ...one.calls
