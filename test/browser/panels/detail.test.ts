@@ -92,7 +92,7 @@ describe('the level of detail', () => {
     await zoomOut(page, 4);
     await page.locator('[data-detail=afar]').waitFor();
     expect([await seen('.metric'), await seen('.detail'), await seen('.afar'), await seen('.icon')]).toEqual([false, false, true, false]);
-    expect(await card.locator('.afar text').allTextContents()).toEqual(['Storefront gateway service', '12ms', 'load 40%']);
+    expect(await card.locator('.afar text').allTextContents()).toEqual(['Storefront gateway service', 'p99 12ms', 'load 40%']);
     expect(await seen('.heat rect')).toBe(true);
     expect(await page.locator('.labels').isVisible()).toBe(false);
 

@@ -104,11 +104,9 @@ function resourceLabel({ heat, hasOtherHeat, measured }: Pick<DiagramNode, 'heat
   return heat && !hasOtherHeat ? resourceWord(measured.saturation?.resource ?? '') : '';
 }
 
-/** Words for the percentage of the heat bar, the most precise first. Empty when the bar shows no saturation. */
-export function heatWords(node: DiagramNode): string[] {
-  return node.heat && !node.hasOtherHeat && !heatLabel(node).includes(OVERLOADED)
-    ? [resourceLabel(node), 'load'].filter((word) => word !== '')
-    : [];
+/** The word for the percentage of the heat bar, as in hints and tables. Empty when the bar shows no saturation. */
+export function heatWord(node: DiagramNode): string {
+  return node.heat && !node.hasOtherHeat && !heatLabel(node).includes(OVERLOADED) ? resourceLabel(node) || 'load' : '';
 }
 
 /** Smallest value that gets a heat bar. */

@@ -1,10 +1,11 @@
 import { IMAGE_DATA } from '../../../model/images.js';
 import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
-import { heatWords, LEAST_HEAT, shownBadge, shownHeatLabel } from './badges.js';
+import { heatWord, LEAST_HEAT, shownBadge, shownHeatLabel } from './badges.js';
 import { drawZoomedOutCard, keepsDetails } from './draw-zoomed-out.js';
 import type { Box, Point } from '../layout/geometry.js';
 import { isStack, levelOf, stateOf, type Badge, type DiagramNode, type Level, type Problem } from '../graph/graph.js';
 import { badgeText, CARD, detailOf, FONT, headerHeight, headingLines, PURPOSE, purposeLines, titleHeight } from '../layout/sizes.js';
+import { CONDENSED_METRICS, drawCondensed } from './name-lines.js';
 import { contentBox, drawCap, outlineOf, paintOf, shapeOf } from './shapes.js';
 import { element, round, textElement, type SvgElement } from './svg.js';
 import { drawable, fitted, widthOf } from './text.js';
@@ -78,30 +79,25 @@ function drawMetrics(node: DiagramNode, inner: Box, theme: Theme): (SvgElement |
   const valueWidth = value === '' ? 0 : widthOf(value, FONT.detail) + (levelOf(node.heat ?? 0) === 'good' ? 0 : SIGN_WIDTH) + 4;
   const shown = inner.height > headerHeight(node) ? shownBadge(node) : undefined;
   const width = inner.width - 2 * CARD.padding - valueWidth;
-  const { badge, word } = value === '' ? { badge: shown, word: '' } : metricsRow(node, shown, width);
+  const [text, word] = metricsRow(node, shown, value === '' ? '' : heatWord(node), width);
+  const share = Math.min(1, (width - (text && word ? RESOURCE_GAP : 0)) / widthOf(text + word, FONT.detail));
   const at = { x: inner.x + CARD.padding, y: inner.y + inner.height - METRICS_INSET };
   return [
-    badge ? drawBadge(badge, at, roomBeside(word, width), theme) : null,
-    value === '' ? null : drawHeat(node, value, word, inner, theme),
+    shown && text ? drawCondensed(text, { ...badgeStyle(shown, theme), ...at }, FONT.detail, share) : null,
+    value === '' ? null : drawHeat(node, { text: value, resource: word, share }, inner, theme),
   ];
 }
 
-function roomBeside(word: string, width: number): number {
-  return word === '' ? width : width - widthOf(word, FONT.detail) - RESOURCE_GAP;
-}
-
-/** Divides the width beside the value of the heat bar. The resource of a busy component goes before a badge that shows no trouble. */
-function metricsRow(node: DiagramNode, badge: Badge | undefined, width: number): { badge: Badge | undefined; word: string } {
-  const words = heatWords(node).filter((word) => widthOf(word, FONT.detail) <= width);
-  const [best = ''] = words;
-  if (!badge || best === '') return { badge, word: best };
-  const yields = badge.level !== 'bad' && node.contents === undefined && levelOf(node.heat ?? 0) !== 'good';
-  const beside = (text: string): string | undefined =>
-    (yields ? [best] : words).find((word) => widthOf(text, FONT.detail) <= roomBeside(word, width));
-  // A latency and the name of a part are clear without their title.
-  const isClear = badge.title === 'p99' || node.contents !== undefined;
-  const word = beside(badgeText(badge)) ?? (isClear ? beside(badge.text) : undefined);
-  return word === undefined && yields ? { badge: undefined, word: best } : { badge, word: word ?? '' };
+/** The badge and the resource beside the value of the heat bar. The resource goes before a badge that shows no trouble. */
+function metricsRow(node: DiagramNode, badge: Badge | undefined, word: string, width: number): readonly [badge: string, word: string] {
+  if (!badge) return ['', word];
+  const fits = (text: string): boolean => widthOf(text, FONT.detail) * CONDENSED_METRICS <= width - RESOURCE_GAP;
+  const complete = badgeText(badge);
+  // The name of a part is clear without its title.
+  const beside = [complete, ...(node.contents === undefined ? [] : [drawable(badge.text)])].find((text) => fits(text + word));
+  if (beside !== undefined) return [beside, word];
+  if (badge.level !== 'bad' && node.contents === undefined && word !== '') return ['', word];
+  return [fits(complete) ? complete : fitted(badge.text, width, FONT.detail), ''];
 }
 
 export function tooltip(node: DiagramNode): SvgElement {
@@ -143,12 +139,21 @@ export function drawIcon(
 export function drawBadge(badge: Badge, at: Point, available: number, theme: Theme): SvgElement {
   const complete = badgeText(badge);
   const text = widthOf(complete, FONT.detail) <= available ? complete : fitted(badge.text, available, FONT.detail);
+  return textElement('text', { ...badgeStyle(badge, theme), ...at }, text);
+}
+
+function badgeStyle(badge: Badge, theme: Theme): SvgElement['attributes'] {
   const fill = badge.level === 'plain' ? theme.muted : colourOf(theme, badge.level);
-  return textElement('text', { class: `metric ${badge.level}`, ...at, 'font-size': FONT.detail, fill }, text);
+  return { class: `metric ${badge.level}`, 'font-size': FONT.detail, fill };
 }
 
 /** Draws the heat bar with its value. A sign marks busy and overloaded components for people who cannot tell the colours apart. */
-function drawHeat(node: DiagramNode, text: string, resource: string, inner: Box, theme: Theme): SvgElement {
+function drawHeat(
+  node: DiagramNode,
+  { text, resource, share }: { text: string; resource: string; share: number },
+  inner: Box,
+  theme: Theme,
+): SvgElement {
   const heat = node.heat ?? 0;
   const level = levelOf(heat);
   const right = inner.x + inner.width - CARD.padding;
@@ -162,7 +167,7 @@ function drawHeat(node: DiagramNode, text: string, resource: string, inner: Box,
     heat < LEAST_HEAT ? null : element('rect', { ...bar, width: Math.max(3, length * heat) }),
     level === 'good' ? null : drawSign(level, right - widthOf(text, FONT.detail) - SIGN_WIDTH / 2, label.y - 4, theme),
     textElement('text', { class: 'value', x: right, ...label }, text),
-    resource === '' ? null : textElement('text', { class: 'resource', x: beforeValue, ...label }, resource),
+    resource === '' ? null : drawCondensed(resource, { class: 'resource', x: beforeValue, ...label }, FONT.detail, share),
   ]);
 }
 

@@ -1,4 +1,4 @@
-import { centre, type Box, type LaidOut, type Point, type Route } from '../layout/geometry.js';
+import { centre, type Box, type Point, type Route } from '../layout/geometry.js';
 import { FAILING_ERRORS, type DiagramEdge, type EdgeMode } from '../graph/graph.js';
 import { metricText } from './badges.js';
 import { CARD, edgeLabel, FONT, LABEL, labelSize, rateText } from '../layout/sizes.js';
@@ -89,16 +89,15 @@ export function drawEdgeLabel(edge: DiagramEdge, number: number, { points, label
   const rate = rateText(edge);
   const group = { class: 'label', 'data-label': number, 'font-size': FONT.label };
   const centred = { x: box.x + box.width / 2, y: box.y + box.height / 2 + 4.2, 'text-anchor': 'middle', fill: theme.muted };
-  if (label === '' || box.height < LABEL.height)
-    return element('g', group, [textElement('text', { ...centred, ...alignedToLine(box, points) }, rate)]);
+  if (box.height < LABEL.height) return element('g', group, [textElement('text', { ...centred, ...alignedToLine(box, points) }, rate)]);
   const isStacked = box.height > LABEL.height && rate !== '';
-  const { width, height } = labelSize(edge, isStacked) ?? box;
+  const { width, height } = (label === '' ? null : labelSize(edge, isStacked)) ?? box;
   const capsule = { x: box.x + (box.width - width) / 2, y: box.y + (box.height - height) / 2, width, height, rx: LABEL.height / 2 };
   const rateAt = isStacked ? { x: centred.x, dy: LABEL.line } : { dx: 5 };
   return element('g', group, [
     element('rect', { ...capsule, fill: theme.card, stroke: theme.border }),
-    rate === ''
-      ? textElement('text', centred, label)
+    rate === '' || label === ''
+      ? textElement('text', centred, label + rate)
       : element('text', { ...centred, y: centred.y - (isStacked ? LABEL.line / 2 : 0) }, [
           textElement('tspan', {}, label),
           textElement('tspan', { fill: theme.text, ...rateAt }, rate),
@@ -117,12 +116,13 @@ export function withZoomedOutLabel(
   if (!box || !keepsDetails(size)) return drawn;
   const isBeside = box.height < LABEL.height;
   const [words, rate] = [isBeside ? '' : (edgeLabel(edge) ?? ''), rateText(edge)];
-  const room = { width: isBeside ? box.width : box.width - LABEL.padding, lines: 1, size };
+  const padding = words === '' ? 0 : LABEL.padding;
+  const room = { width: box.width - padding, lines: 1, size };
   const both = `${words} ${rate}`.trim();
   const text = rate === '' || widthOf(both, size) * SLIGHTLY_CONDENSED <= room.width ? both : rate;
   if (text === '') return drawn;
   const { x, y } = centre(box);
-  const [width, height] = [Math.min(room.width, widthOf(text, size)) + 2 * LABEL.padding, size + 4];
+  const [width, height] = [Math.min(room.width, widthOf(text, size)) + LABEL.padding + padding, size + 4];
   const capsule = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2, fill: theme.card, stroke: theme.border };
   const at = { x, y: y + size * 0.35, 'text-anchor': 'middle', fill: theme.muted, ...(isBeside && alignedToLine(box, points)) };
   const afar = element('g', { class: 'afar', 'aria-hidden': 'true', 'font-size': size }, [
@@ -141,20 +141,6 @@ function alignedToLine(box: Box, points: readonly Point[]): { readonly x?: numbe
   });
   if (!line) return {};
   return line.x < box.x ? { x: box.x + 2, 'text-anchor': 'start' } : { x: box.x + box.width - 2, 'text-anchor': 'end' };
-}
-
-/** Indices of the edges whose label would only repeat the rate of the single edge before them. */
-export function repeatedRates({ graph: { edges }, geometry }: Pick<LaidOut, 'graph' | 'geometry'>): ReadonlySet<number> {
-  const incoming = new Map<string, DiagramEdge | null>();
-  edges.forEach((edge, index) => {
-    if (edge.rate !== null) incoming.set(edge.to, incoming.has(edge.to) || !geometry.edges[index]?.label ? null : edge);
-  });
-  const repeated = new Set<number>();
-  edges.forEach((edge, index) => {
-    const before = edge.label === null && edge.rate !== null ? incoming.get(edge.from) : null;
-    if (before && rateText(before) === rateText(edge)) repeated.add(index);
-  });
-  return repeated;
 }
 
 const VERBS: Readonly<Record<EdgeMode, string>> = {

@@ -14,11 +14,11 @@ import {
   shortDetails,
   titleHeight,
 } from '../layout/sizes.js';
-import { heatWords, shownBadge, shownHeatLabel } from './badges.js';
-import { drawNameLine, nameLines, SLIGHTLY_CONDENSED } from './name-lines.js';
+import { heatWord, shownBadge, shownHeatLabel } from './badges.js';
+import { CONDENSED_METRICS, drawCondensed, drawNameLine, nameLines, SLIGHTLY_CONDENSED } from './name-lines.js';
 import { outlineOf, paintOf, shapeOf } from './shapes.js';
-import { element, textElement, type SvgElement } from './svg.js';
-import { drawable, fittedLines, widthOf } from './text.js';
+import { element, type SvgElement } from './svg.js';
+import { fittedLines, widthOf } from './text.js';
 import { colourOf, heatColour, type Theme } from './theme.js';
 
 /** Level of detail: the full card (`near`), its name in large letters (`afar`), or the place that contains it (`map`). */
@@ -112,29 +112,31 @@ function drawMetrics(node: DiagramNode, { x, width }: Box, y: number, size: numb
   const heatLevel = stateOf({ heat: node.heat });
   const available = width - 2 * CARD.padding - 1;
   const value = shownHeatLabel(node);
-  const heats = value === '' ? [] : [...heatWords(node).map((word) => `${word} ${value}`), value];
-  const heatBeside = (text: string): string => heats.find((each) => widthOf(`${text} ${each}`, size) <= available) ?? '';
+  const heats = value === '' ? [] : [`${heatWord(node)} ${value}`.trim(), value];
+  const fits = (text: string): boolean => widthOf(text, size) * CONDENSED_METRICS <= available;
+  const heatBeside = (text: string): string => heats.find((each) => fits(`${text}  ${each}`.trim())) ?? '';
   const isFirst = value === '' || level !== 'plain' || (node.contents !== undefined && heatLevel === 'good');
   // A percentage keeps its word before a text without trouble gets room.
-  const keepsHeat = (text: string): boolean => !['', heats.length > 1 ? value : ''].includes(heatBeside(text));
-  const left = shortTexts(node, size).find((text) => (isFirst ? widthOf(text, size) <= available : keepsHeat(text))) ?? '';
+  const keepsHeat = (text: string): boolean => heatBeside(text) === heats[0];
+  const left = shortTexts(node, size).find((text) => (isFirst ? fits(text) : keepsHeat(text))) ?? '';
   const heat = heatBeside(left);
+  const share = Math.min(1, available / widthOf(`${left}  ${heat}`.trim(), size));
   const fill = level === 'plain' ? theme.muted : colourOf(theme, level);
   return [
-    ...(left === '' ? [] : [textElement('text', { x: x + CARD.padding, y, fill }, left)]),
+    ...(left === '' ? [] : [drawCondensed(left, { x: x + CARD.padding, y, fill }, size, share)]),
     ...(heat === ''
       ? []
-      : [textElement('text', { x: x + width - CARD.padding, y, 'text-anchor': 'end', fill: heatColour(theme, node) }, heat)]),
+      : [drawCondensed(heat, { x: x + width - CARD.padding, y, 'text-anchor': 'end', fill: heatColour(theme, node) }, size, share)]),
   ];
 }
 
-/** Texts for a zoomed-out card, preferred ones first. A latency and a state are clear without their title. */
+/** Texts for a zoomed-out card, preferred ones first. A state is clear without its title. */
 function shortTexts(node: DiagramNode, size: number): string[] {
   const { contents } = node;
   const badge = shownBadge(node);
   if (!badge) return contents === undefined || keepsDetails(size) ? [] : [`${contents} components`, `${contents} parts`];
   if (badge.level !== 'plain') return [badge.title, badge.title.replace(/ .*/, ''), ''].map((title) => badgeText({ ...badge, title }));
-  return badge.title === 'p99' ? [...(keepsDetails(size) ? [badgeText(badge)] : []), drawable(badge.text)] : [badgeText(badge)];
+  return [badgeText(badge)];
 }
 
 /**

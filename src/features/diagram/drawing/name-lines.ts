@@ -9,6 +9,8 @@ const WORD_BREAK = /(?<=[ _./-])|(?<=\p{Ll})(?=\p{Lu}|(?:service|server|worker|d
 const BEFORE_SPLITTING = 0.75;
 /** Share of its width down to which a text is condensed before a shorter one replaces it. */
 export const SLIGHTLY_CONDENSED = 0.88;
+/** The same for two metrics in one row, before one of them is left out. */
+export const CONDENSED_METRICS = 0.75;
 /** Share of its width below which a condensed line is not readable. */
 export const NARROWEST = 0.5;
 
@@ -67,4 +69,9 @@ export function isReadable(lines: readonly string[], { width, size, weight }: Ro
 export function drawNameLine(line: string, attributes: SvgElement['attributes'], { width, size, weight }: Room): SvgElement {
   const condensed = widthOf(line, size, weight) > width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : {};
   return textElement('text', { ...attributes, ...condensed }, line);
+}
+
+/** Draws a text in a share of its width. */
+export function drawCondensed(text: string, attributes: SvgElement['attributes'], size: number, share: number): SvgElement {
+  return drawNameLine(text, attributes, { width: widthOf(text, size) * share, lines: 1, size });
 }

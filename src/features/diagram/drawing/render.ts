@@ -5,7 +5,7 @@ import { drawGround, drawPlace } from './draw-place.js';
 import { drawChangeBands, drawChanges } from './draw-change.js';
 import { drawClosed } from './draw-closed.js';
 import { drawBareCard } from './draw-zoomed-out.js';
-import { beforeStack, drawEdge, drawEdgeLabel, repeatedRates, withZoomedOutLabel } from './draw-edge.js';
+import { beforeStack, drawEdge, drawEdgeLabel, withZoomedOutLabel } from './draw-edge.js';
 import { drawSteps, fadedIfAside, fadedIfIdle } from '../flow/draw-steps.js';
 import type { Box, LaidOut } from '../layout/geometry.js';
 import { isStack, type DiagramGraph, type DiagramNode } from '../graph/graph.js';
@@ -88,7 +88,6 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
   const titles = new Map(graph.nodes.map((node) => [node.id, node.title ?? node.name]));
   const edgeTheme = geometry.sharesLanes ? { ...theme, edge: theme.border } : theme;
   const stacks = new Set(graph.nodes.filter(isStack).map(({ id }) => id));
-  let repeated: ReadonlySet<number> | undefined;
   const nodeAt = (index: number, bare: boolean): SvgElement | null => {
     const [node, box] = [graph.nodes[index], geometry.nodes[index]];
     if (!node || !box) return null;
@@ -110,22 +109,20 @@ export function elementDrawers({ graph, geometry }: LaidOut, theme: Theme, afarS
     bare: (index) => fadedIfIdle(nodeAt(index, true), graph.nodes[index]),
     label: (index) => {
       const [edge, route] = [graph.edges[index], geometry.edges[index]];
-      repeated ??= repeatedRates({ graph, geometry });
-      if (!edge || !route || edge.isAside || repeated.has(index)) return null;
+      if (!edge || !route || edge.isAside) return null;
       const label = drawEdgeLabel(edge, index, route, theme);
       return label && afarSize !== null ? withZoomedOutLabel(label, edge, route, theme, afarSize) : label;
     },
   };
 }
 
-/** Tells which edges and labels of one geometry look the same in two graphs. Both also depend on their neighbours. */
+/** Tells which edges and labels of one geometry look the same in two graphs. An edge also depends on its target. */
 export function sameConnections(before: DiagramGraph, after: DiagramGraph): Record<'edge' | 'label', (index: number) => boolean> {
   const restacked = new Set(after.nodes.flatMap((node, index) => (isStack(node) === isStack(before.nodes[index] ?? node) ? [] : node.id)));
-  const withNewRate = new Set(after.edges.flatMap(({ rate, to }, index) => (rate === before.edges[index]?.rate ? [] : to)));
   const isSame = (index: number): boolean => isDeepEqual(before.edges[index], after.edges[index]);
   return {
     edge: (index) => isSame(index) && !restacked.has(after.edges[index]?.to ?? ''),
-    label: (index) => isSame(index) && !withNewRate.has(after.edges[index]?.from ?? ''),
+    label: isSame,
   };
 }
 

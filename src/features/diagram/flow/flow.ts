@@ -68,11 +68,11 @@ export function timeText({ value, unbounded, accuracy }: Time): string {
   return value === null ? '?' : `${accuracy === 'rough' ? '~' : ''}${metricText({ value, unit: 's', accuracy })}`;
 }
 
-/** "12ms, p99 40ms". */
+/** "mean 12ms, p99 40ms". */
 export function replyText({ mean, p99, isHidden }: Reply, { isIdle }: Message): string {
   if (isIdle) return 'idle';
   if (isHidden) return '';
-  return mean.value === null && p99.value === null ? `time ${timeText(p99)}` : `${timeText(mean)}, p99 ${timeText(p99)}`;
+  return mean.value === null && p99.value === null ? `time ${timeText(p99)}` : `mean ${timeText(mean)}, p99 ${timeText(p99)}`;
 }
 
 export function foldedText({ first, last }: Extract<Row, { row: 'folded' }>): string {
@@ -105,7 +105,7 @@ export function legendOf({ rows, hidesMetrics }: FlowDetail): string {
 
 const MARKS = { '~': 'is a rough estimate', '?': 'is not known', '∞': 'grows without end' } as const;
 
-/** Text alternatives of the calls, by their number: "4. API calls Orders: read, 3ms, p99 9ms, in on miss 12%". */
+/** Text alternatives of the calls, by their number: "4. API calls Orders: read, mean 3ms, p99 9ms, in on miss 12%". */
 export function callTexts({ rows, participants }: FlowDetail): ReadonlyMap<number, string> {
   const titles = new Map(participants.map(({ id, title }) => [id, title]));
   const replies = new Map(rows.flatMap((row) => (row.row === 'reply' ? [[row.at, row] as const] : [])));

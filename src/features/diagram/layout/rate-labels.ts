@@ -40,7 +40,8 @@ export function withRates(graph: DiagramGraph, geometry: Geometry): Geometry {
     const label =
       (words && positionOnLine(route, index, words, occupied)) ??
       (rate && freePosition(route, index, rate, occupied, geometry.orientation ? CORRIDOR.layered : CORRIDOR.packed)) ??
-      (rate && geometry.orientation && positionAtEnd(route, index, rate, occupied));
+      (rate && geometry.orientation && positionAtEnd(route, index, rate, occupied)) ??
+      (rate && !words && geometry.orientation ? positionBeforeArrow(route, index, rate, occupied) : null);
     if (!label) return route;
     occupied.add(label, null);
     return { ...route, label };
@@ -119,6 +120,20 @@ function positionAtEnd({ points }: Route, edge: number, size: Size, occupied: Oc
     if (label) return label;
   }
   return null;
+}
+
+/** A position on the last piece of a line that has neighbours on both sides. */
+function positionBeforeArrow({ points }: Route, edge: number, { width }: Size, occupied: OccupiedCells): Box | null {
+  const last = segmentsOf(points).at(-1);
+  if (!last || last.box.width > 0 || last.length < LABEL.height + 2 * OFFSET) return null;
+  const { from, to } = last;
+  const label = {
+    x: to.x - width / 2,
+    y: to.y > from.y ? to.y - 2 * OFFSET - LABEL.height : to.y + 2 * OFFSET,
+    width,
+    height: LABEL.height,
+  };
+  return occupied.isFree(withClearance(label), edge) ? label : null;
 }
 
 /** Adds the clearance around a label. */

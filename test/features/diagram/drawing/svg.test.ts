@@ -201,7 +201,7 @@ describe('an SVG drawing', () => {
     expect(Number(root.attributes.width)).toBeLessThan(1000);
   });
 
-  test('shows a rate once along a chain, and no number for a call that almost never happens', async () => {
+  test('shows each rate along a chain, and no number for a call that almost never happens', async () => {
     const nodes = ['a', 'b', 'c', 'd', 'e'].map((id) => nodeOf(id));
     const edges = [
       edgeOf('a', 'b', { rate: 200 }),
@@ -211,14 +211,14 @@ describe('an SVG drawing', () => {
     ];
     for (const direction of ['right', 'down'] as const) {
       const labels = all(await draw({ title: '', direction, nodes, edges })).filter((each) => each.attributes.class === 'label');
-      expect(labels.flatMap(all).flatMap((each) => each.text ?? [])).toEqual(['200/s', '20/s', '<1/day']);
+      expect(labels.flatMap(all).flatMap((each) => each.text ?? [])).toEqual(['200/s', '200/s', '20/s', '<1/day']);
     }
   });
 
   test('has one bold text on a card, and a word for its percentage', async () => {
     const card = sure(all(await draw(shop)).find((each) => each.children.some(({ text }) => text === 'Shop API')));
     const texts = all(card).filter(({ tag }) => tag === 'text');
-    expect(texts.map(({ text }) => text)).toEqual(['Shop API', 'app server ×20', '118ms', '74%', 'load']);
+    expect(texts.map(({ text }) => text)).toEqual(['Shop API', 'app server ×20', 'p99 118ms', '74%', 'load']);
     expect(texts.filter(({ attributes }) => 'font-weight' in attributes)).toHaveLength(1);
   });
 

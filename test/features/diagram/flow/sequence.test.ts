@@ -135,7 +135,7 @@ describe('the times of a sequence', () => {
     const unsolved = flowDetailOf(await architecture(text), 'f', null);
     expect(callTexts(unsolved).get(1)).toBe('1. u calls a: time ?');
     const rough = await detailOf('users u { rate: 20/s }\napp_server a { replicas: 2  mtbf: 1h  mttr: 10m }\nflow f { u -> a }');
-    expect(callTexts(rough).get(1)).toMatch(/^1\. u calls a: ~[\d.]+ms, p99 ~[\d.]+ms$/);
+    expect(callTexts(rough).get(1)).toMatch(/^1\. u calls a: mean ~[\d.]+ms, p99 ~[\d.]+ms$/);
     expect(legendOf(rough)).toContain('~ is a rough estimate');
   });
 });
@@ -204,11 +204,11 @@ describe('the picture of a sequence', () => {
   opt 25%
     par async
       p2-)+p3: 2.
-      Note right of p3: 5ms, p99 5ms
+      Note right of p3: mean 5ms, p99 5ms
       deactivate p3
     end
   end
-  p2-->>-p1: 10ms, p99 10ms
+  p2-->>-p1: mean 10ms, p99 10ms
 `);
   });
 
