@@ -29,6 +29,11 @@ export function solveArchitecture(architecture: Architecture): Results {
   return withChangingLoad(resultsAt(solveOnce(compiled.network, BASELINE), BASELINE), compiled, resultsAt);
 }
 
+/** Returns true when a load of the design changes over time. */
+export function hasPeak(architecture: Architecture): boolean {
+  return shapesOf(compiledOf(architecture).network).some(({ type }) => type !== 'flat');
+}
+
 /** Returns true when the highest lasting load of a design is not its written rate. */
 export function hasLastingPeak(architecture: Architecture): boolean {
   return shapesOf(compiledOf(architecture).network).some((shape) => lastingPeak(shape) !== 1);

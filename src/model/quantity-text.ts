@@ -25,7 +25,7 @@ export function formatDollars(amount: number, withCents = false): string {
 
 /** Writes a value as Arch reads it, with three or four significant digits in one unit: `2.57m`, `$12.2k/mo`. */
 export function quantityLiteral(value: number, dimension: Dimension, most = 4): string {
-  if (!Number.isFinite(value)) return value > 0 ? 'unbounded' : String(value);
+  if (!Number.isFinite(value)) return value > 0 ? 'infinite' : String(value);
   if (dimension === 'percent') return `${percentage(value, most)}%`;
   const nearest = notation(value, dimension);
   // A value that rounds up to the next unit is shown in that unit: 1s, not 1000ms.

@@ -198,7 +198,7 @@ test('it is decided at 80,000 requests a second', async () => {
   const [holds, fails] = await verdicts(
     kafka(4, 80_000, 'duration: 10m  at 2m: fail r.zone(1) for 5m  expect errors(f) < 1%  expect errors(f) < 0.2%'),
   );
-  expect([holds.passed, fails.passed, scopeText(holds)]).toEqual([true, false, 'shortcut: fluid model']);
+  expect([holds.passed, fails.passed, scopeText(holds)]).toEqual([true, false, 'estimated from rates, without simulating each request']);
   // A third of the requests fail for 7.5 s.
   expect(holds.ci?.[0]).toBeLessThan(2.5 / 600);
   expect(holds.ci?.[1]).toBeGreaterThan(2.5 / 600);

@@ -25,7 +25,7 @@ test('a day with a failover gets its verdicts, its cause and the name of the sho
   // One of ten shards is down for a minute.
   expect(holds.ci?.[0]).toBeLessThan(1 - 6 / 86_400);
   expect(holds.ci?.[1]).toBeGreaterThan(1 - 6 / 86_400);
-  expect(scopeText(holds)).toBe('shortcut: fluid model');
+  expect(scopeText(holds)).toBe('estimated from rates, without simulating each request');
   expect(fails.why).toContain('fail db.primary');
 });
 
@@ -43,7 +43,7 @@ test('a run that did not happen prints no bill', async () => {
 test('a limit within the interval stays open', async () => {
   const [verdict] = await judged(system(`${DAY}  expect availability(put) > 99.99306%`), { events: 4e6 });
   expect(verdict).toMatchObject({ passed: null, overBudget: true, shortcut: {} });
-  expect(scopeText(verdict)).toMatch(/^shortcut: 1\/[\d,]+ of the system, 0\.\d+% of the time$/);
+  expect(scopeText(verdict)).toMatch(/^estimated from a run of 1\/[\d,]+ of the system for 0\.\d+% of the time$/);
 });
 
 test('a part of the requests does not prove that none is lost, unless none can be', async () => {
@@ -76,14 +76,14 @@ test('a retry collapse has no verdict from a scaled system', async () => {
   });
   const [verdict] = await judged(storm, { events: 12e6 });
   expect(verdict).toMatchObject({ passed: null, value: null, overBudget: true });
-  expect(verdict.reason).toContain('no shortcut applies, because the calls to api are near a retry collapse');
+  expect(verdict.reason).toContain('no faster estimate is possible, because the calls to api are near a retry collapse');
 });
 
 test('simulate takes shortcuts only beyond its limit, with the same results from threads and shards', async () => {
   const architecture = await system(DAY);
   const settings = { scenario: 's', seed: 3, replications: 3 };
   const results = simulateArchitecture(architecture, settings);
-  expect(provenanceOf(results)).toMatch(/^Simulated \(shortcut: .*3 replications of 1d/);
+  expect(provenanceOf(results)).toMatch(/^Simulated \(estimated from .*3 replications of 1d/);
   expect(
     await simulateArchitectureShared(
       architecture,

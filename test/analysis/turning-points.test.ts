@@ -36,7 +36,7 @@ test('a verdict that fails names the time below which it would hold', async () =
 test('the nearest of several defaults comes first, and the report lists them', async () => {
   const results = await judged('expect p99(f) < 60ms');
   expect(results.expectations[0].turnsWith.map(({ component }) => component)).toEqual(['db', 'api']);
-  expect(runText(results)).toMatch(/Worth measuring.*a read of db +1ms.*a request of api +3ms/s);
+  expect(runText(results)).toMatch(/Worth measuring.*a read of db +1ms.*a request to api +3ms/s);
 });
 
 test('a verdict that holds in the whole range, or rests on no default, gets no remark', async () => {

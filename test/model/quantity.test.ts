@@ -111,7 +111,7 @@ describe('formatting a quantity chooses a readable unit', () => {
     [40_000, 'price', '$40,000/mo'],
     [1.5, 'factor', '1.5x'],
     [1234, 'number', '1234'],
-    [Infinity, 'duration', 'unbounded'],
+    [Infinity, 'duration', 'infinite'],
   ])('%d as a %s', (value, dimension, text) => {
     expect(formatQuantity(value, dimension)).toBe(text);
   });

@@ -9,7 +9,7 @@ export { shareLabel } from '../../base/index.js';
 export const KIND_LABELS: Readonly<Record<TimeKind, string>> = {
   network: 'network',
   waiting: 'waiting',
-  work: 'own work',
+  work: 'processing',
   retries: 'retries',
 };
 

@@ -181,7 +181,7 @@ export function isDistorted({ run }: Results): boolean {
   return (run?.shortcut?.distortion ?? 0) > DISTORTED;
 }
 
-const WITHIN = 'the limit is within the interval of the shortcut';
+const WITHIN = 'the limit is within the error of the estimate';
 
 export function isOpenByShortcut({ reason }: ExpectationResult): boolean {
   return reason === WITHIN;

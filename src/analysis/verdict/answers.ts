@@ -67,7 +67,7 @@ export function verdictIn({ verdicts, end }: Answers, index: number, before: Exp
   if (end.cause === 'error') return found ?? (before.passed === null ? { ...before, reason: end.results.error ?? null } : before);
   if (end.cause !== 'budget') return found ?? before;
   if (found) return found.passed === null ? { ...found, overBudget: true } : found;
-  const problem = end.problem === undefined ? '' : `; no shortcut applies, because ${end.problem}; ${WAY_OUT}`;
+  const problem = end.problem === undefined ? '' : `; no faster estimate is possible, because ${end.problem}; ${WAY_OUT}`;
   return { ...before, overBudget: true, reason: tooLarge(end.events, budget.events) + problem };
 }
 

@@ -16,6 +16,6 @@ export function declinedRun(subject: Subject, declined: Results, host: Pick<Budg
   const end = step.value;
   if (end.cause === 'cancelled') return { ...declined, error: CANCELLED };
   return end.cause === 'budget' && end.problem !== undefined
-    ? (fluid ?? { ...declined, error: `${declined.error ?? ''} No shortcut applies, because ${end.problem}.` })
+    ? (fluid ?? { ...declined, error: `${declined.error ?? ''} No faster estimate is possible, because ${end.problem}.` })
     : last;
 }

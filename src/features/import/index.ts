@@ -49,6 +49,8 @@ export interface Imported extends Caveat {
   /** The components of the sources, without the users that the import adds. */
   readonly components: readonly { readonly name: string; readonly kind: string; readonly origin: string }[];
   readonly calls: readonly { readonly from: string; readonly to: string; readonly async: boolean }[];
+  /** The names of the users that the import adds as the source of the load. */
+  readonly addedUsers: readonly string[];
   readonly traced: Traced;
   /** The path that identifies the imported deployment of each folder. */
   readonly deployments: readonly string[];
@@ -181,7 +183,17 @@ function designOf(
   shown: (message: string) => string,
 ): Pick<
   Imported,
-  keyof Caveat | 'text' | 'traced' | 'unread' | 'assumptions' | 'components' | 'calls' | 'deployments' | 'otherDeployments' | 'variables'
+  | keyof Caveat
+  | 'text'
+  | 'traced'
+  | 'unread'
+  | 'assumptions'
+  | 'components'
+  | 'calls'
+  | 'addedUsers'
+  | 'deployments'
+  | 'otherDeployments'
+  | 'variables'
 > & { readonly ranked: Question[] } {
   const found = findSources(paths, files, notes);
   const disk = { ...notingDisk(files, notes.contents.referenced), roots: paths };
@@ -240,6 +252,7 @@ function designOf(
     assumptions: marks ? openValues(text, components, flows, nameOf) : [],
     components: system.components.map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
+    addedUsers: components.filter((each) => each.kind === 'users' && !system.components.includes(each)).map(nameOf),
     unread: unreadLines(notes, components, nameOf),
     deployments: choice.chosen,
     otherDeployments: choice.others.map(({ paths: own, stage }) => ({
@@ -264,13 +277,15 @@ export function commandWords(paths: readonly string[]): string {
 /** The summary of an import, as lines. The first line has the numbers. `design` is the file that has the unedited text. */
 export function summaryOf(imported: Imported, design?: string): string[] {
   const { components, calls, read, notRead, otherDeployments, leftOut, assumptions, openQuestions } = imported;
+  const users =
+    imported.addedUsers.length > 0 ? `, plus the assumed users ${shortList(imported.addedUsers.map((name) => `"${name}"`))}` : '';
   const most = 15;
   const asked = foremost(openQuestions);
   const more = (count: number): string[] => (count > 0 ? [`and ${count} more; \`spandrel import --format json\` lists all`] : []);
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', title, ...[...lines.slice(0, most), ...more(lines.length - most)].map((line) => `  ${line}`)];
   return [
-    `${counted(components.length, 'component')} and ${counted(calls.length, 'call')}${imported.caveat === null ? '' : `. ${imported.caveat}`}`,
+    `${counted(components.length, 'component')} and ${counted(calls.length, 'call')}${users}${imported.caveat === null ? '' : `. ${imported.caveat}`}`,
     ...section(TRACED_HEADING, imported.traced.headlines),
     ...section('Not read', notRead),
     ...section('Open questions', [

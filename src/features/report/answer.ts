@@ -13,14 +13,9 @@ export function partsOf({ text }: ExpectationResult): Readonly<Record<'name' | '
   return { name: name.trim(), comparison, window: /\b(?:after|until) .*/.exec(rest)?.[0] ?? '' };
 }
 
-/** The outcome, for a place without room for its reason. */
-export function outcomeAlone(expectation: ExpectationResult): string {
-  return expectation.unbounded && expectation.metric === 'recovery_time' ? 'no recovery' : outcomeText(expectation);
-}
-
 /** The value with three digits, or more when it is that close to its limit. */
 export function shortOutcome(expectation: ExpectationResult): string {
-  return outcomeAlone(
+  return outcomeText(
     expectation.accuracy === 'simulated' && !isLargeCount(expectation.value, expectation.unit)
       ? { ...expectation, accuracy: 'fair' }
       : expectation,

@@ -4,7 +4,7 @@ import { bodyLines, type Section } from './sections.js';
 import type { TextFormat } from './text.js';
 
 export const LIKELY_NOTE =
-  'Values that depend on a default are ranges, which about half of real systems fall in. Write `workload` or a measured `time` to narrow them.';
+  'A range rests on a default, and about half of real systems fall in it. To narrow it, give the component a measured time, such as `time: 5ms`.';
 
 export function hasRange(metrics: Metrics | undefined): boolean {
   return Object.values(metrics ?? {}).some(({ likely }) => likely);

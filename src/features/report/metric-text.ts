@@ -1,7 +1,7 @@
 import { DIMENSION_OF } from '../../catalogue/contracts/metrics/units.js';
 import type { ExpectationResult, MetricValue, FlowProgress, Unit } from '../../catalogue/contracts/metrics/results.js';
 import { formatWithin } from '../../model/index.js';
-import { fitRangeText, likelyText, metricText, smallestShown } from '../../catalogue/contracts/metrics/value-text.js';
+import { fitRangeText, infiniteText, likelyText, metricText, smallestShown } from '../../catalogue/contracts/metrics/value-text.js';
 import { ifUpText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import type { Span } from './text.js';
 
@@ -20,14 +20,14 @@ export function progressText({ flow, throughput, p99, errors }: FlowProgress): s
 }
 
 /** The value with half of its 95 % confidence interval, when it has one: `24.1ms ± 0.3ms`. */
-export function withInterval(figure: MetricValue): string {
-  const { value, half } = measured(figure);
+export function withInterval(figure: MetricValue, metric?: string): string {
+  const { value, half } = measured(figure, metric);
   return half === null ? value : `${value} ± ${half}`;
 }
 
 /** The likely range of a guess, or else the value. */
-export function rangeOrValue(figure: MetricValue): string {
-  return figure.likely ? likelyText(figure.likely, figure.unit) : withInterval(figure);
+export function rangeOrValue(figure: MetricValue, metric?: string): string {
+  return figure.likely ? likelyText(figure.likely, figure.unit) : withInterval(figure, metric);
 }
 
 /** Intervals below this share of the value are not shown, because the digits of the value say as much. */
@@ -35,14 +35,17 @@ const NARROW = 0.0005;
 
 /**
  * A value and half of its 95 % confidence interval, with the same number of decimals. `half` is null without an interval, or when it is
- * negligible.
+ * negligible. The name of the `metric` gives an infinite value its meaning.
  */
-export function measured({ value, unbounded, atLeast, lacks, ci, unit, accuracy }: MetricValue): {
+export function measured(
+  { value, unbounded, atLeast, lacks, ci, unit, accuracy }: MetricValue,
+  metric?: string,
+): {
   readonly value: string;
   readonly half: string | null;
 } {
   const half = value === null || !ci ? 0 : (ci[1] - ci[0]) / 2;
-  if (unbounded) return { value: metricText(Infinity, unit), half: null };
+  if (unbounded) return { value: infiniteText(metric), half: null };
   if (atLeast !== undefined) return { value: `at least ${metricText(atLeast, unit, accuracy)}`, half: null };
   if (value === null && (lacks === 'price' || lacks === 'mechanism')) return { value: 'not known', half: null };
   // No event or nothing else was seen, and the interval has the values that are still likely.
@@ -61,11 +64,11 @@ export function measured({ value, unbounded, atLeast, lacks, ci, unit, accuracy 
 const WIDE = 0.03;
 
 /** The same for a panel: three digits, and only a wide interval. That of a ratio near 100 % is compared with the rest. */
-export function measuredBriefly(figure: MetricValue): ReturnType<typeof measured> {
+export function measuredBriefly(figure: MetricValue, metric?: string): ReturnType<typeof measured> {
   const { value, ci, unit, accuracy } = figure;
   const size = Math.min(Math.abs(value ?? 0), unit === 'ratio' && value !== null && value > 0.99 && value <= 1 ? 1 - value : Infinity);
   const isWide = ci !== null && (ci[1] - ci[0]) / 2 >= WIDE * size;
-  return measured(isWide || accuracy !== 'simulated' ? figure : { ...figure, ci: null, accuracy: 'fair' });
+  return measured(isWide || accuracy !== 'simulated' ? figure : { ...figure, ci: null, accuracy: 'fair' }, metric);
 }
 
 /** The utilisation or saturation of a nearly idle component: `<0.1%`. Null for any other metric or value. */
@@ -122,6 +125,7 @@ export function outcomeLabel(expectation: ExpectationResult): string {
   const { passed, accuracy = 'exact' } = expectation;
   const isCertain =
     passed === null ||
+    expectation.unbounded === true ||
     accuracy === 'exact' ||
     accuracy === 'simulated' ||
     (expectation.onDefaults === true && !hasRoughFormula(accuracy, expectation.unit));

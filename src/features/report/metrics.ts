@@ -19,7 +19,7 @@ export function metricTable(architecture: Architecture, results: Results | null,
   const figure = metrics[metric];
   if (!figure) return null;
   const doc = declarations(architecture, subject).find(({ name }) => name === metric)?.doc ?? '';
-  return [`**${escaped(metric)}** ${rangeOrValue(figure)} (${escaped(provenance(figure))})`, doc]
+  return [`**${escaped(metric)}** ${rangeOrValue(figure, metric)} (${escaped(provenance(figure))})`, doc]
     .filter((each) => each !== '')
     .join('\n\n');
 }
@@ -36,7 +36,7 @@ function tableOf(metrics: Metrics): string | null {
     .sort(([, one], [, other]) => rank(one) - rank(other))
     .map(([name, figure]) => [
       name,
-      rangeOrValue(figure),
+      rangeOrValue(figure, name),
       provenance(commonMethod === null ? figure : withoutMethod(commonMethod, figure)),
     ]);
   const table = markdownTable(
@@ -78,7 +78,7 @@ export function endpointTable(results: Results | null, id: string): string | nul
     .sort(([, a], [, b]) => (b.work_share?.value ?? 0) - (a.work_share?.value ?? 0))
     .map(([name, metrics]) => [
       name,
-      ...ENDPOINT_COLUMNS.map((each) => (metrics[each] ? rangeOrValue(unlessUnstated(metrics[each], each)) : '')),
+      ...ENDPOINT_COLUMNS.map((each) => (metrics[each] ? rangeOrValue(unlessUnstated(metrics[each], each), each) : '')),
     ]);
   if (rows.length === 0) return null;
   const padded = (cells: readonly string[]): string[] => cells.map((cell, index) => `${index > 0 ? '&emsp;' : ''}${escaped(cell)}`);
@@ -93,8 +93,8 @@ export function endpointTable(results: Results | null, id: string): string | nul
 export function metricLine(results: Results | null, subject: string, metric: string): string | null {
   const figure = results && subjectMetrics(results, subject)?.[metric];
   if (!figure) return null;
-  if (figure.unbounded) return `**${escaped(metric)}** ${rangeOrValue(figure)}`;
-  return `**${escaped(metric)}** ${rangeOrValue(figure)} (${escaped(rank(figure) < 2 && !figure.doubt ? accuracyText(figure) : provenance(figure))})`;
+  if (figure.unbounded) return `**${escaped(metric)}** ${rangeOrValue(figure, metric)}`;
+  return `**${escaped(metric)}** ${rangeOrValue(figure, metric)} (${escaped(rank(figure) < 2 && !figure.doubt ? accuracyText(figure) : provenance(figure))})`;
 }
 
 /** All metrics of a component or flow as text, in the order of the full table. Each is the value of its formula, and no range. */
@@ -108,7 +108,7 @@ export function metricList(results: Results | null, subject: string): { name: st
 }
 
 function valueText(name: string, figure: MetricValue): string {
-  return `${figure.resource === undefined ? '' : `${resourceWord(figure.resource)} `}${idleText(name, figure.likely ? figure.likely[1] : figure.value) ?? rangeOrValue(figure)}`;
+  return `${figure.resource === undefined ? '' : `${resourceWord(figure.resource)} `}${idleText(name, figure.likely ? figure.likely[1] : figure.value) ?? rangeOrValue(figure, name)}`;
 }
 
 /** Methods up to this length are repeated in each row. */

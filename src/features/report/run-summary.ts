@@ -1,9 +1,17 @@
 import { bottleneckOf } from '../../analysis/capacity/bottleneck.js';
 import { isFull, isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
-import { fullnessOf, fullnessSeries, fullnessText, isFallingBehind, type Fullness } from '../../catalogue/contracts/metrics/fullness.js';
+import {
+  FULLEST,
+  fullnessOf,
+  fullnessSeries,
+  fullnessText,
+  isFallingBehind,
+  resourceWord,
+  type Fullness,
+} from '../../catalogue/contracts/metrics/fullness.js';
 import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
 import { whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
-import { averageOfKnown, groupBy } from '../../base/index.js';
+import { averageOfKnown, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity, type Period } from '../../model/index.js';
 import { metricText, expectationSentence, overallOutcome, verdict } from './metric-text.js';
 import { causeOfOutage, recoveryText } from './outages.js';
@@ -175,14 +183,21 @@ function loadText({ id, mean, peak, highest }: Load, { components }: Results): s
   const state = isFull(highest) ? full : `has the highest ${metrics?.saturation ? 'saturation' : 'utilisation'},`;
   if (peak) {
     const at = formatQuantity(peak.at, 'duration');
-    return `${state} ${fullnessText({ ...mean, ratio: peak.value })} at its peak (${at}) and ${fullnessText({ ratio: mean.ratio })} on average.`;
+    return `${state} ${demandText({ ...mean, ratio: peak.value })} at ${at}, and ${fullnessText({ ratio: mean.ratio })} on average.`;
   }
   const queue = metrics?.queue_length?.value ?? 0;
   if (isFull(highest))
-    return `${state} ${fullnessText(mean)} on average${queue >= 1 ? `, with ${metricText(queue, '1')} waiting requests` : ''}.`;
+    return `${state} ${demandText(mean)} on average${queue >= 1 ? `, with ${metricText(queue, '1')} waiting requests` : ''}.`;
   return highest >= BUSY
     ? `is the bottleneck, ${fullnessText(mean)} busy on average: waiting times grow quickly from here.`
     : `${state} ${fullnessText(mean)} on average.`;
+}
+
+/** A saturation above 100 % is a demand, and no share of the time. */
+function demandText(fullness: Fullness): string {
+  const { ratio, resource } = fullness;
+  if (ratio <= 1 || resource === undefined) return fullnessText(fullness);
+  return `requests need ${ratio === FULLEST ? 'over ' : ''}${wholePercent(ratio)} of its ${resourceWord(resource)}`;
 }
 
 /** The sustained peak, or a shorter one in which all servers were busy. */

@@ -4,6 +4,7 @@ import { AS_WRITTEN } from '../../catalogue/contracts/bill.js';
 import {
   addedCostText,
   likelyRemark,
+  reasonText,
   shortcutText,
   solvedText,
   turningText,
@@ -176,7 +177,7 @@ export function runLines(results: TitledResults): string[] {
 export function expectationLines(expectations: readonly ExpectationResult[]): string[] {
   return expectations.map((expectation) => {
     const value = expectation.passed === null ? '' : `${outcomeText(expectation)}, `;
-    const remarks = [expectation.reason, scopeText(expectation)].filter((part) => part !== null);
+    const remarks = [reasonText(expectation), scopeText(expectation)].filter((part) => part !== null);
     const reason = remarks.length === 0 ? '' : ` (${remarks.join('; ')})`;
     return plain(`${mark(expectation)} ${expectation.text}: ${value}${outcomeLabel(expectation)}${reason}${whyText(expectation)}`);
   });
@@ -201,7 +202,7 @@ export function provenanceOf({ engine, run, seed, error, confirmation }: Results
   const times = run.replications === 1 ? '1 replication' : `${run.replications} replications`;
   const warmup = run.warmupSeconds > 0 ? `, including ${metricText(run.warmupSeconds, 's')} of warm-up, which the metrics exclude` : '';
   const shortcut = run.shortcut && shortcutText(run.shortcut);
-  return `Simulated${run.atDailyPeak ? ' at the daily peak' : ''}${shortcut ? ` (${shortcut})` : ''}: ${times} of ${metricText(run.simulatedSeconds, 's')}${warmup}, ${metricText(run.events, '1')} events, seed ${seed ?? '–'}. Values with ± are 95 % confidence intervals${shortcut ? ', widened by the error of the shortcut' : ''}.`;
+  return `Simulated${run.atDailyPeak ? ' at the daily peak' : ''}${shortcut ? ` (${shortcut})` : ''}: ${times} of ${metricText(run.simulatedSeconds, 's')}${warmup}, ${metricText(run.events, '1')} events, seed ${seed ?? '–'}. Values with ± are 95 % confidence intervals${shortcut ? ', widened by the error of that estimate' : ''}.`;
 }
 
 function confirmationText({ replications, duration, seed }: NonNullable<Results['confirmation']>): string {
@@ -287,7 +288,7 @@ function expectationSection({ engine, expectations }: Results): Section {
       each.text,
       outcomeText(each),
       ...by(each.engine ?? engine),
-      [each.reason === null || each.holdsIfUp ? outcomeLabel(each) : null, each.reason, scopeText(each), solvedText(each)]
+      [reasonText(each) === null || each.holdsIfUp ? outcomeLabel(each) : null, reasonText(each), scopeText(each), solvedText(each)]
         .filter((part) => part !== null)
         .join('; '),
     ]),
@@ -348,7 +349,7 @@ function metricSection(title: string, subjects: readonly (readonly [string, Metr
     title,
     head: ['', ...used],
     align: ['left', ...used.map(() => 'right' as const)],
-    rows: known.map(([name, metrics]) => [name, ...used.map((column) => cellText(metrics[column]))]),
+    rows: known.map(([name, metrics]) => [name, ...used.map((column) => cellText(metrics[column], column))]),
   };
 }
 
@@ -357,7 +358,7 @@ function specificMetrics(results: Results): Section {
   const rows = Object.entries(results.components).flatMap(([id, { metrics }]) =>
     Object.entries(metrics)
       .filter(([name, figure]) => isSpecific(name, figure) && !isExactZero(figure))
-      .map(([name, figure]) => [componentName(results, id), name, rangeOrValue(figure), provenance(figure)]),
+      .map(([name, figure]) => [componentName(results, id), name, rangeOrValue(figure, name), provenance(figure)]),
   );
   return { title: 'Kind-specific metrics', head: ['', 'Metric', 'Value', 'From'], align: ['left', 'left', 'right', 'left'], rows };
 }
@@ -386,7 +387,7 @@ function costSection(results: Results): Section {
     provenance(figure),
     '',
     '',
-    name === 'cost' && isKnown(figure) ? sumText(figure) : withInterval(figure),
+    name === 'cost' && isKnown(figure) ? sumText(figure) : withInterval(figure, name),
   ]);
   const rows = Object.entries(results.components).flatMap(([id, { metrics }]) => {
     const figure = metrics.cost;
@@ -436,6 +437,6 @@ function isKnown(figure: MetricValue | undefined): boolean {
   return figure !== undefined && (figure.value !== null || figure.unbounded === true || figure.atLeast !== undefined);
 }
 
-function cellText(figure: MetricValue | undefined): string {
-  return figure ? `${resourceWord(figure.resource ?? '')} ${rangeOrValue(figure)}`.trimStart() : '';
+function cellText(figure: MetricValue | undefined, metric: string): string {
+  return figure ? `${resourceWord(figure.resource ?? '')} ${rangeOrValue(figure, metric)}`.trimStart() : '';
 }

@@ -71,7 +71,7 @@ export function systemSections({ systems, owners }: SystemSummary, name: (id: st
       rows: systems.map(({ id, around, owner, metrics }) => [
         [...around, name(id)].join(' › '),
         ...ownerCell(owner ?? ''),
-        ...SYSTEM_COLUMNS.map((column) => (metrics[column] ? rangeOrValue(metrics[column]) : '')),
+        ...SYSTEM_COLUMNS.map((column) => (metrics[column] ? rangeOrValue(metrics[column], column) : '')),
       ]),
     },
     {

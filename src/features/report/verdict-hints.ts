@@ -1,11 +1,10 @@
 /** The texts of the editor about expectations: the verdict, and the engine that gave it. */
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { confirmationOf } from '../../catalogue/contracts/scenarios/confirmation.js';
-import { likelyRemark, scopeText, solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { likelyRemark, reasonText, scopeText, solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import type { Hint } from './hints.js';
 import { escaped } from './markdown.js';
 import { accuracyText, expectationSentence, mark, outcomeText, verdict } from './metric-text.js';
-import { outcomeAlone } from './answer.js';
 import { butText } from '../../catalogue/contracts/scenarios/caveat-text.js';
 
 /** The simulation behind some verdicts. `full` is a run that the user has started. */
@@ -35,12 +34,13 @@ export function expectationHint({ expectations, simulation }: ShownVerdicts, ind
     return { label: '? not known', tooltip: escaped(failureText(simulation.error)), needsSimulation: true };
   }
   const scope = scopeText(result);
+  const reason = reasonText(result);
   const paragraphs = [
     `${signOf(result)} ${result.text}: ${outcomeOf(result)}${scope === null ? '' : ` (${scope})`}`,
     ...(result.why === undefined ? [] : [`Cause${whyText(result)}.`]),
     ...(result.assumed ? [] : [originSentences(result, simulation)]),
-    // The cause of an unbounded value already names the overload. A reason can start with a name, which keeps its case.
-    ...(result.reason === null || (result.unbounded && result.why !== undefined) ? [] : [`Reason: ${result.reason}`]),
+    // A reason can start with a name, which keeps its case.
+    ...(reason === null ? [] : [`Reason: ${reason}`]),
   ];
   const offersRun = simulation.type !== 'full' && (result.overBudget ?? result.needsSimulation) === true;
   return {
@@ -59,7 +59,7 @@ function labelOf(result: ExpectationResult): string {
   if (result.lacksFault) return '? fault not simulated';
   const sign = signOf(result);
   const likely = likelyRemark(result);
-  return `${sign} ${sign === '✓' || sign === '✗' ? outcomeAlone(result) : outcomeOf(result)}${butText(result)}${likely ? ` (${likely})` : ''}`;
+  return `${sign} ${sign === '✓' || sign === '✗' ? outcomeText(result) : outcomeOf(result)}${butText(result)}${likely ? ` (${likely})` : ''}`;
 }
 
 /** The measured value and the outcome: `241ms, holds`. Without a verdict, `not known`. */

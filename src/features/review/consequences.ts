@@ -54,7 +54,9 @@ export function consequencesOf(comparison: Comparison, sides: Sides): Consequenc
       // A component that does not survive the loss of a machine does not survive that of its zone either.
       .filter((each) => each.fault === 'machine' || !faults.some((other) => other.component === each.component && other !== each))
       .map((each) => ranked('fault', 'fault', each.survived ? 'better' : 'worse', [each.component], faultSentence(each))),
-    ...(comparison.weaknesses ?? []).map((each) => ranked('weakness', 'weakness', 'worse', [each.component], weaknessSentence(each))),
+    ...(comparison.weaknesses ?? []).map((each) =>
+      ranked('weakness', 'weakness', 'worse', [each.component], weaknessSentence(each, comparison.search?.hasPeak)),
+    ),
     ...scenarios(comparison),
     ...cost(comparison),
     ...byRelevance(metrics, comparison).flatMap(metric),

@@ -133,7 +133,10 @@ async function withScenarios(
     if (is.error === undefined) simulated.push(name);
     const shortcut = is.run?.shortcut ?? was?.run?.shortcut;
     if (shortcut)
-      comparison = { ...comparison, notes: [...comparison.notes, `${name} was simulated with a ${shortcutText(shortcut) ?? 'shortcut'}.`] };
+      comparison = {
+        ...comparison,
+        notes: [...comparison.notes, `${name} was ${shortcutText(shortcut) ?? 'estimated from a shorter run'}.`],
+      };
     if (was) metrics.push(...metricChanges(was, is, sides.matching, name).filter((change) => isCredible(change, was, is)));
   }
   return { ...comparison, metrics, simulated };

@@ -39,10 +39,10 @@ export async function withWeaknesses(
   return { ...comparison, weaknesses, search, gaps: [...comparison.gaps, ...gaps], notes: [...comparison.notes, ...notes] };
 }
 
-export function weaknessSentence(weakness: WeaknessChange): string {
+export function weaknessSentence(weakness: WeaknessChange, hasPeak?: boolean): string {
   const { before } = weakness;
   const text = weaknessSentences(weakness).replace(/^./, (first) => first.toLowerCase());
   if (!before) return `new weakness: ${text.slice(0, -1)}`;
   const length = before.seconds === null ? 'happened' : `took ${formatQuantity(before.seconds, 'duration')}`;
-  return `easier to trigger: ${text} Before, it ${length} ${loadText(before.load)}`;
+  return `easier to trigger: ${text} Before, it ${length} ${loadText(before.load, hasPeak)}`;
 }

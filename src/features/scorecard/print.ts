@@ -187,7 +187,7 @@ function figures({ lines }: Scorecard): Section {
     head: ['', 'Metric', 'Value', 'From'],
     align: ['left', 'left', 'right', 'left'],
     rows: lines.flatMap(({ aspect, figures: all }) =>
-      all.map(({ name, figure }, index) => [index === 0 ? aspect : '', name, withInterval(figure), provenance(figure)]),
+      all.map(({ name, figure }, index) => [index === 0 ? aspect : '', name, withInterval(figure, name), provenance(figure)]),
     ),
   };
 }

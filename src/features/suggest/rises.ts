@@ -54,5 +54,5 @@ export function failingConsumers(before: Results, after: Results, architecture: 
 }
 
 function rough({ value, unit }: MetricValue): string {
-  return value === null ? 'unbounded' : metricText(value, unit, 'rough');
+  return value === null ? 'infinity' : metricText(value, unit, 'rough');
 }

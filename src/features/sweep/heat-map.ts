@@ -47,7 +47,8 @@ export function heatMap(sweep: Sweep, theme: keyof typeof PALETTES = 'light'): s
   if (!down) return '';
   const widest = (texts: readonly string[]): number => CHARACTER * texts.reduce((most, { length }) => Math.max(most, length), 0);
   const left = MARGIN + widest([down.name, ...down.values]) + 10;
-  const cell = 14 + widest([...across.values, ...points.flatMap((point) => columns.map((_, column) => labelOf(point, column)))]);
+  const cell =
+    14 + widest([...across.values, ...points.flatMap((point) => columns.map(({ metric }, column) => labelOf(point, column, metric)))]);
   const panel = ROW * (down.values.length + 3.5);
   const note = `${withVariant(architecture, sweep)}, ${engineText(sweep)}. ${worse} is worse. ✗ marks a design in which an expectation fails.`;
   const width = Math.max(left + cell * across.values.length, MARGIN + widest([note])) + MARGIN;
@@ -70,12 +71,17 @@ export function heatMap(sweep: Sweep, theme: keyof typeof PALETTES = 'light'): s
         const heat = metric?.unbounded ? 1 : typeof metric?.value === 'number' ? scale.heatOf(metric.value) : null;
         const fill =
           heat === null ? empty : `rgb(${best.map((from, part) => Math.round(from + heat * ((worst[part] ?? 0) - from))).join()})`;
-        const title = [point.values.join(', '), cellText(metric), ...point.failed.map((each) => `${each} fails`), point.error ?? []]
+        const title = [
+          point.values.join(', '),
+          cellText(metric, column.metric),
+          ...point.failed.map((each) => `${each} fails`),
+          point.error ?? [],
+        ]
           .flat()
           .join('; ');
         return [
           `<g><title>${escapeXmlLine(title)}</title><rect x="${x}" y="${y}" width="${cell - 1}" height="${ROW - 1}" fill="${fill}"/>`,
-          `${text(x + cell / 2, y + 16, labelOf(point, index), `text-anchor="middle" fill="${labels[(heat ?? 0) > turn ? 1 : 0]}"`)}</g>`,
+          `${text(x + cell / 2, y + 16, labelOf(point, index, column.metric), `text-anchor="middle" fill="${labels[(heat ?? 0) > turn ? 1 : 0]}"`)}</g>`,
         ];
       }),
     ];
@@ -90,10 +96,10 @@ export function heatMap(sweep: Sweep, theme: keyof typeof PALETTES = 'light'): s
   ].join('\n');
 }
 
-function labelOf({ metrics, failed, error }: Point, column: number): string {
+function labelOf({ metrics, failed, error }: Point, column: number, name: string): string {
   const metric = metrics[column];
   return error === null
-    ? `${cellText(metric && { ...metric, ci: null, accuracy: metric.accuracy === 'simulated' && metric.unit !== 'ratio' ? 'fair' : metric.accuracy })}${failed.length > 0 ? ' ✗' : ''}`
+    ? `${cellText(metric && { ...metric, ci: null, accuracy: metric.accuracy === 'simulated' && metric.unit !== 'ratio' ? 'fair' : metric.accuracy }, name)}${failed.length > 0 ? ' ✗' : ''}`
     : 'error';
 }
 

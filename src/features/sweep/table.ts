@@ -3,8 +3,8 @@ import { withInterval } from '../report/metric-text.js';
 import { NO_STYLE, plain, tableLines, type Cell, type TextFormat } from '../report/text.js';
 import type { Point, Sweep } from './sweep.js';
 
-export function cellText(metric: Point['metrics'][number] | undefined): string {
-  return metric ? withInterval({ ...metric, method: '' }) : '–';
+export function cellText(metric: Point['metrics'][number] | undefined, name?: string): string {
+  return metric ? withInterval({ ...metric, method: '' }, name) : '–';
 }
 
 /** The engine of a sweep, in words. */
@@ -20,7 +20,11 @@ export function sweepText(sweep: Sweep, format: TextFormat): string[] {
   const { style = NO_STYLE } = format;
   const hasVerdicts = points.some((point) => verdictOf(point) !== '');
   const head = [...[...axes, ...columns].map(({ name }) => name), ...(hasVerdicts ? ['Expectations'] : [])];
-  const rows = points.map((point) => [...point.values, ...point.metrics.map(cellText), ...(hasVerdicts ? [verdictOf(point)] : [])]);
+  const rows = points.map((point) => [
+    ...point.values,
+    ...point.metrics.map((each, at) => cellText(each, columns[at]?.metric)),
+    ...(hasVerdicts ? [verdictOf(point)] : []),
+  ]);
   const unmeasured = points.filter(({ error }) => error !== null).length;
   const gaps = unmeasured === 0 ? '' : `; ${unmeasured.toLocaleString('en-US')} without a result`;
   const isEmpty = (column: number): boolean => points.every(({ metrics }) => metrics[column] && cellText(metrics[column]) === '–');

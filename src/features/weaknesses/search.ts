@@ -1,4 +1,5 @@
 // Screens each trigger in a short run, confirms the suspects, and looks for their smallest triggers.
+import { hasPeak } from '../../analysis/solve.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { problemOf } from '../../analysis/trials/outcome.js';
@@ -90,7 +91,13 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
       ...all.flatMap((each) => (each.problem === null ? [] : { fault: triggerCode(each.trigger), reason: each.problem })),
       ...stage.unhealthy.map((name) => ({ fault: `any, for ${name}`, reason: `${name} is not healthy without a fault` })),
     ];
-    const coverage = { load: stage.load, tried, leftOut, events: budget.spent - before };
+    const coverage: Coverage = {
+      load: stage.load,
+      ...(hasPeak(design.architecture) && { hasPeak: true }),
+      tried,
+      leftOut,
+      events: budget.spent - before,
+    };
     return { stage, entries: ranked([...entries.values()], design.results), coverage, probeEvents: probeEvents() };
   };
   if (problem !== null) return state(first.isCut ? BUDGET_ENDED : problem);

@@ -90,6 +90,8 @@ export interface Remedy {
 export interface Coverage {
   /** The ratio of the peak load at which the faults ran. It is below 1 when the design does not carry its peak. */
   readonly load: number;
+  /** Set when a load has a shape. Otherwise the peak load is the stated one. */
+  readonly hasPeak?: true;
   readonly tried: readonly string[];
   readonly leftOut: readonly { readonly fault: string; readonly reason: string }[];
   readonly events: number;

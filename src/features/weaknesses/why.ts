@@ -1,4 +1,5 @@
 // The explanation of a weakness. Each sentence states a measurement of its scenario, and is left out without one.
+import { hasPeak } from '../../analysis/solve.js';
 import { counted, listed } from '../../base/index.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import { impactText, type Impact } from '../../catalogue/contracts/scenarios/impact.js';
@@ -22,20 +23,20 @@ export function whyText(found: Found, architecture: Architecture, isSmallest: bo
   return [
     mechanismText(found, architecture),
     ...(evidence && harm.mechanism !== 'no-alert' ? reactionTexts(harm, evidence) : []),
-    harmText(found, isSmallest),
+    harmText(found, architecture, isSmallest),
     missed !== undefined && `That breaks ${code(missed)}.`,
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-function harmText({ harm, probe }: Found, isSmallest: boolean): string {
+function harmText({ harm, probe }: Found, architecture: Architecture, isSmallest: boolean): string {
   const [worst] = harm.evidence?.impacts ?? [];
   if (!worst) return '';
   const impact = withoutKnownPlaces(worst, harm);
   const seconds = isIdle(probe.trigger) ? null : secondsOf(probe.trigger);
   const length = seconds === null ? '' : `with a fault of ${formatQuantity(seconds, 'duration')} `;
-  const size = isSmallest ? '' : `${length}${loadText(probe.load)}, `;
+  const size = isSmallest ? '' : `${length}${loadText(probe.load, hasPeak(architecture))}, `;
   const text = `${size}${seconds !== null && impact.from >= probe.end ? 'once the fault has ended, ' : ''}${impactText(impact, code)}.`;
   return text.replace(/^./, (first) => first.toUpperCase());
 }

@@ -8,7 +8,7 @@ import type { Coverage, Mechanism, Remedy, Weakness } from './weakness.js';
 export const SHOWN = 5;
 
 export const MECHANISM_LABELS: Readonly<Record<Mechanism, string>> = {
-  'peak-overload': 'Overload at the peak',
+  'peak-overload': 'Overload without a fault',
   'retry-storm': 'Retry storm',
   'health-check-cascade': 'Health check cascade',
   'out-of-memory': 'Out of memory',
@@ -57,13 +57,13 @@ export function remedyLines({ remedies }: Weakness): string[] {
   return remedies.length === 0 ? ['None of the tried fixes removes it.'] : remedies.map((each, index) => fixLine(remedyText(each), index));
 }
 
-export function loadText(load: number): string {
-  return load === 1 ? 'at the peak load' : `at ${wholePercent(load)} of the peak load`;
+export function loadText(load: number, hasPeak = false): string {
+  return `at ${load === 1 ? '' : `${wholePercent(load)} of `}the ${hasPeak ? 'peak' : 'stated'} load`;
 }
 
-export function coverageText({ tried, leftOut, load }: Coverage): string {
+export function coverageText({ tried, leftOut, load, hasPeak }: Coverage): string {
   const omissions = [...groupBy(leftOut, ({ reason }) => reason)].map(([reason, faults]) => ` Left out ${faults.length}: ${reason}.`);
-  return `Tried ${counted(tried.length, 'fault')} ${loadText(load)}.${omissions.join('')}`;
+  return `Tried ${counted(tried.length, 'fault')} ${loadText(load, hasPeak)}.${omissions.join('')}`;
 }
 
 /** The number of faults that more events could judge. */

@@ -232,7 +232,7 @@ function addRuns(program: Command, runVerb: RunVerb): void {
 
 function addExplain(program: Command, runVerb: RunVerb): void {
   const explain = common(program.command('explain'), ['text', 'json', 'svg'])
-    .description('split the latency into network, waiting, own work and retries, show waterfalls, and try fixes')
+    .description('split the latency into network, waiting, processing and retries, show waterfalls, and try fixes')
     .argument('<file>', 'architecture file')
     .argument('[flow]', 'flow to explain; default: all flows')
     .option('--scenario <name>', 'simulate this scenario')

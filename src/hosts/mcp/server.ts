@@ -34,7 +34,7 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
   explain: {
     title: 'Explain the latency of a design',
     description:
-      'Simulates a design, and splits the latency of each flow into network, waiting, own work and retries, by component and line, for the mean and the slowest 1%. Tries fixes for each failing expectation, and returns the best three with gain and price. Call it when an expectation fails.',
+      'Simulates a design, and splits the latency of each flow into network, waiting, processing and retries, by component and line, for the mean and the slowest 1%. Tries fixes for each failing expectation, and returns the best three with gain and price. Call it when an expectation fails.',
   },
   compare: {
     title: 'Compare two designs',

@@ -432,7 +432,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
   test('imports a pasted Compose file with its notes and without its secret, and undoes that', async () => {
     const before = await linkedText();
     await paste(COMPOSE);
-    await page.getByText('Imported 2 components and 1 call.').waitFor();
+    await page.getByText('Imported 2 components and 1 call').waitFor();
     expect(await page.getByRole('group', { name: 'Notes' }).innerText()).toContain('Docker Compose: compose.yaml');
     await expect.poll(linkedText).toMatch(/sql_database db.*api -> db/s);
     expect(await linkedText()).not.toContain('hunter2');

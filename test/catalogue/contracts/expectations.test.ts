@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { evaluate } from '../../../src/catalogue/contracts/scenarios/expectations.js';
+import { outcomeText } from '../../../src/catalogue/contracts/scenarios/expectation-text.js';
 import type { Metrics } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { Comparison, Expectation } from '../../../src/model/index.js';
 import { solved } from '../kinds/design.js';
@@ -24,6 +25,13 @@ describe('an expectation', () => {
   test('on an unknown metric is undecided and has the reason', async () => {
     const { expectations } = await solved('users u { rate: 1/s } sql_database d flow f { u -> d }\nexpect failover_time(d) < 60s');
     expect(expectations[0]).toMatchObject({ value: null, passed: null, reason: 'no replica can take over' });
+  });
+
+  test('on the latency of requests that all time out claims no overload', async () => {
+    const { expectations } = await solved(
+      'users u { rate: 1/s } external_service x { time: constant(2s) } flow f { u -> x { timeout: 1s } }\nexpect p99(f) < 3s',
+    );
+    expect(expectations.map(outcomeText)).toEqual(['no answer']);
   });
 
   test('on the latency of an overloaded flow fails and names the overloaded component', async () => {

@@ -24,7 +24,7 @@ test.each<[Partial<ExpectationResult>, string]>([
     'recovery_time(f) is above 1s (no recovery by the end of the run)',
   ],
   [{ value: 1 }, 'p99(order) is exactly 1s'],
-  [{ value: null, unbounded: true }, 'p99(order) is unbounded, above 1s'],
+  [{ metric: 'p99', value: null, unbounded: true }, 'p99(order) is above 1s (overloaded)'],
   [{ value: null, passed: null, reason: 'no request was answered' }, 'p99(order) is not known'],
   [{ value: null, reason: 'at least 2s in any case' }, 'p99(order) is at least 2s in any case'],
   [{ text: 'availability(order)>=99.9%', value: 0.95, limit: 0.999, unit: 'ratio' }, 'availability(order) is 95%, below 99.9%'],
@@ -46,7 +46,9 @@ test.each<[(boolean | null)[], string, boolean | null]>([
   expect([expectationCountText(results), overallOutcome(results)]).toEqual([text, overall]);
 });
 
-test('an unbounded recovery time reads as no recovery', () => {
-  const outcomes = ['recovery_time', 'p99'].map((metric) => shortOutcome({ ...SLOW, metric, value: null, unbounded: true }));
-  expect(outcomes).toEqual(['no recovery', 'unbounded']);
+test('an infinite value reads as its meaning', () => {
+  const outcomes = ['recovery_time', 'p99', 'lag', 'days_to_full', 'rpo'].map((metric) =>
+    shortOutcome({ ...SLOW, metric, value: null, unbounded: true }),
+  );
+  expect(outcomes).toEqual(['no recovery', 'overloaded', 'keeps growing', 'never', 'infinite']);
 });

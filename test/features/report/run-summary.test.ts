@@ -83,9 +83,7 @@ describe('the summary of a run', () => {
   test('names the highest point of a scenario with a sustained rise of utilisation', () => {
     const course = Array.from({ length: 60 }, (_, second) => (second === 5 ? 0.9 : second >= 40 ? 0.625 : 0.4));
     const timeline = { step: 1, series: { 'components.api.utilisation': course } };
-    expect(texts({ ...CALM, scenario: 'lost', timeline })).toEqual([
-      'api has the highest utilisation, 90% at its peak (5s) and 50% on average.',
-    ]);
+    expect(texts({ ...CALM, scenario: 'lost', timeline })).toEqual(['api has the highest utilisation, 90% at 5s, and 50% on average.']);
     expect(texts({ ...CALM, scenario: null, timeline })[0]).toMatch(/^api has the highest utilisation, 50% on average\./);
   });
 
@@ -133,7 +131,7 @@ describe('the summary of a run', () => {
     expect(texts(at(0.85))[0]).toMatch(/^api is the bottleneck, 85% busy on average: waiting times grow quickly from here\./);
     expect(texts(at(1, 120))[0]).toBe('api is overloaded: 100% on average, with 120 waiting requests.');
     const moment: Results = { ...at(0.5), timeline: { step: 5, series: { 'components.api.utilisation': [0.4, 0.5, 1, 0.4] } } };
-    expect(texts(moment)).toContain('api is overloaded: 100% at its peak (10s) and 50% on average.');
+    expect(texts(moment)).toContain('api is overloaded: 100% at 10s, and 50% on average.');
     expect(texts({ ...CALM, components: {} })).toEqual([]);
   });
 

@@ -16,7 +16,7 @@ describe('unreasonable designs get a clear answer', () => {
     const { exit, said } = await solved(one('200/s', 'exponential(10ms)'));
     expect(exit).toBe(0);
     expect(said).toContain('a is overloaded: its queue grows by 100 requests per second, without end.');
-    expect(said).toContain('unbounded');
+    expect(said).toMatch(/( +overloaded){4}/);
     const run = simulateArchitecture(await design(one('200/s', 'exponential(10ms)')), { scenario: null, seed: 1, replications: 2 });
     expect(run.notes.join('\n')).toContain('no steady state');
   });
@@ -32,7 +32,7 @@ describe('unreasonable designs get a clear answer', () => {
     expect(exit).toBe(0);
     expect(said).toContain('service times have no finite mean');
     expect(said).not.toMatch(/Infinity|NaN/);
-    expect(said).toMatch(/f +0\/s( +unbounded)+ +100%/);
+    expect(said).toMatch(/f +0\/s( +overloaded)+ +100%/);
   });
 
   test('a billion users of one server wait for 10^9 / 100 s, which is 116 days', async () => {

@@ -62,7 +62,7 @@ expect p99(f) < 1s
   expect(await targets()).toEqual([[4, [{ uri: URI, position: { line: 5, character: 0 } }]]]);
   const hover = await server.hover(URI, 5, 8);
   expect(hover.match(/api is overloaded/gi)).toEqual(['api is overloaded']);
-  expect(hover.match(/unbounded.*/g)).toEqual(['unbounded, fails']);
+  expect(hover.match(/overloaded(?!:).*/g)).toEqual(['overloaded, fails']);
   await server.write(URI, text.replace('replicas: 1', 'replicas: 4'));
   expect(await targets()).toEqual([]);
 });

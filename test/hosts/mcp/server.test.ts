@@ -213,7 +213,7 @@ test('explain names the largest part of the latency with its line', async () => 
     title: expect.stringMatching(/^Set `replicas: 2` on a: holds at 11.9ms, \+\$/) as string,
     edits: [{ line: 2, new: expect.stringContaining('replicas: 2') as string }],
   });
-  expect(flows).toMatchObject([{ name: 'default', tail: expect.stringMatching(/ms, waiting 9\d%, own work \d%$/) as string }]);
+  expect(flows).toMatchObject([{ name: 'default', tail: expect.stringMatching(/ms, waiting 9\d%, processing \d%$/) as string }]);
   expect(parts[0]).toMatchObject({ kind: 'waiting', part: 'the queue of a', line: 3 });
   expect(traces.map(({ name }) => name)).toEqual(['typical', 'slow']);
   expect(traces[1]?.spans[1]).toMatch(/^ {2}a \(line 3\): .* the queue of a /);

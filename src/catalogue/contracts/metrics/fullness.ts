@@ -10,7 +10,7 @@ export interface Fullness {
 }
 
 /** Higher ratios look the same. So does a demand without any capacity, which JSON has no number for. */
-const FULLEST = 10;
+export const FULLEST = 10;
 
 /** Null for a component without resources. */
 export function fullnessOf(metrics: Metrics | undefined): Fullness | null {

@@ -8,6 +8,19 @@ export function metricText(value: number | null, unit: Unit, accuracy: MetricVal
   return formatQuantity(Math.abs(value) < smallestShown(unit) ? 0 : value, DIMENSION_OF[unit], DIGITS_OF[accuracy]);
 }
 
+const INFINITE: readonly (readonly [metrics: RegExp, meaning: string])[] = [
+  [/^(?:recovery_time|rto)$/, 'no recovery'],
+  [/^(?:days_to_full|(?:catch_up|detection|failover|restore|takeover)_time)$/, 'never'],
+  [/^saturation$/, 'no capacity'],
+  [/^(?:mean|p\d+)$/, 'overloaded'],
+  [/^(?:queue_length|in_flight|pool_wait|lag|lag_time|oldest_age|end_to_end|replication_lag)$/, 'keeps growing'],
+];
+
+/** The meaning of an infinite value of a metric, in place of that value. */
+export function infiniteText(metric = ''): string {
+  return INFINITE.find(([metrics]) => metrics.test(metric))?.[1] ?? 'infinite';
+}
+
 /** Smaller values are shown as 0: ratios below 10⁻⁶, counts below 10⁻³ and times below a nanosecond. */
 export function smallestShown(unit: Unit): number {
   return unit === 's' ? 1e-9 : unit === '1' ? 1e-3 : 1e-6;

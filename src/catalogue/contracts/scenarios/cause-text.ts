@@ -147,7 +147,7 @@ const FAILURES: Table<Failure, 'by', [component: string]> = {
 
 /** Each is followed by a time. */
 const DELAYS: Readonly<Record<Delay['in'], (delay: Delay) => string>> = {
-  service: ({ component }) => `the own work of ${component} takes`,
+  service: ({ component }) => `processing in ${component} takes`,
   wait: ({ component }) => `the stated wait of ${component} takes`,
   cold_start: ({ component }) => `cold starts of ${component} take`,
   round_trip: ({ component, caller }) => `network round trips ${caller === undefined ? '' : `from ${caller} `}to ${component} take`,

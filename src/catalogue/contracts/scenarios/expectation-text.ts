@@ -4,15 +4,15 @@ import { formatQuantity } from '../../../model/index.js';
 import type { DefaultValue, ExpectationResult } from '../metrics/results.js';
 import { DIGITS_OF, DIMENSION_OF } from '../metrics/units.js';
 import { NOTABLE } from '../metrics/timeouts.js';
-import { fitRangeText, likelyText, metricText } from '../metrics/value-text.js';
+import { fitRangeText, infiniteText, likelyText, metricText } from '../metrics/value-text.js';
 import { caveatsOf } from './caveat-text.js';
 
 /**
  * The measured value of an expectation. It has as many digits as its accuracy allows, and more when they are needed to show on which side
  * of the limit it is.
  */
-export function outcomeText({ value, unbounded, limit, unit, accuracy = 'exact' }: ExpectationResult): string {
-  if (unbounded) return metricText(Infinity, unit);
+export function outcomeText({ metric, value, unbounded, answered, limit, unit, accuracy = 'exact' }: ExpectationResult): string {
+  if (unbounded) return answered === null ? 'no answer' : infiniteText(metric);
   if (value === null) return metricText(value, unit);
   for (let digits = DIGITS_OF[accuracy]; digits < 4; digits++) {
     const text = formatQuantity(value, DIMENSION_OF[unit], digits);
@@ -30,6 +30,11 @@ export function expectationSentence(result: ExpectationResult): string {
 /** The cause of a failure, to append to its verdict: `: db is overloaded…`. Empty when it is not known. */
 export function whyText({ why }: Pick<ExpectationResult, 'why'>): string {
   return why === undefined ? '' : `: ${why}`;
+}
+
+/** The reason of a verdict. Null when it would only repeat the value or the cause. */
+export function reasonText({ reason, unbounded, metric, passed, why }: ExpectationResult): string | null {
+  return unbounded && passed === false && (metric === 'recovery_time' || why !== undefined) ? null : reason;
 }
 
 /** `if stripe is up`. */
@@ -61,14 +66,14 @@ export function scopeText(result: ExpectationResult): string | null {
   return parts.length > 0 ? parts.join('; ') : null;
 }
 
-/** `shortcut: 1/40 of the system, 12% of the time`. Null when it has left out nothing. */
+/** `estimated from a run of 1/40 of the system for 12% of the time`. Null when it has left out nothing. */
 export function shortcutText({ scale, simulatedTime, fluid }: NonNullable<ExpectationResult['shortcut']>): string | null {
+  if (fluid) return 'estimated from rates, without simulating each request';
   const parts = [
-    ...(fluid ? ['fluid model'] : []),
     ...(scale > 1 ? [`1/${Number(scale.toPrecision(2)).toLocaleString('en-US')} of the system`] : []),
     ...(simulatedTime < 1 ? [`${formatQuantity(Math.min(0.99, simulatedTime), 'percent', 2)} of the time`] : []),
   ];
-  return parts.length > 0 ? `shortcut: ${parts.join(', ')}` : null;
+  return parts.length > 0 ? `estimated from a run of ${parts.join(' for ')}` : null;
 }
 
 /** `an export adds $112/mo for NAT gateways and keys`. */
@@ -78,10 +83,10 @@ export function addedCostText({ exportAdds, value, limit }: ExpectationResult): 
   return `an export adds ${formatQuantity(exportAdds.usd, 'price', 3)} for ${listed(exportAdds.items)}${crosses ? ', and exceeds the limit' : ''}`;
 }
 
-/** `a read of db`, `a request of api`, or `point_size of metrics`. */
+/** `a read of db`, `a request to api`, or `point_size of metrics`. */
 export function defaultName({ component, property, operation = 'request' }: DefaultValue): string {
   if (property !== undefined) return `${property} of ${component}`;
-  return `${/^[aeiou]/.test(operation) ? 'an' : 'a'} ${operation} of ${component}`;
+  return `${/^[aeiou]/.test(operation) ? 'an' : 'a'} ${operation} ${operation === 'request' ? 'to' : 'of'} ${component}`;
 }
 
 /** `Default: 1ms for a read of db.` */
@@ -121,7 +126,8 @@ function comparisonText(result: ExpectationResult): string {
   // Bounds of the solver can decide an expectation without a value.
   if (value === null) return `${metric} is ${passed === null || reason === null ? 'not known' : reason}`;
   const [shown, bound] = [outcomeText(result), formatQuantity(limit, DIMENSION_OF[unit])];
-  if (value === Infinity && result.metric === 'recovery_time') return `${metric} is above ${bound} (no recovery by the end of the run)`;
+  if (value === Infinity)
+    return `${metric} is above ${bound} (${shown}${result.metric === 'recovery_time' ? ' by the end of the run' : ''})`;
   if (value === limit) return `${metric} is exactly ${bound}`;
   const side = value > limit ? 'above' : 'below';
   return shown === bound ? `${metric} is just ${side} ${bound}` : `${metric} is ${shown}, ${side} ${bound}`;
@@ -131,7 +137,7 @@ function comparisonText(result: ExpectationResult): string {
 export function solvedText(result: ExpectationResult): string | null {
   const { solved, unbounded: _, ...rest } = result;
   if (!solved || solved.passed === null) return null;
-  const value = solved.value === null && !solved.unbounded ? 'verdict' : outcomeText({ ...rest, ...solved });
+  const value = solved.value === null ? 'verdict' : outcomeText({ ...rest, ...solved });
   if (result.passed === null) return `does not confirm the solved ${value}`;
   return `${solved.passed === result.passed ? 'confirms' : 'overrules'} the solved ${value}`;
 }

@@ -81,6 +81,7 @@ function byValue(expectation: Expectation, found: MetricValue | undefined, figur
     metric: expectation.metric,
     subject: subjectPath(expectation),
     ...(value === Infinity ? { value: null, unbounded: true } : { value }),
+    ...(value === Infinity && !found?.unbounded && !found?.overloaded && { answered: null }),
     ...(plain && countsTimeouts(expectation, plain) ? { answered: plain.value } : {}),
     limit: expectation.limit,
     ...(expectation.period && { period: expectation.period }),

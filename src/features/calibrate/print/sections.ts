@@ -226,7 +226,7 @@ export function measuredText(comparison: Comparison): string {
 }
 
 export function designedText(comparison: Comparison): string {
-  return comparison.unbounded ? 'unbounded' : valueText(comparison.designed, comparison);
+  return comparison.unbounded ? 'infinite' : valueText(comparison.designed, comparison);
 }
 
 /** The measured value relative to the designed one. Shares differ by percentage points. */

@@ -252,7 +252,10 @@ function addedCost({ design, plan, before, after, added, lacksPrice }: Pair, ver
     {
       about: 'cost',
       harm: 'cost',
-      message: isOpen && !verdicts.some(isTotalCost) ? `${message} An expectation on \`cost()\` can allow this.` : message,
+      message:
+        isOpen && !verdicts.some(isTotalCost)
+          ? `${message} To accept that, state a budget in the design: \`expect cost() < $${Number((1.1 * is).toPrecision(2))}/mo\`.`
+          : message,
       isBlocking: isOpen,
     },
   ];

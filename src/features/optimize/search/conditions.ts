@@ -53,7 +53,7 @@ export function valueText({
   unit,
   accuracy,
 }: Pick<ExpectationResult, 'value' | 'unbounded' | 'unit' | 'accuracy'>): string {
-  return unbounded ? 'unbounded' : value === null ? 'unknown' : metricText(value, unit, accuracy);
+  return unbounded ? 'infinity' : value === null ? 'unknown' : metricText(value, unit, accuracy);
 }
 
 /** A budget is no reason for more machines. The search lowers the cost in any case. */

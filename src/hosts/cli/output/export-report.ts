@@ -28,6 +28,9 @@ export const CONFLICT_CAUSES: Readonly<Record<Conflict['cause'], string>> = {
   unknown: 'differs from the export',
 };
 
+/** More written files are only counted, so that the warnings stay on the screen. */
+const LISTED = 10;
+
 /** Prints the consequences, warnings and losses. */
 export function printWarnings(exported: Exported, terminal: Terminal): void {
   const names = (all: readonly { readonly component: string }[]): string => [...new Set(all.map(({ component }) => component))].join(',');
@@ -59,7 +62,8 @@ export function printExport(run: ExportRun, { output, format, strict }: ExportOp
   for (const { path: name } of isWritten ? write : []) {
     const overlaps = marked.find((each) => each.path === name)?.overlaps;
     if (overlaps) terminal.error(`✗ ${inFolder(name)} has ${plural(overlaps.length, 'conflict')} between markers`);
-    else terminal.line(`${style.good('✓')} ${inFolder(name)}${merged.includes(name) ? ', merged with your edits' : ''}`);
+    else if (merged.includes(name)) terminal.line(`${style.good('✓')} ${inFolder(name)}, merged with your edits`);
+    else if (write.length <= LISTED) terminal.line(`${style.good('✓')} ${inFolder(name)}`);
   }
   for (const { path: name, edited } of stale)
     terminal.line(`${style.warning('?')} ${inFolder(name)} is no longer part of the export${edited ? ' and was edited' : ''}`);

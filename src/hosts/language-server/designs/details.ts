@@ -25,7 +25,7 @@ export function detailsOf(architecture: Architecture, results: Results | null, i
       .filter(([, metric]) => metric.value !== null)
       .map(([name, metric]) => ({
         name,
-        text: idleText(name, metric.value) ?? withInterval(metric),
+        text: idleText(name, metric.value) ?? withInterval(metric, name),
         from: provenance(metric),
         isNothing: isExactZero(metric),
       })),

@@ -97,7 +97,7 @@ function metricRow(name: string, metrics: Metrics, selection: readonly string[] 
     if (metric === 'name' || !value || !isKnown(value)) continue;
     const resource = value.resource === undefined ? '' : `${value.resource} `;
     if (selection !== COMPONENT_METRICS || value.value !== 0)
-      row[metric] = resource + (idleText(metric, value.likely ? value.likely[1] : value.value) ?? valueText(value));
+      row[metric] = resource + (idleText(metric, value.likely ? value.likely[1] : value.value) ?? valueText(value, metric));
   }
   if (selection === COMPONENT_METRICS && metrics.replicas_needed?.likely) row.replicas_needed = valueText(metrics.replicas_needed);
   return row;
@@ -107,9 +107,9 @@ function isKnown({ value, unbounded, atLeast }: MetricValue): boolean {
   return value !== null || unbounded === true || atLeast !== undefined;
 }
 
-export function valueText(value: MetricValue): string {
+export function valueText(value: MetricValue, metric?: string): string {
   if (value.likely) return `${value.accuracy === 'simulated' ? `${withInterval(value)}, ` : ''}likely ${rangeOrValue(value)}`;
-  return (value.accuracy === 'rough' && value.value !== null ? '~' : '') + withInterval(value);
+  return (value.accuracy === 'rough' && value.value !== null ? '~' : '') + withInterval(value, metric);
 }
 
 export function costOf({ whole: { cost } }: Results): { cost?: string } {

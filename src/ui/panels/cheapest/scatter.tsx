@@ -35,7 +35,7 @@ interface ScatterProps {
   readonly title: string;
   readonly metric: 'p99' | 'availability';
   readonly designs: readonly ChartedDesign[];
-  /** The metric of each design. Null when it is unbounded or unknown. */
+  /** The metric of each design. Null when it is infinite or unknown. */
   readonly values: readonly (number | null)[];
   readonly active: number | null;
   readonly onActive: (design: number | null) => void;
@@ -92,7 +92,7 @@ export function Scatter({ title, metric, designs, values, active, onActive, onOp
             ))}
           </g>
           {points.map(({ design, index, words, value }) => {
-            const label = `${formatQuantity(design.cost, 'price')}, ${metric} ${value === null ? 'unbounded or unknown' : metricText(value, unit, 'fair')}, ${words}`;
+            const label = `${formatQuantity(design.cost, 'price')}, ${metric} ${value === null ? 'infinite or unknown' : metricText(value, unit, 'fair')}, ${words}`;
             const activate = (): void => {
               onActive(index);
             };

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { answerChart, courseOf } from '../../../features/report/answer-chart.js';
 import { mainEvents } from '../../../features/report/answer-events.js';
+import { reasonText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { coverageText, partsOf, shortOutcome, worstFirst } from '../../../features/report/answer.js';
 import { failureTime } from '../../../features/report/failure-time.js';
 import { metricText, summaryOf, type TitledResults } from '../../../features/report/index.js';
@@ -149,11 +150,9 @@ function Chart({ expectation, results, base }: PartProps): JSX.Element | null {
 }
 
 /** The cause of a failure, or the reason for an unknown verdict. A run without a failure shows trouble that no expectation covers. */
-function Cause({
-  expectation: { passed, why, reason },
-  results,
-  children,
-}: Omit<PartProps, 'base'> & { readonly children: ComponentChildren }): JSX.Element {
+function Cause({ expectation, results, children }: Omit<PartProps, 'base'> & { readonly children: ComponentChildren }): JSX.Element {
+  const { passed, why } = expectation;
+  const reason = reasonText(expectation);
   const hasFailure = results.expectations.some((each) => each.passed === false);
   const troubles = hasFailure ? [] : summaryOf(results).filter(({ tone }) => tone === 'bad');
   const trouble = troubles.find(({ subject }) => subject?.group === 'components') ?? troubles[0];

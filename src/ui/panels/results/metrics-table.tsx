@@ -101,7 +101,7 @@ function MetricCell({
   const change = before ? changeOf('', column, before, metric) : null;
   if (change?.before == null || change.after === null) {
     const idle = idleText(column, metric.value);
-    const { value, half } = idle === null ? measuredBriefly(metric) : { value: idle, half: null };
+    const { value, half } = idle === null ? measuredBriefly(metric, column) : { value: idle, half: null };
     if (metric.likely)
       return (
         <span>

@@ -45,7 +45,7 @@ test('a run shows the lag that has piled up', async () => {
     summaryOf(run)
       .map((each) => each.text)
       .join('\n'),
-  ).toMatch(/mailer is overloaded: consumers .*4[0-4]\d%.*\njobs has a lag that grows by 1[45]/);
+  ).toMatch(/mailer is overloaded: requests need \d+% of its consumers .*4[0-4]\d%.*\njobs has a lag that grows by 1[45]/);
 });
 
 const LOSS = `users u { rate: 250/s }\napp_server api { replicas: 4  time: 10ms }\nflow f { u -> api }
@@ -64,7 +64,7 @@ test('a dead machine is not idle, and a run without saturation shows its utilisa
   const played = playbackOf(run) ?? expect.fail();
   const cards = Array.from({ length: played.points }, (_, point) => card(atPoint(file, played, point), 'api'));
   const peak = Math.round(100 * Math.max(...cards.map(({ measured }) => measured.saturation?.ratio ?? 0)));
-  expect(summaryOf(run).at(-1)?.text).toMatch(new RegExp(`^api has the highest saturation, cpu ${peak}% at its peak \\([345]\\d`));
+  expect(summaryOf(run).at(-1)?.text).toMatch(new RegExp(`^api has the highest saturation, cpu ${peak}% at [345]\\d`));
   expect(summaryOf(released).at(-1)?.text).toMatch(/^api has the highest utilisation, 6\d% on average/);
 });
 

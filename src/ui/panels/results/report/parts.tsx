@@ -120,7 +120,7 @@ export function MetricList({ metrics }: { readonly metrics: readonly { name: str
   return (
     <ul class="entries">
       {metrics.map(({ name, figure }) => (
-        <Entry key={name} value={withInterval(figure)} note={provenance(figure)}>
+        <Entry key={name} value={withInterval(figure, name)} note={provenance(figure)}>
           {capitalise(name)}
         </Entry>
       ))}
