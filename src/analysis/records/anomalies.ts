@@ -44,6 +44,7 @@ const TEXTS: Readonly<Record<RecordEvent['type'], (version: string | null) => st
   put: (version) => `stores ${version}`,
   removed: () => 'removes the value',
   repeated: () => 'the repeated write takes effect too',
+  sent: () => 'sends the call',
   retried: () => 'times out or fails, and is sent again',
   crashed: () => 'crashes',
   staged: () => 'writes, and has not committed yet',
@@ -90,7 +91,7 @@ function stepsOf(events: readonly RecordEvent[], { architecture, network }: Run[
     .flatMap(pathOf);
   const siteOf = (type: RecordEvent['type'], access: number): Site | undefined => {
     if (type === 'crashed') return callers.find(({ call }) => call.to === network.owners[access]);
-    return type === 'retried' ? retry?.site : calls[access]?.site;
+    return type === 'sent' || type === 'retried' ? retry?.site : calls[access]?.site;
   };
   return ordered.flatMap(({ at, request, access, type, version }): AnomalyStep | [] => {
     const site = siteOf(type, access);

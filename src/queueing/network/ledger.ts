@@ -165,13 +165,14 @@ export const RECORD_EVENTS = [
   'undid',
   'leased',
   'expired',
+  'sent',
 ] as const;
 
 export interface RecordEvent {
   readonly at: number;
   /** Identifies a request within one example. 0 for an event of the holder itself. */
   readonly request: number;
-  /** For `retried`, the owner of the call. For `crashed`, that of the caller. */
+  /** For `sent` and `retried`, the owner of the call. For `crashed`, that of the caller. */
   readonly access: number;
   readonly type: (typeof RECORD_EVENTS)[number];
   readonly version: number | null;

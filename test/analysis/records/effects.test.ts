@@ -37,10 +37,13 @@ describe('duplicate effects', () => {
     expectTheory(results, 'psp.duplicate_effects', 0.00739 * 1.00739);
     expect(anomaly(results, 'psp.duplicate_effects')?.rate).toBeCloseTo(50 * 0.00744, 1);
     expect(exampleOf(results, 'psp.duplicate_effects')).toEqual([
+      '1 psp: sends the call',
       '1 psp: times out or fails, and is sent again',
       '1 psp: the write takes effect',
       '1 psp: the repeated write takes effect too',
     ]);
+    const [sent, retried] = anomaly(results, 'psp.duplicate_effects')?.example ?? [];
+    expect((retried?.at ?? 0) - (sent?.at ?? 0)).toBeCloseTo(10);
   });
 
   test('name their cause in the verdict', async () => {

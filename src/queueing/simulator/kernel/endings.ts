@@ -31,7 +31,7 @@ export class Endings extends Skips {
             this.succeeded(call.row, task);
           else if (!this.handled(task, index, failure) || parent < 0) return -1;
           if (failure > 0) {
-            const next = this.retryOrFail(parent, index);
+            const next = this.retryOrFail(parent, index, this.tasks.times[task * t.TIMES + t.BEGAN]!);
             if (next !== CALL_FAILED) return next;
           } else if (!this.isAtEnd(this.nextStep(parent))) return parent;
           task = parent;
@@ -144,7 +144,7 @@ export class Endings extends Skips {
    * Handles a failed try of a call. Returns the caller for an immediate retry or its fallback, −1 for a retry after the backoff, or
    * `CALL_FAILED`.
    */
-  protected retryOrFail(caller: i32, call: i32): i32 {
+  protected retryOrFail(caller: i32, call: i32, sentAt: number): i32 {
     const calls = this.calls;
     const at = caller * t.STRIDE;
     const ints = this.tasks.ints;
@@ -153,11 +153,11 @@ export class Endings extends Skips {
     if (calls.at(call).router >= 0 && this.balancing.tries.isPending(caller)) {
       // A retry of the router is none of the call.
       ints[at + t.TRIES] = tries - 1;
-      this.countRetry(caller, call);
+      this.countRetry(caller, call, sentAt);
       return this.balancing.tries.retry(caller, calls.at(call).router);
     }
     if (tries <= calls.at(call).retries && (!this.calls.at(call).isGuarded || this.calling.mayRetry(call))) {
-      this.countRetry(caller, call);
+      this.countRetry(caller, call, sentAt);
       // Full jitter: a uniform time between 0 and the doubled backoff (Brooker, "Exponential backoff and jitter", AWS 2015).
       let most: number = calls.at(call).backoff;
       for (let doubling = 1; doubling < tries && doubling < 60; doubling++) most *= 2;
@@ -173,9 +173,9 @@ export class Endings extends Skips {
     return caller;
   }
 
-  private countRetry(caller: i32, call: i32): void {
+  private countRetry(caller: i32, call: i32, sentAt: number): void {
     this.calls.at(call).row.retry();
-    if (this.tasks.hasScopes) this.ledger.retried(caller, this.calls.at(call).owner);
+    if (this.tasks.hasScopes) this.ledger.retried(caller, this.calls.at(call).owner, sentAt);
   }
 
   /** Handles the end of a fork's branch. Returns the task that continues or fails because of it, or −1. */
@@ -210,7 +210,7 @@ export class Endings extends Skips {
       if (this.calls.at(call).router >= 0) this.balancing.tries.failed(task, caller, this.calls.at(call), TIMEOUT);
       this.calls.at(call).row.timeOut(this.calls.at(call).timeout);
       this.calls.at(call).endInside(TIMED_OUT, this.calls.at(call).timeout);
-      const next = this.retryOrFail(caller, call);
+      const next = this.retryOrFail(caller, call, this.clock[NOW]! - this.calls.at(call).timeout);
       if (next === CALL_FAILED) this.ready.fail(caller, TIMED_OUT);
       else if (next >= 0) this.ready.wake(next);
     }

@@ -461,7 +461,7 @@ export class Kernel extends Endings {
     if (!this.calling.admits(index, this.tasks.ints[tries]! + 1)) {
       this.tasks.ints[tries]!++;
       if (router >= 0) this.balancing.tries.cancel(caller, router);
-      const next = this.retryOrFail(caller, index);
+      const next = this.retryOrFail(caller, index, this.clock[NOW]!);
       return next === CALL_FAILED ? this.end(caller, REFUSED) : next;
     }
     const task = this.call(caller, index, this.calls.at(index));

@@ -74,12 +74,12 @@ class TracingKernel extends PlainKernel {
     return next;
   }
 
-  protected override retryOrFail(caller: number, call: number): number {
+  protected override retryOrFail(caller: number, call: number, sentAt: number): number {
     // A try that is still running has timed out.
     const child = this.records[caller]?.marks.at(-1)?.child;
     if (child?.call === call) child.finish(this.now, TIMED_OUT);
     this.mark(caller, 'backoff', call);
-    return super.retryOrFail(caller, call);
+    return super.retryOrFail(caller, call, sentAt);
   }
 
   protected override delay(task: number, pc: number): number {

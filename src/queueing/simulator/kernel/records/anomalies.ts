@@ -152,6 +152,7 @@ export class Anomalies {
     cases.add(this.scopes.notes[this.scopes.at(earlier, access.index) + EVENT_AT]!, ticket, access.index, code.HAS_WRITTEN, NO_RECORD);
     const root = this.scopes.get(earlier, ROOT);
     const retried = this.scopes.get(root, RETRIED);
+    if (retried >= 0) cases.add(this.scopes.sentAt[root]!, ticket, retried, code.HAS_SENT, NO_RECORD);
     if (retried >= 0) cases.add(this.scopes.retriedAt[root]!, ticket, retried, code.HAS_RETRIED, NO_RECORD);
     this.showCrash(cases, root);
     cases.add(this.clock[NOW]!, ticket, access.index, code.HAS_REPEATED, NO_RECORD);

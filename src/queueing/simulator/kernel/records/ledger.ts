@@ -143,9 +143,10 @@ export class Ledger extends RecordWrites {
   }
 
   /** Notes that a task repeats its call of an owner. */
-  retried(task: i32, owner: i32): void {
+  retried(task: i32, owner: i32, sentAt: number): void {
     if (this.tasks.scopes[task]! < 0) return;
     const root = this.scopes.get(this.tasks.scopes[task]!, s.ROOT);
+    if (this.scopes.get(root, s.RETRIED) !== owner) this.scopes.sentAt[root] = sentAt;
     this.scopes.set(root, s.RETRIED, owner);
     this.scopes.retriedAt[root] = this.clock[NOW]!;
   }

@@ -23,6 +23,8 @@ export const DEFER = 15;
 export const CARRY = 16;
 /** The answer to a commit, which takes time only for a caller that can crash. */
 export const ACKNOWLEDGE = 17;
+/** The first try of a retried call, with its owner in the place of the access. */
+export const HAS_SENT = 18;
 /** The request leaves a write out on purpose. */
 export const OMIT = 18;
 export const LEASE = 19;

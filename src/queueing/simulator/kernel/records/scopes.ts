@@ -62,7 +62,8 @@ export class Scopes {
   private ints: Ints = newInts(FIRST_SCOPES * FIELDS);
   private spare: Ints = newInts(FIRST_SCOPES);
   notes: Reals;
-  /** By scope: the times of its last retry and of its crash. */
+  /** By scope: the times of the first try and the last retry of its retried call, and of its crash. */
+  sentAt: Reals = newReals(FIRST_SCOPES);
   retriedAt: Reals = newReals(FIRST_SCOPES);
   crashedAt: Reals = newReals(FIRST_SCOPES);
   capacity: i32 = FIRST_SCOPES;
@@ -204,6 +205,7 @@ export class Scopes {
   grow(): void {
     this.ints = doubledInts(this.ints);
     this.spare = doubledInts(this.spare);
+    this.sentAt = doubledReals(this.sentAt);
     this.retriedAt = doubledReals(this.retriedAt);
     this.crashedAt = doubledReals(this.crashedAt);
     this.notes = doubledReals(this.notes);
