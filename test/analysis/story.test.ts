@@ -322,3 +322,23 @@ describe('the stories of a scenario', () => {
     expect(readResults(JSON.parse(JSON.stringify({ ...results, stories })))?.stories).toEqual(results.stories);
   });
 });
+
+test.each([
+  ['', ['lb']],
+  ['redundancy: active_passive', []],
+  ['redundancy: active_active', []],
+])('a lost zone names the components without a machine elsewhere: `%s`', async (redundancy, lost) => {
+  const results = await run(
+    `region eu { zones: 2  load_balancer lb { engine: nginx  ${redundancy} } app_server s { replicas: 4 } sql_database db { replicas: 1 } }
+    users u { rate: 20/s } flow f { u -> lb -> s -> db: write }`,
+    'duration: 2m  at 10s: fail eu.zone(1)',
+  );
+  for (const all of [eventsOf(results), causesOf(results)])
+    expect(all.flatMap((each) => (each.type === 'component_down' ? each.component : []))).toEqual(lost);
+});
+
+test('a fault is no cause after its failover', async () => {
+  const system = database(1).replace('flow f { u ->', 'app_server s flow f { u -> s ->');
+  const results = await run(system, 'duration: 2m  at 10s: fail db.primary  at 20s: fail s');
+  expect(causesOf(results)).toEqual([{ type: 'fault_lasts', fault: 1 }]);
+});

@@ -26,6 +26,8 @@ export interface ActiveFault {
   /** Infinity for a fault without an end. */
   readonly end: number;
   readonly disruptions: readonly Disruption[];
+  /** For the fault of a zone: the components that have no machine outside of it. */
+  readonly lost: readonly string[];
 }
 
 export interface Evidence {
@@ -96,16 +98,22 @@ function awaitedSteps(body: Step | undefined): Step[] {
   return [...found];
 }
 
-/** The faults of the last seconds, without those that only affect components which the flow does not call. */
+/** The faults of the last seconds, without those that only affect components which the flow does not call, or which have failed over. */
 function faultsAtEnd({ network, runs, faults, window, first, components }: Scope): Obstacle[] {
-  const concernsFlow = (effect: Effect): boolean => {
+  const hasFailedOver = (component: string, since: number): boolean =>
+    runs.every(({ run }) => {
+      const own = run.takeovers.filter(({ owner, at }) => owner === component && at >= since);
+      return own.some(({ at }) => at === since) && own.every(({ by, end }) => by !== 'itself' && end <= first * window.step);
+    });
+  const concernsFlow = (effect: Effect, since: number): boolean => {
     if (effect.effect === 'poison') return runs.some(({ run }) => hasPoison(run.poisons[effect.log]?.[effect.group], window));
     const owner = ownerOf(effect, network);
-    return owner === undefined || components.has(owner);
+    return owner === undefined || (components.has(owner) && !(effect.effect === 'down' && hasFailedOver(owner, since)));
   };
-  return faults.flatMap(({ index, end, disruptions }): Obstacle[] => {
-    if (!disruptions.some(({ effects }) => effects.some(concernsFlow))) return [];
-    if (end >= window.until) return [{ type: 'fault_lasts', fault: index }];
+  return faults.flatMap(({ index, end, disruptions, lost }): Obstacle[] => {
+    if (!disruptions.some(({ at, effects }) => effects.some((each) => concernsFlow(each, at)))) return [];
+    const down = lost.filter((each) => components.has(each)).map((component) => ({ type: 'component_down', component }) as const);
+    if (end >= window.until) return [{ type: 'fault_lasts', fault: index }, ...down];
     return end >= first * window.step ? [{ type: 'fault_ended_late', fault: index }] : [];
   });
 }

@@ -13,6 +13,7 @@ import { lagCoursesOf, lagTest, type LagCourse } from '../scenarios/consumer-lag
 import { courseOf } from '../scenarios/course.js';
 import { disruptionsOf, experimentOf } from '../scenarios/experiment.js';
 import { outagesOf } from '../scenarios/recovery.js';
+import { lostComponents } from './lost-components.js';
 import { obstaclesOf, type ActiveFault, type Evidence } from './obstacles.js';
 import { reactionsIn } from './reactions.js';
 import { observe, type Window } from './series.js';
@@ -33,7 +34,7 @@ export function withStories(
   const steps = Math.min(...faultRuns.map(({ flows }) => flows[0]?.answers.length ?? 0));
   // An aborted replication ends before the others.
   const seconds = run.abortedAt ?? run.simulatedSeconds;
-  const faults = activeFaults(scenario, compiled).filter(({ at }) => at < seconds);
+  const faults = activeFaults(scenario, compiled, faultRuns).filter(({ at }) => at < seconds);
   const groups = overlapping(faults, results, faultRuns);
   if (groups.length === 0) return results;
   const disruptions = faults.flatMap((fault) => fault.disruptions);
@@ -82,15 +83,15 @@ export function withStories(
   return { ...results, stories };
 }
 
-function activeFaults({ events }: Scenario, compiled: Compiled): ActiveFault[] {
+function activeFaults({ events }: Scenario, compiled: Compiled, runs: readonly FaultRun[]): ActiveFault[] {
   const endOf = ({ at, duration, effects }: Disruption): number =>
     effects.every(({ effect }) => effect === 'flush') ? at : at + (duration ?? Infinity);
   return events
     .flatMap((event, index) => {
       const disruptions = disruptionsOf(event, compiled);
-      return typeof disruptions === 'string'
-        ? []
-        : [{ index, at: event.at, end: Math.max(event.at, ...disruptions.map(endOf)), disruptions }];
+      if (typeof disruptions === 'string') return [];
+      const lost = event.target.part === 'zone' ? lostComponents(disruptions, compiled.network, runs) : [];
+      return [{ index, at: event.at, end: Math.max(event.at, ...disruptions.map(endOf)), disruptions, lost }];
     })
     .sort((a, b) => a.at - b.at);
 }
@@ -131,10 +132,11 @@ function isOfDeadComponent(event: StoryEvent, disruptions: readonly Disruption[]
 }
 
 function faultEvents(faults: readonly ActiveFault[], results: Results): TimedHappening[] {
-  return faults.flatMap(({ index: fault, at, end }): TimedHappening[] => {
+  return faults.flatMap(({ index: fault, at, end, lost }): TimedHappening[] => {
     const alert = results.faults[fault]?.detected;
     return [
       { type: 'fault_began', fault, at },
+      ...lost.map((component) => ({ type: 'component_down', component, at }) as const),
       ...(end > at ? [{ type: 'fault_ended', fault, at: end } as const] : []),
       ...(alert ? [{ type: 'alert_fired', fault, alert: alert.alert, at: at + alert.after } as const] : []),
     ];

@@ -25,7 +25,7 @@ export function known<T>(item: v.GenericSchema<unknown, T>): v.GenericSchema<unk
 
 const ObstacleShape: v.GenericSchema<unknown, Obstacle> = v.union([
   shape(['fault_lasts', 'fault_ended_late'], { fault: number }),
-  shape(['no_primary', 'breaker_open', 'disk_full'], component),
+  shape(['component_down', 'no_primary', 'breaker_open', 'disk_full'], component),
   shape(['no_health_check', 'health_checks', 'dns_ttl'], between),
   shape(['crash_loop'], { ...component, cause: v.picklist(CRASH_CAUSES) }),
   shape(['late_failover'], { ...component, at: number }),
@@ -47,7 +47,7 @@ const EventShape: v.GenericSchema<unknown, StoryEvent> = v.union([
   shape(['primary_loss_detected', 'breaker_opened', 'breaker_closed'], { ...time, ...component }),
   shape(['backlog_gone', 'lag_gone', 'rebalanced'], { ...time, ...component }),
   shape(['crashed'], { ...time, ...component, cause: v.picklist(CRASH_CAUSES), count: number }),
-  shape(['cache_warm'], { ...time, ...component }),
+  shape(['component_down', 'cache_warm'], { ...time, ...component }),
   shape(['failover_done', 'primary_returned', 'standby_took_over', 'peers_took_over'], { ...time, ...component, seconds: number }),
   shape(['scaled'], { ...time, ...component, from: number, to: number }),
   shape(['backlog_peaked', 'lag_peaked', 'backlog_remains', 'lag_remains'], { ...time, ...component, size: number }),

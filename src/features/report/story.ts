@@ -87,6 +87,8 @@ export function eventText(event: Happening, results: TitledResults): string {
       return `End of ${faultName(event.fault, results)}`;
     case 'alert_fired':
       return `The alert ${nameText(results.titles?.components, event.alert)} reports ${faultName(event.fault, results)}`;
+    case 'component_down':
+      return `${component} is down, because it has no machine in another zone`;
     case 'replicas_removed':
       return `The health check of ${component} has removed ${amount(event.replicas, 'replica')} of ${target}`;
     case 'replicas_returned':
@@ -162,6 +164,8 @@ function obstacleText(cause: Obstacle, results: TitledResults): string {
       return `The fault is still active: ${faultName(cause.fault, results)}`;
     case 'fault_ended_late':
       return `The run ends too soon after ${faultName(cause.fault, results)}`;
+    case 'component_down':
+      return `${component} is down, and nothing takes over`;
     case 'no_primary':
       return `${component} has no primary`;
     case 'late_failover':

@@ -36,6 +36,8 @@ export type Happening =
   /** The last cached answer with a dead target has expired. */
   | (Between & { readonly type: 'dns_expired'; readonly ttl: number })
   | { readonly type: 'primary_loss_detected' | 'breaker_opened' | 'breaker_closed'; readonly component: string }
+  /** A lost zone has all machines of the component. */
+  | { readonly type: 'component_down'; readonly component: string }
   /** `seconds` is the time since the loss of the machine. */
   | {
       readonly type: 'failover_done' | 'primary_returned' | 'standby_took_over' | 'peers_took_over';
@@ -63,7 +65,7 @@ export type Happening =
 export type Obstacle =
   /** A fault is active at the end of the run, or ended too shortly before it to show a recovery. */
   | { readonly type: 'fault_lasts' | 'fault_ended_late'; readonly fault: number }
-  | { readonly type: 'no_primary' | 'breaker_open' | 'disk_full'; readonly component: string }
+  | { readonly type: 'component_down' | 'no_primary' | 'breaker_open' | 'disk_full'; readonly component: string }
   /** Processes have crashed, mostly for this cause, and have not served since. */
   | { readonly type: 'crash_loop'; readonly component: string; readonly cause: CrashCause }
   /** A failover ends after the run, or too shortly before its end to show a recovery. */
