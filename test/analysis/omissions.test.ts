@@ -142,7 +142,7 @@ flow text {
 scenario s {
   duration: 10m
   at 1m: fail sms
-  expect lag_time(texts) < 10m
+  expect lag_time(texts) < 10m until 10m
   expect lag_time(texts) < 10m until 1m
 }`);
     expect((whole?.excludes?.[field] ?? 0) / (10 * 540)).toBeCloseTo(1, 1);

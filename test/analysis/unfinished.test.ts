@@ -183,3 +183,23 @@ test('hanging requests break a latency in a shard without ages', async () => {
   for (const [, { calls }] of part.samples) for (const call of calls) Reflect.deleteProperty(call, 'unfinished');
   expectNear(joinedResults(architecture, settings, [part])?.expectations[0]?.value, 29.4);
 });
+
+describe('a backlog that grows without end', () => {
+  const system = (time: string, own = ''): string => queue(`engine: sqs ${own}`, `replicas: 1  concurrency: 1  time: constant(${time})`);
+  const limits = 'duration: 2m  expect lag_time(q) < 1h  expect oldest_age(q) < 1h  expect lag_time(q) < 1h until 1m';
+
+  test('breaks every limit with a steady load', async () => {
+    const results = await run(system('100ms'), limits);
+    expect(verdicts(results)).toEqual([false, false, true]);
+    expect(results.expectations[0]).toMatchObject({ unbounded: true, why: expect.stringContaining('1 consumer can process') });
+  });
+
+  test.each([
+    ['surge u to 3x', '', null],
+    ['fail w', '', null],
+    ['surge u to 3x for 40s', '', true],
+    ['fail w', 'retention: 60s', true],
+  ])('after `%s` %s gives %s', async (fault, own, passed) => {
+    expect(verdicts(await run(system('40ms', own), `at 10s: ${fault}  ${limits}`))).toEqual([passed, passed, true]);
+  });
+});

@@ -82,6 +82,7 @@ import { withAnomalies } from '../records/metrics.js';
 import { meanSockets, socketPeriodsOf } from '../callers/socket-periods.js';
 import type { Sockets } from '../callers/open-sockets.js';
 import { withExcludedWork } from '../verdict/excluded-work.js';
+import { withGrowingBacklog } from '../verdict/growing-backlog.js';
 import { withLateAnswers } from '../origins/typical-client.js';
 import { measuredCallRates } from '../call-rates.js';
 import { endpointFigures } from '../endpoints/metrics.js';
@@ -138,6 +139,7 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
     return (around = [metricsAt(between, load), metricsAt(solveOnce(slowed, load), load)]);
   };
   const limits = lazy(() => limitsOfRun(compiled, measurements, scenario ? experiment : BASELINE, loads[0] ?? []));
+  const steadyState = lazy(() => solveOnce(network, run?.atDailyPeak ? atDailyPeak(network, experiment) : experiment));
   const plain = expectations.map((expectation) => {
     const verdict = withShortcut({ ...evaluate(expectation, results, run?.abortedAt), engine }, expectation, results);
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
@@ -159,9 +161,15 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
     if (batched) return batched;
     const holdsIfUp = unstatedProviders(expectation, architecture);
     if (holdsIfUp.length > 0 && !heeded.provisional && qualified(heeded).passed === true) return { ...judged, holdsIfUp };
-    if (judged.passed) return withLateAnswers(withExcludedWork(judged, expectation, results), expectation, compiled, measurements);
-    if (judged.passed !== false || (run && needsWindow(expectation, network, experiment, run.atDailyPeak === true))) return judged;
-    return withCause(judged, causeOf(expectation, results, observe(expectation)));
+    const final = withGrowingBacklog(
+      withExcludedWork(judged, expectation, results),
+      expectation,
+      { network, experiment, measurements },
+      steadyState,
+    );
+    if (final.passed) return withLateAnswers(final, expectation, compiled, measurements);
+    if (final.passed !== false || (run && needsWindow(expectation, network, experiment, run.atDailyPeak === true))) return final;
+    return withCause(final, causeOf(expectation, results, observe(expectation)));
   });
   const verdicts = plain.map((each, at) => (expectations[at] ? withPassingOverload(each, expectations[at], architecture, results) : each));
   const solvedAt = (load: Experiment): Results['expectations'] =>

@@ -2,7 +2,7 @@
 import { formatQuantity, type Expectation } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
-import { withCause, withoutCause } from '../causes/index.js';
+import { isLag, withCause, withoutCause } from '../causes/index.js';
 import { RECOVERY_TIME } from '../metrics/recoveries.js';
 import { evidenceOf, type Evidence, type Gap } from './evidence.js';
 import type { Run } from './runs.js';
@@ -45,6 +45,8 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
   // A run with a changing load takes its cost from the solver.
   if (own.engine === 'solver') return { result: solved ?? own, gap: null, isOpen: false };
   if (solved && onlyRepeats(own, solved)) return { result: solved, gap: null, isOpen: false };
+  // The interval of the measured lag says nothing about a backlog that grows without end.
+  if (!solved && own.unbounded && own.passed === false && isLag(own.metric)) return { result: own, gap: null, isOpen: false };
   const evidence = evidenceOf(expectation, run, shorter);
   const { gap } = evidence;
   const isShort = run.size < 1;
