@@ -16,7 +16,7 @@ import { backlogCause, groupsOf, lagCause, missCause, utilisationCause } from '.
 import { requestsOf, type Observation } from './observation.js';
 import { described, holdersOf, queueOn, queuesWithoutLimit, resourcesOn } from './resources.js';
 import { slowestCall } from './slowest-call.js';
-import { recoveryPointCause, replicationLagCause, storageCause } from './stored-data.js';
+import { recoveryPointCause, recoveryTimeCause, replicationLagCause, storageCause } from './stored-data.js';
 import { anomalyCause } from './anomalies.js';
 import { meanSockets, socketPeriodsOf } from '../callers/socket-periods.js';
 import type { SocketsById } from '../callers/open-sockets.js';
@@ -25,7 +25,7 @@ import { deliveryCause, pushSockets } from './pushes.js';
 const LATENCY = /^(?:mean|p\d+)$/;
 const FAILURES = /^(?:errors|rejected|timed_out|unavailable|refused)$/;
 /** Metrics whose cause is in the design, whatever happens in a run. */
-const TIMELESS = /^(?:cost|efficiency|storage_used|days_to_full|rpo)$/;
+const TIMELESS = /^(?:cost|efficiency|storage_used|days_to_full|rpo|rto)$/;
 
 export function isLag(metric: string): boolean {
   return metric === 'lag' || metric === 'lag_slope' || isMessageTime(metric);
@@ -134,7 +134,8 @@ function mainCause(expectation: Expectation, results: Results, seen: Observation
   const anomaly = anomalyCause(subject, metric, results, seen.compiled.architecture);
   if (anomaly) return anomaly;
   if (metric === 'replication_lag') return replicationLagCause(subject, results, seen);
-  if (metric === 'rpo') return recoveryPointCause(subject, results, seen);
+  if (metric === 'rpo' || (metric === 'lost_writes' && seen.faults.length > 0)) return recoveryPointCause(subject, results, seen);
+  if (metric === 'rto') return recoveryTimeCause(subject, results, seen);
   if (metric === 'result_delay' || metric === 'catch_up_time') return backlogCause(subject, seen);
   if (isLag(metric)) return lagCause(subject, seen);
   if (metric === 'limited' || metric === 'throttled') return errorCause({ ...expectation, metric: 'refused' }, seen, ratioOf);

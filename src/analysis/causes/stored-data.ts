@@ -1,6 +1,6 @@
-// The causes of a replication lag, a recovery point and a use of storage.
+// The causes of a replication lag, a recovery point, a recovery time and a use of storage.
 import { ageOf } from '../../catalogue/kinds/recovery/data-copies.js';
-import { copiesOf } from '../../catalogue/kinds/recovery/planned-recovery.js';
+import { copiesOf, recoverySteps, secondsOf } from '../../catalogue/kinds/recovery/planned-recovery.js';
 import { property } from '../../model/index.js';
 import { datasetOf } from '../../catalogue/contracts/declarations.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -36,24 +36,41 @@ export function replicationLagCause(component: string, results: Results, seen: O
   return viewsOf(compiled.architecture, 'network_link').length > 0 ? { ...cause, in: 'link' } : undefined;
 }
 
+/** The steps of a plan, with the time that the flows of a run needed beyond them. */
+export function recoveryTimeCause(component: string, results: Results, seen: Observation): VerdictCause | undefined {
+  const { architecture } = seen.compiled;
+  const plan = viewAt(architecture, component, 'disaster_recovery');
+  const rto = results.components[component]?.metrics.rto;
+  if (!plan || !rto) return undefined;
+  if (rto.unbounded) return recoveryPointCause(component, results, seen);
+  const planned = recoverySteps(plan, architecture);
+  const steps = [...planned, ['the remaining outage of the flows', Math.floor((rto.value ?? 0) - secondsOf(planned))] as const]
+    .flatMap(([step, seconds]) => (seconds > 0 ? { step, seconds } : []))
+    .sort((one, other) => other.seconds - one.seconds);
+  return steps.length > 0 ? { type: 'recovery_steps', component, steps } : undefined;
+}
+
 /** The copy of the data whose age is the recovery point of a store, a backup or a recovery plan. */
 export function recoveryPointCause(id: string, results: Results, { compiled: { architecture } }: Observation): VerdictCause | undefined {
   const { value = null, unbounded } = results.components[id]?.metrics.rpo ?? {};
   const cause = { type: 'recovery_point', component: id } as const;
-  const [backup, plan] = [viewAt(architecture, id, 'backup'), viewAt(architecture, id, 'disaster_recovery')];
+  // A store that is lost with its region has the copy of its plan.
+  const planId = results.strategies?.find(({ stores }) => stores?.some(({ store }) => store === id))?.plan ?? id;
+  const [backup, plan] = [viewAt(architecture, id, 'backup'), viewAt(architecture, planId, 'disaster_recovery')];
   if (backup) return { ...cause, copy: 'backup', every: backup.every, seconds: value ?? backup.every };
   if (plan) {
-    const oldest = largest(copiesOf(plan, architecture, plan.strategy), ({ copy }) => ageOf(copy) ?? 0);
+    const copies = copiesOf(plan, architecture, plan.strategy).filter(({ store }) => id === planId || id === store.id);
+    const oldest = largest(copies, ({ copy }) => ageOf(copy) ?? 0);
     if (!oldest) return undefined;
     const { store, copy } = oldest;
     const ofStore = { ...cause, component: store.id };
     if (copy.is === 'snapshots')
       return { ...ofStore, copy: 'backup', store: store.id, every: copy.snapshots.interval, seconds: ageOf(copy) ?? 0 };
-    if (copy.is === 'replica') return { ...ofStore, copy: 'replica', seconds: value ?? Infinity };
+    if (copy.is === 'replica') return { ...ofStore, copy: 'replica', seconds: value ?? (unbounded ? Infinity : (ageOf(copy) ?? 0)) };
     return copy.is === 'nothing' ? { ...ofStore, copy: 'none_in_region' } : undefined;
   }
   const store = componentAt(architecture, id);
-  if (!store || (value === null && !unbounded)) return undefined;
+  if (!store || value === 0 || (value === null && !unbounded)) return undefined;
   if (value === null) return { ...cause, copy: 'none' };
   if (property(store, 'replicas') === 0) return { ...cause, copy: 'restore', seconds: value };
   const lag = results.components[id]?.metrics.replication_lag?.value ?? Infinity;

@@ -90,7 +90,7 @@ class CauseTests {
       return causeOf(inWindow, { ...part.results, ...figures }, observer(compiled, part.measurements, experiment, faults)(inWindow));
     };
     const cause = causeIn(window);
-    if (!cause || (faults.length === 0 && window.from === 0 && window.until === duration)) return cause;
+    if (!cause || cause.type === 'recovery_point' || (faults.length === 0 && window.from === 0 && window.until === duration)) return cause;
     const impact = faults.length > 0 ? this.impactOn(expectation) : undefined;
     if (cause.type === 'fault') {
       // The run without a single fault exists already.

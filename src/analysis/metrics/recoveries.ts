@@ -1,5 +1,5 @@
 import { table, copyTable, type Period, type Scenario } from '../../model/index.js';
-import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Metrics, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricValue } from '../../catalogue/contracts/metrics/units.js';
 import { APDEX_THRESHOLD, type Estimate, type Experiment, type Measurements } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
@@ -97,9 +97,15 @@ function withUncopiedWrites({ components, strategies }: Results, { architecture 
     for (const { store, lostWrites } of stores) {
       const own = changed[store];
       const counted = own?.metrics.lost_writes;
-      if (own && (lostWrites.value ?? 0) > (counted?.value ?? (counted?.bounds ? 0 : Infinity)))
+      if (own && counted && isLargerLoss(lostWrites, counted))
         changed[store] = { ...own, metrics: Object.assign(copyTable(own.metrics), { lost_writes: lostWrites }) };
     }
   }
   return changed;
+}
+
+/** A loss that is only possible, or not counted, is larger than none. */
+function isLargerLoss({ value, unbounded }: MetricValue, own: MetricValue): boolean {
+  const seen = own.value ?? (own.bounds ? 0 : Infinity);
+  return unbounded === true || (value === null ? seen === 0 : value > seen);
 }

@@ -46,7 +46,7 @@ export function judge(question: Question, run: Run, shorter: Run | null): Judgem
   if (own.engine === 'solver') return { result: solved ?? own, gap: null, isOpen: false };
   if (solved && onlyRepeats(own, solved)) return { result: solved, gap: null, isOpen: false };
   // The interval of the measured lag says nothing about a backlog that grows without end.
-  if (!solved && own.unbounded && own.passed === false && isLag(own.metric)) return { result: own, gap: null, isOpen: false };
+  if (!solved && own.unbounded && own.passed === false && isLag(expectation.metric)) return { result: own, gap: null, isOpen: false };
   const evidence = evidenceOf(expectation, run, shorter);
   const { gap } = evidence;
   const isShort = run.size < 1;

@@ -6,7 +6,7 @@ import { followersOf, replicationDelay } from './followers.js';
 import { known, unknown } from './metrics/estimate.js';
 import { regionOf } from './primitives/network-distance.js';
 import { linkBacklog } from './primitives/network-links.js';
-import { viewOf } from './view.js';
+import { viewOf, viewsOf } from './view.js';
 
 /** The recovery point of a store in a run that loses its region for good, and so all of its own replicas. Null for any other run. */
 export function rpoWithoutRegion(store: Component, measured: Measured): Estimate | null {
@@ -26,4 +26,12 @@ export function rpoWithoutRegion(store: Component, measured: Measured): Estimate
     commitModeOf(each) === 'async' ? mean(replicationDelay(each, viewOf<'sql_database'>(store), architecture)) : 0,
   );
   return known(Math.min(...lags), 'replication lag + network delay to the other region');
+}
+
+/** True when a store loses writes with its region, and no recovery plan counts them. */
+export function hasUncountedLoss(store: Component, measured: Measured): boolean {
+  const { architecture } = measured;
+  const point = rpoWithoutRegion(store, measured);
+  if (!point || point.value === 0) return false;
+  return !viewsOf(architecture, 'disaster_recovery').some(({ primary }) => primary === regionOf(architecture, store)?.id);
 }

@@ -20,7 +20,14 @@ import {
   soonerRedelivery,
   staticMembership,
 } from './data.js';
-import { fasterFailover, fasterHealthCheck, fasterRegionFailover, leastConnections, readsFromReplicas } from './failovers.js';
+import {
+  fasterFailover,
+  fasterHealthCheck,
+  fasterRegionFailover,
+  leastConnections,
+  readsFromReplicas,
+  warmerStandby,
+} from './failovers.js';
 import { fallback, queueBefore, timeoutWithFallback } from './fallbacks.js';
 import {
   bulkhead,
@@ -85,6 +92,7 @@ const CATALOGUE = {
   'lost-read-replicas': [readReserve],
   'full-disk': [logLimit],
   'data-loss': [durability],
+  'old-copy': [warmerStandby, durability],
   'no-alert': [alerts],
   backlog: [scalingSignal, separation, shedding],
   'scaling-limit': [fewerConnections, scalingSignal],
@@ -95,7 +103,7 @@ const CATALOGUE = {
   outage: [staleAnswers, fallback, timeoutWithFallback, queueBefore],
   'lost-replica': [fasterHealthCheck, moreRetries, retryAfterTimeout],
   'lost-primary': [readsFromReplicas, fasterFailover, fallback, timeoutWithFallback],
-  'lost-region': [fasterRegionFailover],
+  'lost-region': [fasterRegionFailover, warmerStandby],
   'lost-consumer': [soonerRedelivery],
   'failing-consumer': [deadLetters],
   'poison-message': [soonerDeadLetters],

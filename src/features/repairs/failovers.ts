@@ -131,3 +131,15 @@ export function fasterRegionFailover(site: Site): Lever[] {
     ...choices(site.component, 'promotion', together([promotions, decisions])),
   ];
 }
+
+/** A following database saves the restore, and running servers save their start. */
+const STANDBYS = ['backup_restore', 'pilot_light', 'warm_standby'];
+
+export function warmerStandby(site: Site): Lever[] {
+  return viewsOf(site.architecture, 'disaster_recovery')
+    .filter(({ id, primary, strategy }) => [id, primary].includes(site.component) && STANDBYS.includes(strategy))
+    .flatMap(({ id, strategy: own }) => {
+      const options = STANDBYS.slice(STANDBYS.indexOf(own) + 1).flatMap((strategy) => onComponent(site, id, { strategy }));
+      return choices(id, 'strategy', options);
+    });
+}

@@ -21,6 +21,8 @@ export function adviceFor(cause: VerdictCause | undefined): string {
       return `Write less to ${cause.component}, or give its replicas more capacity, more bandwidth or a nearer region.`;
     case 'recovery_point':
       return `Give ${cause.component} a synchronous replica, or more frequent backups.`;
+    case 'recovery_steps':
+      return `Give ${cause.component} running servers and databases with \`promote: automatic\` in its secondary region, and a short \`ttl\` in DNS.`;
     case 'storage':
       return `Store less in ${cause.component}: delete or archive old data, or split it into shards.`;
     case 'anomaly':

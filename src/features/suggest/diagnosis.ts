@@ -3,6 +3,7 @@ import { compiledOf } from '../../analysis/compile.js';
 import { isLag } from '../../analysis/causes/index.js';
 import { saturationOf } from '../../analysis/capacity/index.js';
 import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
+import { followersOf } from '../../catalogue/contracts/followers.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { EVERYTHING, systemAt, type Architecture, type FaultEvent, type Target } from '../../model/index.js';
@@ -54,6 +55,11 @@ function byMetric(problem: Problem): Entry[] {
   const { metric, subject } = problem.expectation;
   const suspects = suspectsOf(problem);
   if (isCost(problem.expectation)) return suspects.map((id) => ['paid-calls', id]);
+  if (subject !== null && metric === 'rto') return [['lost-region', subject]];
+  if (problem.cause?.type === 'recovery_point' && (metric === 'rpo' || metric === 'lost_writes')) {
+    const followers = followersOf(problem.architecture).get(problem.cause.component) ?? [];
+    return [...suspects, ...followers.map(({ id }) => id)].map((id) => ['old-copy', id]);
+  }
   if (['rpo', 'lost_writes', 'lost_messages', 'stale_reads'].includes(metric)) return suspects.map((id) => ['data-loss', id]);
   if (metric === 'recovery_time') return suspects.map((id) => ['no-recovery', id]);
   return subject !== null && problem.scenario && isLag(metric)

@@ -21,7 +21,7 @@ import { majorityOf, needsQuorum } from './random-quorum.js';
 import { chooseReader, type Readers } from './reader-failover.js';
 import { choose, sequence, spawn } from './steps.js';
 import { viewOf } from '../view.js';
-import { rpoWithoutRegion } from '../lost-region.js';
+import { hasUncountedLoss, rpoWithoutRegion } from '../lost-region.js';
 
 /**
  * A store with leader-based replication: the common properties of the databases whose writes go to one machine and are replicated to
@@ -299,7 +299,7 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
     primary_utilisation: utilisation(measured, 'primary:'),
     replica_utilisation: leader.followers > 0 ? utilisation(measured, 'replicas:') : withoutReplicas,
     replication_lag: copy ? withBacklog(copy.lag, measured, 'primary:') : leader.followers > 0 ? lag : withoutReplicas,
-    lost_writes: canLoseWrites(leader, set) ? possibleLoss(set.lostWrites, measured.measurements) : set.lostWrites,
+    lost_writes: lostWrites(leader, set, measured),
     stale_reads: copy ? staleShare(leader, copy, measured) : staleReads(leader, set, measured),
     failover_time: failoverTime(leader, set, measured),
     rpo: copy
@@ -307,6 +307,12 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
       : (rpoWithoutRegion(leader.component, measured) ?? recoveryPoint(leader, measured)),
     shard_imbalance: known(leader.shards.length * Math.max(...leader.shards), 'load of the hottest shard / mean'),
   };
+}
+
+function lostWrites(leader: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
+  if (set.writes.value && hasUncountedLoss(leader.component, measured))
+    return notModelled('the writes that are lost with a region that has no `disaster_recovery` plan', set.lostWrites);
+  return canLoseWrites(leader, set) ? possibleLoss(set.lostWrites, measured.measurements) : set.lostWrites;
 }
 
 /** True for a run with a failover, when commits wait for no follower or for no disk. */

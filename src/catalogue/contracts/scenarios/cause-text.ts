@@ -100,6 +100,8 @@ const SENTENCES: Table<VerdictCause, 'type', [value: number | null]> = {
       }
     }
   },
+  recovery_steps: ({ steps }) =>
+    listed(steps.map(({ step, seconds }, index) => `${step} ${index === 0 ? 'takes ' : ''}${formatQuantity(seconds, 'duration')}`)),
   storage: (cause) => {
     const { component, room, growth } = cause;
     const daily = growth ? `${bytes(growth * DAY)} a day` : null;

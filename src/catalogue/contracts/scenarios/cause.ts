@@ -183,6 +183,12 @@ type Mechanism =
       | { readonly copy: 'replica' | 'restore' | 'unflushed'; readonly seconds: number }
       | { readonly copy: 'backup'; readonly seconds: number; readonly every: number; readonly store?: string }
     ))
+  /** The steps of a recovery plan, the longest first. */
+  | {
+      readonly type: 'recovery_steps';
+      readonly component: string;
+      readonly steps: readonly { readonly step: string; readonly seconds: number }[];
+    }
   /** `room` is the bytes of one machine, and `growth` bytes per second. */
   | ({ readonly type: 'storage'; readonly component: string; readonly room: number | null; readonly growth: number | null } & (
       | { readonly by: 'dataset'; readonly dataset: string; readonly size: number }

@@ -100,7 +100,9 @@ export function measuredRpo(view: View<'disaster_recovery'>, measured: Measured,
     const set = measurements.replicaSets[measured.index(`${copy.is === 'replica' ? FOLLOWS : SNAPSHOT}${store.id}`) ?? -1];
     return set ? [{ store, set, isReplica: copy.is === 'replica' }] : [];
   });
-  const counted = sets.map(({ store, set }) => ({ store: store.id, writes: writesLost(set, loss.at) }));
+  const lostIn = (copies: readonly ReplicaSetMeasure[], count: Estimate): Estimate =>
+    copies.some(({ writes, copyAge }) => writes.value && copyAge.value) ? possibleLoss(count, measurements) : count;
+  const counted = sets.map(({ store, set }) => ({ store: store.id, writes: lostIn([set], writesLost(set, loss.at)) }));
   const without = lossWithoutCopy(view, architecture, strategy);
   if (without) {
     const uncopied = copiesOf(view, architecture, strategy).flatMap(({ store, copy }) =>
@@ -122,10 +124,10 @@ export function measuredRpo(view: View<'disaster_recovery'>, measured: Measured,
   }
   const writes = total(
     'acknowledged writes without a copy in the other region',
-    counted.map((each) => each.writes),
+    sets.map(({ set }) => writesLost(set, loss.at)),
   );
-  const isAtRisk = sets.some(({ set }) => set.writes.value && set.copyAge.value);
-  return { point, writes: isAtRisk ? possibleLoss(writes, measured.measurements) : writes, stores: counted };
+  const copies = sets.map(({ set }) => set);
+  return { point, writes: lostIn(copies, writes), stores: counted };
 }
 
 /** The recovery point of the plan, with the wait of changes at network links. */
