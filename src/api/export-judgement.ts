@@ -63,7 +63,7 @@ function valuesOf(
   return storedAnswer('unused values', [design], { target, system, choices, history, notes, unbuilt }, async () => {
     const trials = unusedValues(design, hasHistory ? outputOf : inEmptyFolder, notes, unbuilt);
     let step = trials.next();
-    for (; !step.done; step = trials.next()) await advance(runtime, 'trying other values', step.value);
+    for (; !step.done; step = trials.next()) await advance(runtime, 'checking which stated values the export ignores', step.value);
     return step.value;
   });
 }

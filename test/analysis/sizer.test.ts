@@ -130,7 +130,7 @@ describe('the sizer', () => {
 
   test('writes its table once', async () => {
     const first = await fixed(api());
-    expect(first).toMatch(/api +100\/s .* cpu: 100\/s × 100ms = 10 of 18 +56% +83% +18 × 1 vCPU +\$/);
+    expect(first).toMatch(/api +100\/s .* cpu: 100\/s × 100ms = 10 of 18 cores +56% +83% +18 × 1 vCPU +\$/);
     const second = await fixed(first.replace('100/s', '200/s'));
     expect(second.match(/cpu: \S+/g)).toEqual(['cpu: 200/s']);
     await design(second);
@@ -147,7 +147,7 @@ describe('the search for the cheapest design', () => {
     const text = api('instance: "m5.12xlarge"  replicas: 6');
     const { answer } = await optimized(text.replace('time: 100ms', ''));
     expect(answer.verdict).toBe('unchanged');
-    expect(answerText(answer, false, {}).join('\n')).toContain('Measure api.time');
+    expect(answerText(answer, false, {}).join('\n')).toContain('defaults: api.time');
     expect((await optimized(text)).answer.verdict).toBe('cheaper');
   });
 

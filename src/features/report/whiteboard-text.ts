@@ -14,14 +14,14 @@ export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
     shown(requests, 'rate'),
     shown(bytes, 'bandwidth'),
     shown(storage, 'size'),
-    limit ? limitText(limit) : '',
+    limit ? limitText(limit, requests, Boolean(machines?.cores)) : '',
     limit ? busyText(limit) : '',
     shown(limit?.withoutZone, 'percent', 2),
     machines ? machinesText(machines) : '',
     cost === null ? 'not known' : formatQuantity(cost, 'price'),
   ]);
   return [
-    ['Component', 'Requests', 'Bytes', 'Data in a year', 'Fullest resource', 'Busy', 'Zone lost', 'Machines', 'Cost'],
+    ['Component', 'Requests', 'Bytes', 'Data in a year', 'Fullest resource', 'Busy', 'Busy without a zone', 'Machines', 'Cost'],
     ...body,
     ['Total', '', '', '', '', '', '', '', `${rows.some(({ cost }) => cost === null) ? 'at least ' : ''}${formatQuantity(total, 'price')}`],
   ].map((row) => row.filter((_, column) => body.some((each) => each[column] !== '')));
@@ -30,7 +30,7 @@ export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
 /** Null when the design states all times. */
 export function guessesText(rows: readonly WhiteboardRow[]): string | null {
   const guesses = rows.flatMap((row) => row.guesses);
-  return guesses.length === 0 ? null : `A component is not made smaller while its time is a default. Measure ${listed(guesses)}.`;
+  return guesses.length === 0 ? null : `Sizing shrinks only components with a stated time. These are defaults: ${listed(guesses)}.`;
 }
 
 export function whiteboardLines(rows: readonly WhiteboardRow[]): string[] {
@@ -42,9 +42,20 @@ function shown(value: number | null | undefined, dimension: Dimension, digits = 
   return value ? formatQuantity(value, dimension, digits) : '';
 }
 
-function limitText({ type, rate, demand, size }: NonNullable<WhiteboardRow['limit']>): string {
+/** `cpu: 100/s × 100ms = 10 of 18 cores`. */
+function limitText({ type, rate, demand, size }: NonNullable<WhiteboardRow['limit']>, requests: number, hasCores: boolean): string {
   const share = `${formatQuantity(demand, 'number', 3)} of ${formatQuantity(size, 'number')}`;
-  return `${type}: ${type === 'sockets' ? '' : `${shown(rate, 'rate')} × ${formatQuantity(demand / rate, 'duration', 3)} = `}${share}`;
+  if (type === 'sockets') return `${type}: ${share}`;
+  const product = `${rateText(rate, requests)} × ${formatQuantity(demand / rate, 'duration', 3)} = ${share}`;
+  if (type !== 'cpu') return `${type}: ${product}`;
+  return hasCores ? `cpu: ${product} ${size === 1 ? 'core' : 'cores'}` : `requests at a time: ${product}`;
+}
+
+/** Cache fills and replication add operations to the requests. A shard or a primary gets only a part of them. */
+function rateText(rate: number, requests: number): string {
+  const [own, all] = [shown(rate, 'rate'), shown(requests, 'rate')];
+  if (own === all || requests === 0) return own;
+  return rate < requests ? `${own} of the requests` : `(${all} + ${shown(rate - requests, 'rate')} internal)`;
 }
 
 /** Partitions divide unevenly among consumers, so the busiest one can be above the mean. */

@@ -96,7 +96,8 @@ function metricsRow(node: DiagramNode, badge: Badge | undefined, word: string, w
   // The name of a part is clear without its title.
   const beside = [complete, ...(node.contents === undefined ? [] : [drawable(badge.text)])].find((text) => fits(text + word));
   if (beside !== undefined) return [beside, word];
-  if (badge.level !== 'bad' && node.contents === undefined && word !== '') return ['', word];
+  const yields = badge.level === 'plain' || (badge.level !== 'bad' && levelOf(node.heat ?? 0) !== 'good');
+  if (yields && node.contents === undefined && word !== '') return ['', word];
   return [fits(complete) ? complete : fitted(badge.text, width, FONT.detail), ''];
 }
 

@@ -121,12 +121,13 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     width: 16,
     sample: (x, y) => [drawMark(problem, x + 8, y, theme)],
   });
-  const sign = (text: string, words: string): Entry => ({
+  const sign = (text: string, words: string, fill = theme.text): Entry => ({
     words,
     width: widthOf(text, FONT.label, 'bold'),
-    sample: (x, y) => [textElement('text', { x, y: y + 3.7, 'font-size': FONT.label, 'font-weight': 600, fill: theme.text }, text)],
+    sample: (x, y) => [textElement('text', { x, y: y + 3.7, 'font-size': FONT.label, 'font-weight': 600, fill }, text)],
   });
   const cards = graph.nodes.filter(({ container }) => !container);
+  const isSlowed = cards.some(({ badges: [badge] }) => badge?.title === 'mean' && badge.level === 'busy');
   const withStandbys = cards.find((node) => machinesText(node).includes('+'));
   const hidden = busiestOf(graph)
     .hidden.slice(0, 1)
@@ -156,6 +157,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
     ...(changes.has(-1) ? [bar('good', 'better')] : []),
     ...(changes.has(1) ? [bar('bad', 'worse')] : []),
     ...hidden,
+    ...(isSlowed ? [sign('mean', 'over twice that before the fault', colourOf(theme, 'busy'))] : []),
     ...(cards.some((node) => node.assumed && hasMetrics(node)) ? [sign('?', 'rests on assumptions')] : []),
     ...(withStandbys ? [sign(machinesText(withStandbys).trim(), 'active + standby machines')] : []),
     ...(problems.has('warning') ? [mark('warning')] : []),

@@ -1,4 +1,4 @@
-import { sum } from '../../../base/index.js';
+import { groupBy, sum } from '../../../base/index.js';
 import type { Fault, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../../model/index.js';
 import { describeSaturation, lagBadge, machinesUp, metricText } from '../drawing/badges.js';
@@ -133,6 +133,17 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
   const worstOf = (flows: readonly string[]): number => Math.max(0, ...flows.map((flow) => errors.get(flow) ?? 0));
   const p99 = new Map(playback.flows.map((flow) => [flow.name, flow.p99?.[point] ?? 0]));
   const sources = flowsBySource(graph);
+  const calls = new Map(playback.calls?.map((each) => [each.id, each]));
+  const ids = new Set(graph.edges.map(({ id }) => id));
+  const edges = graph.edges.map((edge): DiagramEdge => {
+    // A queue waits for its consumer, so a delivery is a synchronous call whatever its arrow is.
+    const delivery = `${edge.from} -> ${edge.to}`;
+    const own = calls.get(edge.id) ?? (edge.mode === 'async' && !ids.has(delivery) ? calls.get(delivery) : undefined);
+    // The mean rates of the run do not apply to one moment.
+    if (!own) return { ...edge, rate: null, errors: null, flowErrors: worstOf(edge.flows) };
+    return { ...edge, rate: own.rate[point] ?? null, errors: own.errors?.[point] ?? 0 };
+  });
+  const incoming = groupBy(edges, ({ to }) => to);
   const nodeAt = (node: DiagramNode): DiagramNode => {
     const timeline = timelines.get(node.id);
     const faults = active.filter(({ component }) => component === (node.system?.id ?? node.id)).map(({ text }) => text);
@@ -158,8 +169,9 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     const latency = latencyBadge(timeline, point);
     const showsLatency = latency !== null && (latency.level !== 'plain' || waiting < WAITING);
     const lag = lagAt(timeline, point);
+    const failed = errorBadge(incoming.get(node.id) ?? []);
     const badge: Badge =
-      stopped ?? lag ?? (showsLatency ? latency : { title: 'queue', text: queue, level: waiting < WAITING ? 'plain' : 'busy' });
+      stopped ?? lag ?? failed ?? (showsLatency ? latency : { title: 'queue', text: queue, level: waiting < WAITING ? 'plain' : 'busy' });
     const isDown = down >= (node.machines ?? 1) && stopped !== null;
     const saturation = { ratio, ...(resource !== undefined && { resource }) };
     const measured = heat === null || isDown ? NOT_MEASURED : { ...NOT_MEASURED, utilisation, saturation };
@@ -167,6 +179,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     const state = [
       ...(stopped ? [stopped.text] : []),
       ...load,
+      ...(failed && !isDown ? [`errors ${failed.text}`] : []),
       ...(latency && latency.text !== '–' ? [`mean latency ${latency.text}`] : []),
     ];
     return {
@@ -181,16 +194,6 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
       description: [...name, ...state, ...faults].join(', '),
     };
   };
-  const calls = new Map(playback.calls?.map((each) => [each.id, each]));
-  const ids = new Set(graph.edges.map(({ id }) => id));
-  const edges = graph.edges.map((edge): DiagramEdge => {
-    // A queue waits for its consumer, so a delivery is a synchronous call whatever its arrow is.
-    const delivery = `${edge.from} -> ${edge.to}`;
-    const own = calls.get(edge.id) ?? (edge.mode === 'async' && !ids.has(delivery) ? calls.get(delivery) : undefined);
-    // The mean rates of the run do not apply to one moment.
-    if (!own) return { ...edge, rate: null, errors: null, flowErrors: worstOf(edge.flows) };
-    return { ...edge, rate: own.rate[point] ?? null, errors: own.errors?.[point] ?? 0 };
-  });
   return { ...graph, nodes: graph.nodes.map(nodeAt), ...(graph.hidden && { hidden: graph.hidden.map(nodeAt) }), edges };
 }
 
@@ -205,6 +208,13 @@ function lagAt({ lag }: ComponentTimeline, point: number): Badge | null {
   const usual = Math.max(0, ...lag.slice(0, STARTING).map((each) => each ?? 0));
   const messages = lag[point] ?? 0;
   return lagBadge(messages, messages > SLOWED * usual + BEHIND ? 'bad' : 'plain');
+}
+
+/** Null unless the calls to a component fail as often as those of a red edge. */
+function errorBadge(calls: readonly DiagramEdge[]): Badge | null {
+  const failures = sum(calls.map(({ rate, errors }) => (rate ?? 0) * (errors ?? 0)));
+  const value = failures && failures / sum(calls.map(({ rate }) => rate ?? 0));
+  return value < FAILING_ERRORS ? null : { title: 'errors', text: metricText({ value, unit: 'ratio' }), level: 'bad' };
 }
 
 /** Null for a run without latencies. */

@@ -23,6 +23,7 @@ flow buy {
   jobs ~> mailer
 }
 scenario lost { duration: 30s  at 10s: fail main }
+scenario unpaid { duration: 15s  at 10s: fail pay }
 scenario slow { duration: 30s  at 10s: slow pay by 10x }`;
 
 let architecture: Architecture;
@@ -49,6 +50,12 @@ test('the edges of a run show the traffic of that second, and only those with fa
   expect(busy(11)).toEqual(['people -> name', 'name -> main']);
   expect(busy(25)).toEqual(['people -> name', 'name -> standby', 'standby -> pay', 'standby ~> jobs', 'jobs ~> mailer']);
   expect([5, 11, 25].map(failing)).toEqual([[], ['name -> main'], []]);
+});
+
+test('the caller of a lost component shows its errors', () => {
+  const at = played('unpaid');
+  const badges = [5, 11].map((second) => at(second).nodes.find(({ id }) => id === 'main')?.badges[0]);
+  expect(badges).toMatchObject([{ title: 'mean' }, { title: 'errors', text: '100%', level: 'bad' }]);
 });
 
 test('in a latency fault, the cards on its path show their latency, and the users their p99', () => {
