@@ -28,6 +28,8 @@ export interface Exported extends Variant {
   readonly losses: readonly DataLoss[];
   /** Missing protections, changed verdicts, broken flows and added cost, ranked by harm. Absent before `withDifferences`. */
   readonly consequences?: readonly Consequence[];
+  /** A sentence that counts the verdicts as deployed. */
+  readonly verdict?: string;
   /** Names of resources, for the manifest. The next export uses them again. */
   readonly kept: PreviousExport | null;
   /** For the manifest. Absent when all have their defaults. */

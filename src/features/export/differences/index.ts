@@ -89,16 +89,21 @@ export function withDifferences(
       ].map((note) => `${design.name}: ${note}`),
     ],
     warnings: byHarm(exported.warnings),
+    ...(judged && judged.verdicts.length > 0 && { verdict: verdictText(judged, consequences, 'in the README') }),
     // A host shows these while the judgement runs.
     consequences: judgement ? consequences : consequences.filter((each) => each !== SKIPPED),
   };
 }
 
+function verdictText({ verdicts }: AsDeployed, consequences: readonly Consequence[], place: string): string {
+  const condition = consequences.some(({ about }) => about === 'flow') ? `, once the flows ${place} are fixed` : '';
+  return `As deployed, ${expectationCountText(verdicts)}${condition}.`;
+}
+
 function firstSection(design: Architecture, consequences: readonly Consequence[], judged: AsDeployed | null): string[] {
   const items = consequences.map(({ message, isBlocking }) => `- ${isBlocking ? '**Warning.** ' : ''}${markdownSentence(message)}`);
   if (judged) {
-    const condition = consequences.some(({ about }) => about === 'flow') ? ', once the flows above are fixed' : '';
-    if (judged.verdicts.length > 0) items.push(`- As deployed, ${expectationCountText(judged.verdicts)}${condition}.`);
+    if (judged.verdicts.length > 0) items.push(`- ${verdictText(judged, consequences, 'above')}`);
     else if (design.scenarios.every(({ expectations }) => expectations.length === 0))
       items.push('- The design has no expectations to judge.');
     items.push(

@@ -188,7 +188,7 @@ async function exportWithQuestions(
 
 async function showResult(
   folder: vscode.Uri,
-  { files, consequences = [] }: Exported,
+  { files, consequences = [], verdict }: Exported,
   comparison: Comparison,
   proposals: Proposals,
 ): Promise<void> {
@@ -199,7 +199,8 @@ async function showResult(
   }
   const reveal = vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [];
   const cost = consequences.flatMap(({ about, message }) => (about === 'cost' ? message.replaceAll('`', '') : []));
-  void vscode.window.showInformationMessage([summary(folder, comparison), ...cost].join(' '), ...reveal).then(async (answer) => {
+  const sentences = [summary(folder, comparison), verdict ?? [], cost].flat();
+  void vscode.window.showInformationMessage(sentences.join(' '), ...reveal).then(async (answer) => {
     if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
   });
 }
