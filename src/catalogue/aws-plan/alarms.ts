@@ -134,7 +134,8 @@ function designedAlarms(architecture: Architecture, context: AlarmContext): Alar
       context.note(component, `\`${text}\` has an alarm for each instance, so one idle instance raises it.`);
     const difference = differenceOf(condition, reading);
     if (difference !== null) context.note(component, difference);
-    if (condition.subjectKind === 'flow' && flowsThrough(architecture, subject.id) > 1)
+    const flow = condition.subjectKind === 'flow' && flowsThrough(architecture, subject.id) > 1 ? condition.subject : null;
+    if (flow !== null)
       context.note(component, `\`${text}\` is measured at \`${subject.id}\`, where AWS counts the requests of all flows together.`);
     if (condition.subjectKind !== 'component' && isBehindCdn(architecture, subject, context))
       context.note(component, `\`${text}\` is measured at \`${subject.id}\`, without the requests that a CDN answers.`);
@@ -154,6 +155,16 @@ function designedAlarms(architecture: Architecture, context: AlarmContext): Alar
       periodSeconds: PERIOD,
       periods: Math.max(1, Math.min(60, Math.round(condition.seconds / PERIOD))),
       ...(isRate && isLowerLimit && { firesWithoutData: true }),
+      ...(flow !== null && {
+        ofSharedEntry: {
+          text,
+          metric: condition.metric,
+          comparison: condition.comparison,
+          limit: condition.limit,
+          flow,
+          entry: subject.id,
+        },
+      }),
       severity: condition.severity,
     }));
   });

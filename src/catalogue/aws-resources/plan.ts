@@ -1,3 +1,4 @@
+import type { Expectation } from '../../model/index.js';
 import type { ManagedPlan, UsePlan } from './managed-services.js';
 import type { PreviousExport } from '../plan-parts/previous-export.js';
 import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, StandInImage } from './plan-parts.js';
@@ -189,6 +190,11 @@ export interface AlarmPlan {
   readonly periods: number;
   /** Set if a period without data raises it. AWS reports no count while there are no requests. */
   readonly firesWithoutData?: true;
+  /** The condition that should raise it, when it is about one flow of an entry with several. */
+  readonly ofSharedEntry?: Pick<Expectation, 'text' | 'metric' | 'comparison' | 'limit'> & {
+    readonly flow: string;
+    readonly entry: string;
+  };
   readonly severity: Severity;
 }
 

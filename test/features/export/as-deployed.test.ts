@@ -87,3 +87,21 @@ test.each([
   );
   expect(messages).toEqual(Array(count).fill(expect.stringContaining('Writes to `copy` fail until someone promotes it')));
 });
+
+test.each([
+  // A tenth of the requests is in the 99th percentile of the entry, and a thousandth is not.
+  [10, 'expect p99(fast) < 300ms', true],
+  [10, 'alert a { when: p99(fast) > 300ms }', true],
+  [10, 'alert a { when: throughput(slow) > 30/s }', true],
+  [0.1, 'expect p99(fast) < 300ms', false],
+  [10, 'expect p99(fast) < 1us', false],
+])('with %s percent of slow requests, `%s` is a false alarm: %s', async (share, line, isFalse) => {
+  const text = `${SERVICE}  external_service bank { time: 1s }
+    flow fast { share: ${100 - share}%  u -> lb -> api }  flow slow { share: ${share}%  u -> lb -> api -> bank }  ${line}`;
+  expect(await said(text, 'alarm')).toEqual(isFalse ? [expect.stringMatching(/`p99\(lb\)` is [\d.]+s\.|`throughput\(lb\)` is 60\/s/)] : []);
+});
+
+test('the summary counts an expectation that fails as designed too', async () => {
+  const { verdict } = await exported(`${SERVICE}  flow f { u -> lb -> api }  expect p99(f) < 1s  expect cost() < $1/mo`);
+  expect(verdict).toBe('As deployed, 1 of 2 expectations fails.');
+});

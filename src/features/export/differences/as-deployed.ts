@@ -17,6 +17,7 @@ import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
 import type { DeployedChange, Deployment } from '../../../catalogue/plan/deployed-design.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
+import { falseAlarms } from './false-alarms.js';
 import { judgedTarget, type JudgedTarget } from './judged-target.js';
 
 /** The share of its requests that a flow without an expectation may lose. */
@@ -75,7 +76,13 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const affected = judged.filter(({ scenario }) => isAffected(scenario));
   const verdicts = affected.flatMap((each) => each.verdicts);
   return {
-    consequences: [...target.gaps, ...judged.flatMap(({ changed }) => changed), ...lostRequests(pair), ...addedCost(pair, verdicts)],
+    consequences: [
+      ...target.gaps,
+      ...judged.flatMap(({ changed }) => changed),
+      ...lostRequests(pair),
+      ...(target.plan ? falseAlarms(target.plan, after) : []),
+      ...addedCost(pair, verdicts),
+    ],
     changes: deployed.changes,
     verdicts,
     failedBefore: affected.flatMap((each) => each.failedBefore),

@@ -3,11 +3,11 @@ import type { Harm } from '../../../catalogue/plan-parts/note.js';
 /** A difference between the design and its deployment that the user must see first. */
 export interface Consequence {
   /** `protection` is one that the design states and the export lacks. `unknown` is an expectation without a verdict as deployed. */
-  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'cost';
+  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'alarm' | 'cost';
   readonly harm: Harm;
   /** Whole sentences. */
   readonly message: string;
-  /** False for a manual step, and for a cost that is small, or that an expectation allows. */
+  /** False for a manual step, for an alarm that fires without a fault, and for a cost that is small, or that an expectation allows. */
   readonly isBlocking: boolean;
 }
 

@@ -42,7 +42,7 @@ export function printWarnings(exported: Exported, terminal: Terminal): void {
       for (const line of [`data loss: ${each.component}: ${each.message}`, `  ${each.protection}`, `  ${each.migration}`])
         terminal.error(line);
     else if (each.is === 'warning') terminal.error(`warning: ${each.component}: ${each.message}`);
-    else if (each.isBlocking || each.about === 'flow') terminal.error(`warning: ${each.message}`);
+    else if (each.isBlocking || each.about !== 'cost') terminal.error(`warning: ${each.message}`);
     else terminal.note(`note: ${each.message}`);
     if (each === losses.at(-1)) terminal.error(`Each export reports a loss until you accept it: --accept-loss ${names(losses)}`);
     if (each === affected.at(-1)) terminal.error(`If the earlier state was exported but never deployed: --not-deployed ${names(affected)}`);

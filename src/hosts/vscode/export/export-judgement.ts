@@ -31,7 +31,7 @@ export function judgeExport(server: Server, params: ExportParams, title: string)
 
 /** Nearly every export adds some cost, which the summary names. */
 export function warnAboutJudgement(consequences: readonly Consequence[]): void {
-  const [first, ...more] = consequences.filter(({ about, isBlocking }) => isBlocking && about !== 'cost');
+  const [first, ...more] = consequences.filter(({ about, isBlocking }) => about === 'alarm' || (isBlocking && about !== 'cost'));
   const rest = more.length > 0 ? ` The README of the export has ${more.length} more.` : '';
   if (first) void vscode.window.showWarningMessage(first.message.replaceAll('`', '') + rest);
 }
