@@ -3,6 +3,7 @@ import { children, handlingTime, type Call, type Step } from '../../queueing/net
 import { ownerRole } from './primitives/network-builder.js';
 import type { RuleContext } from './rule.js';
 import { perSecond } from './call-graph.js';
+import { pathTo, type CallRow } from './call-table.js';
 
 /** Multiple of the mean work that a normal answer takes at most. Our estimate: 1% of exponential times exceed 4.6 times their mean. */
 const NORMAL = 20;
@@ -19,7 +20,7 @@ export function longerTimeoutHelps(component: string, timeout: number, context: 
 }
 
 /** The share of the calls of a component that can end in a timeout. It is 1 when the component or a call behind it can cause one. */
-export function timedShare(id: string, context: RuleContext): number {
+function timedShare(id: string, context: RuleContext): number {
   const { timeout, queue_timeout: patience } = context.component(id)?.properties ?? {};
   const rateOf = (counts: (call: CallStep) => boolean): number =>
     perSecond(id, context.architecture, context.callRates(), ({ call }) => Number(counts(call)));
@@ -30,4 +31,21 @@ export function timedShare(id: string, context: RuleContext): number {
 function* callsIn(step: Step): Generator<Call> {
   if (step.do === 'call') yield step;
   for (const part of children(step)) yield* callsIn(part);
+}
+
+/** The share of a call that times out. The metric of its callee mixes all flows, so the flow of the call bounds it. */
+export function timedOutShare(row: CallRow, context: RuleContext): number {
+  const { call, flow, isNeeded } = row;
+  const { results, architecture } = context;
+  const ofCallee = Math.min(1, (results?.components[call.to]?.metrics.timed_out?.value ?? 0) / timedShare(call.to, context));
+  const { timed_out: late, errors, throughput } = results?.flows[flow.name] ?? {};
+  const isRepeated = pathTo(row, 'parent').some(({ call: { from, options } }) =>
+    [options.retries, options.hedge_after, context.component(from)?.properties.retry].some(Boolean),
+  );
+  if (!isNeeded || isRepeated || typeof late?.value !== 'number') return ofCallee;
+  if (flow.steps.length === 1 && flow.steps[0] === call) return late.value;
+  if (!throughput?.value) return ofCallee;
+  const requests = throughput.value / (1 - (errors?.value ?? 0));
+  const calls = perSecond(call.to, architecture, context.callRates(), (each) => Number(each === row));
+  return calls > 0 ? Math.min(ofCallee, ((errors?.value ?? 0) * requests) / calls) : ofCallee;
 }

@@ -1,10 +1,10 @@
-import { longerTimeoutHelps, timedShare } from '../../catalogue/contracts/answer-time.js';
+import { longerTimeoutHelps, timedOutShare } from '../../catalogue/contracts/answer-time.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { flowsFrom } from '../../catalogue/contracts/design-index.js';
 import { repair, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
 import { componentsOf } from '../../catalogue/contracts/view.js';
 import { formatQuantity, type CallStep, type Fix, type Flow } from '../../model/index.js';
-import { columnOf } from '../../catalogue/contracts/call-table.js';
+import { columnOf, rowsOf } from '../../catalogue/contracts/call-table.js';
 import { raisedTimeout } from '../../catalogue/contracts/advised-values.js';
 
 export const flowRules: readonly Rule[] = [
@@ -47,11 +47,12 @@ export const flowRules: readonly Rule[] = [
     (found, context) => {
       const { architecture, results, component } = context;
       for (const flow of architecture.flows) {
-        for (const call of callsIn(flow)) {
+        for (const row of rowsOf(flow)) {
+          const { call } = row;
           const { timeout } = call.options;
           const metrics = results?.components[call.to]?.metrics;
           if (timeout === undefined || !metrics?.timed_out?.value) continue;
-          const timedOut = Math.min(1, metrics.timed_out.value / timedShare(call.to, context));
+          const timedOut = timedOutShare(row, context);
           if (timedOut <= 0.01) continue;
           const callee = component(call.to)?.name ?? call.to;
           const written = call.written?.find(({ name }) => name === 'timeout');
