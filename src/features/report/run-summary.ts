@@ -70,6 +70,16 @@ function losses(results: Results): Remark[] {
   const first = faults.length > 0 ? Math.min(...faults.map(({ at }) => at)) : 0;
   return Object.keys(flows).flatMap((flow): Remark[] => {
     const errors = timeline.series[`flows.${flow}.errors`] ?? [];
+    const hasLimit = expectations.some(({ metric, subject }) => subject === flow && (metric === 'availability' || metric === 'errors'));
+    const answers = meanOf(timeline.series[`flows.${flow}.throughput`] ?? []) * timeline.step * (run?.replications ?? 1);
+    // Steady errors have no start and no recovery.
+    if (faults.length === 0 && Math.max(...errors.map((each) => each ?? 0)) <= usualErrorLimit(errors, answers)) {
+      const ratio = flows[flow]?.errors?.value ?? 0;
+      const text = `${flow} lost ${formatQuantity(ratio, 'percent')} of its requests throughout the run.`;
+      return ratio > NOTABLE_LOSS
+        ? [{ tone: allHold && hasLimit ? 'neutral' : 'bad', subject: { group: 'flows', id: flow }, text, component: null }]
+        : [];
+    }
     const start = Math.floor(first / timeline.step);
     const throughput = meanOf(timeline.series[`flows.${flow}.throughput`]?.slice(0, start) ?? []);
     const limit = usualErrorLimit(errors.slice(0, start), throughput * timeline.step * (run?.replications ?? 1));
@@ -85,7 +95,6 @@ function losses(results: Results): Remark[] {
     // A small loss is no outage, and runs of the first release have none.
     const end = outage ?? { until: last + 1 < errors.length ? (last + 1) * timeline.step : null };
     const hasRecovered = end.until !== null;
-    const hasLimit = expectations.some(({ metric, subject }) => subject === flow && (metric === 'availability' || metric === 'errors'));
     const causedAt = formatQuantity(cause?.at ?? 0, 'duration');
     const after = cause === null ? '' : `, after \`${cause.text}\`${causedAt === startedAt ? '' : ` at ${causedAt}`}`;
     return [

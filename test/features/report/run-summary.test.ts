@@ -236,3 +236,12 @@ describe('a shared page', () => {
     expect(readRunFile(data)).toMatchObject([{ notes: [evil] }]);
   });
 });
+
+test.each([
+  ['0.2%', []],
+  ['10.5%', [expect.stringMatching(/^f lost 10[\d.]*% of its requests throughout the run\.$/)]],
+])('steady errors of %s have no recovery', async (errors, texts) => {
+  const text = `users u { rate: 50/s } app_server s { time: 1ms } flow f { u -> s { errors: ${errors} } }`;
+  const results = await simulated(text, { duration: 200, replications: 3, timeline: true });
+  expect(summaryOf(results).flatMap((each) => (each.subject?.group === 'flows' ? each.text : []))).toEqual(texts);
+});
