@@ -23,6 +23,10 @@ export function efficiency(architecture: Architecture, solved: Results, run: Res
   const rates = Object.values(run.flows).map(({ throughput }) => throughput?.value ?? 0);
   const rate = rates.reduce((sum, each) => sum + each, 0);
   const millions = (rate * SECONDS_PER_MONTH) / 1e6;
+  const cause = budgetsOf(objectives).find(({ passed }) => passed === false)?.cause;
+  const expensive = (cause?.type === 'cost' ? cause.items : []).flatMap(({ component, amount, what }) =>
+    heldBack(architecture, component, `costs ${metricText(amount, 'USD/mo')} (${what})`),
+  );
   return {
     aspect: 'efficiency',
     verdict: rateCost(run, cost, idle, objectives),
@@ -52,13 +56,17 @@ export function efficiency(architecture: Architecture, solved: Results, run: Res
         ),
       ),
     ],
-    heldBackBy: idle.slice(0, SHOWN).flatMap((each) => complaint(architecture, each)),
+    heldBackBy: [...expensive, ...idle.slice(0, SHOWN).flatMap((each) => complaint(architecture, each))],
   };
+}
+
+function budgetsOf(objectives: readonly Objective[]): Objective['result'][] {
+  return objectives.map(({ result }) => result).filter(({ unit }) => unit === 'USD' || unit === 'USD/mo');
 }
 
 function rateCost(run: Results, cost: MetricValue, idle: readonly Idle[], objectives: readonly Objective[]): Verdict {
   const headline = cost.value === null && cost.atLeast === undefined ? 'no price' : withInterval({ ...cost, ci: null, accuracy: 'fair' });
-  const budgets = objectives.map(({ result }) => result).filter(({ unit }) => unit === 'USD' || unit === 'USD/mo');
+  const budgets = budgetsOf(objectives);
   const failing = budgets.find(({ passed }) => passed === false);
   if (failing) return verdictOf('bad', headline, `\`${failing.text}\` fails${whyText(failing)}.`);
   const utilisation = run.whole.efficiency?.value ?? null;

@@ -329,6 +329,7 @@ describe('verdicts', () => {
     );
     expect(strict.leftOut).toEqual(['p99(f) < 50ms']);
     expect(verdict(strict, 'efficiency')).toMatch(/^bad/);
+    expect(line(strict, 'efficiency').heldBackBy[0]?.why).toMatch(/^costs /);
   });
 
   test('a failing expectation that does not depend on the load leaves the headroom', async () => {

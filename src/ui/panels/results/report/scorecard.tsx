@@ -105,7 +105,7 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
   const summary = (
     <p>
       <Sentence text={verdict.sentence} />
-      {first && !namesComponent ? (
+      {first && !namesComponent && verdict.grade !== 'unrated' ? (
         <>
           {' '}
           See <Place {...first} />.
