@@ -83,6 +83,7 @@ import { meanSockets, socketPeriodsOf } from '../callers/socket-periods.js';
 import type { Sockets } from '../callers/open-sockets.js';
 import { withExcludedWork } from '../verdict/excluded-work.js';
 import { withGrowingBacklog } from '../verdict/growing-backlog.js';
+import { bySolvedBill } from '../verdict/solved-bill.js';
 import { withLateAnswers } from '../origins/typical-client.js';
 import { measuredCallRates } from '../call-rates.js';
 import { endpointFigures } from '../endpoints/metrics.js';
@@ -141,7 +142,9 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
   const limits = lazy(() => limitsOfRun(compiled, measurements, scenario ? experiment : BASELINE, loads[0] ?? []));
   const steadyState = lazy(() => solveOnce(network, run?.atDailyPeak ? atDailyPeak(network, experiment) : experiment));
   const plain = expectations.map((expectation) => {
-    const verdict = withShortcut({ ...evaluate(expectation, results, run?.abortedAt), engine }, expectation, results);
+    const verdict =
+      bySolvedBill(expectation, results, () => metricsAt(steadyState(), experiment)) ??
+      withShortcut({ ...evaluate(expectation, results, run?.abortedAt), engine }, expectation, results);
     const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
     const detected = withInstantDetection(loaded, expectation, compiled, experiment, run?.simulatedSeconds ?? 0);
     const spread = withWindowBursts(

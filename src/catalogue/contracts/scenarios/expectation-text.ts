@@ -96,8 +96,10 @@ export function defaultsText(defaults: readonly DefaultValue[]): string {
 }
 
 /** `likely 20 to 70ms`, for a range that contains the limit. */
-export function likelyRemark({ likely, limit, unit }: ExpectationResult): string | null {
-  return likely && likely[0] <= limit && limit <= (likely[1] ?? Infinity) ? `likely ${likelyText(likely, unit)}` : null;
+export function likelyRemark({ likely, limit, unit, passed }: ExpectationResult): string | null {
+  return likely && likely[0] <= limit && limit <= (likely[1] ?? Infinity)
+    ? `${passed ? 'may fail: ' : ''}likely ${likelyText(likely, unit)}`
+    : null;
 }
 
 export function turningText({ turnsWith }: ExpectationResult): string | null {

@@ -242,6 +242,8 @@ export function isForbiddenAnomaly({ metric, limit }: Expectation, value: number
   return limit === 0 && value > 0 && ANOMALIES.some((name) => name === metric);
 }
 
+export const WITHIN_INTERVAL = 'the limit lies within the confidence interval; run more replications';
+
 /** The reason why the metric is unknown or the result is uncertain. Null when there is nothing to add. */
 function reasonOf(expectation: Expectation, found: MetricValue | undefined): string | null {
   if (!found && expectation.endpoint !== undefined) return 'no flow calls it';
@@ -252,5 +254,5 @@ function reasonOf(expectation: Expectation, found: MetricValue | undefined): str
   if (!found.ci || isForbiddenAnomaly(expectation, found.value)) return null;
   const [low, high] = found.ci;
   const decided = holds(low, expectation.comparison, expectation.limit) === holds(high, expectation.comparison, expectation.limit);
-  return decided ? null : 'the limit lies within the confidence interval; run more replications';
+  return decided ? null : WITHIN_INTERVAL;
 }

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { verdictsAfterRun } from '../../src/analysis/verdict/full-run.js';
+import { simulated, solved } from '../catalogue/kinds/design.js';
+
+const runsOf = (text: string) => Promise.all([1, 2, 3, 4, 5, 6].map((seed) => simulated(text, { seed, duration: 60, replications: 6 })));
+
+test('chance does not turn the verdict on a bill', async () => {
+  // 30/s × $0.002 × 730 h are $157,680.
+  const runs = await runsOf(`users u { rate: 30/s } external_service pay { price: $0.002 per request } flow f { u -> pay }
+    expect cost(pay) < $157600/mo  expect cost(pay) < $157800/mo`);
+  for (const { expectations } of runs) expect(expectations.map(({ passed }) => passed)).toEqual([false, true]);
+});
+
+test('a full run lifts no failure while its interval contains the limit', async () => {
+  // M/M/1 at half of its capacity takes 20 ms.
+  const text = 'users u { rate: 50/s } app_server s { concurrency: 1  time: exponential(10ms) } flow f { u -> s } expect mean(f) < 19.99ms';
+  const { expectations } = await solved(text);
+  const lucky = (await runsOf(text)).filter((run) => run.expectations[0]?.passed);
+  expect(new Set(lucky.map((run) => verdictsAfterRun(expectations, run)[0]?.passed))).toEqual(new Set([false]));
+});
