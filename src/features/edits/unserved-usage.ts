@@ -30,5 +30,8 @@ export function unservedUsage(before: Results, after: Results): UnservedUsage | 
   const names = [...rises].sort((a, b) => b[1] - a[1]).flatMap(([name, rise]) => (rise >= 1 ? name : []));
   if (!(amount >= 1) || names.length === 0) return null;
   const price = formatQuantity(amount, 'price', 3);
-  return { amount, text: `${price} of the added cost is usage that the overloaded design does not serve: ${shortList(names)}` };
+  return {
+    amount,
+    text: `${price} more is charged by usage, because requests that the overload held back now get through: ${shortList(names)}`,
+  };
 }

@@ -65,7 +65,10 @@ export function answerChart(expectation: ExpectationResult, results: Results): A
     const isWithin = isLowerLimit(expectation) ? worst > limit : worst < limit;
     if (passed === false && (more.limit?.axis === 'value' ? isWithin : worst === 0)) return null;
     const exceedsPeak = metric === 'p99' && charted === metric && (expectation.value ?? 0) > worst;
-    return { ...rest, ...(exceedsPeak && { note: ABOVE_PEAK }), ...more };
+    // The verdict has the true maximum, and the line only samples.
+    const isSampled = metric === 'oldest_age' && charted === metric;
+    const extreme = isSampled ? rest.extreme.replace(/^peak .* at /, 'peak at ') : rest.extreme;
+    return { ...rest, extreme, ...(exceedsPeak && { note: ABOVE_PEAK }), ...more };
   };
   if (metric === 'availability' || metric === 'errors') {
     const waiting = waitingNote(expectation, results);

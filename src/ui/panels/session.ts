@@ -221,7 +221,8 @@ export class Session {
     const [comparison, playback, point] = [this.comparison.value, this.playback.value, this.point.value];
     if (comparison?.runs && point !== null) return withDifferences(graph, differencesAt(graph, comparison.runs, point));
     if (comparison) return withDifferences(graph, comparison.differences);
-    if (playback && point !== null) return withFailedZones(atPoint(graph, playback, point), activeFaults(playback, point));
+    if (playback && point !== null)
+      return withFailedZones(atPoint(graph, playback, point, this.isRunOutdated.value), activeFaults(playback, point));
     if (graph.flow !== undefined) return withHeat(withFlowMetrics(graph, this.following.detailOf(graph.flow)), this.heat.value);
     return withHeat(this.overlay.value?.(graph) ?? graph, this.heat.value);
   }

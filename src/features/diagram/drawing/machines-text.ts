@@ -1,13 +1,14 @@
 import type { DiagramNode } from '../graph/graph.js';
 
-type Counted = Pick<DiagramNode, 'machines' | 'standbys' | 'scaling' | 'measured' | 'isManaged'>;
+type Counted = Pick<DiagramNode, 'machines' | 'standbys' | 'scaling' | 'measured' | 'isManaged' | 'isOutdated'>;
 
 /**
  * The machines that the metrics of a card are for, with a leading space: ` ×20`, or ` ×1+2` with two standbys. Autoscaling shows its range
  * when the metrics have no number of replicas. A service without machines is ` · managed`. Empty for a single machine.
  */
-export function machinesText({ machines, standbys = 0, scaling, measured, isManaged }: Counted): string {
+export function machinesText({ machines, standbys = 0, scaling, measured, isManaged, isOutdated }: Counted): string {
   if (isManaged) return ' · managed';
+  if (isOutdated) return '';
   if (scaling) return measured.replicas === undefined ? rangeText(scaling) : ` ×${Math.round(measured.replicas)}`;
   if (machines === null || machines <= 1) return '';
   return standbys > 0 ? ` ×${machines - standbys}+${standbys}` : ` ×${machines}`;

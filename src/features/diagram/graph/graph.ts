@@ -91,6 +91,8 @@ export interface DiagramNode {
   readonly scaling?: { readonly min: number; readonly max: number };
   /** During playback: the number of stopped machines, as a mean of the replications; absent when all are up. */
   readonly machinesDown?: number;
+  /** Set when the metrics are of an earlier design, which may have had another number of machines. */
+  readonly isOutdated?: true;
   /** The card shows the first badge; the text alternative has all. */
   readonly badges: readonly Badge[];
   /** Value of the heat bar, 0 to 1 (saturation); null without a bar. */

@@ -124,9 +124,9 @@ const SLOWED = 2;
 
 /**
  * Shows the state at one point of a run: saturation, latency, queue length, stopped machines and active faults of each component, the
- * traffic of each edge, and the errors and the p99 of the flows. The layout stays the same.
+ * traffic of each edge, and the errors and the p99 of the flows. The layout stays the same. An outdated run has no counts of machines.
  */
-export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: number): DiagramGraph {
+export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: number, isOutdated = false): DiagramGraph {
   const timelines = new Map(playback.components.map((each) => [each.id, each]));
   const active = activeFaults(playback, point);
   const errors = new Map(playback.flows.map((flow) => [flow.name, flow.errors[point]]));
@@ -165,7 +165,10 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     // A card without a bar stays without one: a new bar would change the layout.
     const heat = node.heat === null ? null : Math.min(1, ratio);
     const down = timeline.down?.[point] ?? 0;
-    const stopped = down > 0 ? machinesUp(node.machines ?? 1, down) : null;
+    const stopped =
+      down > 0
+        ? { ...machinesUp(node.machines ?? 1, down), ...(isOutdated && { text: `${formatQuantity(down, 'number', 2)} down` }) }
+        : null;
     const latency = latencyBadge(timeline, point);
     const showsLatency = latency !== null && (latency.level !== 'plain' || waiting < WAITING);
     const lag = lagAt(timeline, point);
@@ -186,6 +189,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
       ...node,
       heat,
       measured,
+      ...(isOutdated && { isOutdated }),
       ...(stopped && { machinesDown: down }),
       ...(isDown && heat !== null && { heat: 0, heatText: '–' }),
       // The other badges hold metrics of the whole run, so they are left out.

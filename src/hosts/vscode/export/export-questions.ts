@@ -38,7 +38,7 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
   const upgraded = componentsOf(warnings.filter(({ isUpgrade }) => isUpgrade));
   const shown = { ...exported, warnings: warnings.filter(({ isUpgrade }) => !isUpgrade), consequences: blocking.slice(0, SHOWN) };
   const detail = [
-    ...rankedDifferences(shown).map(dialogText),
+    ...rankedDifferences(shown).map((each) => (headlines.length > 0 && !isInHeadline(each) ? 'Also: ' : '') + dialogText(each)),
     ...(upgraded.length > 0
       ? [`Settings of ${upgraded.join(', ')} change. The README of the export lists the old and the new values.`]
       : []),
@@ -50,7 +50,7 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
     ...(lost.length > 0 ? [KEEP, 'Export Anyway', 'Accept Loss…'] : ['Continue']),
     ...(affected.length > 0 ? ['Not Deployed…'] : []),
   ];
-  const answer = await vscode.window.showWarningMessage(question, { modal: true, detail }, ...buttons);
+  const answer = await vscode.window.showWarningMessage(question, { modal: true, detail: detail.replaceAll('`', '') }, ...buttons);
   if (answer === undefined || answer === KEEP) return undefined;
   if (answer === 'Continue' || answer === 'Export Anyway') return 'continue';
   const isAccepted = answer === 'Accept Loss…';
@@ -65,8 +65,12 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
   return chosen && (isAccepted ? { acceptLoss: chosen } : { notDeployed: chosen });
 }
 
+function isInHeadline(difference: Difference): boolean {
+  return difference.is === 'loss' || (difference.is === 'consequence' && difference.about === 'protection');
+}
+
 function dialogText(difference: Difference): string {
-  if (difference.is === 'consequence') return difference.message.replaceAll('`', '');
+  if (difference.is === 'consequence') return difference.message;
   const text = `${difference.component}: ${difference.message}`;
   return difference.is === 'loss' ? `${text}\n${difference.protection}\n${difference.migration}` : text;
 }

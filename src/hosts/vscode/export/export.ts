@@ -175,6 +175,7 @@ async function exportWithQuestions(
   }
   // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
   const allowedLosses = draft.exported.losses;
+  const before = activeText();
   const { exported, comparison, isWritten } = await run(folder, {
     decisions,
     allowedLosses,
@@ -182,26 +183,37 @@ async function exportWithQuestions(
     markers: answer === 'merge',
   });
   if (!isWritten) return again(folder, decisions);
-  await showResult(folder, exported, comparison, proposals);
+  await showResult(folder, exported, comparison, proposals, activeText() !== before);
   return outcomeOf(folder, comparison, true);
 }
 
+/** Changes when the user types or goes to another design. */
+function activeText(): string {
+  const document = vscode.window.activeTextEditor?.document;
+  return document?.languageId === 'arch' ? `${document.uri.toString()} ${document.version}` : '';
+}
+
+const OPEN_README = 'Open README';
+
+/** The README takes the focus, so a user who `isWorking` gets a button for it. */
 async function showResult(
   folder: vscode.Uri,
   { files, consequences = [], verdict }: Exported,
   comparison: Comparison,
   proposals: Proposals,
+  isWorking: boolean,
 ): Promise<void> {
-  if (comparison.marked.length === 0) await showReadme(folder);
+  if (comparison.marked.length === 0 && !isWorking) await showReadme(folder);
   for (const { path, base } of comparison.marked) {
     const exported = files.find((file) => file.path === path)?.text ?? '';
     await proposals.merge(vscode.Uri.joinPath(folder, path), { base, edited: comparison.current.get(path) ?? '', exported });
   }
-  const reveal = vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [];
+  const buttons = [...(isWorking ? [OPEN_README] : []), ...(vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [])];
   const cost = consequences.flatMap(({ about, message }) => (about === 'cost' ? message.replaceAll('`', '') : []));
   const sentences = [summary(folder, comparison), verdict ?? [], cost].flat();
-  void vscode.window.showInformationMessage(sentences.join(' '), ...reveal).then(async (answer) => {
-    if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
+  void vscode.window.showInformationMessage(sentences.join(' '), ...buttons).then(async (answer) => {
+    if (answer === OPEN_README) await showReadme(folder);
+    else if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
   });
 }
 

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture } from '../../../../src/analysis/index.js';
 import { atPoint, graphOf, playbackOf, type DiagramGraph } from '../../../../src/features/diagram/index.js';
+import { detailOf } from '../../../../src/features/diagram/layout/sizes.js';
 import type { Architecture } from '../../../../src/model/index.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { sure } from '../random.js';
@@ -56,6 +57,13 @@ test('the caller of a lost component shows its errors', () => {
   const at = played('unpaid');
   const badges = [5, 11].map((second) => at(second).nodes.find(({ id }) => id === 'main')?.badges[0]);
   expect(badges).toMatchObject([{ title: 'mean' }, { title: 'errors', text: '100%', level: 'bad' }]);
+});
+
+test('an outdated run is not shown with the machines of the edited design', () => {
+  const run = sure(playbackOf(simulateArchitecture(architecture, { scenario: 'unpaid', seed: 1, replications: 1 })) ?? undefined);
+  const edited = { ...graph, nodes: graph.nodes.map((node) => ({ ...node, machines: 6 })) };
+  const card = sure(atPoint(edited, run, run.points - 1, true).nodes.find(({ id }) => id === 'pay'));
+  expect([detailOf(card), card.badges[0]?.text]).toEqual(['app server', '1 down']);
 });
 
 test('in a latency fault, the cards on its path show their latency, and the users their p99', () => {

@@ -43,7 +43,7 @@ export const workerRules: readonly Rule[] = [
       if (load < BUSY || (load <= TARGET_UTILISATION && inside > WAITING * workOf(app, context))) return;
       found(
         at(app, 'threads'),
-        `the ${threads} threads of ${app.name} share one CPU, which gets ${formatQuantity(load, 'percent')} of its capacity`,
+        `the ${threads} threads of ${app.name} add no capacity: each replica has one CPU, and its requests need ${formatQuantity(load, 'percent')} of it`,
         ...asWorkers(app, 'threads', threads),
       );
     },
