@@ -6,7 +6,7 @@ export function adviceFor(cause: VerdictCause | undefined): string {
     case 'latency':
       return cause.delays[0] ? delayAdvice(cause.delays[0]) : GENERAL;
     case 'errors':
-      return failureAdvice(cause.failure, cause.component);
+      return failureAdvice(cause.failure, (cause.failure.by === 'timeout' && cause.failure.busy?.component) || cause.component);
     case 'overload':
     case 'utilisation':
       return `Give ${cause.resource.component} less work: fewer or shorter calls, a cache before it, or a queue that spreads the load.`;

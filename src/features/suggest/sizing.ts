@@ -4,6 +4,7 @@ import { worstLoadsOf, type MomentLoad } from '../../analysis/capacity/worst-mom
 import { groupBy, listed, memoiseByObject } from '../../base/index.js';
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { scalingRangeOf } from '../../catalogue/contracts/deployment/scaling.js';
+import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { fieldText, isKind, property, type Architecture, type Change, type Scenario } from '../../model/index.js';
 import { withDoubt } from '../checks/capacity-doubts.js';
@@ -47,7 +48,9 @@ export async function sizingFor(design: DesignText, problem: Problem, target: nu
   const isInvolved = involvement(problem);
   const awaited = new Set(problem.architecture.flows.flatMap(({ steps }) => [...callsOf(steps, 'awaited')].map(({ to }) => to)));
   const isShort = (load: MomentLoad): boolean =>
-    isInvolved(load.component) ? saturationOf(load) > (scenario ? HIGH : target) : awaited.has(load.component) && isOverloaded(load);
+    isInvolved(load.component)
+      ? saturationOf(load) > (scenario ? HIGH : target)
+      : isOverloaded(load) && (awaited.has(load.component) || delaysMessages(load, problem));
   let { architecture } = problem;
   let changes: Change[] = [];
   const done = new Set<string>();
@@ -75,6 +78,16 @@ export async function sizingFor(design: DesignText, problem: Problem, target: nu
     [architecture, changes] = [edited, all];
   }
   return changes.length === 0 ? null : { option: optionOf(changes), architecture };
+}
+
+/** True when the backlog of an overload can break a limit of the scenario on the time of messages. A bottleneck before it may still hide that. */
+function delaysMessages(load: MomentLoad, { architecture, scenario }: Problem): boolean {
+  if (!scenario) return false;
+  const wait = (saturationOf(load) - 1) * Math.max(0, ...scenario.events.map(({ duration }) => duration ?? Infinity));
+  return scenario.expectations.some(
+    (expectation) =>
+      isMessageTime(expectation.metric) && wait > expectation.limit && involvement({ architecture, expectation })(load.component),
+  );
 }
 
 const draftOf = memoiseByObject((design: DesignText) => sized(design.architecture, isEditableIn(design)));

@@ -135,3 +135,15 @@ test('a retry storm gets the same first repair from its rule, its scenario and i
   expect((await suggestionOf(RETRY_STORM + scenario)).edits[0]?.title).toBe(title);
   expect((await searched(RETRY_STORM)).weaknesses[0]?.remedies?.[0]?.title).toBe(title);
 });
+
+test('the fix of a surge also sizes the consumers that the bottleneck has shielded', async () => {
+  const { edits } = await suggestionOf(`users u { rate: 40/s }  app_server api { replicas: 3  time: 50ms }
+    message_queue q { partitions: 48 }  worker w { replicas: 6  time: 100ms  threads: 8 }  flow f { u -> api { timeout: 10s } -> q: publish ~> w }
+    ${during('surge u to 3x', 'errors(f) < 1%  expect oldest_age(q) < 30s')}`);
+  expect(edits[0]).toMatchObject({
+    title: expect.stringMatching(/on api.*on w|on w.*on api/),
+    after: { passed: true },
+    breaks: [],
+    sideEffects: [],
+  });
+});
