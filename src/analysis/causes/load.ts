@@ -73,6 +73,7 @@ export function lagCause(queue: string, seen: Observation, groups = groupsOf(que
   const records = competing ? recordKeysOf(log) : null;
   if (records && hottestKey(records) * size >= HOT) return { ...cause, limit: { by: 'record', share: hottestKey(records) } };
   if (!competing && skew >= HOT && group.demand < size) return { ...cause, limit: { by: 'skew', skew: Math.min(skew, partitions) } };
+  if (busy && busy.size <= size && busy.size < consumers) return { ...cause, limit: { by: 'processors', processors: busy.size } };
   return size < consumers ? { ...cause, limit: { by: 'partitions', partitions, consumers } } : cause;
 }
 

@@ -172,3 +172,11 @@ test('the load limit of a latency is at the component that slows down, not at th
   const { breach } = loadLimitOf(architecture, { simulates: false });
   expect(breach?.bottleneck?.component).toBe('one');
 });
+
+test('the rule and the cause agree on threads that share too few processors', async () => {
+  const text = `users u { rate: 400/s } message_queue q { partitions: 6 } worker w { replicas: 2  time: 30ms  threads: 8 }
+    flow f { u -> q: publish ~> w } expect lag_time(q) < 5s`;
+  // 2 processors / 30 ms.
+  expect((await solved(text)).expectations[0]?.why).toMatch(/^w gets 400.s, and 6 consumers can process 66.7.s .* share 2 processors$/);
+  expect((await findings(text)).find(({ code }) => code === 'queue/lag-grows')?.message).toContain('processes 66.7/s');
+});

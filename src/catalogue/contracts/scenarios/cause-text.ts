@@ -60,6 +60,7 @@ const SENTENCES: Table<VerdictCause, 'type', [value: number | null]> = {
     const load = `${component} gets ${rate(resource.rate)}, and ${counted(size, 'consumer')} can process ${rate(resource.serves)} at ${time(resource.time)} a message${heldText(resource)}`;
     if (fault !== undefined) return `messages pile up after the fault "${fault}"`;
     if (busy) return `${component} waits for ${busy.name}, which is overloaded: ${loadText(busy)}`;
+    if (limit?.by === 'processors') return `${load}, because they share ${counted(Number(limit.processors.toFixed(1)), 'processor')}`;
     if (limit?.by === 'record')
       return `the most popular record gets ${rate(limit.share * resource.rate)} and has one consumer at a time: ${load}`;
     if (limit?.by === 'skew') return `the busiest partition gets ${number(limit.skew)} times the mean and has one consumer: ${load}`;

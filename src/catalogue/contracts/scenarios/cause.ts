@@ -162,6 +162,7 @@ type Mechanism =
       /** The reason why fewer consumers work than the group has. */
       readonly limit?:
         | { readonly by: 'partitions'; readonly partitions: number; readonly consumers: number }
+        | { readonly by: 'processors'; readonly processors: number }
         | { readonly by: 'record'; readonly share: number }
         | { readonly by: 'skew'; readonly skew: number };
       readonly busy?: Resource;

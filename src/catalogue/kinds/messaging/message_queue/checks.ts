@@ -222,7 +222,7 @@ export const messageQueueRules: readonly Rule[] = [
         }
         found(
           group.component,
-          lagText(queue, group) + memoryText(queue, context) + defaultTimeText(group.component),
+          lagText(queue, group, context) + memoryText(queue, context) + defaultTimeText(group.component),
           ...lagFixes(queue, group, context),
           ...batchFixes(queue.component, group.component, context),
           see(queue.component, `${queue.name} has the backlog`),

@@ -20,16 +20,19 @@ import { zonesOf } from '../../../contracts/deployment/index.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
 import { FAULT_UTILISATION, machinesFor, machinesLeft, USUAL_GOAL, type Goal } from '../../../contracts/reserve.js';
 import { prefetchOf } from './redelivery.js';
-import { consumerGroupName } from '../../../contracts/metrics/resource.js';
+import { consumerGroupName, isOverloaded } from '../../../contracts/metrics/resource.js';
 
 type Queue = View<'message_queue'>;
 
 /** Maximum number of consumers and partitions in the standard library. */
 const MAX_COUNT = 100_000;
 
-export function lagText(queue: Queue, group: GroupLoad): string {
+export function lagText(queue: Queue, group: GroupLoad, { results }: RuleContext): string {
   const { component, members, partitioning, demand } = group;
-  const growth = demand.rate * backlogShare(partitioning, members, demand.work);
+  // In `demand`, all threads share the processors. Those without a partition take no time from the others.
+  const solved = results?.components[component.id]?.resources?.find(({ name }) => name === consumerGroupName(component.id, queue.id));
+  const work = solved && isOverloaded(solved) ? Math.min(demand.work, (demand.rate * solved.demand) / solved.rate) : demand.work;
+  const growth = demand.rate * backlogShare(partitioning, members, work);
   const result = growth > 1e-6 * demand.rate ? `its lag grows by ${formatQuantity(growth, 'rate')}` : 'its backlog never shrinks';
   return `${component.name} gets ${formatQuantity(demand.rate, 'rate')} from ${queue.name} and processes ${formatQuantity(demand.rate - growth, 'rate')}${causeText(queue, group)}: ${result}`;
 }
@@ -136,7 +139,8 @@ export function lagFixes(
     if (each > perReplica) set(component.id, 'threads', each / processes);
     if (partitions > partitioning.partitions && !isShared(queue)) set(queue.id, 'partitions', Math.ceil(partitions / lanes));
     if (changes.length === 0 || partitions > MAX_COUNT) return [];
-    const threads = each > perReplica ? ` as ${each} threads of ${count === 1 ? 'one replica' : `each of ${count} replicas`}` : '';
+    const namesThreads = each > perReplica || (each > 1 && !scaler && property(component, 'threads') !== undefined);
+    const threads = namesThreads ? ` as ${each} threads of ${count === 1 ? 'one replica' : `each of ${count} replicas`}` : '';
     const place = isShared(queue) ? '' : ` on ${Math.ceil(partitions / lanes)} partitions`;
     return [repair(`${scaling?.isAutomatic ? 'Scale up to' : 'Run'} ${wanted} consumers${threads}${place}`, ...changes)];
   };
