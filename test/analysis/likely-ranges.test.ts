@@ -28,6 +28,12 @@ test('one guess gives the range of the utilisation law, in every text', async ()
   expect(hintOf(results, 'a')).toMatch(/ · estimated from defaults$/);
 });
 
+test('the range of a flow ends at its timeout', async () => {
+  const servers = ['a', 'b', 'c'].map((name) => `app_server ${name} { replicas: 100 }`).join(' ');
+  const results = await ranged(`users u { rate: 1/s } ${servers} flow f { u -> a { timeout: 100ms } -> b -> c }`);
+  expect(figure(results, 'flows.f.p99').likely[1]).toBe(0.1);
+});
+
 test('a workload narrows the range, and a time removes it', async () => {
   const [bare, word, time] = await Promise.all(['', 'workload: page', 'time: 9ms'].map((each) => ranged(server(`${each} replicas: 100`))));
   expect(figure(bare, 'flows.f.mean').value).toBeCloseTo(0.003, 6);

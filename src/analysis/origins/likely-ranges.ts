@@ -1,7 +1,7 @@
 // The likely range of each metric that rests on defaults. The guess of each component is solved at both ends, with all others at their
 // centres. The changes add in squares, as those of a fit do.
-import { groupBy } from '../../base/index.js';
-import type { Architecture, Component } from '../../model/index.js';
+import { groupBy, sum } from '../../base/index.js';
+import type { Architecture, Component, Flow } from '../../model/index.js';
 import { metricsByPlace, withRanges, type LikelyRanges, type MetricRanges } from '../../catalogue/contracts/metrics/likely.js';
 import type { FitRange, Metrics, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { guessesIn, type Guess } from '../../catalogue/kinds/default-values.js';
@@ -52,12 +52,14 @@ export function likelyRangesOf(design: Architecture, results: Results, signal?: 
     solved.push(changes.length === 0 && isSolved ? results : variants.with(changes));
   }
   const tables = solved.map(metricsByPlace);
+  const deadlines = new Map(design.flows.map((flow) => [`flow ${flow.name}`, deadlineOf(flow)]));
   const rangesOf = (metrics: Metrics, place: string): MetricRanges =>
     Object.entries(metrics).flatMap(([name, metric]) => {
       const range = rangeOf(
         name,
         metric,
         tables.map((other) => other.get(place)?.[name]),
+        deadlines.get(place),
       );
       return range ? [[name, range] as const] : [];
     });
@@ -68,9 +70,19 @@ export function likelyRangesOf(design: Architecture, results: Results, signal?: 
         each.metric ?? '',
         each,
         solved.map(({ expectations }) => expectations[at]),
+        deadlines.get(`flow ${each.subject ?? ''}`),
       ),
     ),
   };
+}
+
+/** Seconds after which the timeouts of its origin end a request. Infinity when a retry or another step can follow them. */
+function deadlineOf({ steps }: Flow): number {
+  return sum(
+    steps.map((step) =>
+      step.step === 'call' && !step.options.retries && !step.onFailure && !step.onMiss ? (step.options.timeout ?? Infinity) : Infinity,
+    ),
+  );
 }
 
 function withoutFit(component: Component): Component {
@@ -89,7 +101,7 @@ function numberOf(reading: Reading | undefined): number | null {
 }
 
 /** `solved` has the metric with the defaults, at the centre of the guesses, and in each alternative. */
-function rangeOf(name: string, shown: Reading, solved: readonly (Reading | undefined)[]): FitRange | null {
+function rangeOf(name: string, shown: Reading, solved: readonly (Reading | undefined)[], deadline = Infinity): FitRange | null {
   const value = numberOf(shown);
   const usual = numberOf(solved[0]);
   if (!RANGED.test(name) || value === null || usual === null) return null;
@@ -106,7 +118,8 @@ function rangeOf(name: string, shown: Reading, solved: readonly (Reading | undef
   // A simulated value moves the range with it.
   const scale = isScalable(value) && isScalable(usual) ? value / usual : 1;
   const low = Math.min(value, scale * least);
-  const high = Math.max(value, Math.min(name === 'utilisation' ? 1 : Infinity, scale * most));
+  const longest = shown.unit === 's' && most < Infinity ? deadline : Infinity;
+  const high = Math.max(value, Math.min(name === 'utilisation' ? 1 : longest, scale * most));
   if (shown.unit === 'ratio' && high < IDLE) return null;
   const whole = name === 'replicas_needed' ? Math.round : Number;
   return [whole(low), high < Infinity ? whole(high) : null];

@@ -1,4 +1,5 @@
 // The rules by which a simulation confirms, replaces or overrules the answer of the solver.
+import { counted } from '../../base/index.js';
 import { formatQuantity, type Expectation } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
@@ -113,11 +114,11 @@ function simulatedResult({ expectation, solved }: Question, own: ExpectationResu
   if (gap === null) return result;
   const { holdsIfUp: _, failsWith: __, excludes: ___, ...open } = result;
   if (gap === 'aborted' || gap === 'no-value') return open;
-  const size = `${run.results.run?.replications ?? 0} × ${formatQuantity(run.plan.duration, 'duration', 2)}`;
+  const size = `after ${counted(run.results.run?.replications ?? 0, 'run')} of ${formatQuantity(run.plan.duration, 'duration', 2)}`;
   return {
     ...withoutCause(open),
     passed: null,
-    reason: `${gap === 'near-limit' && own.shortcut ? 'the limit is within the 99% interval of the shortcut' : GAPS[gap]} (${size})${own.ignored ? `; ${own.reason ?? ''}` : ''}`,
+    reason: `${gap === 'near-limit' && own.shortcut ? 'the limit is within the 99% interval of the estimate' : GAPS[gap]} (${size})${own.ignored ? `; ${own.reason ?? ''}` : ''}`,
   };
 }
 

@@ -43,6 +43,9 @@ const CHARTS: ReadonlyMap<string, readonly [title: string, unit: Unit]> = new Ma
 
 const ABOVE_PEAK = 'The value is above the peak of the line, which averages several runs and leaves out timed-out requests.';
 
+/** Factor from which two values of three digits differ. */
+const VISIBLY = 1.01;
+
 const FAILURES = ['rejected', 'refused', 'timed_out', 'unavailable'];
 /** Share of the errors from which requests without an end are mentioned. */
 const NOTABLE = 0.1;
@@ -64,7 +67,7 @@ export function answerChart(expectation: ExpectationResult, results: Results): A
     const { worst, ...rest } = found;
     const isWithin = isLowerLimit(expectation) ? worst > limit : worst < limit;
     if (passed === false && (more.limit?.axis === 'value' ? isWithin : worst === 0)) return null;
-    const exceedsPeak = metric === 'p99' && charted === metric && (expectation.value ?? 0) > worst;
+    const exceedsPeak = metric === 'p99' && charted === metric && (expectation.value ?? 0) > VISIBLY * worst;
     // The verdict has the true maximum, and the line only samples.
     const isSampled = metric === 'oldest_age' && charted === metric;
     const extreme = isSampled ? rest.extreme.replace(/^peak .* at /, 'peak at ') : rest.extreme;

@@ -1,5 +1,6 @@
 /** The texts of the editor about expectations: the verdict, and the engine that gave it. */
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { fitRangeText } from '../../catalogue/contracts/metrics/value-text.js';
 import { confirmationOf } from '../../catalogue/contracts/scenarios/confirmation.js';
 import { likelyRemark, reasonText, scopeText, solvedText, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import type { Hint } from './hints.js';
@@ -19,6 +20,7 @@ export interface ShownVerdicts {
   readonly simulation: SimulationState;
 }
 
+const LONGER = 'Give the design more margin, or raise the setting arch.simulation.replications and simulate.';
 const PENDING = 'A simulation is pending.';
 
 /** The hint behind an expectation: `✓ 241ms`. Null when there is neither a verdict nor a background simulation. */
@@ -98,7 +100,9 @@ function originSentences(result: ExpectationResult, simulation: SimulationState)
       return `${run} has decided this.`;
     case 'unconfirmed':
       if (result.overBudget && simulation.type === 'background')
-        return `${result.engine === 'solver' ? `${solved} ` : ''}The run is too large for the background. Simulate runs it in full.`;
+        return `${result.engine === 'solver' ? `${solved} ` : ''}${result.engine === 'simulator' && result.value !== null ? `The value so far is ${outcomeText(result)}. ` : ''}The run is too large for the background. Simulate runs it in full.`;
+      if (result.passed === null && result.engine === 'simulator' && result.value !== null && result.ci)
+        return `${run} has measured ${outcomeText(result)} (${fitRangeText(result.ci, result.unit)} with 95 % confidence), which does not decide this. ${LONGER}`;
       return result.passed === null ? `${run} could not decide this.` : `${solved} ${run} has neither confirmed nor overruled it.`;
   }
 }

@@ -12,7 +12,7 @@ test.each<[string, string, string]>([
   [
     'an overload of replicas with several processors',
     'users u { rate: 400/s } app_server api { replicas: 2  concurrency: 3  time: 20ms } flow f { u -> api } expect p99(f) < 1s',
-    'can serve 300/s (2 replicas × 3 requests, 20ms a request)',
+    'can serve 300/s (2 replicas × 3 requests at a time, 20ms a request)',
   ],
   ['an overload', `${OVERLOADED}\nexpect p99(f) < 1s`, 'api is overloaded: it gets 120/s and can serve 100/s (2 replicas, 20ms a request)'],
   [

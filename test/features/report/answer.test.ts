@@ -38,7 +38,7 @@ test('a p99 above the peak of its line is explained', async () => {
   const timeline = { step: 1, series: { 'flows.f.p99': [1, 3] } };
   const noteAt = (value: number) => answerChart({ ...(run.expectations[0] ?? expect.fail()), value }, { ...run, timeline })?.note;
   expect(noteAt(4)).toMatch(/^The value is above the peak/);
-  expect(noteAt(2)).toBeUndefined();
+  expect(noteAt(3.001)).toBeUndefined();
 });
 
 test.each([

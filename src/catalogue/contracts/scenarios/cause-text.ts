@@ -195,11 +195,11 @@ function loadText(resource: Resource): string {
   return `${arrivals} and ${resource.firstTries === undefined ? '' : 'it '}can serve ${rate(resource.serves)} (${held}${each}${hotText(resource)})`;
 }
 
-/** `8 replicas × 8 requests`. The number of replicas is a mean when it changes in a run. */
+/** `8 replicas × 8 requests at a time`. The number of replicas is a mean when it changes in a run. */
 function serversText({ size, type, perReplica }: Resource): string {
   if (perReplica === undefined) return counted(size, type === 'consumers' || type === 'partitions' ? 'consumer' : 'server');
   const replicas = counted(Number((size / perReplica).toFixed(1)), 'replica');
-  return perReplica === 1 ? replicas : `${replicas} × ${counted(perReplica, 'request')}`;
+  return perReplica === 1 ? replicas : `${replicas} × ${counted(perReplica, 'request')} at a time`;
 }
 
 function retriesText({ firstTries, rate: all }: Resource, after: string): string {

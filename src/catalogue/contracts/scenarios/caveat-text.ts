@@ -6,7 +6,7 @@ import { DIMENSION_OF } from '../metrics/units.js';
 export const OMISSIONS: readonly Omission[] = ['network', 'timeout'];
 
 const WORDS = {
-  network: ['with a typical network', 'write `in` and `from`'],
+  network: ['with a typical network', 'each component needs a region (`in`), and all users a location (`from`)'],
   timeout: [`when users give up after ${TYPICAL_TIMEOUT}s`, 'write their `timeout`'],
 } as const;
 

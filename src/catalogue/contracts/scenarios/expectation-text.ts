@@ -116,9 +116,9 @@ function timeoutText(result: ExpectationResult): string | null {
   const { value, answered } = result;
   if (value === null || answered === undefined) return null;
   if (answered === null) return 'includes timed-out requests';
-  return Math.abs(value - answered) > NOTABLE * value
-    ? `includes timed-out requests, ${outcomeText({ ...result, value: answered })} without them`
-    : null;
+  if (Math.abs(value - answered) <= NOTABLE * value) return null;
+  // A run ends when its verdict is certain, and the latency of the other requests can still be far off then.
+  return `includes timed-out requests${result.accuracy === 'simulated' ? '' : `, ${outcomeText({ ...result, value: answered })} without them`}`;
 }
 
 function comparisonText(result: ExpectationResult): string {
