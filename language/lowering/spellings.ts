@@ -3,6 +3,7 @@ import {
   convertedText,
   copyTable,
   valueFor,
+  textFor,
   type Component,
   type Spelling,
   type Value,
@@ -23,14 +24,20 @@ export function withoutAliases<T extends Pick<Component, 'properties' | 'written
     const value = source === alias && given !== undefined ? valueFor(property, spelling, given) : undefined;
     const text = value === given ? undefined : convertedText(spelling, value);
     properties = copyTable(value === undefined ? others : { ...others, [property]: value });
-    written = written.map((each) => (each.name === alias ? { ...withText(each, text), name: property, alias } : each));
+    written = written.map((each) => (each.name === alias ? { ...withText(each, spelling, text), name: property, alias } : each));
   }
   return { ...lowered, properties, written };
 }
 
-function withText(written: WrittenProperty, text: string | undefined): WrittenProperty {
+function withText(written: WrittenProperty, spelling: Spelling, text: string | undefined): WrittenProperty {
   if (text === undefined) return written;
-  return { ...written, text, ...(written.expression && { expression: { ...written.expression, result: text } }) };
+  const isLiteral = textFor(spelling.property, spelling, written.text) === text;
+  return {
+    ...written,
+    text,
+    ...(!isLiteral && { aliasText: written.text }),
+    ...(written.expression && { expression: { ...written.expression, result: text } }),
+  };
 }
 
 /** The value of a name that the body of a kind refers to, when `setting` gives it in the other spelling. */

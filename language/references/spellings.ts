@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../../src/base/index.js';
-import { SPELLINGS, textFor, type Spelling } from '../../src/model/index.js';
+import { SPELLINGS, textFor, inSharedSpelling, sharedName, type PropertyText, type Spelling } from '../../src/model/index.js';
 import type { Value } from '../generated/ast.js';
 import { redeclaredIn } from './added-properties.js';
 import type { KindTable } from './kinds.js';
@@ -18,6 +18,18 @@ export function spellingIn(kind: KindTable, name: string): Spelling | undefined 
 /** The same for two spellings of one property. */
 export function keyIn(kind: KindTable | null | undefined, name: string): string {
   return (kind && spellingIn(kind, name)?.property) ?? name;
+}
+
+/** The spelling that the editor proposes. */
+export function sharedIn(kind: KindTable, name: string): string {
+  const spelling = spellingIn(kind, name);
+  return spelling ? sharedName([spelling.kind], name) : name;
+}
+
+/** A property and its value in that spelling, if it can state the value. */
+export function sharedSetting(kind: KindTable, name: string, text: string): PropertyText {
+  const spelling = spellingIn(kind, name);
+  return spelling ? inSharedSpelling([spelling.kind], name, text) : [name, text];
 }
 
 export function otherName({ alias, property }: Spelling, name: string): string {

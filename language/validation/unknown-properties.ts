@@ -7,7 +7,7 @@ import type { Types } from '../types/types.js';
 import { PropertyGuesser, type Replacement } from '../vocabulary/properties.js';
 import { adviseRegion } from './region-suggestion.js';
 import { createFix, replacementFix, spanOf, type Advice } from './report.js';
-import { keyIn } from '../references/spellings.js';
+import { keyIn, sharedIn, sharedSetting } from '../references/spellings.js';
 
 export interface Declarations {
   readonly symbols: VisibleSymbols;
@@ -44,7 +44,7 @@ export function adviseProperty(property: Property, table: KindTable, { symbols, 
   if (other && owners.length === 1 && !other.abstract) return { text: `; only ${withArticle(other.name ?? '')} has it`, fixes: [] };
   const own = table.lineage
     .flatMap(({ members }) => members.flatMap((each) => (each.$type === 'PropertyDeclaration' ? (each.name ?? []) : [])))
-    .filter((each) => keyIn(table, each) === each);
+    .filter((each) => sharedIn(table, each) === each);
   return { text: own.length === 0 ? '' : `, and nothing like it${listNames(own)}`, fixes: [] };
 }
 
@@ -55,20 +55,21 @@ export function listNames(names: readonly string[], most = MAX_NAMES): string {
 }
 
 function replace(property: Property, guess: Replacement, guesser: PropertyGuesser): Advice {
-  const { name, field, value } = guess;
+  const { field, value } = guess;
+  const [name, given] = value ? sharedSetting(guesser.table, guess.name, value.text) : [guess.name];
   const siblings = siblingsOf(property);
   const existing = siblings.find(({ declaration }) => keyIn(guesser.table, declaration?.$refText ?? '') === keyIn(guesser.table, name));
   if (field !== undefined) return replaceField(property, guess, existing, siblings, guesser);
   const isSame = (other: Property): boolean => {
     const found = other.declaration?.ref ? undefined : guesser.guess(other);
-    return found?.is === 'property' && found.name === name;
+    return found?.is === 'property' && keyIn(guesser.table, found.name) === keyIn(guesser.table, name);
   };
   // Only the first of two unknown properties with the same meaning gets a fix.
   if (siblings.slice(0, Math.max(0, siblings.indexOf(property))).some(isSame)) return { text: didYouMean(name), fixes: [] };
-  if (existing) return { text: `; Arch calls it \`${name}\`, which is set already`, fixes: [] };
-  if (!value || value.text === property.value?.$cstNode?.text)
+  if (existing) return { text: `; Arch calls it \`${existing.declaration?.$refText ?? name}\`, which is set already`, fixes: [] };
+  if (given === undefined || given === property.value?.$cstNode?.text)
     return { text: didYouMean(name), fixes: [replacementFix({ node: property, property: 'declaration' }, name)] };
-  const text = `${name}: ${value.text}`;
+  const text = `${name}: ${given}`;
   return { text: didYouMean(text), fixes: [replacementFix(property, text)] };
 }
 

@@ -183,7 +183,8 @@ export function unusedProperties({ components, dependencies }: TrackedArchitectu
   for (const tracked of components) {
     const { component } = tracked;
     const names = component.written.filter(({ name }) => tracked.inputOf(name)?.lastSearch !== searches && !hasOtherUse(component, name));
-    if (names.length > 0) unused.push(`${component.id} (${[...new Set(names.map(({ name }) => `\`${name}\``))].join(', ')})`);
+    if (names.length > 0)
+      unused.push(`${component.id} (${[...new Set(names.map(({ name, alias = name }) => `\`${alias}\``))].join(', ')})`);
   }
   return unused.length > 0 ? [`Properties that are neither simulated nor exported: ${unused.join(', ')}`] : [];
 }

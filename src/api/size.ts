@@ -10,7 +10,7 @@ import { contextOf } from '../features/checks/context.js';
 import { SIZE_FOR_LOAD } from '../features/checks/overload-codes.js';
 import { sized } from '../features/edits/sized.js';
 import { WHITEBOARD_TITLE, whiteboardLines } from '../features/report/whiteboard-text.js';
-import type { Architecture, Change, Fix } from '../model/index.js';
+import { declarationAt, settingText, type Architecture, type Change, type Fix } from '../model/index.js';
 import { unservedUsage } from '../features/edits/unserved-usage.js';
 import { solveArchitecture } from '../analysis/solve.js';
 
@@ -24,7 +24,8 @@ export function sizingFix(architecture: Architecture, editsOf: EditsOf): Fix | n
   const overloads = overloadsOf(needsOf(atPeak(draft, contextOf)));
   const open = draft.solved().expectations.filter(({ passed }) => passed !== true);
   const edits = [...groupBy(draft.edits, ({ component }) => component)].map(
-    ([id, own]) => `Edit of ${id}: ${own.map(({ property, value }) => `\`${property}: ${value}\``).join(', ')}`,
+    ([id, own]) =>
+      `Edit of ${id}: ${own.map(({ property, value }) => settingText(declarationAt(architecture, id), property, value)).join(', ')}`,
   );
   const usage = unservedUsage(solveArchitecture(architecture), draft.solved());
   const remarks = [

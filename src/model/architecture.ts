@@ -80,6 +80,8 @@ export interface Component {
   readonly written: readonly WrittenProperty[];
   /** The properties whose values come from a kind of the design instead of the standard library. Absent without any. */
   readonly setByKind?: readonly string[];
+  /** The aliases to which a kind of the design has given another meaning. */
+  readonly redeclared?: readonly string[];
   /** Set in a deployed design, for a database whose commits wait for a standby while its read replicas lag. */
   readonly hasLaggingReaders?: boolean;
   /** Set in a file with `defaults: assumed`: the properties that it does not set are not known. */
@@ -119,6 +121,8 @@ export interface WrittenProperty {
   readonly name: string;
   /** The name in the file, when that is another spelling. `name` and `text` are then translated. */
   readonly alias?: string;
+  /** The calculation or the reference in the file, when `text` is its translated result. */
+  readonly aliasText?: string;
   /** The text of the value. */
   readonly text: string;
   /** The written fields, when the value is a record in braces. */

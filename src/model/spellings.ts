@@ -1,5 +1,6 @@
 // Other spellings of properties. The language translates them when it builds a component, so no other code reads an alias.
 import type { Component, WrittenProperty } from './architecture.js';
+import type { KindDeclaration, PropertyDeclaration } from './catalogue.js';
 import { parseQuantity } from './quantity.js';
 import type { Value } from './value.js';
 
@@ -15,7 +16,7 @@ export interface Spelling {
   /** Absent when a value stays as it is. */
   readonly toProperty?: Convert;
   readonly toAlias?: Convert;
-  /** Set when the alias is the shared name, and the model keeps the name of the kind. */
+  /** Set when the alias is the shared name, and the model keeps the earlier one. */
   readonly isShared?: true;
 }
 
@@ -65,7 +66,7 @@ export const SPELLINGS: readonly Spelling[] = [
   { kind: 'cache', ...COPIES },
   { kind: 'key_value_store', ...COPIES },
   { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
-  { kind: 'storage', ...modes({ async: 1, sync: 'all' }) },
+  { kind: 'storage', ...modes({ async: 1, sync: 'all', chain: 'chain' }) },
 ];
 
 /** The row that has a name as its alias or as its property. */
@@ -78,6 +79,12 @@ export function modelName(lineage: readonly string[], name: string): string {
   return spellingOf(lineage, name)?.property ?? name;
 }
 
+/** The name that completion, the manual and new texts use. */
+export function sharedName(lineage: readonly string[], name: string): string {
+  const spelling = spellingOf(lineage, name);
+  return spelling?.isShared ? spelling.alias : (spelling?.property ?? name);
+}
+
 /** The value for one name of a spelling, from that of its other name. */
 export function valueFor(name: string, { alias, toAlias, toProperty }: Spelling, value: Value): Value | undefined {
   const convert = name === alias ? toAlias : toProperty;
@@ -88,7 +95,8 @@ export function valueFor(name: string, { alias, toAlias, toProperty }: Spelling,
 export function textFor(name: string, spelling: Spelling, text: string): string | undefined {
   const quantity = parseQuantity(text);
   const flag = text === 'on' || text === 'off' ? text === 'on' : undefined;
-  const value = 'error' in quantity ? (flag ?? text) : quantity.value;
+  const isPlain = 'value' in quantity && (quantity.dimension === 'number' || quantity.dimension === 'percent');
+  const value = isPlain ? quantity.value : (flag ?? text);
   const converted = valueFor(name, spelling, value);
   return converted === value ? text : convertedText(spelling, converted);
 }
@@ -100,16 +108,66 @@ export function convertedText({ toProperty }: Spelling, value: Value | undefined
 }
 
 /** The statement that sets a property, in any spelling. */
-export function writtenAs({ lineage, written }: Component, name: string): WrittenProperty | undefined {
-  const property = modelName(lineage, name);
-  return written.findLast((each) => each.name === property);
+export function writtenAs(component: Component, name: string): WrittenProperty | undefined {
+  const property = spellingFor(component, name)?.property ?? name;
+  return component.written.findLast((each) => each.name === property);
+}
+
+function spellingFor({ lineage, redeclared }: Component, name: string): Spelling | undefined {
+  const spelling = spellingOf(lineage, name);
+  return spelling && redeclared?.includes(spelling.alias) ? undefined : spelling;
+}
+
+/** The name of a property in the text of a component. One that is not written has its shared name, except beside an earlier name. */
+export function ownName(component: Component, name: string): string {
+  const spelling = spellingFor(component, name);
+  if (!spelling) return name;
+  // A value that an analysis has added has no place of its own.
+  const stated = component.written.filter(({ source, valueSource }) => source !== valueSource);
+  const written = stated.findLast((each) => each.name === spelling.property);
+  if (written) return written.alias ?? written.name;
+  const hasEarlierName = stated.some((each) => each.alias === undefined && spellingOf(component.lineage, each.name)?.isShared);
+  return spelling.isShared && !hasEarlierName ? spelling.alias : name;
+}
+
+/** The `replication_factor` of a store: the copies of its data, with the primary. */
+export function replicationFactorOf({ lineage, properties }: Component): number {
+  const spelling = spellingOf(lineage, COPIES.alias);
+  const value = properties[spelling?.property ?? COPIES.alias] ?? 1;
+  return Number(spelling ? valueFor(COPIES.alias, spelling, value) : value);
+}
+
+export type PropertyText = readonly [name: string, text: string];
+
+function withName(other: string, spelling: Spelling | undefined, [name, text]: PropertyText): PropertyText {
+  const converted = spelling && other !== name ? textFor(other, spelling, text) : undefined;
+  return converted === undefined ? [name, text] : [other, converted];
 }
 
 /** A new value in the spelling that the component has, if that spelling can state it. */
-export function inOwnSpelling(component: Component, name: string, text: string): readonly [name: string, text: string] {
-  const spelling = spellingOf(component.lineage, name);
-  const written = spelling && writtenAs(component, name);
-  const own = written?.alias ?? written?.name ?? name;
-  const converted = spelling && own !== name ? textFor(own, spelling, text) : undefined;
-  return converted === undefined ? [name, text] : [own, converted];
+export function inOwnSpelling(component: Component, name: string, text: string): PropertyText {
+  return withName(ownName(component, name), spellingFor(component, name), [name, text]);
+}
+
+/** The same for a new component. */
+export function inSharedSpelling(lineage: readonly string[], name: string, text: string): PropertyText {
+  return withName(sharedName(lineage, name), spellingOf(lineage, name), [name, text]);
+}
+
+/** A value for a message about a component: `` `acks: all` ``. */
+export function settingText(component: Component | null, name: string, text: string): string {
+  return `\`${(component ? inOwnSpelling(component, name, text) : [name, text]).join(': ')}\``;
+}
+
+/** A statement as the file has it. */
+export function asWritten(component: Component, { name, alias = name, text, aliasText }: WrittenProperty): PropertyText {
+  return aliasText === undefined ? inOwnSpelling(component, name, text) : [alias, aliasText];
+}
+
+/** The properties of a kind under their shared names, or under those of one of its components. */
+export function spelledProperties({ lineage, properties, aliases }: KindDeclaration, component?: Component): PropertyDeclaration[] {
+  return properties.map((each) => {
+    const own = component ? ownName(component, each.name) : sharedName(lineage, each.name);
+    return aliases.find(({ name }) => name === own) ?? each;
+  });
 }

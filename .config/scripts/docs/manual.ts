@@ -4,7 +4,13 @@ import { readFileSync } from 'node:fs';
 import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
-import type { KindDeclaration, MetricDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
+import {
+  sharedName,
+  spelledProperties,
+  type KindDeclaration,
+  type MetricDeclaration,
+  type PropertyDeclaration,
+} from '../../../src/model/index.js';
 import { cliPage } from './cli-page.js';
 import { CONTENTS } from './contents.js';
 import { engineSections } from './engine-sections.js';
@@ -103,12 +109,15 @@ function kindSection(kind: KindDeclaration, all: readonly KindDeclaration[], pag
   const example = exampleOf(kind);
   if (example !== null) lines.push('```arch', example, '```', '');
 
-  const own = kind.properties.filter(({ declaredBy }) => declaredBy === kind.name);
+  const properties = spelledProperties(kind);
+  const own = properties.filter(({ declaredBy }) => declaredBy === kind.name);
   if (own.length > 0) lines.push(...propertyTable(own));
-  const aliases = kind.aliases.filter(({ declaredBy }) => declaredBy === kind.name);
-  if (aliases.length > 0) lines.push(...aliases.map(({ name, doc }) => `- \`${name}\`: ${cell(doc)}`), '');
-  const inherited = new Map(base?.properties.map((property) => [property.name, property]));
-  const changed = kind.properties.filter(
+  const aliases = [...kind.properties, ...kind.aliases].filter(
+    (each) => !properties.includes(each) && own.some(({ name }) => name === sharedName(kind.lineage, each.name)),
+  );
+  if (aliases.length > 0) lines.push(...aliases.map(({ name, doc, defaultDoc }) => `- \`${name}\`: ${cell(defaultDoc ?? doc)}`), '');
+  const inherited = new Map(base && spelledProperties(base).map((property) => [property.name, property]));
+  const changed = properties.filter(
     (property) => property.declaredBy !== kind.name && property.default !== (inherited.get(property.name)?.default ?? null),
   );
   if (changed.length > 0) {
@@ -146,7 +155,7 @@ function metricTable(metrics: readonly MetricDeclaration[]): string[] {
 /** A component of a kind with the first of its own properties, each at its default: an example that says what may be changed. */
 function exampleOf(kind: KindDeclaration): string | null {
   if (kind.abstract || !kind.lineage.includes('component')) return null;
-  const written = kind.properties
+  const written = spelledProperties(kind)
     .filter(({ declaredBy, default: value, deprecated }) => declaredBy === kind.name && value !== null && deprecated === null)
     .filter(({ default: value }) => value !== null && value.length < 40)
     .slice(0, 3)

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
-import type { KindDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
+import { spelledProperties, type KindDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 /** The page of the skill, below docs/. */
@@ -22,12 +22,12 @@ const ESSENTIALS: Readonly<Record<string, string>> = {
   function: 'cold_start provisioned concurrency_limit timeout memory',
   external_service: 'availability rate_limit concurrency_limit price',
   cache: 'engine capacity ttl keys entry_size popularity shards',
-  sql_database: 'engine replicas shards replication read_from failover connections pooler backup storage',
-  document_database: 'replicas shards read_preference acks',
+  sql_database: 'engine replication_factor shards acks read_from failover connections pooler backup storage',
+  document_database: 'replication_factor shards read_preference acks',
   wide_column_database: 'replicas replication_factor consistency',
-  key_value_store: 'engine replicas',
+  key_value_store: 'engine replication_factor',
   message_queue: 'engine partitions replication_factor min_in_sync acks dead_letter',
-  search_engine: 'nodes shards replicas',
+  search_engine: 'nodes shards replication_factor',
   region: 'provider',
 };
 
@@ -39,12 +39,9 @@ const REMARKS: Readonly<Record<string, string>> = {
   app_server: 'any service of your own; `workload: api_call` or `page` guesses `time`',
   external_service: 'API of another company; tokens: `units: { input: 1k }  unit_limit: 400k/min  unit_prices: { input: $3 per million }`',
   worker: 'consumes a queue',
-  cache: '`replicas: 2` adds a standby',
-  sql_database: '`replicas` are in addition to the primary',
-  document_database: '`replicas` are in addition to the primary',
+  cache: '`replication_factor: 2` adds a standby',
   wide_column_database: 'Cassandra; `replicas` are nodes',
   message_queue: 'each worker replica needs a partition; metrics `lag`, `oldest_age`, `delivery_p99`, `lost_messages`',
-  search_engine: '`replicas` are further copies of each shard',
 };
 
 /** The most frequent errors in the model-written designs of test/language/guesses. A test checks both columns in `MISTAKE_CONTEXT`. */
@@ -207,7 +204,7 @@ Faults: ${codeIn(faults.join(' ')).replace(/ `[^`]*(?:X\.\w+\(1\)| [LR][ .])[^`]
 - Without a balancer, the remaining replicas take the requests of a dead one. Behind a balancer, its share fails for \`interval\` × \`failures\`, unless a retry reaches another replica.
 - Autoscaling keeps the utilisation near \`target\`, and a new replica serves after 90 s. Without faults, the settled replicas are billed.
 - Caches start warm.
-- With \`semi_sync\`, a commit waits for one replica, and with \`sync\` for all; commits stall while such a replica is down.
+- \`replication_factor\` and \`acks\` count the primary. Commits stall while fewer than \`acks\` machines are up.
 - Each \`jobs ~> worker\` line is a consumer group that gets every message. \`lag_time\` is its mean wait.
 
 ## Common mistakes
@@ -228,7 +225,7 @@ function kindNamed(kinds: readonly KindDeclaration[], name: string): KindDeclara
 
 function kindLine(kind: KindDeclaration, names: readonly string[]): string {
   const properties = names.map((name) => {
-    const property = kind.properties.find((each) => each.name === name);
+    const property = spelledProperties(kind).find((each) => each.name === name);
     if (!property) throw new Error(`The skill names the property ${name} of ${kind.name}, which does not exist`);
     return propertyText(kind.abstract ? { ...property, default: null } : property);
   });

@@ -1,5 +1,6 @@
 // Offers under the words of other tools: `redis` for a cache, `const` for `let`. They appear only for the letters that are typed.
 import type { KindTable } from '../../references/kinds.js';
+import { sharedIn } from '../../references/spellings.js';
 import type { Types } from '../../types/types.js';
 import { ANY_KIND, type Vocabulary } from '../../vocabulary/vocabulary.js';
 import type { Offer } from './values.js';
@@ -37,15 +38,17 @@ export function kindWords(tables: readonly KindTable[], types: Types, vocabulary
 }
 
 /** The other names of a kind's properties. A word has the meaning of the most specific kind that knows it. */
-export function propertyWords({ lineage, properties }: KindTable, vocabulary: Vocabulary): OtherWord[] {
+export function propertyWords(table: KindTable, vocabulary: Vocabulary): OtherWord[] {
+  const { lineage, properties } = table;
   const entries = vocabulary.all('property', 'note', 'absent');
   const meanings = new Map<string, string | null>();
+  for (const name of properties.keys()) if (sharedIn(table, name) !== name) meanings.set(name, sharedIn(table, name));
   for (const section of [...lineage.map(({ name }) => name), ANY_KIND]) {
     for (const { type, kind, word, target, value } of entries) {
       if (kind !== section || meanings.has(word) || properties.has(word)) continue;
       // A word with a value of its own, such as `multi_az`, means more than the property.
       if (type !== 'property' || value !== undefined) meanings.set(word, null);
-      else if (properties.has(target)) meanings.set(word, target);
+      else if (properties.has(target)) meanings.set(word, sharedIn(table, target));
     }
   }
   return [...meanings].flatMap(([word, label]) => (label === null ? [] : { word, label }));

@@ -4,7 +4,7 @@ import { leaseAround } from '../../catalogue/contracts/leases.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
 import { engineOf } from '../../catalogue/kinds/data/cache/engines/index.js';
-import type { Architecture } from '../../model/index.js';
+import { settingText, type Architecture, type Component } from '../../model/index.js';
 import { transactionOf, type Site } from '../sites/sites.js';
 import { mergesLater } from '../sites/stores.js';
 import { byOption, byProperty, callText, type Protection } from './protection.js';
@@ -13,9 +13,14 @@ export function againstRepetition({ call }: Site): Protection[] {
   return call.options.idempotency_key ? [] : [byOption('idempotency-key', call, 'idempotency_key', 'on')];
 }
 
+function synchronous(database: Component): Protection {
+  const title = `Set ${settingText(database, 'replication', 'sync')} on ${database.id}`;
+  return { ...byProperty('durability', database.id, 'replication', 'sync'), title };
+}
+
 export function againstLostUpdate(read: Site, write: Site, architecture: Architecture): Protection[] {
   const { call, callee } = write;
-  if (mergesLater(callee)) return [byProperty('durability', callee.id, 'replication', 'sync')];
+  if (mergesLater(callee)) return [synchronous(callee)];
   const lease = leaseAround(call, architecture);
   const transaction = transactionOf(read);
   const found: Protection[] = [];
@@ -37,7 +42,7 @@ export function againstLoss(id: string, architecture: Architecture): Protection[
   const durable = (property: string, value: string): Protection[] => [byProperty('durability', id, property, value)];
   const database = viewAt(architecture, id, 'sql_database');
   if (database?.acid === false) return durable('acid', 'on');
-  if (database && database.replicas > 0 && commitModeOf(database) === 'async') return durable('replication', 'sync');
+  if (database && database.replicas > 0 && commitModeOf(database) === 'async') return [synchronous(database.component)];
   if (viewAt(architecture, id, 'document_database')?.acks === 1) return durable('acks', 'majority');
   const cache = viewAt(architecture, id, 'cache');
   if (cache?.write === 'back') return durable('write', 'through');

@@ -78,9 +78,11 @@ type Place = Pick<SizeChange, 'component' | 'property'>;
 export function inText<T extends Place>(size: T, architecture: Architecture): T | null {
   const component = componentAt(architecture, size.component);
   const parent = component?.parent ? componentAt(architecture, component.parent) : null;
-  const text = parent && component?.written.findLast(({ name }) => name === size.property)?.text;
+  const written = parent && component?.written.findLast(({ name }) => name === size.property);
+  const text = written?.aliasText ?? written?.text;
   if (!parent || !text) return size;
-  if (has(architecture, parent, text)) return inText({ ...size, component: parent.id, property: text }, architecture);
+  if (text === written?.text && has(architecture, parent, text))
+    return inText({ ...size, component: parent.id, property: text }, architecture);
   return text.split(/\W+/).some((word) => has(architecture, parent, word)) ? null : size;
 }
 

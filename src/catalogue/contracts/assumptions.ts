@@ -20,6 +20,8 @@ export interface Assumption {
   /** The component or the flow of a value, a call as `a -> b`, or the metric of a limit as `p99(order)`. */
   readonly subject: string;
   readonly property?: string;
+  /** Its name in the file, when that is another spelling. */
+  readonly alias?: string;
   readonly source: Span;
 }
 
@@ -28,7 +30,9 @@ const PROGRAMS = ['app_server', 'web_server', 'worker', 'function'];
 const LOADS: ReadonlySet<string | undefined> = new Set(['rate', 'count', 'every']);
 
 const marksOf = (subject: string, written: readonly WrittenProperty[] = []): Assumption[] =>
-  written.flatMap(({ name, assumed, source }) => (assumed ? [{ type: 'value', subject, property: name, source }] : []));
+  written.flatMap(({ name, alias, assumed, source }) =>
+    assumed ? [{ type: 'value', subject, property: name, ...(alias && { alias }), source }] : [],
+  );
 
 const ofComponent = memoiseByObject((component: Component): readonly Assumption[] => {
   const { id, written, nameSource, assumesDefaults } = component;
@@ -135,7 +139,7 @@ const groupsOf = memoiseByObject((architecture: Architecture) => {
 export const assumptionsText = memoiseByObject((assumptions: readonly Assumption[]): string => {
   const named = assumptions.filter(({ type }) => type !== 'defaults');
   if (named.length === 0) return 'the defaults of `defaults: assumed`';
-  const groups = [...groupBy(named, ({ type, property }) => property ?? type).values()];
+  const groups = [...groupBy(named, ({ type, property, alias }) => alias ?? property ?? type).values()];
   const rest = groups.slice(3).flat().length;
   return [...groups.slice(0, 3).map(groupText), ...(rest > 0 ? [counted(rest, 'other value')] : [])].join('; ');
 });
@@ -145,8 +149,8 @@ function groupText(group: readonly Assumption[]): string {
     group.map(({ subject }) => subject),
     2,
   );
-  const { type, property } = group[0] ?? {};
-  if (property !== undefined) return `\`${property}\` of ${subjects}`;
+  const { type, property, alias } = group[0] ?? {};
+  if (property !== undefined) return `\`${alias ?? property}\` of ${subjects}`;
   const ending = group.length > 1 ? 's' : '';
   return type === 'call' ? `the call${ending} ${subjects}` : `the limit${ending} of ${subjects}`;
 }

@@ -1,6 +1,6 @@
 import {
-  inOwnSpelling,
-  writtenAs,
+  ownName,
+  settingText,
   type CallStep,
   type Architecture,
   type Change,
@@ -157,14 +157,14 @@ export function wholeRule(code: string, options: Omit<RuleOptions<null>, 'on'>, 
 export function setProperty(component: Component, property: string, value: string): Fix {
   const verb = component.written.some((written) => written.name === property) ? 'Set' : 'Add';
   return {
-    title: `${verb} \`${inOwnSpelling(component, property, value).join(': ')}\``,
+    title: `${verb} ${settingText(component, property, value)}`,
     changes: [{ change: 'set', component: component.id, property, value }],
   };
 }
 
 export function removeProperty(component: Component, property: string): Fix {
   return {
-    title: `Remove \`${writtenAs(component, property)?.alias ?? property}\``,
+    title: `Remove \`${ownName(component, property)}\``,
     changes: [{ change: 'remove', component: component.id, property }],
   };
 }

@@ -1,4 +1,4 @@
-import { isKind, type Architecture, type Component } from '../../model/index.js';
+import { isKind, ownName, type Architecture, type Component } from '../../model/index.js';
 import type { View } from '../contracts/behaviour.js';
 import { callsByCallee } from '../contracts/call-graph.js';
 import { machineDataOf, ratioInMemory } from '../contracts/deployment/data-share.js';
@@ -223,7 +223,7 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       flush_every: view.write !== 'back' && worsens(needs('`write: back`', 'own')),
       key_size: view.entry_overhead !== undefined && notApplicable('`entry_overhead` includes the key', 'own'),
       replicas: noStandby && { ...noStandby, hasRule: true },
-      failover: noStandby || (view.replicas <= 1 && needs('a standby in `replicas`', 'errors')),
+      failover: noStandby || (view.replicas <= 1 && needs(`a standby in \`${ownName(view.component, 'replicas')}\``, 'errors')),
       persistence: !persists && { ...otherEngine(view, 'it has no disk', 'own'), hasRule: true },
     };
   },

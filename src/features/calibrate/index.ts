@@ -14,7 +14,7 @@ import { errorBudget, objectiveGaps, objectivesOf, type Objective } from './comp
 import type { Direct } from './compare/production-load.js';
 import { sourceGaps } from './compare/source-gaps.js';
 import { changesFor, idOf, withValues, type NewValue } from './edits/apply.js';
-import { isKept } from './edits/kept.js';
+import { isKept, withModelNames } from './edits/kept.js';
 import { fittedValues, neededValues, withoutKept } from './edits/values.js';
 import { fit, fitSentences, predict, type Fit } from './fit/index.js';
 import { headlinesOf } from './headlines.js';
@@ -119,7 +119,7 @@ async function compareAndFit(
     { tolerance, noise },
   );
 
-  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), keep) : [];
+  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), withModelNames(keep, architecture)) : [];
   const canWrite = (value: NewValue): boolean => changesFor(withoutKept([value], keep), design).length > 0;
   const options = fits
     ? sources.map(({ matched, summary }) => callOptions(matched, judged, architecture, originText([summary], today), canWrite))

@@ -1,4 +1,4 @@
-import { formatQuantity, isKind, property, ownKey, type Component } from '../../model/index.js';
+import { formatQuantity, isKind, property, ownKey, replicationFactorOf, type Component } from '../../model/index.js';
 import { familyOf, has, isStateful } from '../../catalogue/contracts/declarations.js';
 import { regionOf, regionRoundTrip } from '../../catalogue/contracts/primitives/network-distance.js';
 import { zonesOf } from '../../catalogue/contracts/topology.js';
@@ -14,8 +14,8 @@ import { storageRules } from './storage.js';
 /** Kinds that agree by majority, and the property that counts their members. */
 function members(component: Component): number | null {
   if (engineOfComponent(component)?.sharedStorage || isInMemory(component)) return null;
-  if (isKind(component, 'document_database')) return Number(property(component, 'replicas')) + 1;
-  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return Number(property(component, 'replicas'));
+  if (isKind(component, 'document_database')) return replicationFactorOf(component);
+  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return replicationFactorOf(component);
   return null;
 }
 

@@ -1,5 +1,5 @@
 import { groupBy, shortList } from '../../base/index.js';
-import type { Architecture, Finding } from '../../model/index.js';
+import { SPELLINGS, type Architecture, type Finding } from '../../model/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import { titleFor } from './offered-fix.js';
 import { isQuestion } from './questions.js';
@@ -30,7 +30,9 @@ export function joinEqual(findings: readonly Finding[], { assumedDefaults }: Arc
       );
     const changes = new Map(group.flatMap(({ fixes }) => fixes[0]?.changes ?? []).map((change) => [JSON.stringify(change), change]));
     const property = hasSameFix && fix.changes[0]?.change === 'set' ? fix.changes[0].property : undefined;
-    const request = property === undefined ? 'Confirm it for each' : `Confirm \`${property}\` of each`;
+    // The title has the spelling of the components.
+    const alias = SPELLINGS.find((each) => each.property === property && fix?.title.includes(`\`${each.alias}:`))?.alias;
+    const request = property === undefined ? 'Confirm it for each' : `Confirm \`${alias ?? property}\` of each`;
     const message = `${titles.get(code) ?? ''}: ${places}`;
     return [
       {

@@ -135,7 +135,7 @@ export const loadRules: readonly Rule[] = [
       severity: 'error',
       solved: true,
       title: 'The component has no replicas',
-      doc: 'With `replicas: 0` no machine serves requests. Only databases count their replicas without the primary.',
+      doc: 'With `replicas: 0` no machine serves requests.',
       sources: [{ text: 'Definition of `replicas` of `placed`', url: 'kinds/common.md#placed' }],
       fixable: true,
       safe: false,

@@ -79,7 +79,7 @@ export const survivalRules: readonly Rule[] = [
       solved: true,
       title: 'The loss of a replica stops all writes',
       standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
-      doc: 'A self-hosted PostgreSQL primary waits for its synchronous replicas without a time limit. With two replicas and `replication: semi_sync`, a commit needs either of them.',
+      doc: 'A self-hosted PostgreSQL primary waits for its synchronous replicas without a time limit. With `replication_factor: 3` and `acks: 2`, a commit needs either of the two replicas.',
       fixable: true,
       safe: false,
     },

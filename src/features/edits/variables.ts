@@ -7,6 +7,10 @@ import {
   isInherited,
   isKind,
   withComponents,
+  inOwnSpelling,
+  ownName,
+  sharedName,
+  writtenAs,
   type Architecture,
   type Change,
   type Component,
@@ -114,7 +118,9 @@ function statementOf({ id, source: { file, start }, standby }: Component, { envi
 function sharersOf({ statement, parameter }: Variable, architecture: Architecture): readonly Component[] {
   const { components } = architecture;
   if (parameter === null) return components.filter((each) => statementOf(each, architecture) === statementOf(statement, architecture));
-  return components.filter(({ parent, written }) => parent === statement.id && written.some(({ text }) => mentions(text, parameter)));
+  return components.filter(
+    ({ parent, written }) => parent === statement.id && written.some(({ text, aliasText = text }) => mentions(aliasText, parameter)),
+  );
 }
 
 function mentions(text: string, name: string): boolean {
@@ -126,6 +132,8 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
   // A derived component follows the variables of its original.
   if (settings.some((each) => isInherited(component, each.property))) return null;
   const parent = component.parent === null ? null : componentAt(architecture, component.parent);
+  // A property of the composite would need its value in the other spelling.
+  if (parent && writtenAs(component, range.name)?.aliasText !== undefined) return null;
   const texts = [...new Set(settings.map((each) => each.property))].map((name) => writtenText(component, name) ?? '');
   // A field is replaced in the text of its record, so the component must write the record.
   if (settings.some(({ property: name, field }) => field !== undefined && writtenText(component, name)?.startsWith('{') !== true))
@@ -148,8 +156,20 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
     return typeof value !== 'number' || (value >= lowest && (most === '' || value <= Number(most)));
   });
   const isRaised = sizes[0] !== range.sizes[0];
-  const floor = isRaised ? `the text needs at least ${lowest}` : range.floor;
-  return { ...range, sizes, floor, id: `${statement.id}.${name}`, components: [component.id], written: 0, statement, parameter };
+  const floor = isRaised ? `the text needs at least ${inOwnSpelling(statement, name, String(lowest))[1]}` : range.floor;
+  return spelled({ ...range, sizes, floor, components: [component.id], written: 0, statement, parameter });
+}
+
+/** The name of a size in the text. */
+export function nameOf({ statement, parameter, name }: Omit<Variable, 'id'>): string {
+  return parameter ?? ownName(statement, name);
+}
+
+/** Gives the id and the texts the spelling of the statement. The name and the settings stay those of the model. */
+export function spelled(variable: Omit<Variable, 'id'>): Variable {
+  const { statement, name, parameter } = variable;
+  const sizes = variable.sizes.map((size) => ({ ...size, text: inOwnSpelling(statement, parameter ?? name, size.text)[1] }));
+  return { ...variable, id: `${statement.id}.${nameOf(variable)}`, sizes };
 }
 
 /** The highest number of a replica, shard or node that a scenario names. */
@@ -212,7 +232,7 @@ function withSettings(component: Component, settings: readonly Setting[]): Compo
 }
 
 /** True when a pattern of `--keep` names the variable: `orders`, `orders.shards`, `*.shards` or `api.scaling`. */
-export function isNamedBy({ id, name, components }: Variable, pattern: string): boolean {
-  const names = [id, ...components.map((component) => `${component}.${name}`), `*.${name}`];
+export function isNamedBy({ id, name, components, statement }: Variable, pattern: string): boolean {
+  const names = [id, ...[...components, '*'].flatMap((each) => [`${each}.${name}`, `${each}.${sharedName(statement.lineage, name)}`])];
   return names.some((each) => each === pattern || each.startsWith(`${pattern}.`));
 }

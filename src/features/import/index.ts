@@ -79,6 +79,8 @@ export interface ImportOptions {
   readonly title?: string | undefined;
   /** False writes assumptions only into comments, as the first release did. */
   readonly marks?: boolean;
+  /** True writes `replicas` and `replication` in stores. */
+  readonly earlierNames?: boolean;
   /** The `deployments` of an earlier import, which are chosen again. `all` merges all deployments. */
   readonly deployments?: readonly string[] | 'all' | undefined;
   readonly variables?: Values;
@@ -179,7 +181,7 @@ function designOf(
   paths: readonly string[],
   files: Disk & { readonly variables: GivenVariables },
   notes: Notes,
-  { title, marks = true, deployments = [] }: ImportOptions,
+  { title, marks = true, earlierNames = false, deployments = [] }: ImportOptions,
   shown: (message: string) => string,
 ): Pick<
   Imported,
@@ -240,7 +242,7 @@ function designOf(
   setPartitions(calls);
   checkProperties(components);
   checkFlows(flows);
-  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks, caveat });
+  const { text, nameOf } = printDesign(components, flows, { title, stage: choice.stage, environments, marks, earlierNames, caveat });
   checkText(text);
   return {
     text,

@@ -156,7 +156,7 @@ function wayOf(row: CallRow, site: Site): Way | null {
     return added('standby', 'the new follower', condition, (name) => copyOf(callee, name, { follows: leader, replicas: '0' }));
   }
   if (!isService(id, site)) return behind ? null : added('standby', 'the standby', `the standby gets all writes of ${id}`, copy);
-  const store = (name: string): Change => statementBeside(caller, 'key_value_store', name, { engine: 'redis', replicas: '2' });
+  const store = (name: string): Change => statementBeside(caller, 'key_value_store', name, { engine: 'redis', replication_factor: '2' });
   return added('defaults', 'stored answers in', `a stored answer may replace that of ${id}`, store, (name) => `-> ${name}: read`);
 }
 

@@ -104,7 +104,7 @@ function lease(read: CallStep, architecture: Architecture, text: string): Change
   const name = unusedName(architecture, 'leases');
   return [
     insertion(source.start, source, `-> ${name}: write { record: ${record}, lock: on }${lineBreak(source, text)}${from} `),
-    statementBeside(caller, 'cache', name, { replicas: '2', ttl: LEASE }),
+    statementBeside(caller, 'cache', name, { replication_factor: '2', ttl: LEASE }),
   ];
 }
 

@@ -1,5 +1,5 @@
 // The text of new components, and of the calls to them.
-import { isKind, type CallStep, type Change, type Component, type Range } from '../../model/index.js';
+import { isKind, asWritten, inOwnSpelling, type CallStep, type Change, type Component, type Range } from '../../model/index.js';
 import type { Values } from './option.js';
 import type { Site } from './site.js';
 
@@ -35,8 +35,12 @@ const PERSONAL: ReadonlySet<string> = new Set(['description', 'links', 'url', 'e
 export function copyOf(original: Component, name: string, values: Values = {}): Change {
   const written = original.written
     .filter((each) => !PERSONAL.has(each.name))
-    .map((each) => [each.name, `${each.assumed ? 'assumed ' : ''}${each.text}`] as const);
-  return statementBeside(original, original.kind, name, { ...Object.fromEntries(written), ...values });
+    .map((each) => {
+      const [own, text] = asWritten(original, each);
+      return [own, `${each.assumed ? 'assumed ' : ''}${text}`] as const;
+    });
+  const added = Object.entries(values).map(([property, text]) => inOwnSpelling(original, property, text));
+  return statementBeside(original, original.kind, name, Object.fromEntries([...written, ...added]));
 }
 
 /** A text, a comment, an operation or a value after a colon, or a path. */

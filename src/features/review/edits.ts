@@ -5,6 +5,8 @@ import {
   calledName,
   isInherited,
   withoutStandbys,
+  inOwnSpelling,
+  ownName,
   type Architecture,
   type Component,
   type Dimension,
@@ -73,9 +75,27 @@ function componentEdits(sides: Sides): Edit[] {
       const first = current?.written.find(({ name }) => name === properties[0]?.name.split('.')[0]);
       const place = placeOf(first?.source ?? part.nameSource, label);
       const { id, kind } = part;
-      return { subject: 'component', change: markOf(old, current), name: id, kind, components: [id], flows: [], properties, ...place };
+      return {
+        subject: 'component',
+        change: markOf(old, current),
+        name: id,
+        kind,
+        components: [id],
+        flows: [],
+        properties: properties.map((each) => spelled(each, current ?? part)),
+        ...place,
+      };
     })
     .filter(isEdit);
+}
+
+/** A change in the spelling of a component, if that can state both values. */
+function spelled(change: PropertyChange, component: Component): PropertyChange {
+  const name = ownName(component, change.name);
+  const [before, after] = [change.before, change.after].map((text) => (text === null ? null : inOwnSpelling(component, change.name, text)));
+  return [before, after].some((each) => each && each[0] !== name)
+    ? change
+    : { name, before: before?.[1] ?? null, after: after?.[1] ?? null };
 }
 
 function propertyChanges(old: Component, current: Component, { before, after, matching }: Sides): PropertyChange[] {

@@ -1,4 +1,13 @@
-import { isKind, parseQuantity, calledName, type Architecture, type Component, type Expectation, type Value } from '../../model/index.js';
+import {
+  isKind,
+  parseQuantity,
+  calledName,
+  modelName,
+  type Architecture,
+  type Component,
+  type Expectation,
+  type Value,
+} from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { visibilityOf } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
@@ -24,7 +33,7 @@ export function weakenedBy(edit: Edit, sides: Sides): string[] {
   const [oldId = ''] = [...sides.matching.components].find(([, id]) => id === edit.name) ?? [];
   const [old, current] = [componentAt(sides.before, oldId), componentAt(sides.after, edit.name)];
   if (!old || !current) return [];
-  const edited = new Set(edit.properties.map((each) => each.name.split('.')[0]));
+  const edited = new Set(edit.properties.map((each) => modelName(current.lineage, each.name.split('.')[0] ?? '')));
   const [was, is] = [withDerivedDefaults(old, sides.before), withDerivedDefaults(current, sides.after)];
   const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && isWeaker(each, was, is)).map(({ effect }) => effect);
   if (edited.has('when') && isKind(current, 'alert') && firesLater(old, current, sides)) effects.push('fires only in a worse outage');

@@ -2,7 +2,16 @@
 import { fullestOf } from '../../analysis/capacity/bottleneck.js';
 import { saturationOf } from '../../analysis/capacity/index.js';
 import { groupSize, isShared } from '../../catalogue/kinds/messaging/message_queue/members.js';
-import { fieldText, isKind, property, quantityLiteral, type Component, type Dimension, type Fields } from '../../model/index.js';
+import {
+  fieldText,
+  isKind,
+  property,
+  quantityLiteral,
+  inOwnSpelling,
+  type Component,
+  type Dimension,
+  type Fields,
+} from '../../model/index.js';
 import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
 import { changesOf, writtenText } from '../edits/design-text.js';
 import { changesFor, variablesOf, type Variable } from '../edits/variables.js';
@@ -168,7 +177,7 @@ function limitLever(component: Component, { name, dimension, isLowered, hasDefau
   const factors = isLowered ? LOWER : HIGHER;
   const texts = isOpen ? [...new Set(factors.map(textOf))] : [];
   const options = texts.map((text) => ({
-    title: titleOf(component, [`${name}: ${text}`]),
+    title: titleOf(component, [inOwnSpelling(component, name, text).join(': ')]),
     changes: changesOf([{ component, property: own, field, text }]),
     condition: condition?.(component.id),
   }));

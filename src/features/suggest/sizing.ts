@@ -6,7 +6,16 @@ import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { scalingRangeOf } from '../../catalogue/contracts/deployment/scaling.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
-import { fieldText, isKind, property, type Architecture, type Change, type Scenario } from '../../model/index.js';
+import {
+  fieldText,
+  isKind,
+  property,
+  declarationAt,
+  settingText,
+  type Architecture,
+  type Change,
+  type Scenario,
+} from '../../model/index.js';
 import { withDoubt } from '../checks/capacity-doubts.js';
 import { contextOf } from '../checks/context.js';
 import { moreProcessors } from '../../analysis/sizer/machine-steps.js';
@@ -72,12 +81,12 @@ export async function sizingFor(design: DesignText, problem: Problem, target: nu
     }
     if (next.length === 0) break;
     const all = merged([...changes, ...next.flatMap((change) => withScaling(change, context, scenario))]);
-    if (!design.canEdit(all)) return { option: optionOf(all), architecture: null };
+    if (!design.canEdit(all)) return { option: optionOf(all, design.architecture), architecture: null };
     const edited = (await design.load(all)).architecture;
     if (!edited) break;
     [architecture, changes] = [edited, all];
   }
-  return changes.length === 0 ? null : { option: optionOf(changes), architecture };
+  return changes.length === 0 ? null : { option: optionOf(changes, design.architecture), architecture };
 }
 
 /** True when the backlog of an overload can break a limit of the scenario on the time of messages. A bottleneck before it may still hide that. */
@@ -97,7 +106,7 @@ async function sizingForLoad(design: DesignText, { architecture: written, expect
   const draft = draftOf(design);
   if (draft.edits.length === 0 || misses(draft, written.expectations.indexOf(expectation))) return null;
   const { architecture } = await design.load(draft.edits);
-  return architecture && { option: optionOf(draft.edits), architecture, isForLoad: true };
+  return architecture && { option: optionOf(draft.edits, architecture), architecture, isForLoad: true };
 }
 
 function capacityChanges(load: MomentLoad, context: RuleContext, { cause, scenario }: Problem, target: number): readonly Change[] {
@@ -142,10 +151,11 @@ function merged(changes: readonly Change[]): Change[] {
   return [...groupBy(changes, keyOf).values()].map((same) => same.reduce((kept, each) => (countOf(kept) > countOf(each) ? kept : each)));
 }
 
-function optionOf(changes: readonly Change[]): Option {
+function optionOf(changes: readonly Change[], architecture: Architecture): Option {
   const values = changes.filter((each) => each.change === 'set');
   const settings = [...groupBy(values, ({ component }) => component)].map(
-    ([id, own]) => `${own.map((each) => `\`${each.property}: ${each.value.replaceAll(/\s+/g, ' ')}\``).join(', ')} on ${id}`,
+    ([id, own]) =>
+      `${own.map((each) => settingText(declarationAt(architecture, id), each.property, each.value.replaceAll(/\s+/g, ' '))).join(', ')} on ${id}`,
   );
   const spread = changes.flatMap((each) => (each.change === 'remove' ? each.component : []));
   const title = [

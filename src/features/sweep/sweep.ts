@@ -1,10 +1,10 @@
 import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { isDeepEqual } from '../../base/index.js';
-import { fieldText, variantOf, type Architecture, type Variant } from '../../model/index.js';
+import { fieldText, variantOf, writtenAs, type Architecture, type Variant } from '../../model/index.js';
 import type { MetricValue, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapSentences } from '../../catalogue/contracts/metrics/run-gap.js';
-import { changesOf, writtenText, type DesignText } from '../edits/design-text.js';
+import { changesOf, type DesignText } from '../edits/design-text.js';
 import { axisOf, hint, MAX_POINTS, type Axis } from './axes.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 import { metricsNamed } from '../../catalogue/contracts/metrics/subjects.js';
@@ -77,7 +77,8 @@ export async function planSweep(
   }
   const constants = axes.flatMap(({ name, target }) => (target ? [] : name));
   for (const { name, target } of axes) {
-    const written = (target && writtenText(target.component, target.property)) ?? '';
+    const statement = target && writtenAs(target.component, target.property);
+    const written = statement?.aliasText ?? statement?.text ?? '';
     const value = target?.field === undefined ? written : (fieldText(written, target.field) ?? '');
     if (constants.includes(value)) return `--vary names ${name} and ${value}, which is its value; vary one of them`;
   }

@@ -3,7 +3,7 @@ import { formatQuantity, isKind, parseQuantity, property, type Architecture, typ
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import { countRange } from '../../catalogue/contracts/sizing.js';
 import { expressionOf } from '../optimize/search/expressions.js';
-import { sizeOf, variablesOf, type Variable } from '../edits/variables.js';
+import { nameOf, sizeOf, variablesOf, type Variable } from '../edits/variables.js';
 import { FACTORS, type Controls } from './values.js';
 
 /** The sizes with a stepper. A size that comes from a constant follows the slider of that constant. */
@@ -19,14 +19,14 @@ const SMALLER: readonly number[] = [0.125, 0.25, 0.5];
 /** The search for the cheapest design leaves out sizes that are unsafe or only cost more. A what-if may try them. */
 function widened(variable: Variable, architecture: Architecture): Variable {
   const { text: written } = sizeOf(variable, variable.written);
-  const [name = '', field] = variable.name.split('.');
+  const [name = '', field] = (variable.parameter === null ? nameOf(variable) : variable.name).split('.');
   const valueOf = (text: string): number => {
     const quantity = parseQuantity(text);
     return 'error' in quantity ? NaN : quantity.value;
   };
   if (Number.isNaN(valueOf(written))) return variable;
-  const { type = '' } =
-    declarationOf(architecture, variable.statement)?.properties.find((each) => each.name === (variable.parameter ?? name)) ?? {};
+  const { properties = [], aliases = [] } = declarationOf(architecture, variable.statement) ?? {};
+  const { type = '' } = [...properties, ...aliases].find((each) => each.name === (variable.parameter ?? name)) ?? {};
   const [, least = 1, most = Infinity] = /^integer (\d+)\.\.(\d+)?$/.exec(type) ?? [];
   const texts = /^\d+$/.test(written)
     ? countRange({
@@ -51,7 +51,7 @@ export function controlsOf({ components, constants = [] }: Architecture, sizes: 
     constants: constants.map((constant) => ({ name: constant.name, written: oneLine(constant.text), stops: stopsOf(constant) })),
     sizes: sizes.map((variable) => ({
       id: variable.id,
-      name: variable.parameter ?? variable.name,
+      name: nameOf(variable),
       title: variable.statement.title ?? variable.statement.id,
       components: variable.components,
       written: sizeOf(variable, variable.written).text,

@@ -53,7 +53,7 @@ export function withChanged(component: Component, values: Fields): Component {
     const value = values[each.name];
     if (removed.includes(each.name)) return [];
     if (value === component.properties[each.name]) return each;
-    const { expression: _, ...literal } = each;
+    const { expression: _, aliasText: __, ...literal } = each;
     if (typeof value === 'number' || typeof value === 'string')
       return { ...literal, text: each.name === 'cost' ? `$${value}/mo` : String(value) };
     return value && each.name === 'scaling' ? { ...literal, text: setField(each.text, 'min', String(minimumOf(value))) } : each;

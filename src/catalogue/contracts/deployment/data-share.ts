@@ -1,4 +1,4 @@
-import { isKind, property, type Architecture, type Component } from '../../../model/index.js';
+import { isKind, property, replicationFactorOf, type Architecture, type Component } from '../../../model/index.js';
 import { storeState } from '../../../queueing/network/index.js';
 import { recordsOf, type Records } from '../metrics/records.js';
 import { datasetSize } from '../metrics/storage-use.js';
@@ -17,7 +17,7 @@ export interface MachineData {
 export function dataShareOf(store: Component): number {
   const count = (name: string, least = 1): number => Math.max(least, Math.round(Number(property(store, name) ?? least)));
   if (isKind(store, 'wide_column_database')) return Math.min(1, count('replication_factor') / count('replicas'));
-  if (isKind(store, 'search_engine')) return Math.min(1, (1 + count('replicas', 0)) / count('nodes'));
+  if (isKind(store, 'search_engine')) return Math.min(1, replicationFactorOf(store) / count('nodes'));
   return isKind(store, 'sql_database') || isKind(store, 'document_database') ? 1 / count('shards') : 1;
 }
 

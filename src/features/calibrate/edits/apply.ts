@@ -1,7 +1,16 @@
 // Writes calibrated values into the text of a design.
 import { applyEdits, format } from '../../../../language/index.js';
 import { groupBy, isDeepEqual } from '../../../base/index.js';
-import type { Architecture, CallStep, Change, Position, WrittenProperty } from '../../../model/index.js';
+import {
+  asWritten,
+  declarationAt,
+  inOwnSpelling,
+  type Architecture,
+  type CallStep,
+  type Change,
+  type Position,
+  type WrittenProperty,
+} from '../../../model/index.js';
 import { rowsOf } from '../../../catalogue/contracts/call-table.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { withOptions } from '../../repairs/option.js';
@@ -57,14 +66,21 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
     : `the edited design has an error: ${findings.find(({ severity }) => severity === 'error')?.message ?? ''}`;
   const edits = outcomes.map(({ value, obstacle }) => ({
     subject: value.of.name,
-    property: value.property,
-    before: writtenOf(value, design.architecture)?.text ?? null,
-    after: value.text,
+    ...textsOf(value, design.architecture),
     evidence: value.evidence,
     obstacle: obstacle ?? failure,
   }));
   if (!architecture) return { text: original, edits, architecture: design.architecture };
   return { text: inFormOf(original, annotated(design.edited(changes), written, design.architecture, architecture)), edits, architecture };
+}
+
+/** An edit in the spelling of its component. */
+function textsOf(value: NewValue, architecture: Architecture): Pick<ValueEdit, 'property' | 'before' | 'after'> {
+  const written = writtenOf(value, architecture);
+  const component = value.of.type === 'component' ? declarationAt(architecture, value.of.name) : null;
+  if (!component) return { property: value.property, before: written?.text ?? null, after: value.text };
+  const [property, after] = inOwnSpelling(component, value.property, value.text);
+  return { property, before: written ? asWritten(component, written)[1] : null, after };
 }
 
 /** The changes for the values that have a place in the text. The options of one call are written together. */
@@ -156,7 +172,7 @@ function obstacleOf(value: NewValue, change: Change | null, design: DesignText):
     return `it is written in ${decodeURIComponent(file.slice(file.lastIndexOf('/') + 1))}`;
   }
   if (!design.losesExpression([change])) return null;
-  return `it would replace \`${written?.text ?? ''}\`, a calculation or a constant with other uses`;
+  return `it would replace \`${written?.aliasText ?? written?.text ?? ''}\`, a calculation or a constant with other uses`;
 }
 
 /** Adds the comments, and sets or removes `assumed`. A value that got its number through a constant still has its old mark. */
@@ -172,7 +188,7 @@ function annotated(text: string, values: readonly NewValue[], before: Architectu
       : [],
   );
   const comments = placed.flatMap(({ value, written }) => {
-    const source = constants.find(({ name }) => name === written.text)?.source ?? written.source;
+    const source = constants.find(({ name }) => name === (written.aliasText ?? written.text))?.source ?? written.source;
     const key = environment === undefined ? idOf(value) : `${idOf(value)} in ${environment}`;
     const old = writtenOf(value, before);
     const remaining = commentsIn(written.text);

@@ -1,6 +1,6 @@
 // The values that a user leaves as written: `api`, `api.time` or `*.rate`.
 import { nearest } from '../../../base/index.js';
-import type { Architecture } from '../../../model/index.js';
+import { SPELLINGS, type Architecture } from '../../../model/index.js';
 
 function patternsOf(name: string, property: string): string[] {
   return [name, `${name}.${property}`, `*.${property}`];
@@ -8,6 +8,14 @@ function patternsOf(name: string, property: string): string[] {
 
 export function isKept(keep: readonly string[], name: string, property: string): boolean {
   return patternsOf(name, property).some((each) => keep.includes(each));
+}
+
+/** Adds the name in the model for each value that a pattern names in another spelling. */
+export function withModelNames(keep: readonly string[], { components }: Architecture): string[] {
+  const others = components.flatMap(({ id, lineage }) =>
+    SPELLINGS.filter(({ kind, alias }) => lineage.includes(kind) && isKept(keep, id, alias)).map(({ property }) => `${id}.${property}`),
+  );
+  return [...keep, ...others];
 }
 
 /** The message for the first pattern that names no value. Null when there is none. */

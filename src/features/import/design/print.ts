@@ -1,3 +1,4 @@
+import { inSharedSpelling, sharedName } from '../../../model/index.js';
 import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
 import { errorsText } from '../../../analysis/measured/calls.js';
 import { ensure, unique } from '../data.js';
@@ -23,6 +24,8 @@ export interface Heading {
   readonly environments: readonly Environment[];
   /** False writes assumptions only into comments, as the first release did. */
   readonly marks: boolean;
+  /** True writes `replicas` and `replication` in stores, as earlier releases did. */
+  readonly earlierNames: boolean;
   readonly caveat: string | null;
 }
 
@@ -30,9 +33,9 @@ export interface Heading {
 export function printDesign(
   components: readonly Component[],
   flows: readonly Flow[],
-  { title, stage, environments, marks, caveat }: Heading,
+  { title, stage, environments, marks, earlierNames, caveat }: Heading,
 ): { text: string; nameOf: (owner: Component | Flow) => string } {
-  const printer = new Printer(components, marks);
+  const printer = new Printer(components, marks, earlierNames);
   const sections = [
     marks && caveat !== null ? [`// ${caveat.replaceAll('arch-', 'arch ')}.`] : [],
     ['// Imported by `spandrel import`. Comments give the evidence for each line; review those that say "assumed".'],
@@ -101,6 +104,7 @@ class Printer {
   constructor(
     components: readonly Component[],
     private readonly marks: boolean,
+    private readonly earlierNames: boolean,
   ) {
     const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
     this.systems = new Map(
@@ -138,7 +142,7 @@ class Printer {
     const properties = [...component.properties]
       .filter(([, { isAbsent }]) => this.marks || !isAbsent)
       .map(([key, { value, note, isAssumed }]) => ({
-        line: `${key}: ${this.mark(isAssumed)}${this.value(value)}`,
+        line: this.setting(component, key, value, isAssumed),
         note: this.marks && isAssumed ? besideMark(note) : note,
       }));
     const system = this.systems.get(component.system ?? '');
@@ -162,8 +166,8 @@ class Printer {
       ...[...overrides].flatMap(([component, values]) => {
         const own = [...values].map(([key, property]) =>
           !property || (property.isAbsent && !this.marks)
-            ? `without ${key}`
-            : `${key}: ${this.mark(property.isAssumed)}${this.value(property.value)}`,
+            ? `without ${this.earlierNames ? key : sharedName([component.kind], key)}`
+            : this.setting(component, key, property.value, property.isAssumed),
         );
         const inline = `${this.name(component)} { ${own.join('  ')} }`;
         return inline.length <= 115 ? [inline] : [`${this.name(component)} {`, ...indented(own), '}'];
@@ -174,6 +178,11 @@ class Printer {
     return lines.length === 0
       ? [commented(`environment ${name} {}`, note)]
       : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
+  }
+
+  private setting({ kind }: Component, key: string, value: Property['value'], isAssumed: boolean | undefined): string {
+    const [name, text] = this.earlierNames ? [key, this.value(value)] : inSharedSpelling([kind], key, this.value(value));
+    return `${name}: ${this.mark(isAssumed)}${text}`;
   }
 
   private mark(isAssumed: boolean | undefined): string {

@@ -1,5 +1,5 @@
-import { modelName, spellingOf, textFor } from '../../../model/index.js';
-import type { Item } from './outline.js';
+import { modelName, spellingOf, textFor, sharedName } from '../../../model/index.js';
+import { outlineOf, type Item } from './outline.js';
 
 /** The properties of a component. Two spellings of one have the same key and the same code, and `name` is the written one. */
 export function comparable(component: Item | undefined, kind: string): (Item & { readonly name: string })[] {
@@ -9,8 +9,17 @@ export function comparable(component: Item | undefined, kind: string): (Item & {
   });
 }
 
-export function hasAlias({ word, properties }: Item): boolean {
-  return properties.some(({ key }) => modelName([word], key) !== key);
+/** True when two versions of a component spell a property differently. */
+export function isRespelled({ word, properties }: Item, other: Item | undefined): boolean {
+  const others = other?.word === word ? other.properties : [];
+  return properties.some(({ key }) => others.some((each) => each.key !== key && modelName([word], each.key) === modelName([word], key)));
+}
+
+/** True when a store of a design has `replicas` or `replication`. */
+export function hasEarlierNames(design: string): boolean {
+  return [...outlineOf(design).values()].some(({ word, properties }) =>
+    properties.some(({ key }) => modelName([word], key) === key && sharedName([word], key) !== key),
+  );
 }
 
 /** The text of a property with its other name. It stays as it is when that name cannot state the value. */

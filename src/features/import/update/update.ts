@@ -3,7 +3,7 @@ import { updateCaveat } from './first-line.js';
 import { mergeLines } from './merge-lines.js';
 import { codeOf, masked, outlineOf, soleConstant, type Item } from './outline.js';
 import { updateQuestions } from './questions.js';
-import { comparable, respelled, hasAlias } from './spellings.js';
+import { comparable, isRespelled, respelled } from './spellings.js';
 
 export interface Updated {
   readonly text: string;
@@ -49,7 +49,8 @@ export function updateDesign(previous: string, design: string, current: string):
       ),
     );
   };
-  const isReplaceable = design === previous && ![...own.items.values()].some(hasAlias);
+  const next = outlineOf(current);
+  const isReplaceable = design === previous && ![...own.items.values()].some((each) => isRespelled(each, next.get(each.key)));
   return isReplaceable ? { text: current, conflicts: [] } : new Update(renamed(previous), own, renamed(current)).run();
 }
 
@@ -144,7 +145,7 @@ class Update {
 
   private change(old: Item | undefined, mine: Item, theirs: Item): void {
     const { base, own, next } = this;
-    if (old && base.of(old) === own.of(mine) && !(mine.word === theirs.word && hasAlias(mine))) {
+    if (old && base.of(old) === own.of(mine) && !isRespelled(mine, theirs)) {
       if (this.isUsable(mine.key, next.of(theirs))) this.replace(mine.start, mine.lineEnd, next.of(theirs));
     } else if (mine.word === 'flow' || theirs.word === 'flow' || theirs.word === 'environment') {
       if (old?.code !== theirs.code && mine.code !== theirs.code) this.changeFlow(old, mine, theirs);
@@ -179,7 +180,7 @@ class Update {
     for (const key of new Set([...after, ...before].map((each) => each.key))) {
       const [was, is, wanted] = [before, present, after].map((items) => items.find((each) => each.key === key));
       if (was?.code === wanted?.code || is?.code === wanted?.code) continue;
-      if (was && is && wanted && this.changeConstant(was, is, wanted)) continue;
+      if (was && is && wanted && this.changeConstant([was, is, wanted], theirs.word, is.name)) continue;
       if (was?.code !== is?.code || ((key === 'in' || key === 'system') && isNested)) {
         const isAssumed =
           wanted && (/^\w+: assumed /.test(bare(wanted)) || (next.commentOf(wanted) || next.commentOf(theirs)).includes('// assumed'));
@@ -187,7 +188,7 @@ class Update {
         const isConfirmed = key !== 'rate' && was && is?.code === codeOf(base.text.slice(was.start, was.end).replace(': assumed ', ': '));
         if (!isAssumed || isConfirmed)
           this.conflicts.push(
-            `${mine.key}: the sources have ${wanted ? `\`${bare(wanted)}\`` : `no ${key}`}; the design keeps ${is ? `\`${own.text.slice(is.start, is.end)}\`` : 'its value'}`,
+            `${mine.key}: the sources have ${wanted ? `\`${bare(wanted)}\`` : `no ${is?.name ?? key}`}; the design keeps ${is ? `\`${own.text.slice(is.start, is.end)}\`` : 'its value'}`,
           );
       } else if (!wanted) {
         if (is) this.remove(is.start, was && base.of(was) === own.of(is) ? is.lineEnd : is.end);
@@ -210,8 +211,8 @@ class Update {
   }
 
   /** Updates the constant that a person has put in place of an imported quantity. False when the value is anything else. */
-  private changeConstant(was: Item, is: Item, wanted: Item): boolean {
-    const [before, name, after] = [was, is, wanted].map(({ code, key }) => code.slice(key.length + 1));
+  private changeConstant(versions: readonly Item[], kind: string, property: string): boolean {
+    const [before, name, after] = versions.map(({ code }) => respelled(code, kind, property).replace(/^\w+:/, ''));
     const literal = soleConstant(this.own.text, name ?? '');
     if (!literal || after === undefined || !/^\$?\d[\w.%/]*$/.test(after)) return false;
     const current = this.own.text.slice(literal.start, literal.end);

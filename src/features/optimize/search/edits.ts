@@ -5,7 +5,7 @@ import type { MetricValue, Results } from '../../../catalogue/contracts/metrics/
 import type { Answer, Edit } from '../answer.js';
 import { valueText } from './conditions.js';
 import { CENT, moved, type Candidate, type Space } from './space.js';
-import { changesFor, sizeOf, type Variable } from '../../edits/variables.js';
+import { changesFor, nameOf, sizeOf, type Variable } from '../../edits/variables.js';
 import { unservedUsage } from '../../edits/unserved-usage.js';
 
 /** Metrics of a component that show the effect of an edit. */
@@ -43,7 +43,7 @@ export function editsOf(
     const edit: Edit = {
       component,
       sizes: moves.map(({ variable, to, of }) => ({
-        name: of.parameter ?? of.name,
+        name: nameOf(of),
         from: sizeOf(of, of.written).text,
         to: sizeOf(of, to).text,
         limit: limits.get(variable) ?? limitOf(space, design, variable, of),

@@ -1,7 +1,7 @@
 /** The environments that inherit the edits of a base design. */
 import { solveArchitecture } from '../../../analysis/solve.js';
 import { isDeepEqual, listed, oneLine } from '../../../base/index.js';
-import type { Architecture, Change } from '../../../model/index.js';
+import { asWritten, ownName, type Architecture, type Change } from '../../../model/index.js';
 import { runGapOf } from '../../../catalogue/contracts/metrics/run-gap.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Edit, Obstacle } from '../answer.js';
@@ -79,8 +79,9 @@ function inheritedSizes(variables: readonly Variable[], choice: Choice, before: 
         const written = was?.written.findLast(({ name }) => name === property);
         if (!was || written?.environment !== undefined || (now && isDeepEqual(was.properties[property], now.properties[property])))
           continue;
-        const value = written ? withOldConstants(written.text, before, after) : sizeOf(variable, variable.written).text;
-        sizes.set(`${component} ${property}`, { variable, component, property, value });
+        const [name, text] = written ? asWritten(was, written) : [variable.parameter ?? ownName(variable.statement, own)];
+        const value = text === undefined ? sizeOf(variable, variable.written).text : withOldConstants(text, before, after);
+        sizes.set(`${component} ${property}`, { variable, component, property: name, value });
       }
     }
   }

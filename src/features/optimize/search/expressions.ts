@@ -8,9 +8,9 @@ import { sizeOf, type Variable } from '../../edits/variables.js';
 /** The text of a size that is a constant or a calculation. Null for a literal, and for a size that is not written. */
 export function expressionOf({ statement, parameter, name }: Variable): string | null {
   const [property, field] = (parameter ?? name).split('.');
-  const { text, expression } = statement.written.findLast((each) => each.name === property) ?? {};
+  const { text, aliasText, expression } = statement.written.findLast((each) => each.name === property) ?? {};
   if (text === undefined || !expression) return null;
-  const [own, result] = [text, expression.result].map((each) => (field === undefined ? each : fieldText(each, field)));
+  const [own, result] = [aliasText ?? text, expression.result].map((each) => (field === undefined ? each : fieldText(each, field)));
   return own === undefined || own === result ? null : oneLine(own);
 }
 

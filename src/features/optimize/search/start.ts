@@ -4,10 +4,10 @@ import { isRange, valueOf, type SizeChange } from '../../../analysis/sizer/draft
 import { machineSizeOf, machineSizeWith } from '../../../catalogue/contracts/deployment/machine.js';
 import { countRange, type Size } from '../../../catalogue/contracts/sizing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import { fieldText, formatQuantity, parseQuantity, property, type Component, type Fields } from '../../../model/index.js';
+import { fieldText, formatQuantity, parseQuantity, property, inOwnSpelling, type Component, type Fields } from '../../../model/index.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { isEditableIn, sized } from '../../edits/sized.js';
-import { isNamedBy, type Choice, type Variable } from '../../edits/variables.js';
+import { isNamedBy, spelled, type Choice, type Variable } from '../../edits/variables.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 
 export interface Start {
@@ -66,8 +66,9 @@ function partsOf(component: Component, change: SizeChange): { readonly variable:
     const sizes = /^\d+$/.test(value)
       ? counts(name, written, Number(value))
       : [{ text: writtenSize(component, change), settings: [] }, size];
-    const place = { id: `${component.id}.${name}`, components: [component.id], statement: component, parameter: null };
-    return value === String(written) ? [] : [{ variable: { ...place, name, sizes, written: 0, floor: 'it only rises' }, value }];
+    const place = { components: [component.id], statement: component, parameter: null };
+    const variable = spelled({ ...place, name, sizes, written: 0, floor: 'it only rises' });
+    return value === String(written) ? [] : [{ variable, value: inOwnSpelling(component, name, value)[1] }];
   };
   if (!isRange(change.property)) return part(change.property, change.value, before);
   return ['min', 'max'].flatMap((field) => {

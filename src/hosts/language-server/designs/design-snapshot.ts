@@ -1,5 +1,5 @@
 import { contentHash, memoiseByObject } from '../../../base/index.js';
-import { isSpan, type Architecture, type WrittenProperty } from '../../../model/index.js';
+import { isSpan, inOwnSpelling, type Architecture, type WrittenProperty } from '../../../model/index.js';
 import type { DesignSnapshot } from '../../../features/report/index.js';
 
 /** Hash of an architecture without the parts that change no result: the positions of its text, its views and its pins. */
@@ -15,7 +15,9 @@ export function snapshotOf(architecture: Architecture): DesignSnapshot {
   return {
     hash: designHash(architecture),
     components: components.map(({ id, kind }) => [id, kind]),
-    values: components.flatMap(({ id, written }) => written.flatMap(fieldsOf).map(([name, text]) => [id, name, text] as const)),
+    values: components.flatMap((each) =>
+      each.written.flatMap(fieldsOf).map(([name, text]) => [each.id, ...inOwnSpelling(each, name, text)] as const),
+    ),
     parts: [
       ...flows.map(({ name, origin, properties, steps }) => [`flow ${name}`, hashOf([origin, properties, steps])] as const),
       ...scenarios.map(({ name, properties, load, events }) => [`scenario ${name}`, hashOf([properties, load, events])] as const),

@@ -1,7 +1,17 @@
 import { foreignPropertiesOf } from '../../../catalogue/kinds/ignored-values.js';
 import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
-import { declarationAt, engineDefaultText, type Architecture, type Component, type KindDeclaration } from '../../../model/index.js';
+import {
+  declarationAt,
+  engineDefaultText,
+  asWritten,
+  ownName,
+  sharedName,
+  spelledProperties,
+  type Architecture,
+  type Component,
+  type KindDeclaration,
+} from '../../../model/index.js';
 import { idleText, isExactZero, provenance, withInterval } from '../../../features/report/index.js';
 import type { Details, PaletteKind } from '../../../protocol/designs.js';
 
@@ -10,7 +20,7 @@ export function detailsOf(architecture: Architecture, results: Results | null, i
   const component = declarationAt(architecture, id);
   if (!component) return null;
   const kind = architecture.catalogue.kinds.find(({ name }) => name === component.kind);
-  const written = new Map(component.written.map(({ name, text }) => [name, text]));
+  const written = new Map(component.written.map((each) => asWritten(component, each)));
   const metrics = Object.entries((results?.components[id] ?? results?.systems?.[component.id])?.metrics ?? {});
   return {
     component: id,
@@ -38,15 +48,15 @@ function propertiesOf(
   written: ReadonlyMap<string, string>,
   component: Component,
 ): Details['properties'] {
-  const foreign = foreignPropertiesOf(component);
+  const foreign = foreignPropertiesOf(component).map((name) => ownName(component, name));
   const { lineage, properties: values, setByKind = [] } = component;
-  const properties = (kind?.properties ?? []).filter(
+  const properties = (kind ? spelledProperties(kind, component) : []).filter(
     ({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name),
   );
-  const rows = properties.map(({ name, type, doc, default: value }) => ({
+  const rows = properties.map(({ name, type, doc, defaultDoc, default: value }) => ({
     name,
     type,
-    doc,
+    doc: name === sharedName(lineage, name) ? doc : (defaultDoc ?? doc),
     written: written.get(name) ?? null,
     default:
       name === 'time' && values.workload !== undefined

@@ -1,4 +1,4 @@
-import { isKind, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
+import { isKind, inOwnSpelling, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
 import { entriesByWorkload } from '../../../catalogue/contracts/stated.js';
@@ -26,7 +26,9 @@ export function assumptions(architecture: Architecture, results: Results, compon
     const defaults = defaultsOf(architecture, component).filter(({ name }) => all || isDecisive(name, component));
     const text = defaults
       .map(({ name, default: value }) =>
-        name === 'time' && component.properties.workload !== undefined ? 'time of its workload' : `${name}: ${value ?? ''}`,
+        name === 'time' && component.properties.workload !== undefined
+          ? 'time of its workload'
+          : inOwnSpelling(component, name, value ?? '').join(': '),
       )
       .concat(entriesByWorkload(component).map((name) => `time of its workload for ${name}`))
       .join(', ');

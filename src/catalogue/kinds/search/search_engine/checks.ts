@@ -1,4 +1,4 @@
-import { formatQuantity } from '../../../../model/index.js';
+import { formatQuantity, replicationFactorOf } from '../../../../model/index.js';
 import { sizeOf } from '../../../contracts/declarations.js';
 import { at, repair, rule, setProperty, type Rule } from '../../../contracts/rule.js';
 import { holdersOf } from '../../../contracts/view.js';
@@ -58,8 +58,8 @@ export const searchEngineRules: readonly Rule[] = [
       if (search.replicas < search.nodes) return;
       found(
         at(search, 'nodes'),
-        `${search.name} needs ${search.replicas + 1} nodes to store each shard ${search.replicas + 1} times, and has ${search.nodes} ${search.nodes === 1 ? 'node' : 'nodes'}`,
-        setProperty(search.component, 'nodes', String(search.replicas + 1)),
+        `${search.name} needs ${replicationFactorOf(search.component)} nodes to store each shard ${replicationFactorOf(search.component)} times, and has ${search.nodes} ${search.nodes === 1 ? 'node' : 'nodes'}`,
+        setProperty(search.component, 'nodes', String(replicationFactorOf(search.component))),
       );
     },
   ),
@@ -130,7 +130,7 @@ export const searchEngineRules: readonly Rule[] = [
       ],
     },
     (search, found) => {
-      const each = (search.shards * (search.replicas + 1)) / search.nodes;
+      const each = (search.shards * replicationFactorOf(search.component)) / search.nodes;
       const most = shardsFor(search.heap);
       if (each <= most) return;
       found(

@@ -1,3 +1,4 @@
+import { replicationFactorOf } from '../../../../model/index.js';
 import { dataRange } from '../../../contracts/sizing.js';
 import { searchEngineOnAws } from './aws.js';
 import { searchEngine } from './behaviour.js';
@@ -16,9 +17,9 @@ export const searchEngineKind = defineKind('search_engine', {
     dataRange(view, architecture, {
       name: 'nodes',
       written: view.nodes,
-      least: Math.max(3, view.replicas + 1),
+      least: Math.max(3, replicationFactorOf(view.component)),
       storage: view.storage,
-      copies: view.replicas + 1,
+      copies: replicationFactorOf(view.component),
     }),
   ],
   partition: searchReplication,

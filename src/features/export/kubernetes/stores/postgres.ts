@@ -1,3 +1,4 @@
+import { replicationFactorOf } from '../../../../model/index.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
@@ -29,7 +30,7 @@ export function postgres(view: Database, context: Context): OperatedStore {
   const { name } = named;
   const pods = { 'cnpg.io/cluster': name };
   const size = storeSize(view.component, context);
-  const replicas = 1 + view.replicas;
+  const replicas = replicationFactorOf(view.component);
   noteDifferences(view, context);
   const version = keptNumber(context, 'Cluster', 'version', Number(majorVersion(view, context)));
   const cluster: KubernetesObject = {
@@ -104,7 +105,7 @@ function noteDifferences(view: Database, context: Context): void {
   const { note } = context;
   if (engineOfComponent(view.component)?.sharedStorage)
     note(
-      'It is PostgreSQL here, with its own `storage` and `replication` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
+      'It is PostgreSQL here, with its own `storage` and replication in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
     );
   noteShards(view.shards, context);
   if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`, 'broken');

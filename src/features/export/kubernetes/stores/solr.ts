@@ -1,3 +1,4 @@
+import { settingText, replicationFactorOf } from '../../../../model/index.js';
 import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
@@ -106,9 +107,10 @@ function ensemble(view: Search, pods: Labels, { note, encrypts }: Context): obje
 
 /** Creates the collection unless it exists. It waits for all nodes, because Solr places replicas only on those that run. */
 function collectionJob(view: Search, labels: Labels, login: Variables, { named, note }: Context): KubernetesObject {
-  const copies = Math.min(view.nodes, 1 + view.replicas);
-  if (copies <= view.replicas) note(`Its \`replicas\` is ${copies - 1} instead of ${view.replicas}, because there are no more nodes.`);
-  note(`A Job creates its collection \`${COLLECTION}\`. A later change of \`shards\` or \`replicas\` needs the Collections API.`);
+  const copies = Math.min(view.nodes, replicationFactorOf(view.component));
+  if (copies <= view.replicas)
+    note(`It has ${settingText(view.component, 'replicas', String(copies - 1))}, because there are no more nodes.`);
+  note(`A Job creates its collection \`${COLLECTION}\`. A later change of \`shards\` or of the replicas needs the Collections API.`);
   const script = [
     'api() { curl -fsS -u "$USER:$PASSWORD" "http://$ADDRESS/solr/admin/collections?action=$1"; }',
     `until [ "$(api CLUSTERSTATUS | grep -o '[^"]*_solr"' | sort -u | wc -l)" -ge ${view.nodes} ]; do sleep 10; done`,
