@@ -61,7 +61,7 @@ spec:
             - |
               shard=`expr "$JOB_COMPLETION_INDEX" + 1`
               exec spandrel sweep design/shop.arch --scenario primary_lost \
-                --vary "shoppers.rate=4k/s..16k/s step 4k/s" --vary "orders.replicas=1,2" \
+                --vary "shoppers.rate=4k/s..16k/s step 4k/s" --vary "orders.replication_factor=2,3" \
                 --shard "$shard/$SHARDS" -o "parts/part-$shard.json"
           resources:
             # Spandrel starts one thread for each CPU of the limit. It needs 384Mi, and up to 1.3Gi for each thread.

@@ -36,6 +36,7 @@ import { isLibrary } from '../workspace/library.js';
 import { applyEngineDefaults } from './engine-defaults.js';
 import { applyWorkload } from './workloads.js';
 import { standbyRegionIn } from '../references/standbys.js';
+import { redeclaredIn } from '../references/added-properties.js';
 import { defaultName, keyIn, spellingIn, spellingsOf } from '../references/spellings.js';
 import { referredValue, withoutAliases } from './spellings.js';
 

@@ -1,6 +1,6 @@
 // Offers under the words of other tools: `redis` for a cache, `const` for `let`. They appear only for the letters that are typed.
 import type { KindTable } from '../../references/kinds.js';
-import { sharedIn } from '../../references/spellings.js';
+import { sharedIn, sharedSetting } from '../../references/spellings.js';
 import type { Types } from '../../types/types.js';
 import { ANY_KIND, type Vocabulary } from '../../vocabulary/vocabulary.js';
 import type { Offer } from './values.js';
@@ -10,6 +10,8 @@ export interface OtherWord {
   readonly word: string;
   readonly label: string;
   readonly engine?: string | undefined;
+  /** The whole statement, for a word that is a value in another spelling. */
+  readonly setting?: string;
 }
 
 /** A single letter begins too many words. */
@@ -41,17 +43,19 @@ export function kindWords(tables: readonly KindTable[], types: Types, vocabulary
 export function propertyWords(table: KindTable, vocabulary: Vocabulary): OtherWord[] {
   const { lineage, properties } = table;
   const entries = vocabulary.all('property', 'note', 'absent');
-  const meanings = new Map<string, string | null>();
-  for (const name of properties.keys()) if (sharedIn(table, name) !== name) meanings.set(name, sharedIn(table, name));
+  const meanings = new Map<string, Omit<OtherWord, 'word'> | null>();
+  for (const name of properties.keys()) if (sharedIn(table, name) !== name) meanings.set(name, { label: sharedIn(table, name) });
   for (const section of [...lineage.map(({ name }) => name), ANY_KIND]) {
     for (const { type, kind, word, target, value } of entries) {
       if (kind !== section || meanings.has(word) || properties.has(word)) continue;
+      const label = sharedIn(table, target);
+      if (value === word && label !== target) meanings.set(word, { label, setting: sharedSetting(table, target, value).join(': ') });
       // A word with a value of its own, such as `multi_az`, means more than the property.
-      if (type !== 'property' || value !== undefined) meanings.set(word, null);
-      else if (properties.has(target)) meanings.set(word, sharedIn(table, target));
+      else if (type !== 'property' || value !== undefined) meanings.set(word, null);
+      else if (properties.has(target)) meanings.set(word, { label });
     }
   }
-  return [...meanings].flatMap(([word, label]) => (label === null ? [] : { word, label }));
+  return [...meanings].flatMap(([word, meaning]) => (meaning === null ? [] : { word, ...meaning }));
 }
 
 /** Repeats each offer under the shortest of its other words that begins with the typed letters. */
@@ -64,12 +68,12 @@ export function otherWordOffers(
   const start = typed.toLowerCase();
   const found = new Map<string, Offer>();
   const matching = words.filter(({ word }) => word.startsWith(start)).sort((a, b) => a.word.length - b.word.length);
-  for (const { word, label, engine } of matching) {
-    const description = engine === undefined || engine === word ? label : `${label} (${engine})`;
+  for (const { word, label, engine, setting } of matching) {
+    const description = engine === undefined || engine === word ? (setting ?? label) : `${label} (${engine})`;
     const meaning = `${label} ${engine ?? ''}`;
     const offer = offers.find((each) => each.label === label && each.node?.$type !== 'Component');
     if (!offer || found.has(meaning) || label.startsWith(start) || offers.some((each) => each.label === word)) continue;
-    const snippet = engine === undefined ? offer.snippet : withEngine(offer, engine);
+    const snippet = engine === undefined ? (setting ?? offer.snippet) : withEngine(offer, engine);
     // A whole word, such as `cpu`, comes before the properties that only begin with it.
     const rank = word === start && offer.node?.$type === 'PropertyDeclaration' ? -1 : RANK;
     found.set(meaning, { ...offer, label: word, description, snippet, rank });

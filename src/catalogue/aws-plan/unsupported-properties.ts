@@ -1,4 +1,4 @@
-import type { Component } from '../../model/index.js';
+import { sharedName, type Component } from '../../model/index.js';
 import { EXISTING } from '../contracts/existing.js';
 import type { View } from '../contracts/behaviour.js';
 import type { KindName } from '../contracts/generated/kinds.js';
@@ -44,10 +44,10 @@ export function unsupportedProperties(
   const view = viewOf(component);
   const own = kind.forEngine?.(view) ?? kind;
   const { external, unsupported } = listsOf(own);
-  const notes = component.written.flatMap(({ name, alias = name }): UnsupportedProperty[] => {
+  const notes = component.written.flatMap(({ name }): UnsupportedProperty[] => {
     const reason = external.get(name) ?? unsupported.get(name);
     if (reason === undefined) return [];
-    return [{ property: name, message: `\`${alias}\` ${reason}.`, isUnsupported: !external.has(name) }];
+    return [{ property: name, message: `\`${sharedName(component.lineage, name)}\` ${reason}.`, isUnsupported: !external.has(name) }];
   });
   const valueChecks: Readonly<Record<string, (of: View<KindName>) => string | null>> = own.unsupportedValues ?? {};
   const valueNotes = Object.entries(valueChecks).flatMap(([property, check]): UnsupportedProperty[] => {

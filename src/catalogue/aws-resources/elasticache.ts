@@ -1,4 +1,3 @@
-import { settingText } from '../../model/index.js';
 import type { View } from '../contracts/behaviour.js';
 import { noteZone, type PlanContext, type PlannedResource } from './cloud-kind.js';
 import { exportedType } from './exported-type.js';
@@ -58,10 +57,7 @@ export function valkeyPlan(view: Cache, policyOn: (nodeType: string) => string, 
 /** The nodes of a queue or a store: one shard that evicts nothing. */
 export function durablePlan({ component, replicas }: View<'placed'>, hasSnapshots: boolean, context: PlanContext): PlannedResource {
   if (replicas < 2)
-    context.note(
-      component,
-      `ElastiCache replaces a failed node by an empty one. With ${settingText(component, 'replicas', '2')}, its data survives.`,
-    );
+    context.note(component, 'ElastiCache replaces a failed node by an empty one. With `replication_factor: 2`, its data survives.');
   const capacity = isSet(component, 'storage') ? memoryLimitOf(component) : 0;
   return {
     as: 'cache',
@@ -80,18 +76,14 @@ function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 
   if (shards !== view.shards)
     noteKept(
       component,
-      `1 shard instead of ${view.shards}, because only a Terraform export with ${settingText(component, 'replicas', '2')} or more can be migrated to cluster mode`,
+      `1 shard instead of ${view.shards}, because only a Terraform export with \`replication_factor: 2\` or more can be migrated to cluster mode`,
       context,
     );
   if (clustered && shards === 1) noteKept(component, 'cluster mode with 1 shard, because ElastiCache cannot disable that mode', context);
   const wanted = Math.min(5, Math.max(0, Math.round(view.replicas) - 1));
   const replicas = previous.replicas ?? wanted;
   if (replicas !== wanted)
-    noteKept(
-      component,
-      `${settingText(component, 'replicas', String(replicas + 1))}, because another number would replace a sharded cache`,
-      context,
-    );
+    noteKept(component, `\`replication_factor: ${replicas + 1}\`, because another number would replace a sharded cache`, context);
   const chosen = nodeTypeOf(view, shards, true, context);
   const nodeType =
     previous.instance !== undefined && hasDataTiering(previous.instance) !== hasDataTiering(chosen) ? previous.instance : chosen;

@@ -83,10 +83,15 @@ export function databaseInstances(database: Instances, shards: number): FixedIte
     sku,
     quantity: shards * count * HOURS_PER_MONTH,
   });
-  const readers = instances(`${name} read replicas`, replicas);
+  const readers = instances(`${name} read replicas, for \`replication_factor\``, replicas);
   if (engine === 'sqlserver-ee' && multiAz)
-    return [instances(`${name} with a standby`, 1, `rds.${product}.multi-az.${instanceClass}`), readers];
-  return [instances(name, 1), instances(`${name} standby`, multiAz ? 1 : 0), readers, ...extendedSupport(database, shards)];
+    return [instances(`${name} with a standby, for \`replication_factor\``, 1, `rds.${product}.multi-az.${instanceClass}`), readers];
+  return [
+    instances(name, 1),
+    instances(`${name} standby, for \`replication_factor\``, multiAz ? 1 : 0),
+    readers,
+    ...extendedSupport(database, shards),
+  ];
 }
 
 /** The price of the storage of each EBS volume type. */

@@ -286,7 +286,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
 
     await find('db');
     await press('ControlOrMeta+.');
-    await page.getByRole('button', { name: 'Add replicas: 1' }).waitFor();
+    await page.getByRole('button', { name: 'Add replication_factor: 2' }).waitFor();
     expect(await violations()).toEqual([]);
     await press('Enter', END_OF_TEXT);
     await page.keyboard.type('cac');
@@ -294,7 +294,9 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(async () => (await press('Tab'), page.locator('.cm-snippetField').count())).toBeGreaterThan(0);
     await page.keyboard.type('pages   ');
     await press('Escape', 'Escape', 'Shift+Alt+F');
-    await expect.poll(linkedText).toMatch(/users guests .*sql_database db \{ replicas: 1 \}.*guests -> api.*\ncache pages \{ ttl/s);
+    await expect
+      .poll(linkedText)
+      .toMatch(/users guests .*sql_database db \{ replication_factor: 2 \}.*guests -> api.*\ncache pages \{ ttl/s);
 
     const checklist = page.getByRole('button', { name: 'before production' });
     const reminder = page.getByRole('list', { name: 'Before production' }).getByRole('button', { name: 'db has no backup' });

@@ -111,8 +111,11 @@ test('OpenSearch has dedicated master nodes only for a property that needs them'
   expect(await masters('nodes: 12')).toEqual([expect.stringContaining('for `nodes`')]);
 });
 
-test('The standby of a database is named with `replicas`', async () => {
+test('The standby of a database is named with `replication_factor`', async () => {
   expect(await items('sql_database d { replicas: 2  replication: async }')).toEqual(
-    expect.arrayContaining([expect.stringContaining('standby, for `replicas`'), expect.stringContaining('read replicas, for `replicas`')]),
+    expect.arrayContaining([
+      expect.stringContaining('standby, for `replication_factor`'),
+      expect.stringContaining('read replicas, for `replication_factor`'),
+    ]),
   );
 });

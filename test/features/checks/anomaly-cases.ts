@@ -1,7 +1,7 @@
 import { ENTRY, fixed, quiet, type Case } from './case.js';
 
 const API = `${ENTRY} app_server api`;
-const REPLICATED = 'sql_database db { replicas: 1  read_from: replicas }';
+const REPLICATED = 'sql_database db { replication_factor: 2  read_from: replicas }';
 
 const charge = (options: string): string =>
   `${API} external_service psp flow pay { u -> api -> psp: write { timeout: 10s, retries: 2${options} } }`;
@@ -64,8 +64,8 @@ export const ANOMALY_CASES: readonly Case[] = [
   quiet(
     'data/only-in-memory',
     'with a store that waits for a majority',
-    save('key_value_store carts { engine: redis  replicas: 3 }'),
-    save('key_value_store carts { engine: etcd  replicas: 3 }'),
+    save('key_value_store carts { engine: redis  replication_factor: 3 }'),
+    save('key_value_store carts { engine: etcd  replication_factor: 3 }'),
   ),
   quiet(
     'data/only-in-memory',

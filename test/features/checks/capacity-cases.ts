@@ -117,8 +117,8 @@ export const CAPACITY_CASES: readonly Case[] = [
   fixed(
     'component/ignored-value',
     'remove the property',
-    'key_value_store k { replicas: 3  read_capacity: 5/s }',
-    'key_value_store k { replicas: 3 }',
+    'key_value_store k { replication_factor: 3  read_capacity: 5/s }',
+    'key_value_store k { replication_factor: 3 }',
   ),
   fixed('component/no-effect', 'remove the property', 'sql_database d { shards: 2  shard_key: range }', 'sql_database d { shards: 2 }'),
   fixed(

@@ -117,10 +117,15 @@ export const CASES: readonly Case[] = [
   fixed(
     'cache/memcached-replicas',
     'change the engine to Redis',
-    'cache c { engine: memcached  ttl: 1m  replicas: 2 }',
-    'cache c { engine: redis  ttl: 1m  replicas: 2 }',
+    'cache c { engine: memcached  ttl: 1m  replication_factor: 2 }',
+    'cache c { engine: redis  ttl: 1m  replication_factor: 2 }',
   ),
-  fixed('cache/write-back-loses', 'add a second node', 'cache c { ttl: 1m  write: back }', 'cache c { ttl: 1m  write: back  replicas: 2 }'),
+  fixed(
+    'cache/write-back-loses',
+    'add a second node',
+    'cache c { ttl: 1m  write: back }',
+    'cache c { ttl: 1m  write: back  replication_factor: 2 }',
+  ),
   fixed(
     'cache/too-small',
     'raise the capacity to the best hit ratio',
@@ -250,8 +255,8 @@ export const CASES: readonly Case[] = [
   quiet(
     'reliability/spof',
     'with a function instead of a server',
-    `${ENTRY} web_server w { replicas: 2 } app_server s document_database d { replicas: 1 } u -> w -> s -> d`,
-    `${ENTRY} web_server w { replicas: 2 } function s document_database d { replicas: 1 } u -> w -> s -> d`,
+    `${ENTRY} web_server w { replicas: 2 } app_server s document_database d { replication_factor: 2 } u -> w -> s -> d`,
+    `${ENTRY} web_server w { replicas: 2 } function s document_database d { replication_factor: 2 } u -> w -> s -> d`,
   ),
   quiet(
     'reliability/spof',

@@ -36,8 +36,8 @@ export const DATA_CASES: readonly Case[] = [
   fixed(
     'engine/too-many-replicas',
     'use the most that the engine accepts',
-    'document_database d { engine: documentdb  replicas: 20 }',
-    'document_database d { engine: documentdb  replicas: 15 }',
+    'document_database d { engine: documentdb  replication_factor: 21 }',
+    'document_database d { engine: documentdb  replication_factor: 16 }',
   ),
   fixed(
     'engine/too-many-connections',
@@ -75,7 +75,7 @@ export const DATA_CASES: readonly Case[] = [
     'sql/no-replica',
     'add a replica when the design has an availability expectation',
     'users u { rate: 1/s } sql_database d u -> d expect availability(d) > 99%',
-    'users u { rate: 1/s } sql_database d { replicas: 1 } u -> d expect availability(d) > 99%',
+    'users u { rate: 1/s } sql_database d { replication_factor: 2 } u -> d expect availability(d) > 99%',
   ),
   quiet(
     'sql/no-replica',
@@ -86,33 +86,33 @@ export const DATA_CASES: readonly Case[] = [
   fixed(
     'sql/async-failover',
     'commits wait for a replica',
-    'users u { rate: 1/s } sql_database d { replicas: 2  managed: off } flow f { u -> d: write }',
-    'users u { rate: 1/s } sql_database d { replicas: 2  managed: off  replication: semi_sync } flow f { u -> d: write }',
+    'users u { rate: 1/s } sql_database d { replication_factor: 3  managed: off } flow f { u -> d: write }',
+    'users u { rate: 1/s } sql_database d { replication_factor: 3  managed: off  acks: 2 } flow f { u -> d: write }',
   ),
   fixed('sql/no-backup', 'add a backup', 'sql_database d', 'sql_database d { backup: on }'),
   fixed(
     'sql/strong-on-async',
     'read from the primary',
-    'sql_database d { replicas: 1  read_from: replicas  consistency: strong }',
-    'sql_database d { replicas: 1  read_from: primary  consistency: strong }',
+    'sql_database d { replication_factor: 2  read_from: replicas  consistency: strong }',
+    'sql_database d { replication_factor: 2  read_from: primary  consistency: strong }',
   ),
   fixed(
     'sql/reads-from-nothing',
     'add a replica',
     'sql_database d { read_from: replicas }',
-    'sql_database d { read_from: replicas  replicas: 1 }',
+    'sql_database d { read_from: replicas  replication_factor: 2 }',
   ),
   fixed(
     'sql/conflicts',
     'write to the primary only',
-    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replicas: 2  write_to: any } u -> d flow f { u -> d: write }',
-    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replicas: 2  write_to: primary } u -> d flow f { u -> d: write }',
+    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replication_factor: 3  write_to: any } u -> d flow f { u -> d: write }',
+    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replication_factor: 3  write_to: primary } u -> d flow f { u -> d: write }',
   ),
   quiet(
     'sql/conflicts',
     'with so many records that conflicts are rare',
-    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replicas: 2  write_to: any } u -> d flow f { u -> d: write }',
-    'dataset r { objects: 10M } users u { rate: 100/s } sql_database d { holds: r  replicas: 2  write_to: any } u -> d flow f { u -> d: write }',
+    'dataset r { objects: 10 } users u { rate: 100/s } sql_database d { holds: r  replication_factor: 3  write_to: any } u -> d flow f { u -> d: write }',
+    'dataset r { objects: 10M } users u { rate: 100/s } sql_database d { holds: r  replication_factor: 3  write_to: any } u -> d flow f { u -> d: write }',
   ),
   fixed(
     'sql/cannot-follow',
@@ -135,8 +135,8 @@ export const DATA_CASES: readonly Case[] = [
   fixed(
     'sql/far-sync',
     'replicate asynchronously',
-    'region r "eu-west-1" region s "us-east-1" sql_database a { in: r } sql_database b { in: s  follows: a  replication: sync }',
-    'region r "eu-west-1" region s "us-east-1" sql_database a { in: r } sql_database b { in: s  follows: a  replication: async }',
+    'region r "eu-west-1" region s "us-east-1" sql_database a { in: r } sql_database b { in: s  follows: a  acks: all }',
+    'region r "eu-west-1" region s "us-east-1" sql_database a { in: r } sql_database b { in: s  follows: a  acks: 1 }',
   ),
   fixed(
     'sql/instance-class',
@@ -172,14 +172,14 @@ export const DATA_CASES: readonly Case[] = [
   fixed(
     'quorum/even-members',
     'add a member',
-    'key_value_store k { replicas: 4  backup: on }',
-    'key_value_store k { replicas: 5  backup: on }',
+    'key_value_store k { replication_factor: 4  backup: on }',
+    'key_value_store k { replication_factor: 5  backup: on }',
   ),
   fixed(
     'quorum/even-members',
     'count the primary as a member of a replica set',
-    'document_database d { replicas: 1  backup: on }',
-    'document_database d { replicas: 2  backup: on }',
+    'document_database d { replication_factor: 2  backup: on }',
+    'document_database d { replication_factor: 3  backup: on }',
   ),
   fixed(
     'quorum/two-zones',
@@ -227,14 +227,14 @@ export const DATA_CASES: readonly Case[] = [
   fixed(
     'data/strong-on-followers',
     'read from the leader of a key-value store',
-    'graph_database g { replicas: 2  consistency: strong  read_from: any }',
-    'graph_database g { replicas: 2  consistency: strong  read_from: primary }',
+    'graph_database g { replication_factor: 3  consistency: strong  read_from: any }',
+    'graph_database g { replication_factor: 3  consistency: strong  read_from: primary }',
   ),
   fixed(
     'data/no-followers',
     'add two followers when the design has an availability expectation',
     `${ENTRY} graph_database g { backup: on } u -> g expect availability(g) > 99%`,
-    `${ENTRY} graph_database g { backup: on  replicas: 2 } u -> g expect availability(g) > 99%`,
+    `${ENTRY} graph_database g { backup: on  replication_factor: 3 } u -> g expect availability(g) > 99%`,
   ),
   quiet(
     'data/storage',

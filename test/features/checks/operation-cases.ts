@@ -22,8 +22,8 @@ export const OPERATION_CASES: readonly Case[] = [
   quiet(
     'backup/rarer-than-promised',
     'with a replica of the database',
-    'sql_database d { replicas: 0 } backup x { of: [d] } expect rpo(d) <= 1h',
-    'sql_database d { replicas: 1 } backup x { of: [d] } expect rpo(d) <= 1h',
+    'sql_database d { replication_factor: 1 } backup x { of: [d] } expect rpo(d) <= 1h',
+    'sql_database d { replication_factor: 2 } backup x { of: [d] } expect rpo(d) <= 1h',
   ),
   fixed(
     'backup/same-region',
@@ -156,7 +156,7 @@ export const OPERATION_CASES: readonly Case[] = [
     'job/reads-from-primary',
     'read from a replica',
     'sql_database d spark_cluster c job j { on: c  from: d }',
-    'sql_database d { replicas: 1  read_from: replicas } spark_cluster c job j { on: c  from: d }',
+    'sql_database d { replication_factor: 2  read_from: replicas } spark_cluster c job j { on: c  from: d }',
   ),
   fixed(
     'job/few-tasks',

@@ -206,12 +206,12 @@ export const QUEUE_CASES: readonly Case[] = [
   ),
 
   // Search engines
-  fixed('search/no-copies', 'add a replica', 'search_engine e { replicas: 0 }', 'search_engine e { replicas: 1 }'),
+  fixed('search/no-copies', 'add a replica', 'search_engine e { replication_factor: 1 }', 'search_engine e { replication_factor: 2 }'),
   fixed(
     'search/more-copies-than-nodes',
     'add nodes for all replicas',
-    'search_engine e { replicas: 3 }',
-    'search_engine e { replicas: 3  nodes: 4 }',
+    'search_engine e { replication_factor: 4 }',
+    'search_engine e { replication_factor: 4  nodes: 4 }',
   ),
   fixed(
     'search/large-shards',

@@ -112,8 +112,8 @@ export const WHOLE_CASES: readonly Case[] = [
   fixed(
     'sql/blocking-replica',
     'wait for one of two replicas',
-    'users u { rate: 1/s } sql_database d { managed: off  replicas: 1  replication: sync } flow f { u -> d: write }',
-    'users u { rate: 1/s } sql_database d { managed: off  replicas: 2  replication: semi_sync } flow f { u -> d: write }',
+    'users u { rate: 1/s } sql_database d { managed: off  replication_factor: 2  acks: all } flow f { u -> d: write }',
+    'users u { rate: 1/s } sql_database d { managed: off  replication_factor: 3  acks: 2 } flow f { u -> d: write }',
   ),
 
   // Security

@@ -102,7 +102,9 @@ describe('a higher cost', () => {
   it('names the line of the bill that moved', async () => {
     // On RDS a replica without reads is the standby, and one that serves reads needs a standby besides.
     const { cost } = await change('  replication: sync', '  replication: sync  read_from: any', example('failover.arch'));
-    expect(cost.components).toMatchObject([{ component: 'safe', reason: '0 → 1 × postgres db.m7g.large read replicas, for `replicas`' }]);
+    expect(cost.components).toMatchObject([
+      { component: 'safe', reason: '0 → 1 × postgres db.m7g.large read replicas, for `replication_factor`' },
+    ]);
     const larger = await change('backup: on', 'backup: on  instance: "r7g.xlarge"');
     expect(texts(larger).join()).toContain('most at `db` (postgres db.m7g.large → postgres db.r7g.xlarge)');
   });

@@ -203,7 +203,7 @@ const outage = (database: string, fault: string, limit: string): string => `regi
 
 test('the loss of a zone needs other zones and a standby', async () => {
   const { first, last } = await searchIn(outage('zone: 1  replicas: 0', 'r.zone(1)', '70%'));
-  expect(first).toEqual(['Spread db over all zones, and set `replicas: 1` on db: not yet simulated']);
+  expect(first).toEqual(['Spread db over all zones, and set `replication_factor: 2` on db: not yet simulated']);
   expect(last.edits[0]?.after.passed).toBe(true);
 });
 

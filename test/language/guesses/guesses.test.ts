@@ -85,14 +85,11 @@ test.each([
   ['sql_database a { engine: mongodb }', 'it is a `document_database`'],
   ['api -> c { max_attempts: 3 }', 'three attempts are `retries: 2`'],
   ['api -> c { connect_timeout: 1s }', 'limits the whole call'],
-  ['document_database a { members: 3 }', 'three machines are `replicas: 2`'],
-  ['sql_database a { copies: 3 }', 'three machines are `replicas: 2`'],
   ['sql_database a { pool_size: 10 }', '`connection_pool` is a property of the calling'],
-  ['search_engine a { copies: 2 }', 'does not count the primary shard'],
   ['search_engine a { memory: 32GiB }', 'half of the memory'],
   ['cache a { max_entries: 5000 }', 'limits a cache in bytes'],
   ['cache a { nodes: 3 }', '`shards` counts the nodes'],
-  ['cache a { replicas_per_shard: 1 }', 'one standby is `replicas: 2`'],
+  ['cache a { replicas_per_shard: 1 }', 'one standby is `replication_factor: 2`'],
   ['app_server a { response_time: 200ms }', 'without waiting and without calls'],
   ['app_server a { latency: 20ms }', 'without waiting and without calls'],
   ['function a { avg_latency_ms: 20 }', 'without waiting and without calls'],
@@ -125,7 +122,7 @@ test('every word of the vocabulary leads to something that its kind has', () => 
   const library = LIBRARY.map(({ text }) => text.replace(/\/\*[\s\S]*?\*\//g, '')).join('\n');
   const wrong = entries.filter(({ type, kind, target, value }) => {
     const covered = kinds.filter(({ lineage }) => kind === ANY_KIND || lineage.includes(kind));
-    const properties = covered.flatMap((each) => each.properties);
+    const properties = covered.flatMap((each) => [...each.properties, ...each.aliases]);
     if (covered.length === 0) return true;
     if (type === 'property') return !properties.some(({ name }) => name === target.split('.')[0]);
     if (type === 'metric' || type === 'opposite') return !covered.some(({ metrics }) => metrics.some(({ name }) => name === target));

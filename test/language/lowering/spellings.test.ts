@@ -53,6 +53,7 @@ const PAIRS = [
   ['block_storage', 'acks: 1', 'replication: async'],
 ] as const;
 
+const OWN_FACTOR = 'kind k extends sql_database { property replication_factor: integer = 7 }';
 const DATA = 'dataset d { objects: 1M  object_size: 4KiB }';
 const loaded = (kind: string, property: string): string => `${DATA}
   users u { rate: 10/s } app_server s { instrument: [logs, traces] }
@@ -111,6 +112,10 @@ test.each([
   ['kind k extends cache { property failover: flag } k x { failover: on  takeover: 2s }', { failover: 2, 'k.failover': true }],
   ['kind k extends wide_column_database { replicas: 2 * N } k x { replication_factor: 4 }', { replicas: 8 }],
   ['kind k extends wide_column_database { replicas: replication_factor } k x { N: 5 }', { replicas: 5 }],
+  [`${OWN_FACTOR} k x`, { replicas: 0, 'k.replication_factor': 7 }],
+  ['kind k extends cache { property replication_factor: text } k x', { replicas: 1 }],
+  ['kind k extends sql_database { connections: 10 * replicas } k x { replication_factor: 4 }', { connections: 30 }],
+  ['kind k extends sql_database { replicas: 2  connections: 10 * replication_factor } k x', { connections: 30 }],
   ['let replication_factor = 2\nkind k extends message_queue { replication: replication_factor } k x', { replication_factor: 2 }],
 ])('%s has %o', async (text, expected) => {
   expect(await valuesOf(text)).toMatchObject(expected);
@@ -134,6 +139,13 @@ test.each([
   ['let n = 20%\nloki x { compressed_to: n }', 'compression', '75%', 'let n = 25%\nloki x { compressed_to: n }'],
   ['sql_database x { replication_factor: 1 }', 'replicas', '2', 'sql_database x { replication_factor: 3 }'],
   ['sql_database x { acks: 1 }', 'replication', 'sync', 'sql_database x { acks: all }'],
+  ['sql_database x', 'replicas', '1', 'sql_database x { replication_factor: 2 }'],
+  ['sql_database x', 'replication', 'sync', 'sql_database x { acks: all }'],
+  ['sql_database x { replicas: 1 }', 'replication_factor', '3', 'sql_database x { replicas: 2 }'],
+  ['sql_database x { replicas: 1 }', 'replication', 'sync', 'sql_database x { replicas: 1  replication: sync }'],
+  ['file_storage x { acks: 1 }', 'replication', 'chain', 'file_storage x { acks: chain }'],
+  [`${OWN_FACTOR} k x`, 'replicas', '1', `${OWN_FACTOR} k x { replicas: 1 }`],
+  [`${OWN_FACTOR} k x { replicas: 1 }`, 'replication_factor', '3', `${OWN_FACTOR} k x { replicas: 1  replication_factor: 3 }`],
   ['wide_column_database x { W: 1 }', 'acks', 'all', 'wide_column_database x { acks: all }'],
   ['wide_column_database x { W: 1 }', 'W', null, 'wide_column_database x'],
   ['cache x\nenvironment e { x { takeover: 2s } }', 'failover', '1s', 'cache x\nenvironment e { x { takeover: 1s } }'],
@@ -154,7 +166,7 @@ test('an export keeps the hash by which a released one recognises a renamed comp
 });
 
 test.each([
-  ['cache x { failover: on }', '`replicas: 2` adds the standby'],
+  ['cache x { failover: on }', '`replication_factor: 2` adds the standby'],
   ['kind k extends wide_column_database { R: W } k x { acks: all }', '`W`, which cannot state this value of `acks`'],
 ])('%s is refused', async (text, message) => {
   await expect(design(text)).rejects.toThrow(message);

@@ -68,7 +68,7 @@ describe('editing', () => {
   it('completion offers the properties of the kind', async () => {
     const editor = await openText('properties.arch', 'cache pages {  }\n');
     const labels = await completions(editor, after(editor.document, 'pages { '));
-    for (const name of ['ttl', 'capacity', 'replicas']) assert.ok(labels.includes(name), `${name} is among ${labels.join(', ')}`);
+    for (const name of ['ttl', 'capacity', 'replication_factor']) assert.ok(labels.includes(name), `${name} is among ${labels.join(', ')}`);
   });
 
   it('hovering a component shows its metrics', async () => {

@@ -15,7 +15,7 @@ export interface MachineData {
 
 /** The largest part of the data on one machine: its shard, or its replicas. */
 export function dataShareOf(store: Component): number {
-  const count = (name: string, least = 1): number => Math.max(least, Math.round(Number(property(store, name) ?? least)));
+  const count = (name: string): number => Math.max(1, Math.round(Number(property(store, name) ?? 1)));
   if (isKind(store, 'wide_column_database')) return Math.min(1, count('replication_factor') / count('replicas'));
   if (isKind(store, 'search_engine')) return Math.min(1, replicationFactorOf(store) / count('nodes'));
   return isKind(store, 'sql_database') || isKind(store, 'document_database') ? 1 / count('shards') : 1;

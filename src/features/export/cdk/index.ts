@@ -96,7 +96,7 @@ export function cdkFiles(plan: Plan, sections: string, division: Division, layou
 /** Notes on limits of CloudFormation (github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1275). */
 export function cdkNotes({ regions }: Plan): PlanNote[] {
   const message =
-    'CloudFormation can create a sharded cache without replicas, but rejects every later update of it. Give each shard a standby before the first deployment.';
+    'CloudFormation can create a sharded cache without replicas, but rejects every later update of it. Set `replication_factor: 2` before the first deployment.';
   return regions.flatMap(({ caches }) =>
     caches
       .filter(({ clustered, replicas }) => clustered && replicas === 0)

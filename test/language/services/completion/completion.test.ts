@@ -23,7 +23,7 @@ test('the snippet of an expectation has a limit that can hold, in the right dire
 describe('completion in a component', () => {
   test('offers properties that are not set yet, the usual ones first', async () => {
     const found = await labels('cache c { eviction: lru  <|> }');
-    expect(found.slice(0, 4)).toEqual(['engine', 'ttl', 'replicas', 'capacity']);
+    expect(found.slice(0, 4)).toEqual(['engine', 'ttl', 'replication_factor', 'capacity']);
     expect(found).not.toContain('eviction');
   });
 
@@ -34,8 +34,8 @@ describe('completion in a component', () => {
   });
 
   test('begins with the meaning that the kind gives to an inherited property', async () => {
-    const item = await resolved('sql_database d { <|> }', 'replicas');
-    expect((item!.documentation as { value: string }).value).toMatch(/^Number of replicas for each primary/);
+    const item = await resolved('wide_column_database d { <|> }', 'replicas');
+    expect((item!.documentation as { value: string }).value).toMatch(/^Number of nodes in the ring/);
   });
 
   test('inserts a property with a valid value', async () => {

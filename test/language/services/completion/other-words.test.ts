@@ -5,13 +5,13 @@ import { editor } from '../editor.js';
 import { accepted, DESIGN, insert, labels, offered } from './offers.js';
 
 test.each([
-  ['redis<|>', 'cache name { engine: redis  ttl: 5m  replicas: 2 }'],
-  ['postg<|>', 'sql_database name { engine: postgres  replicas: 1  backup: on }'],
-  ['mariadb<|>', 'sql_database name { engine: mysql  replicas: 1  backup: on }'],
+  ['redis<|>', 'cache name { engine: redis  ttl: 5m  replication_factor: 2 }'],
+  ['postg<|>', 'sql_database name { engine: postgres  replication_factor: 2  backup: on }'],
+  ['mariadb<|>', 'sql_database name { engine: mysql  replication_factor: 2  backup: on }'],
   ['kafka<|>', 'message_queue name { engine: kafka  partitions: 6  min_in_sync: 2 }'],
   ['lambda<|>', 'function name { workload: api_call }'],
   ['service<|>', 'app_server name { replicas: 2  workload: api_call }'],
-  ['database<|>', 'sql_database name { engine: postgres  replicas: 1  backup: on }'],
+  ['database<|>', 'sql_database name { engine: postgres  replication_factor: 2  backup: on }'],
   ['const<|>', 'let name = 1'],
   ['system s { sqs<|> }', 'system s { message_queue name { engine: sqs } }'],
   ['app_server a { cpu<|> }', 'app_server a { concurrency: 1 }'],

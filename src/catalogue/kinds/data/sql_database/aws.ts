@@ -9,7 +9,7 @@ import {
 import { shorten } from '../../../plan-parts/names.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { canHaveRegionalReplica, isAurora } from '../../../aws-resources/database-cluster.js';
-import { isKind, ownName } from '../../../../model/index.js';
+import { isKind } from '../../../../model/index.js';
 import type { DatabasePlan, Parameter } from '../../../aws-resources/plan.js';
 import { viewOf } from '../../../contracts/view.js';
 import { fullVersion, isWithinVersion, versionsOf } from '../../../providers/aws/engine-versions.js';
@@ -135,7 +135,10 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
     : exportedType(component, { what: 'an instance class of RDS for this engine', service: engine }, context);
   const first = firstOfChain(view, context);
   if (source && view.replicas > 0)
-    context.note(component, 'Its replicas are one standby in another zone. A database that follows another one has no read replicas.');
+    context.note(
+      component,
+      'Its `replication_factor` adds one standby in another zone. A database that follows another one has no read replicas.',
+    );
   if (source && commitModeOf(view) !== 'async')
     context.note(component, 'RDS replicates between regions asynchronously, so no write waits for this replica.');
 
@@ -211,7 +214,7 @@ function followersOf(view: Database, context: PlanContext): string[] {
 function whyNotExported(view: Database, context: PlanContext): string {
   const source = context.find(view.follows);
   if (source && context.placeOf(source).key === context.placeOf(view.component).key)
-    return `It is not exported, because it is in the region of \`${source.id}\`. Use \`${ownName(source, 'replicas')}\` of \`${source.id}\` instead.`;
+    return `It is not exported, because it is in the region of \`${source.id}\`. Use \`replication_factor\` of \`${source.id}\` instead.`;
   if (isAurora(engineOf(view).aws)) return 'It is not exported, because the export has no Aurora Global Database.';
   return 'It is not exported. RDS replicates between regions only for PostgreSQL and MySQL, and only with the same engine.';
 }
@@ -223,7 +226,7 @@ function readersOf(view: Database, { followers, standbys }: Roles, context: Plan
   if (engineOf(view).aws.enterprise && view.read_from === 'primary') {
     context.note(
       component,
-      'Its replicas are one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
+      'Its `replication_factor` adds one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
     );
     return 0;
   }

@@ -62,7 +62,7 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
   if (isWritten(component, 'replicas'))
-    context.note(component, 'The application sets the replicas of an index when it creates it. The number of nodes is `nodes`.');
+    context.note(component, '`replication_factor` is set by the application when it creates an index. The number of nodes is `nodes`.');
   const instance = instanceOf(view, context);
   const limits = searchLimits(plainType(instance));
   const place = context.placeOf(component);

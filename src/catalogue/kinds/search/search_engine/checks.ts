@@ -55,11 +55,12 @@ export const searchEngineRules: readonly Rule[] = [
       safe: false,
     },
     (search, found) => {
-      if (search.replicas < search.nodes) return;
+      const copies = replicationFactorOf(search.component);
+      if (copies <= search.nodes) return;
       found(
         at(search, 'nodes'),
-        `${search.name} needs ${replicationFactorOf(search.component)} nodes to store each shard ${replicationFactorOf(search.component)} times, and has ${search.nodes} ${search.nodes === 1 ? 'node' : 'nodes'}`,
-        setProperty(search.component, 'nodes', String(replicationFactorOf(search.component))),
+        `${search.name} needs ${copies} nodes to store each shard ${copies} times, and has ${search.nodes} ${search.nodes === 1 ? 'node' : 'nodes'}`,
+        setProperty(search.component, 'nodes', String(copies)),
       );
     },
   ),

@@ -37,7 +37,7 @@ export function etcd(view: Store, { image }: Software, context: Context): Operat
   const pods = selector(named);
   const peers = `${named.name}--peers`;
   const login = { ADDRESS: `${named.name}:${PORTS.client}`, USER: 'root', PASSWORD: { secret: variableName(named.name, 'PASSWORD') } };
-  note('A Job sets its password. A later change of the password or of the members needs `etcdctl`.');
+  note('A Job sets its password. A later change of the password or of `replication_factor` needs `etcdctl`.');
   if (view.backup) note('`backup` is not exported: schedule `etcdctl snapshot save`.');
   const service = (name: string, port: keyof typeof PORTS, more: object): KubernetesObject => ({
     apiVersion: 'v1',

@@ -105,7 +105,7 @@ function noteDifferences(view: Database, context: Context): void {
   const { note } = context;
   if (engineOfComponent(view.component)?.sharedStorage)
     note(
-      'It is PostgreSQL here, with its own `storage` and replication in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
+      'It is PostgreSQL here, with its own `storage` and `acks` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
     );
   noteShards(view.shards, context);
   if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`, 'broken');

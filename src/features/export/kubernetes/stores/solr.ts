@@ -1,4 +1,4 @@
-import { settingText, replicationFactorOf } from '../../../../model/index.js';
+import { replicationFactorOf } from '../../../../model/index.js';
 import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
@@ -109,8 +109,8 @@ function ensemble(view: Search, pods: Labels, { note, encrypts }: Context): obje
 function collectionJob(view: Search, labels: Labels, login: Variables, { named, note }: Context): KubernetesObject {
   const copies = Math.min(view.nodes, replicationFactorOf(view.component));
   if (copies <= view.replicas)
-    note(`It has ${settingText(view.component, 'replicas', String(copies - 1))}, because there are no more nodes.`);
-  note(`A Job creates its collection \`${COLLECTION}\`. A later change of \`shards\` or of the replicas needs the Collections API.`);
+    note(`Its \`replication_factor\` is ${copies} instead of ${replicationFactorOf(view.component)}, because there are no more nodes.`);
+  note(`A Job creates its collection \`${COLLECTION}\`. A later change of \`shards\` or \`replication_factor\` needs the Collections API.`);
   const script = [
     'api() { curl -fsS -u "$USER:$PASSWORD" "http://$ADDRESS/solr/admin/collections?action=$1"; }',
     `until [ "$(api CLUSTERSTATUS | grep -o '[^"]*_solr"' | sort -u | wc -l)" -ge ${view.nodes} ]; do sleep 10; done`,

@@ -1,0 +1,144 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { inText } from '../../src/analysis/sizer/draft.js';
+import { changesOfWhatIf } from '../../src/api/what-if/changes.js';
+import { withValues } from '../../src/features/calibrate/edits/apply.js';
+import { withModelNames } from '../../src/features/calibrate/edits/kept.js';
+import { isNamedBy, variablesOf } from '../../src/features/edits/variables.js';
+import { updateDesign } from '../../src/features/import/update/update.js';
+import { copyOf } from '../../src/features/repairs/statements.js';
+import { controlsOf, steppedSizes } from '../../src/features/what-if/controls.js';
+import { detailsOf } from '../../src/hosts/language-server/designs/details.js';
+import { replicationFactorOf } from '../../src/model/index.js';
+import { design } from '../catalogue/kinds/design.js';
+import { optimized, withText } from '../features/optimize/designs.js';
+import { compare } from '../features/review/designs.js';
+import { workspace } from '../hosts/cli/run.js';
+import { editor } from '../language/services/editor.js';
+
+const store = (body: string): string => `sql_database db { time: 1ms  ${body} }\nusers u { rate: 5/s }\nflow f { u -> db: read }\n`;
+
+describe.each([
+  ['replication_factor', 0],
+  ['replicas', 1],
+])('a database with `%s`', (name, uncounted) => {
+  const count = (machines: number): string => String(machines - uncounted);
+  const setting = (machines: number): string => `${name}: ${count(machines)}`;
+
+  test('is optimized in its spelling, and kept by either name', async () => {
+    const { text, answer } = await optimized(store(setting(6)));
+    expect(text).toContain(setting(3));
+    expect(answer.edits[0]?.sizes).toContainEqual(expect.objectContaining({ name, from: count(6), to: count(3) }));
+    const variables = variablesOf(await design(text), null);
+    for (const pattern of ['db.replicas', '*.replication_factor'])
+      expect(variables.filter((each) => isNamedBy(each, pattern)).map(({ id }) => id)).toEqual([`db.${name}`]);
+  });
+
+  test('has a stepper that writes the number that it shows', async () => {
+    await withText(store(setting(4)), async (text) => {
+      const sizes = steppedSizes(text.architecture);
+      const control = controlsOf(text.architecture, sizes).sizes.find((each) => each.name === name);
+      expect([control?.written, control?.stops[0]]).toEqual([count(4), count(1)]);
+      for (const machines of [1, 5]) {
+        const whatIf = { load: 1, constants: [], faults: [], sizes: [[`db.${name}`, count(machines)] as const] };
+        expect(text.edited(changesOfWhatIf(whatIf, text.architecture, sizes))).toBe(store(setting(machines)));
+      }
+    });
+  });
+
+  test('is calibrated in its spelling', async () => {
+    await withText(store(setting(2)), async (text) => {
+      const edited = await withValues(text, [{ of: { type: 'component', name: 'db' }, property: 'replicas', text: '3', evidence: '' }]);
+      expect(edited.edits).toMatchObject([{ property: name, before: count(2), after: count(4) }]);
+      expect(edited.text).toContain(setting(4));
+      expect(withModelNames([`db.${name}`], text.architecture)).toContain('db.replicas');
+    });
+  });
+
+  test('is reviewed in its spelling', async () => {
+    const { edits } = await compare(store('replicas: 2'), store(setting(2)));
+    expect(edits).toMatchObject([{ properties: [{ name, before: count(3), after: count(2) }] }]);
+  });
+
+  test('shows and copies its constant', async () => {
+    const architecture = await design(`let n = ${count(3)}\n${store(`${name}: n`)}`);
+    const database = architecture.components[0]!;
+    expect(replicationFactorOf(database)).toBe(3);
+    const rows = detailsOf(architecture, null, 'db')?.properties.filter((each) => /^replica(?:s|tion_factor)$/.test(each.name));
+    expect(rows).toMatchObject([{ name, written: 'n', default: count(1) }]);
+    expect(copyOf(database, 'b')).toMatchObject({ text: `sql_database b { time: 1ms  ${name}: n }` });
+    expect(copyOf(database, 'b', { replicas: '0' })).toMatchObject({ text: `sql_database b { time: 1ms  ${setting(1)} }` });
+  });
+
+  test('is swept by either name, and follows --set', async () => {
+    const { spandrel } = workspace({ 'a.arch': `let n = ${count(2)}\n${store(`${name}: n`)}` });
+    const cost = async (...args: string[]): Promise<string | undefined> =>
+      /\$[\d,.]+/.exec((await spandrel(['sweep', 'a.arch', '--metric', 'cost(db)', '--vary', ...args])).out)?.[0];
+    const expected = await cost('u.rate=5/s', '--set', `n=${count(4)}`);
+    expect(expected).not.toBe(await cost('u.rate=5/s'));
+    expect([await cost('db.replicas=3'), await cost('db.replication_factor=4')]).toEqual([expected, expected]);
+  });
+
+  test('keeps its spelling and its constant when an import is updated', () => {
+    const [before, after] = [store('replication_factor: 2'), store('replication_factor: 3')];
+    for (const own of [(n: number) => store(setting(n)), (n: number) => `let n = ${count(n)}\n${store(`${name}: n`)}`])
+      expect(updateDesign(before, own(2), after)).toEqual({ text: own(3), conflicts: [] });
+  });
+});
+
+test('an import writes the shared names, unless its record has the earlier ones', async () => {
+  const compose = (scale: number): string => JSON.stringify({ services: { db: { image: 'postgres', scale } } });
+  const { cwd, spandrel } = workspace({ 'compose.json': compose(1) });
+  await spandrel(['import', 'compose.json', '-o', 'a.arch']);
+  const read = (file: string): string => readFileSync(path.join(cwd, file), 'utf8');
+  expect(read('a.arch')).toMatch(/replication_factor: 1/);
+  for (const file of readdirSync(cwd)) writeFileSync(path.join(cwd, file), read(file).replace(/replication_factor: 1/, 'replicas: 0'));
+  writeFileSync(path.join(cwd, 'compose.json'), compose(3));
+  await spandrel(['import', '--update', 'a.arch']);
+  expect(read('a.arch')).toMatch(/replicas: 2.*replication: async/s);
+});
+
+test('fewer `acks` are a weaker safeguard', async () => {
+  const review = await compare(store('replication_factor: 2  acks: all'), store('replication_factor: 2  acks: 1'));
+  expect(JSON.stringify(review.consequences)).toContain('can lose more acknowledged writes');
+});
+
+test('no size replaces the property of a composite by a count without the primary', async () => {
+  const architecture = await design('kind k { property n: integer = 4  sql_database db { replication_factor: n } } k x');
+  expect(inText({ component: 'x.db', property: 'replicas' }, architecture)).toBeNull();
+  expect(variablesOf(architecture, null).map(({ name }) => name)).not.toContain('replicas');
+});
+
+test.each([
+  ['sql_database', '', /^(?:replica|acks)/, ['acks', 'replication_factor']],
+  ['sql_database', 'replicas: 1  ', /^replica/, []],
+  ['app_server', '', /^replica/, ['replicas']],
+])('completion in a %s with `%s` offers one spelling', async (kind, body, pattern, expected) => {
+  const labels = (await (await editor(`${kind} x { ${body}<|> }`)).completion()).map(({ label }) => label);
+  expect(labels.filter((label) => pattern.test(label)).sort()).toEqual(expected);
+});
+
+test.each([
+  ['replicas', 'replication_factor: '],
+  ['sync', 'acks: all'],
+])('typing `%s` in a database completes to `%s`', async (word, text) => {
+  const item = (await (await editor(`sql_database x { ${word}<|> }`)).completion()).find(({ label }) => label === word);
+  expect(item?.textEdit?.newText).toContain(text);
+});
+
+test.each([
+  ['repli<|>cas: 4', 'replication_factor: 5'],
+  ['repli<|>cation: semi_sync', 'acks: 2'],
+])('the hover of `%s` has `%s`', async (body, equal) => {
+  expect(await (await editor(`sql_database x { ${body} }`)).hover()).toContain(`This equals \`${equal}\``);
+});
+
+test.each([
+  ['read_replicas: 2', '`replication_factor: 3`'],
+  ['multi_az: true', '`replication_factor: 2`'],
+  ['members: 3', '`replication_factor`'],
+  ['acks: sync', '`acks: all` is synchronous'],
+])('the error for `%s` proposes %s', async (body, advice) => {
+  await expect(design(`sql_database x { ${body} }`)).rejects.toThrow(advice);
+});
