@@ -77,7 +77,8 @@ export function workspaceEdit(
       const { file, start, end } = isWhole ? written.source : written.valueSource;
       add(file, { range: { start, end }, newText: isWhole ? `${name}: ${value}` : value });
     } else {
-      additions.set(part.id, [...(additions.get(part.id) ?? []), { property: change.property, value: change.value }]);
+      const [property, value] = inOwnSpelling(part, change.property, change.value);
+      additions.set(part.id, [...(additions.get(part.id) ?? []), { property, value }]);
     }
   }
 

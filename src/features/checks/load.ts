@@ -135,7 +135,7 @@ export const loadRules: readonly Rule[] = [
       severity: 'error',
       solved: true,
       title: 'The component has no replicas',
-      doc: 'With `replicas: 0` no machine serves requests.',
+      doc: 'With `replicas: 0` no machine serves requests, so every call to the component fails.',
       sources: [{ text: 'Definition of `replicas` of `placed`', url: 'kinds/common.md#placed' }],
       fixable: true,
       safe: false,

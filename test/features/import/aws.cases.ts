@@ -32,7 +32,7 @@ resource "aws_ecs_service" "this" {
     });
     expect(calls).toEqual(['api -> orders']);
     expect(text).toContain('api { in: eu_west_1  replicas: 3 }');
-    expect(text).toContain('replication: sync');
+    expect(text).toContain('acks: all');
     expect(text).not.toContain('unused');
     expect(notes).toContain('main.tf:2: the variable tasks has no value');
   });
@@ -239,7 +239,7 @@ resource "aws_rds_cluster_instance" "db" {
   ],
 ])('an Aurora cluster in %s has its engine, its readers and their class (%#)', async (file, source) => {
   const { text } = await imported({ [file]: source });
-  for (const part of ['engine: aurora_postgres', 'replicas: 1', 'instance: "r6g.xlarge"']) expect(text).toContain(part);
+  for (const part of ['engine: aurora_postgres', 'replication_factor: 2', 'instance: "r6g.xlarge"']) expect(text).toContain(part);
 });
 
 test.each<Record<string, string>>([

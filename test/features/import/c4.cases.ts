@@ -223,7 +223,7 @@ describe('a C4 model', () => {
       e: 'external_service',
     });
     expect(calls).toEqual(['a -> b', 'b -> c', 'b -> d', 'b -> e', 'u -> a']);
-    for (const part of [/ b \{[^}]*replicas: 5/, / c \{[^}]*replicas: 2/, /b ~> e/]) expect(text).toMatch(part);
+    for (const part of [/ b \{[^}]*replicas: 5/, / c \{[^}]*replication_factor: 3/, /b ~> e/]) expect(text).toMatch(part);
   });
 
   const doubling = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`${n}`, `!include ${n + 1}\n`.repeat(2)]));

@@ -173,7 +173,8 @@ services:
     expect(Object.keys(kinds).sort()).toEqual(['celery', 'clients', 'db', 'front', 'redis', 'redis_jobs', 'web']);
     expect(text).toMatch(/message_queue redis_jobs [^}]*engine: redis\s+replicas: 2/);
     expect(calls.filter((call) => call.includes('jobs'))).toEqual(['redis_jobs -> celery', 'web -> redis_jobs']);
-    for (const part of ['engine: postgres\n  replicas: 2', 'engine: redis  replicas: 2', 'least_connections']) expect(text).toContain(part);
+    for (const part of ['engine: postgres\n  replication_factor: 3', 'engine: redis  replication_factor: 2', 'least_connections'])
+      expect(text).toContain(part);
     expect(findings.map(({ code }) => code).filter((code) => /^sql|no-rate-limit|no-authentication/.test(code))).toEqual([]);
     expect(notes).toMatch(/folders of tests: tests.*adminer: a tool/s);
   });
@@ -193,7 +194,8 @@ resource "aws_lambda_function" "api" {
   }
 }`,
     });
-    for (const part of ['t4g.small', 'replicas: 2']) expect(text).toMatch(new RegExp(`${kind} tasks [^}]*${part}`));
+    for (const part of ['t4g.small', kind === 'message_queue' ? 'replicas: 2' : 'replication_factor: 2'])
+      expect(text).toMatch(new RegExp(`${kind} tasks [^}]*${part}`));
   });
 
   test('a program without a caller takes no traffic from the entry, and repeats none of its calls', async () => {
@@ -280,7 +282,7 @@ describe('Kubernetes', () => {
     expect(calls).toEqual(['api -> orders', 'door -> web', 'sweep -> orders', 'web -> api']);
     for (const part of [
       'replicas: 2  readiness: off  scaling: { min: 2, max: 9 }',
-      'engine: postgres  replicas: 2',
+      'engine: postgres  replication_factor: 3',
       'replicas: 2 // api-v1, api-v2',
       'sweep { every: 1h }',
     ])

@@ -104,7 +104,7 @@ describe('a drawing', () => {
       'web -> user_service',
     ]);
     expect(text).toMatch(/web_server web \{.*\n {2}in: eu_west_1\n {2}system: web_shop\n {2}replicas: 2 /);
-    expect(text).toMatch(/engine: postgres\n {2}replicas: 1 /);
+    expect(text).toMatch(/engine: postgres\n {2}replication_factor: 2 /);
     expect(text).toContain('mailer { replicas: 3 }');
     expect(text).toContain('user_service ~> mails');
     expect(text).toContain('// calls (REST)');

@@ -10,11 +10,11 @@ const release = (name: string, chart: string, values: object, more = {}): object
 
 describe('Helm releases', () => {
   test.each([
-    ['postgresql', { architecture: 'replication', readReplicas: { replicaCount: 2 } }, /sql_database data \{[^}]*replicas: 2/],
-    ['redis', {}, /cache data \{[^}]*replicas: assumed 4/],
-    ['redis-cluster', { cluster: { nodes: 9, replicas: 2 } }, /replicas: 3\s+shards: 3/],
+    ['postgresql', { architecture: 'replication', readReplicas: { replicaCount: 2 } }, /sql_database data \{[^}]*replication_factor: 3/],
+    ['redis', {}, /cache data \{[^}]*replication_factor: assumed 4/],
+    ['redis-cluster', { cluster: { nodes: 9, replicas: 2 } }, /replication_factor: 3\s+shards: 3/],
     ['kafka', { controller: { replicaCount: 5 } }, /message_queue data \{[^}]*engine: kafka\s+replicas: 5\s+(?!replication)/],
-    ['elasticsearch', { replicas: 5 }, /search_engine data \{[^}]*nodes: 5\s+(?!master|replicas)/],
+    ['elasticsearch', { replicas: 5 }, /search_engine data \{[^}]*nodes: 5\s+(?!master|replica)/],
   ])('the chart %s has the machines of its values', async (chart, values, expected) => {
     expect((await imported({ 'a.json': release('data', chart, values) })).text).toMatch(expected);
   });

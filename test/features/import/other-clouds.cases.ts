@@ -33,7 +33,7 @@ resource "azurerm_kubernetes_cluster" "apps" {}`,
     });
     expect(text).toContain('region westeurope "westeurope" { provider: azure }');
     expect(text).toMatch(/app_server api \{[^}]*in: westeurope[^}]*scaling: \{ min: 2, max: 9 \}\s+cpu_share: 0.5/);
-    expect(text).toMatch(/sql_database orders \{[^}]*instance: "GP_Standard_D4ds_v5"\s+replicas: 1/);
+    expect(text).toMatch(/sql_database orders \{[^}]*instance: "GP_Standard_D4ds_v5"\s+replication_factor: 2/);
     expect(text).toMatch(/sql_database standby \{[^}]*in: northeurope[^}]*follows: orders/);
     expect(calls).toEqual([expect.stringMatching(/^api -> orders/)]);
     expect(notes).toContain('resources of the types azurerm_kubernetes_cluster;');
@@ -258,7 +258,7 @@ module "sessions" {
     expect(calls.map((call) => call.replace(/:.*/, ''))).toEqual(
       expect.arrayContaining(['front -> shop', 'shop -> ledger', 'shop -> sessions']),
     );
-    expect(text).toMatch(/sql_database ledger \{[^}]*engine: mysql\s+replicas: 2/);
+    expect(text).toMatch(/sql_database ledger \{[^}]*engine: mysql\s+replication_factor: 3/);
     expect(text).toContain('// DB_HOST');
   });
 

@@ -84,7 +84,7 @@ describe('sources that show a part of production', () => {
       'templates/orders.yaml': store,
       'templates/spare.yaml': `{{ if .Values.spare }}\n${store}{{ end }}`,
     });
-    expect(text).toMatch(/sql_database shop_orders[^}]*replicas: assumed 2/);
+    expect(text).toMatch(/sql_database shop_orders[^}]*replication_factor: assumed 3/);
     expect(text).not.toMatch(/spare|chatter/);
   });
 

@@ -183,11 +183,11 @@ test('a published server stays an entry beside its console', async () => {
 test('a store that is named as the replica of another one of its image is its replica', async () => {
   const db = { image: 'mysql' };
   const { text } = await compose({ 'db-primary': db, 'db-replica': db, 'other-replica': db });
-  expect(text.match(/^sql_database \w+|replicas: \d/gm)).toEqual([
+  expect(text.match(/^sql_database \w+|replication_factor: \d/gm)).toEqual([
     'sql_database db_primary',
-    'replicas: 1',
+    'replication_factor: 2',
     'sql_database other_replica',
-    'replicas: 0',
+    'replication_factor: 1',
   ]);
 });
 

@@ -26,7 +26,7 @@ describe('settings of the clouds and of charts', () => {
       'lock_duration = "PT1M30S"; default_message_ttl = "P2D"',
       'retention: 2d consumer_timeout: 90s max_receives: 10',
     ],
-    ['azurerm_mssql_database', 'sku_name = "BC_Gen5_8"', 'replicas: 3'],
+    ['azurerm_mssql_database', 'sku_name = "BC_Gen5_8"', 'replication_factor: 4'],
     ['azurerm_redis_cache', 'family = "P"; capacity = 2; shard_count = 2', 'capacity: 26GiB'],
     ['azurerm_cosmosdb_account', 'location = "eastus"; geo_location { location = "uksouth" }', 'a_uksouth { in: uksouth'],
     [
@@ -34,7 +34,7 @@ describe('settings of the clouds and of charts', () => {
       'template {; max_instance_request_concurrency = 4; timeout = "9s"; }',
       'max: 100 } threads: 4 timeout: 9s',
     ],
-    ['google_redis_instance', 'tier = "STANDARD_HA"; read_replicas_mode = "READ_REPLICAS_ENABLED"', 'replicas: 3'],
+    ['google_redis_instance', 'tier = "STANDARD_HA"; read_replicas_mode = "READ_REPLICAS_ENABLED"', 'replication_factor: 3'],
     ['google_memcache_instance', 'node_count = 2; node_config { memory_size_mb = 2048 }', 'capacity: 4GiB'],
     ['google_cloudfunctions2_function', 'service_config { available_memory = "1073741824" }', 'memory: 1GiB'],
     ['google_compute_instance', 'machine_type = "t2d-standard-60"', 'instance: "t2d-standard-60"'],
@@ -46,7 +46,7 @@ describe('settings of the clouds and of charts', () => {
   });
 
   test.each([
-    ['mongodb', 'replicaCount: 3', 'replicas: assumed 0'],
+    ['mongodb', 'replicaCount: 3', 'replication_factor: assumed 1'],
     ['shop', 'ingress: { enabled: true }', 'tls: assumed none'],
     ['shop', 'ingress: { enabled: true, tls: [] }', 'tls: none'],
     ['elasticsearch', '{}', 'nodes: assumed 2'],
@@ -128,7 +128,7 @@ describe('settings that are not imported', () => {
       'an unknown value',
       terraform('variable "ha" {}\n', resource('aws_db_instance', 'a', 'multi_az = var.ha')),
       /: multi_az$/,
-      'replicas: assumed 0',
+      'replication_factor: assumed 1',
     ],
     [
       'the batch of a function',
@@ -154,7 +154,7 @@ describe('settings that are not imported', () => {
       'a limit that the kind lacks',
       { 'compose.yaml': 'services:\n  db: { image: postgres, mem_limit: 1g }' },
       /^db .*: mem_limit$/,
-      'replicas: 0',
+      'replication_factor: 1',
     ],
     [
       'a proxy',
@@ -267,7 +267,7 @@ describe('modules of an organisation that are not installed', () => {
     expect(kinds).toMatchObject({ api: 'app_server', orders: 'sql_database', sessions: 'cache' });
     expect(calls).toEqual(['api -> orders', 'api -> sessions']);
     expect(notes).toContain('What do the modules of api, orders, sessions create?');
-    expect(text).not.toMatch(/(?:replicas|backup): (?!assumed)/);
+    expect(text).not.toMatch(/(?:replicas|replication_factor|backup): (?!assumed)/);
   });
 });
 

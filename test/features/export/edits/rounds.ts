@@ -1,5 +1,6 @@
 /** One design has all stores of the edit table. A round edits each store once, so that one plan answers many edits. */
 import { createHash } from 'node:crypto';
+import { inSharedSpelling, sharedName } from '../../../../src/model/index.js';
 import { exportArchitecture, reconcile, type Exported } from '../../../../src/features/export/index.js';
 import type { Tool } from '../../../../src/features/export/edits/stores.js';
 import { design } from '../design.js';
@@ -15,9 +16,11 @@ export interface Round {
   readonly edits: ReadonlyMap<string, string>;
 }
 
-export function propertiesText(properties: Properties): string {
+export function propertiesText(kind: string, properties: Properties): string {
   return Object.entries(properties)
-    .map(([name, value]) => (value === null ? `no \`${name}\`` : `\`${name}: ${value}\``))
+    .map(([name, value]) =>
+      value === null ? `no \`${sharedName([kind], name)}\`` : `\`${inSharedSpelling([kind], name, value).join(': ')}\``,
+    )
     .join(', ');
 }
 
@@ -29,7 +32,7 @@ export function designWith(editOf: (subject: Subject) => Properties | undefined,
 export const BEFORE = designWith(() => ({}));
 
 function propertyRound(name: string, editOf: (subject: Subject) => Properties | undefined): Round {
-  const edits = SUBJECTS.filter(editOf).map((subject) => [subject.id, propertiesText(editOf(subject)!)] as const);
+  const edits = SUBJECTS.filter(editOf).map((subject) => [subject.id, propertiesText(subject.kind, editOf(subject)!)] as const);
   return { name, text: designWith(editOf), edits: new Map(edits) };
 }
 

@@ -74,7 +74,7 @@ export function pageOf(answers: Answers, exported: ReadonlyMap<Round, Exports>):
   const usual = usualIn(all);
   const sections = SUBJECTS.map(({ kind, before }, index) => {
     const own = all[index]!.filter(([edit, result]) => resultOf(usual, edit) !== result);
-    return `## \`${kind}\` with ${propertiesText(before)}\n\n${tableOf(own)}`;
+    return `## \`${kind}\` with ${propertiesText(kind, before)}\n\n${tableOf(own)}`;
   });
   return `<!-- Written by \`npm run record:edits\`. Change test/features/export/edits, not this file. -->
 
