@@ -101,7 +101,7 @@ describe('the load limit', () => {
 describe('a higher cost', () => {
   it('names the line of the bill that moved', async () => {
     // On RDS a replica without reads is the standby, and one that serves reads needs a standby besides.
-    const { cost } = await change('  replication: sync', '  replication: sync  read_from: any', example('failover.arch'));
+    const { cost } = await change('  acks: all', '  acks: all  read_from: any', example('failover.arch'));
     expect(cost.components).toMatchObject([
       { component: 'safe', reason: '0 → 1 × postgres db.m7g.large read replicas, for `replication_factor`' },
     ]);

@@ -202,7 +202,7 @@ const outage = (database: string, fault: string, limit: string): string => `regi
   scenario s { duration: 5m  at 30s: fail ${fault}  expect availability(f) > ${limit} }`;
 
 test('the loss of a zone needs other zones and a standby', async () => {
-  const { first, last } = await searchIn(outage('zone: 1  replicas: 0', 'r.zone(1)', '70%'));
+  const { first, last } = await searchIn(outage('zone: 1  replication_factor: 1', 'r.zone(1)', '70%'));
   expect(first).toEqual(['Spread db over all zones, and set `replication_factor: 2` on db: not yet simulated']);
   expect(last.edits[0]?.after.passed).toBe(true);
 });
