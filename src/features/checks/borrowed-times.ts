@@ -1,10 +1,11 @@
-import { fieldText, formatQuantity, calledName, ownKey, timeKey, isKind, type Called } from '../../model/index.js';
+import { fieldText, formatQuantity, calledName, ownKey, timeKey, isKind, writtenAs, type Called } from '../../model/index.js';
 import { bookkeepingWrites } from '../../analysis/compile-bookkeeping.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { timesByOperation } from '../../catalogue/contracts/fitted-values.js';
 import { kindNamed } from '../../catalogue/contracts/metrics/units.js';
 import { serviceTime } from '../../catalogue/contracts/primitives/service-time.js';
-import { at, rule, see, type Rule } from '../../catalogue/contracts/rule.js';
+import { withField } from '../../catalogue/contracts/record-text.js';
+import { at, rule, see, setProperty, type Rule } from '../../catalogue/contracts/rule.js';
 import { mean } from '../../queueing/network/index.js';
 
 export const borrowedTimeRule: Rule = rule(
@@ -12,6 +13,8 @@ export const borrowedTimeRule: Rule = rule(
   {
     on: 'component',
     severity: 'warning',
+    fixable: true,
+    safe: false,
     title: 'An operation takes the time of another one',
     doc: 'A written `time` replaces the defaults of all operations. An operation that it does not list takes the time of `read`, or else the first one. List each operation and endpoint that the flows call, and name the endpoint in each call. The rows of an `outbox` or an `idempotency_key` take the time of `write`.',
     sources: [{ text: 'Spandrel manual: defaults', url: 'concepts/verdicts.md#defaults' }],
@@ -28,10 +31,17 @@ export const borrowedTimeRule: Rule = rule(
       const key = timeKey(times, call) ?? 'read';
       if (ownKey(times, call) !== undefined) continue;
       const time = timeOf(call);
-      if (called !== null && call.endpoint === undefined && fieldText(defaults, called) !== undefined) {
+      const usual = called !== null && call.endpoint === undefined ? fieldText(defaults, called) : undefined;
+      if (called !== null && usual !== undefined) {
+        const record = writtenAs(component, 'time')?.text ?? '';
+        const fix = {
+          ...setProperty(component, 'time', withField(record, called, usual)),
+          title: `Add \`${called}: ${usual}\` to \`time\``,
+        };
         found(
           at(view, 'time'),
           `\`time\` of ${name} has no \`${called}\`, which then takes the ${time} of another operation, and not its default`,
+          ...(record.startsWith('{') ? [fix] : []),
         );
       } else if (call.endpoint !== undefined || !operations.includes(key)) {
         const subject = called === null ? `${call.from} calls ${name} without a name` : `\`time\` of ${name} has no \`${called}\``;

@@ -57,11 +57,11 @@ export const CASES: readonly Case[] = [
     'users u { rate: 9/s } app_server a sql_database db flow f { u -> a ~> db: write { batch: 100 } }',
     'users u { rate: 9/s } app_server a sql_database db flow f { u -> a ~> db: write { batch: 100, linger: 1s } }',
   ),
-  quiet(
+  fixed(
     'load/borrowed-time',
-    'with the time of each called operation',
+    'add the default time of the operation',
     'users u { rate: 9/s } sql_database db { time: { read: 1ms } } flow f { u -> db: write }',
-    'users u { rate: 9/s } sql_database db { time: { read: 1ms, write: 2ms } } flow f { u -> db: write }',
+    'users u { rate: 9/s } sql_database db { time: { write: 3ms, read: 1ms } } flow f { u -> db: write }',
   ),
   quiet(
     'job/output-too-large',
