@@ -26,6 +26,11 @@ describe('A gateway with OIDC and without an identity provider', () => {
     expect(refusals).toEqual([]);
   });
 
+  test('is provided in Kubernetes only after a manual step', async () => {
+    expect((await exported(text, 'kubernetes')).file('README.md')).toMatch(/`door` +\| This export, after the manual step above/);
+    expect((await exported(text)).file('README.md')).toMatch(/`authentication: oidc` +\| `door` +\| This export +\|/);
+  });
+
   test('has empty settings in the CDK, which it rejects', async () => {
     const { file } = await exported(text, 'cdk');
     const empty = { door: '' };

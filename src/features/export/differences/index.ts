@@ -71,7 +71,11 @@ export function withDifferences(
   ];
   const completed = (readme: string): string => {
     const [title = '', origin = '', ...rest] = readme.trimEnd().split('\n\n');
-    const first = [...(judgement ? [] : [UNFINISHED]), ...firstSection(design, consequences, judged), ...protectionSection(protections)];
+    const first = [
+      ...(judgement ? [] : [UNFINISHED]),
+      ...firstSection(design, consequences, judged),
+      ...protectionSection(protections, exported.warnings),
+    ];
     return `${[title, origin, ...first, ...rest, ...lastSection(missing), ...remarks].join('\n\n')}\n`;
   };
   return {

@@ -1,4 +1,5 @@
 import { groupBy, listed } from '../../../base/index.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { Consequence } from '../differences/consequence.js';
 import { markdownSentence, table } from '../markdown.js';
 import type { CoveredProtection } from './stated.js';
@@ -29,8 +30,13 @@ export function uncheckedNotes(protections: readonly CoveredProtection[]): strin
 }
 
 /** The section of the README. */
-export function protectionSection(protections: readonly CoveredProtection[]): string[] {
-  const providerOf = ({ coverage }: CoveredProtection): string => (typeof coverage === 'string' ? PROVIDERS[coverage] : '**Missing**');
+export function protectionSection(protections: readonly CoveredProtection[], warnings: readonly PlanNote[]): string[] {
+  const steps = warnings.filter(({ warning }) => warning === 'step');
+  const providerOf = ({ coverage, component, property }: CoveredProtection): string => {
+    if (typeof coverage !== 'string') return '**Missing**';
+    const needsStep = steps.some((step) => step.component === component.id && step.message.includes(`\`${property}\``));
+    return PROVIDERS[coverage] + (needsStep ? ', after the manual step above' : '');
+  };
   const rows = [...groupBy(protections, ({ text }) => text)].flatMap(([text, same]) =>
     [...groupBy(same, providerOf)].map(([provider, all]) => [markdownSentence(text), markdownSentence(namesOf(all)), provider]),
   );

@@ -115,7 +115,7 @@ function mapsRoles({ component }: View<'search_engine'>, context: PlanContext): 
   }
   context.note(
     component,
-    'Callers sign their requests, and IAM admits them to all indexes. Queries need `POST`, so a reader can also write. A domain that the CDK of version 0.2 has deployed needs its earlier .spandrel.json, or it loses the role of its administrators.',
+    'Callers sign their requests, and IAM admits them to all indexes. Queries need `POST`, so a reader can also write. If you have deployed it from a CDK export of Spandrel 0.2, export into that folder again: a new folder deletes the IAM role of its administrators.',
   );
   return false;
 }
