@@ -84,6 +84,7 @@ import type { Sockets } from '../callers/open-sockets.js';
 import { withExcludedWork } from '../verdict/excluded-work.js';
 import { withGrowingBacklog } from '../verdict/growing-backlog.js';
 import { bySolvedBill } from '../verdict/solved-bill.js';
+import { withUnbilledFiles } from '../origins/unbilled-files.js';
 import { withLateAnswers } from '../origins/typical-client.js';
 import { measuredCallRates } from '../call-rates.js';
 import { endpointFigures } from '../endpoints/metrics.js';
@@ -141,6 +142,7 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
   };
   const limits = lazy(() => limitsOfRun(compiled, measurements, scenario ? experiment : BASELINE, loads[0] ?? []));
   const steadyState = lazy(() => solveOnce(network, run?.atDailyPeak ? atDailyPeak(network, experiment) : experiment));
+  const callRates = lazy(() => measuredCallRates(compiled, measurements, offeredLoad(compiled, measurements, experiment).offered));
   const plain = expectations.map((expectation) => {
     const verdict =
       bySolvedBill(expectation, results, () => metricsAt(steadyState(), experiment)) ??
@@ -154,7 +156,8 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
       results,
       () => offeredLoad(compiled, measurements, experiment).offered,
     );
-    const heeded = withExceededLimits(withIgnoredValues(spread, expectation, architecture), expectation, compiled, limits);
+    const billed = withUnbilledFiles(spread, expectation, architecture, callRates);
+    const heeded = withExceededLimits(withIgnoredValues(billed, expectation, architecture), expectation, compiled, limits);
     const qualified = (result: typeof heeded): typeof heeded => {
       const fitted = withFitRange(result, expectation, results, fit, arrivals);
       return withAssumedValues(withOmittedFaults(fitted, expectation, results), expectation, architecture, steady);

@@ -70,13 +70,15 @@ export async function suggestEdits(
     const share = budget.part(budget.left / (searched.length - done));
     suggestions.push(await suggestionFor(design, index, result, { scenario, seed, events, budget: share, onProgress: report, onFound }));
   }
-  const open = results.expectations.filter(({ passed, lacksFault }) => passed === null && !lacksFault).map(({ text }) => text);
+  const open = results.expectations.filter(({ passed, lacksFault }) => passed === null && !lacksFault);
+  const short = open.filter(({ ignored }) => !ignored).map(({ text }) => text);
   const unsimulated = results.expectations.filter(({ lacksFault }) => lacksFault).map(({ text }) => text);
   const notes = [
     ...(failing.length > searched.length
       ? [`Fixes were tried for the first ${searched.length} of ${failing.length} failing expectations.`]
       : []),
-    ...(open.length > 0 ? [`No fixes were tried for ${listed(open)}: a short run gives no verdict.`] : []),
+    ...open.flatMap(({ ignored, text, reason }) => (ignored ? `No fixes were tried for ${text}: ${reason ?? 'it is not known'}.` : [])),
+    ...(short.length > 0 ? [`No fixes were tried for ${listed(short)}: a short run gives no verdict.`] : []),
     ...(unsimulated.length > 0 ? [`No fixes were tried for ${listed(unsimulated)}: a fault is not simulated.`] : []),
   ];
   return { suggestions, notes };

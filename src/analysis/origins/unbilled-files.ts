@@ -1,0 +1,85 @@
+// The files that flows store and deliver, where the design lacks the facts to bill them.
+import { sumBy } from '../../base/index.js';
+import {
+  formatQuantity,
+  isKind,
+  SECONDS_PER_MONTH,
+  systemAt,
+  type Architecture,
+  type Component,
+  type Expectation,
+} from '../../model/index.js';
+import { callsByCallee, perSecond } from '../../catalogue/contracts/call-graph.js';
+import { pathTo, type CallRates } from '../../catalogue/contracts/call-table.js';
+import { storesRecord } from '../../catalogue/contracts/data-calls.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { isInsert, storedPerSecond } from '../../catalogue/contracts/metrics/storage-growth.js';
+import { storedData } from '../../catalogue/contracts/metrics/storage-use.js';
+import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { isSet } from '../../catalogue/contracts/stated.js';
+import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
+
+/** US dollars for a byte that is stored for a month, or sent to the internet. Our estimates, which only decide whether a gap matters. */
+const PRICES = { stored: 0.02e-9, sent: 0.08e-9 };
+/** Share of the amount of all gaps from which one is named. */
+const NOTABLE = 0.01;
+
+interface Gap {
+  readonly component: string;
+  readonly property: string;
+  readonly amount: number;
+  readonly text: string;
+}
+
+/** A limit on a cost is not known when the unbilled bytes of one month could break it. */
+export function withUnbilledFiles(
+  result: ExpectationResult,
+  { metric, subject, comparison, limit }: Expectation,
+  design: Architecture,
+  rates: () => CallRates,
+): ExpectationResult {
+  if (metric !== 'cost' || !result.passed || !comparison.startsWith('<')) return result;
+  const members = subject === null ? null : (systemAt(design, subject)?.members ?? [subject]);
+  const gaps = componentsOf(design, 'object_storage')
+    .flatMap((store) => [...uploadsTo(store, design, rates()), ...downloadsFrom(store, design, rates())])
+    .filter(({ component }) => members?.includes(component) !== false);
+  const total = sumBy(gaps, ({ amount }) => amount);
+  if ((result.value ?? 0) + total <= limit) return result;
+  const named = gaps.filter(({ amount }) => amount > NOTABLE * total);
+  const ignored = named.map(({ component, property }) => ({ component, property, cause: 'not_stated' as const }));
+  return { ...result, passed: null, reason: named.map(({ text }) => text).join('; '), ignored: [...(result.ignored ?? []), ...ignored] };
+}
+
+const lacks = (bytes: number): string => `the bill lacks the ${formatQuantity(bytes, 'size', 3)} a month`;
+
+function uploadsTo(store: Component, architecture: Architecture, callRates: CallRates): Gap[] {
+  if (isSet(store, 'cost') || storedData({ architecture, callRates }, store).size !== null) return [];
+  const writes = (callsByCallee(architecture).get(store.id) ?? []).filter(({ call }) => isInsert(call, store) !== false);
+  const bytes = SECONDS_PER_MONTH * storedPerSecond(store, writes, architecture, callRates);
+  const text = `${lacks(bytes)} that are written to ${store.id}: give it a \`retention\`, or a dataset with a \`size\` in \`holds\``;
+  return [{ component: store.id, property: 'holds', amount: bytes * PRICES.stored, text }];
+}
+
+/** The reads with a stated size that users wait for. The entry of their flow pays for the traffic, and a CDN has its own sizes. */
+function downloadsFrom(store: Component, design: Architecture, rates: CallRates): Gap[] {
+  return (callsByCallee(design).get(store.id) ?? []).flatMap((row): Gap[] => {
+    const { call, flow, isAwaited } = row;
+    const size = call.options.response ?? call.options.size;
+    const users = componentAt(design, flow.origin);
+    if (!size || !isAwaited || storesRecord(call) || !users || !isKind(users, 'users')) return [];
+    const path = pathTo(row, 'parent').map((each) => each.call);
+    const passed = path.flatMap(({ to }) => componentAt(design, to) ?? []);
+    const entry = passed.find((each) => !isKind(each, 'dns') && !isKind(each, 'waf'));
+    if (!entry || isSet(entry, 'cost') || passed.some((each) => isKind(each, 'cdn'))) return [];
+    const sent = path.slice(0, passed.indexOf(entry) + 1).flatMap(({ options }) => options.response ?? options.size ?? []);
+    const stated = sent[0] ?? ['response', 'payload'].flatMap((name) => (isSet(users, name) ? Number(users.properties[name]) : []))[0];
+    const steps = [
+      ...(stated === undefined ? [`write \`response\` on the call of ${users.id}`] : []),
+      ...(regionOf(design, entry) ? [] : [`put ${entry.id} in a region`]),
+    ];
+    if (steps.length === 0) return [];
+    const bytes = SECONDS_PER_MONTH * perSecond(store.id, design, rates, (each) => (each === row ? Math.min(size, stated ?? size) : 0));
+    const text = `${lacks(bytes)} that ${flow.name} may send to ${users.id}: ${steps.join(', and ')}`;
+    return [{ component: entry.id, property: stated === undefined ? 'response' : 'in', amount: bytes * PRICES.sent, text }];
+  });
+}
