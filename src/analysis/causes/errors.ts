@@ -2,6 +2,7 @@
 import { groupBy, sumBy } from '../../base/index.js';
 import { isKind, property, type Expectation } from '../../model/index.js';
 import type { Failure, VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
+import { isSet } from '../../catalogue/contracts/stated.js';
 import { CAUSES, handlingTime, type Call, type Cause, type Network, type Station, type Step } from '../../queueing/network/index.js';
 import {
   awaitedSteps,
@@ -27,6 +28,8 @@ interface Origin {
   readonly share: number;
   /** Equal for the origins of one mechanism at one component. */
   readonly key: string;
+  /** The limit of the call at which a timeout arises. */
+  readonly timeout?: number | null;
   /** Only the largest origin is described. */
   readonly failure: () => Failure | null;
 }
@@ -122,9 +125,10 @@ function measuredTargets(split: Step, component: string, seen: Observation): Wei
 function originsOfCall(call: Call, seen: Observation, due: number): Origin[] {
   const { measurements } = seen;
   const component = componentOf(seen, call.owner);
-  const origins = originsIn(call.body, component, seen, due);
+  // The caller has given up before a longer timeout inside ends.
+  const origins = originsIn(call.body, component, seen, due).filter(({ timeout }) => (timeout ?? 0) <= (call.timeout ?? Infinity));
   const add = (kind: Cause, share: number | null | undefined, key: string, failure: Origin['failure']): void => {
-    if (share && share > 0) origins.push({ component, kind, share, key, failure });
+    if (share && share > 0) origins.push({ component, kind, share, key, failure, ...(kind === 'timeout' && { timeout: call.timeout }) });
   };
   const { pool, breaker } = call;
   if (pool !== undefined)
@@ -157,10 +161,13 @@ function mechanismOf(call: Call, kind: Cause, fault: string | undefined, seen: O
       const busy = queueOn([{ step: call, weight: 1 }], seen, (saturation) => saturation >= BUSY);
       const [time, heldFor] = [handlingTime(call.body, hitRatioIn(seen)), slowestIn([{ step: call, weight: 1 }], seen)];
       const isElsewhere = heldFor !== undefined && heldFor !== componentOf(seen, call.owner);
+      const callee = seen.compiled.builder.component(componentOf(seen, call.owner));
+      const isDefault = callee && isKind(callee, 'function') && !isSet(callee, 'timeout') && property(callee, 'timeout') === timeout;
       return {
         by: 'timeout',
         timeout,
         time,
+        ...(isDefault && { isDefault }),
         ...(isElsewhere && { heldFor }),
         ...(inside === undefined ? busy && { busy } : { fault: inside }),
       };

@@ -24,6 +24,8 @@ const CALM = 0.2;
 interface Harm {
   readonly failures: Series;
   readonly backlog: Series;
+  /** The failures beside a latency. They are no harm to it, but they shorten a backlog without ending its overload. */
+  readonly shed?: Series;
 }
 
 /** The harm to a queue, to a flow, or to the flows that pass a component or a system. */
@@ -38,8 +40,9 @@ export function harmTo({ subject, subjectKind, metric }: Expectation, { architec
     const service = timeline.flows[index]?.service;
     return isOwn && service ? { ...service, lags: metric === 'recovery_time' ? lagsOf(passed) : [] } : [];
   });
+  const failures = added(flows.map((each) => each.failures)).map((rate) => rate * timeline.step);
   return {
-    failures: isWait(metric) ? [] : added(flows.map(({ failures }) => failures)).map((rate) => rate * timeline.step),
+    ...(isWait(metric) ? { failures: [], shed: failures } : { failures }),
     backlog: added(flows.flatMap(({ inFlight, lags }) => [inFlight, ...lags])),
   };
 }
@@ -48,7 +51,12 @@ export function harmTo({ subject, subjectKind, metric }: Expectation, { architec
  * Divides the `judged` time into phases with one load and one number of machines, and returns the one in which most requests fail or pile
  * up. Without such harm it is the first of the `events`, which are faults and peaks of the load.
  */
-export function worstWindow(judged: Span, events: readonly Span[], { failures, backlog }: Harm, { step, instances = [] }: Timeline): Span {
+export function worstWindow(
+  judged: Span,
+  events: readonly Span[],
+  { failures, backlog, shed = [] }: Harm,
+  { step, instances = [] }: Timeline,
+): Span {
   const scalings = instances.flatMap((series) =>
     series.flatMap((count, at) => (at > 0 && count !== series[at - 1] ? (at + 1) * step : [])),
   );
@@ -77,5 +85,6 @@ export function worstWindow(judged: Span, events: readonly Span[], { failures, b
   const start = (first + course.findIndex((each) => each > TAIL * harm)) * step;
   const end = (first + main.findIndex((each) => each >= (1 - TAIL) * most) + 1) * step;
   const least = CALM * (until - from);
-  return { from: start - from > least ? start : from, until: until - end > least && left < harm / 2 ? end : until };
+  const lasts = left >= harm / 2 || (left > BACKLOG && (shed[Math.ceil(until / step) - 1] ?? 0) >= 1);
+  return { from: start - from > least ? start : from, until: until - end > least && !lasts ? end : until };
 }

@@ -4,7 +4,7 @@ import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
 import { engineOf } from '../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { isKind, quantityLiteral, type CallStep } from '../../model/index.js';
 import { onCalls, placeKey, type Lever, type Option, type Values } from './option.js';
-import { isService, metricOf, ownCalls, rowsTo, type Site } from './site.js';
+import { isService, metricOf, onComponent, ownCalls, rowsTo, type Site } from './site.js';
 import { raisedTimeout } from '../../catalogue/contracts/advised-values.js';
 
 const time = (seconds: number): string => quantityLiteral(seconds, 'duration', 2);
@@ -36,6 +36,19 @@ export function longerTimeout(site: Site): Lever[] {
     'ladder',
     [1, 1.5, 2, 3, 5].map((factor) => ({ timeout: raisedTimeout(most(calls, 'timeout'), metricOf(site, site.component, 'p99'), factor) })),
   );
+}
+
+/** The longest run of a function at the common providers, in seconds. */
+const LONGEST_RUN = 900;
+
+/** A function ends at its own timeout, however long its caller waits. */
+export function longerRun(site: Site): Lever[] {
+  const { architecture, component } = site;
+  const own = viewAt(architecture, component, 'function')?.timeout;
+  if (own === undefined) return [];
+  const longer = [2, 3, 5, 10, 30].map((factor) => Math.min(LONGEST_RUN, Math.ceil(factor * own))).filter((each) => each > own);
+  const options = [...new Set(longer)].flatMap((seconds) => onComponent(site, component, { timeout: `${seconds}s` }));
+  return [{ component, key: `${component}.timeout`, type: 'ladder', options }];
 }
 
 /** A managed balancer repeats no request. */

@@ -4,6 +4,7 @@ import { cacheBefore, staleAnswers, stampedeLock } from './caches.js';
 import {
   asynchronousCalls,
   hedging,
+  longerRun,
   longerTimeout,
   moreRetries,
   retryAfterTimeout,
@@ -111,7 +112,7 @@ const CATALOGUE = {
   'slow-replica': [leastConnections, fasterHealthCheck, hedging, retryAfterTimeout],
   'slow-dependency': [timeoutWithFallback, queueBefore],
   'slow-calls': [fewerRetries, shorterBackoff, hedging, timeoutWithinDeadline, cacheBefore],
-  'early-timeout': [longerTimeout],
+  'early-timeout': [longerTimeout, longerRun],
   'awaited-work': [asynchronousCalls],
   'long-path': [parallelCalls, nearerPlaces],
   'paid-calls': [cacheBefore],

@@ -6,7 +6,7 @@ export function adviceFor(cause: VerdictCause | undefined): string {
     case 'latency':
       return cause.delays[0] ? delayAdvice(cause.delays[0]) : GENERAL;
     case 'errors':
-      return failureAdvice(cause.failure, (cause.failure.by === 'timeout' && cause.failure.busy?.component) || cause.component);
+      return failureAdvice(cause.failure, cause.component);
     case 'overload':
     case 'utilisation':
       return `Give ${cause.resource.component} less work: fewer or shorter calls, a cache before it, or a queue that spreads the load.`;
@@ -50,11 +50,14 @@ function delayAdvice({ in: activity, component, route }: Delay): string {
   return `Call ${component} less often, or take the call out of the request with a queue.`;
 }
 
-function failureAdvice({ by }: Failure, component: string): string {
+function failureAdvice(failure: Failure, component: string): string {
+  const { by } = failure;
+  if (by === 'timeout' && !failure.busy)
+    return `Shorten the work of ${failure.heldFor ?? component}, raise the timeout, or add a fallback (\`on failure\`).`;
   if (by === 'stated_errors') return `Remove the cause of the errors in ${component}, then lower \`errors\` of the call.`;
   if (by === 'policy') return `Allow for these requests in the limit, because ${component} refuses them on purpose.`;
   if (by === 'crashes') return `Limit the waiting requests of ${component}, and the calls of its start and its liveness probe.`;
   if (by === 'fault' || by === 'outage' || by === 'machine_failures' || by === 'breaker')
     return `Add a fallback for ${component} (\`on failure\`), a standby with a health check, or a queue before it.`;
-  return `Send ${component} fewer requests, or put a queue before it.`;
+  return `Send ${(by === 'timeout' && failure.busy?.component) || component} fewer requests, or put a queue before it.`;
 }

@@ -14,6 +14,11 @@ test.each<[string, string, string]>([
     'users u { rate: 400/s } app_server api { replicas: 2  concurrency: 3  time: 20ms } flow f { u -> api } expect p99(f) < 1s',
     'can serve 300/s (2 replicas × 3 requests at a time, 20ms a request)',
   ],
+  [
+    'the timeout that ends first',
+    'users u { rate: 120/s } load_balancer lb { engine: alb } app_server api { replicas: 2  time: 20ms } flow f { u -> lb { timeout: 10s } -> api } expect errors(f) < 1%',
+    '100% of the requests exceed the timeout of 10s of the call to lb',
+  ],
   ['an overload', `${OVERLOADED}\nexpect p99(f) < 1s`, 'api is overloaded: it gets 120/s and can serve 100/s (2 replicas, 20ms a request)'],
   [
     'a stated replication lag',

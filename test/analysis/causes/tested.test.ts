@@ -1,6 +1,8 @@
 // The expected rates and capacities follow from the designs: rate × surge, and servers ÷ service time.
 import { expect, test } from 'vitest';
 import { verdictsOf } from '../../../src/analysis/index.js';
+import { worstWindow } from '../../../src/analysis/causes/window.js';
+import type { Timeline } from '../../../src/queueing/network/index.js';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import { design, simulated } from '../../catalogue/kinds/design.js';
 
@@ -132,4 +134,13 @@ test('a latency without traces names the slow callee with its measured time', as
     flow f { u -> api -> maps }  scenario s { duration: 1m  at 10s: slow maps by 10x for 40s  expect p99(f) < 500ms }`;
   const { expectations } = await simulated(text, { scenario: 's' });
   expect(expectations[0]?.cause).toMatchObject({ slowest: { component: 'maps', seconds: expect.closeTo(0.8, 1) as number } });
+});
+
+test('a backlog that only rejections shorten lasts as long as its fault', () => {
+  const backlog = [0, 300, 700, 400, 150, 150, 150, 0];
+  const fault = { from: 10, until: 70 };
+  const windowWith = (shed: number[]) =>
+    worstWindow({ from: 0, until: 80 }, [fault], { failures: [], backlog, shed }, { step: 10 } as Timeline);
+  expect(windowWith([0, 0, 0, 900, 900, 900, 900, 0])).toEqual(fault);
+  expect(windowWith([])).toEqual({ from: 10, until: 30 });
 });

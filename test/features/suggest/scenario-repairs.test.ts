@@ -147,3 +147,12 @@ test('the fix of a surge also sizes the consumers that the bottleneck has shield
     sideEffects: [],
   });
 });
+
+test('a function that exceeds its default timeout gets a longer one', async () => {
+  const { edits, expectation } =
+    await suggestionOf(`users u { rate: 10/s }  message_queue q { engine: sqs }  function w { time: exponential(1s) }
+    flow f { u -> q: publish ~> w }  scenario s { duration: 2m  expect errors(w) < 1% }`);
+  expect(expectation.why).toContain('the default `timeout` of 3s of w');
+  // The errors fall from e⁻³ to e⁻⁶.
+  expect(summaryOf(edits[0]!)).toMatch(/^Set `timeout: 6s` on w: holds/);
+});

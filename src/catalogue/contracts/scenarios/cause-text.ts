@@ -131,7 +131,9 @@ const FAILURES: Table<Failure, 'by', [component: string]> = {
     `are refused by the rate limit of ${at}: it gets ${rate(offered)} and allows ${rate(limit)}${clients > 1 ? ` for each of ${number(clients)} clients or partitions` : ''}`,
   timeout: (failure, at) => {
     const { timeout, busy, fault } = failure;
-    const late = `exceed the timeout of ${time(timeout)} of the call to ${at}`;
+    const late = failure.isDefault
+      ? `exceed the default \`timeout\` of ${time(timeout)} of ${at}`
+      : `exceed the timeout of ${time(timeout)} of the call to ${at}`;
     if (fault !== undefined) return `${late} after the fault "${fault}"`;
     if (busy) return `${late}, because ${stateText(busy)}`;
     return `${late}, which takes ${time(failure.time)} on average without waits${heldText(failure)}`;

@@ -40,6 +40,8 @@ export type Failure =
   | {
       readonly by: 'timeout';
       readonly timeout: number;
+      /** Set for the limit of a function without a written `timeout`. */
+      readonly isDefault?: true;
       readonly time: number;
       readonly heldFor?: string;
       readonly busy?: Resource;
