@@ -26,7 +26,9 @@ export function ruleUri(code: string): string {
 export class EditorValidator extends ArchValidator {
   /** The most recent design diagnostics of each file, with the text that they belong to. They are shown until new ones are available. */
   private readonly published = new WeakMap<LangiumDocument, { readonly text: string; readonly design: readonly Diagnostic[] }>();
-  /** The same for the errors of environments that are not shown. */
+  /** The messages about the last valid part that was checked. Absent once the text has no errors. */
+  private readonly ofValidPart = new WeakMap<LangiumDocument, ReadonlySet<Diagnostic['message']>>();
+  /** The most recent errors of environments that are not shown, with their text. */
   private readonly elsewhere = new WeakMap<LangiumDocument, { readonly text: string; readonly errors: readonly Diagnostic[] }>();
 
   constructor(
@@ -48,7 +50,7 @@ export class EditorValidator extends ArchValidator {
     ];
     if (architecture) recordValid(document, architecture);
     // The call records the design, also when no request asks for it before the next syntax error.
-    shownDesignOf(document, this.results);
+    const shown = shownDesignOf(document, this.results);
     const imports = new Map<string, Range>();
     const severityPolicy = await insight?.severityPolicy?.(designOf(document).uri.toString());
     const toDiagnostics = (found: readonly Finding[], ofDesign: boolean): Diagnostic[] =>
@@ -60,9 +62,19 @@ export class EditorValidator extends ArchValidator {
     if (!insight) return own;
     const text = document.textDocument.getText();
     const design = architecture && insight.findings(architecture);
+    if (architecture) this.ofValidPart.delete(document);
     if (!design) {
       const before = this.published.get(document);
-      const lasting = before?.design.filter(({ code }) => !insight.isVerdict(String(code))) ?? [];
+      // The valid part only withdraws diagnostics, because a new finding may follow from an error.
+      const partial = shown?.partial && before?.design.length ? insight.findings(shown.architecture) : null;
+      if (partial)
+        this.ofValidPart.set(
+          document,
+          new Set(toDiagnostics(findingsFor(document, partial, this.documents), true).map(({ message }) => message)),
+        );
+      const current = this.ofValidPart.get(document);
+      const lasting =
+        before?.design.filter(({ code, message }) => !insight.isVerdict(String(code)) && current?.has(message) !== false) ?? [];
       const shifted = before ? shiftDiagnostics(lasting, before.text, text, document.uri.toString()) : [];
       // While a word is incomplete, the diagnostics of the rest of the design stay visible.
       if (!architecture) return [...own, ...shifted];

@@ -114,11 +114,10 @@ export function startServer(
   const advice: ReturnType<typeof connectSuggestions> = connectSuggestions(connection, language, confirmation, suggestions);
   language.onDeleted((uri) => void connection.sendNotification(protocol.REMOVED, { uri }));
   // The findings about a large design are published when it has been solved, after those about its text.
-  language.onBuilt(({ uri, architecture }) => {
-    if (architecture?.file !== uri || analyses.get(architecture)) return;
-    void analyses.compute(architecture).then((analysis) => {
-      const design = designs.get(uri);
-      if (analysis && design?.architecture === architecture && !design.stale) return language.publish(uri);
+  language.onBuilt(({ uri, shown }) => {
+    if (shown?.architecture.file !== uri || shown.stale || analyses.get(shown.architecture)) return;
+    void analyses.compute(shown.architecture).then((analysis) => {
+      if (analysis && designs.shown(uri)?.architecture === shown.architecture) return language.publish(uri);
       return undefined;
     });
   });

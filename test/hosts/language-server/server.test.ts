@@ -118,6 +118,13 @@ describe('a language server process', () => {
 
     await client.change(file, text.replace('engine: redis', 'ttl: 5m'));
     await client.until(() => ofDesign() === undefined, 'the finding to go');
+
+    const isUncalled = () => JSON.stringify(client.diagnostics(file)).includes('No component calls idle');
+    await client.change(file, `${text}app_server idle\n`);
+    await client.until(isUncalled, 'the finding of the new component');
+    await client.change(file, `${text}app_server idle\nu -> idle\nexpect p99(nothing) < 1s\n`);
+    await client.until(() => !isUncalled(), 'the finding to go in spite of an error');
+    expect(ofDesign()).toBeDefined();
   });
 
   test('an incomplete statement keeps the findings of the design and the metrics of other components', async () => {

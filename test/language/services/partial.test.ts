@@ -37,6 +37,18 @@ describe('a text with an error', () => {
     expect((await labels(opened))[2]).toMatch(/^text has errors · cpu 40%/);
   });
 
+  test('keeps only the earlier findings that its valid part has, and gets no new ones', async () => {
+    const text = `${DESIGN}app_server b { in: east }\napp_server idle { in: east }\n`;
+    const { document, change } = await editor(text);
+    const uncalled = () => [...JSON.stringify(document.diagnostics).matchAll(/No component calls (\w+)/g)].map(([, name]) => name);
+    expect(uncalled()).toEqual(['b', 'idle']);
+    const edited = `${text.replace('-> c }', '-> d }')}flow g { u -> b }\n`;
+    for (const each of [edited, `${edited}expect p99(`]) {
+      await change(each);
+      expect(uncalled()).toEqual(['idle']);
+    }
+  });
+
   test('has no metrics when its containers form a cycle', async () => {
     expect(await labels(await editor(`${DESIGN}cache x { in: y }\ncache y { in: x }\n`))).toEqual({});
   });

@@ -79,6 +79,12 @@ test('every expectation is a test in the Testing view, with its result at its li
     glyphs.evaluateAll((all) => all.map((glyph) => /codicon-testing-(\w+)-icon/.exec(glyph.getAttribute('class') ?? '')?.[1]));
   // Two expectations of the steady state, the scenario, and its expectation.
   await expect.poll(verdicts, { timeout: 30_000 }).toEqual(['passed', 'failed', 'passed', 'passed']);
+  // A text with an error has no verdicts.
+  const design = path.join(code.folder, 'judged.arch');
+  writeFileSync(design, `${text}\nexpect p99(nothing) < 1s\n`);
+  await expect.poll(verdicts, { timeout: 30_000 }).toEqual(['skipped', 'skipped', 'skipped', 'skipped']);
+  writeFileSync(design, text);
+  await expect.poll(async () => (await verdicts()).slice(0, 2), { timeout: 30_000 }).toEqual(['passed', 'failed']);
 });
 
 test('an export writes a separate folder next to the architecture', async () => {

@@ -57,8 +57,17 @@ export class TestMarks {
     });
   }
 
+  /** Replaces the marks of tests with that of an unknown verdict. */
+  withdraw(tests: readonly vscode.TestItem[]): void {
+    const judged = tests.filter(({ id }) => (this.#marks.get(id)?.verdict ?? 'unknown') !== 'unknown');
+    this.#quietly('Verdicts', judged, (run, test) => {
+      this.#marks.set(test.id, { verdict: 'unknown', simulated: null });
+      run.skipped(test);
+    });
+  }
+
   /** Dims the marks of tests, because they belong to an earlier design. */
-  dim(tests: readonly vscode.TestItem[]): void {
+  #dim(tests: readonly vscode.TestItem[]): void {
     const outdated = tests.filter(({ id }) => {
       const mark = this.#marks.get(id);
       if (mark && !mark.isDimmed) this.#marks.set(id, { ...mark, isDimmed: true });
@@ -85,7 +94,7 @@ export class TestMarks {
         this.#marks.set(test.id, { verdict: objective.verdict, simulated });
       else if (mark && mark.simulated !== null && mark.simulated !== hash) outdated.push(test);
     }
-    this.dim(outdated);
+    this.#dim(outdated);
     this.#quietly('Verdicts', changed, (run, test) => {
       const verdict = this.#marks.get(test.id)?.verdict;
       // The warning at the line has the message.

@@ -127,12 +127,12 @@ export class ExpectationTests implements vscode.Disposable {
     return this.#itemsOf(uri).flatMap((item) => leaves(item, new Set()));
   }
 
-  /** Updates the test items of a document. They stay unchanged while the document has errors, and their marks are dimmed. */
+  /** Updates the test items of a document. They stay unchanged while the document has errors, and have no verdicts. */
   async #updateItems(document: vscode.TextDocument): Promise<void> {
     const { uri } = document;
     const outline = await this.server.request(OUTLINE, { uri: uri.toString() });
     if (outline.errors > 0) {
-      this.#marks.dim(this.#testsOf(uri));
+      this.#marks.withdraw(this.#testsOf(uri));
       return;
     }
     if (outline.expectations.length === 0) {
