@@ -4,7 +4,7 @@ import type { Change } from '../../src/model/index.js';
 import type { Component, KindDeclaration } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import type { Kinds } from '../references/kinds.js';
-import { guessKinds, guessKindByParts } from '../vocabulary/kinds.js';
+import { guessKinds, guessKindByParts, guessKindsByStart } from '../vocabulary/kinds.js';
 import type { Entry } from '../vocabulary/vocabulary.js';
 import { isSameName, isSlip, wordsOf } from '../vocabulary/words.js';
 import { createFix, spanOf, toSpan, type Advice, type Where } from './report.js';
@@ -61,8 +61,8 @@ export function adviseKind(word: string, component: Component | null, where: Whe
 
 /**
  * Suggests kinds, or returns a note. It tries, in this order: the same name in another style, the vocabulary of other tools, a word of a
- * kind's name (`lb`), a typing error, the parts of the word, a similar name, and a mention in the description of a kind. A component cannot
- * have an abstract kind, so none is suggested for one.
+ * kind's name (`lb`), a typing error, the parts of the word, a longer word, a similar name, and a mention in the description of a kind. A
+ * component cannot have an abstract kind, so none is suggested for one.
  */
 function suggestKinds(word: string, component: Component | null, symbols: VisibleSymbols, kinds: Kinds): Suggestions | string {
   const concrete = [...symbols.kinds()].filter(({ abstract, name }) => name !== undefined && !(abstract && component));
@@ -79,6 +79,11 @@ function suggestKinds(word: string, component: Component | null, symbols: Visibl
   const similar = nearest(word, names);
   const [ofEngine] = having('engines');
   const mentioned = lower.length > 1 ? having('mentioned') : [];
+  const completed = (): Suggestions | undefined => {
+    const entries = guessKindsByStart(lower, names, kinds.vocabulary);
+    const found = [...new Set(entries.map(({ kind }) => kind))];
+    return found.length === 1 ? { kinds: found, engine: entries[0]?.value } : some(found);
+  };
   return (
     some(names.filter((name) => isSameName(name, wordsOf(word)))) ??
     (knownKinds.length > 1 ? some(knownKinds) : ofEntry(known[0])) ??
@@ -87,6 +92,7 @@ function suggestKinds(word: string, component: Component | null, symbols: Visibl
     some(similar !== undefined && isSlip(word, similar) ? [similar] : []) ??
     ofEntry(guessKindByParts(word, component, names, kinds.vocabulary)) ??
     some(component?.members.some((each) => each.$type === 'Property' && LOAD.test(each.declaration?.$refText ?? '')) ? ['users'] : []) ??
+    completed() ??
     some(similar === undefined ? [] : [similar]) ?? { kinds: mentioned.length <= MAX_SUGGESTIONS ? mentioned : [] }
   );
 }

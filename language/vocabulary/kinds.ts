@@ -45,6 +45,18 @@ export function guessKindByParts(
   return entry && refined(entry, component, vocabulary);
 }
 
+/** Fewer letters begin too many words. */
+const MIN_START = 3;
+
+/** The kinds that completion offers for the start of a word: those whose names begin with it, or else those whose other words do. */
+export function guessKindsByStart(start: string, names: readonly string[], vocabulary: Vocabulary): Pick<Entry, 'kind' | 'value'>[] {
+  if (start.length < MIN_START) return [];
+  const own = names.filter((name) => name.startsWith(start)).map((kind) => ({ kind, value: undefined }));
+  if (own.length > 0) return own;
+  const others = vocabulary.all('generic', 'product', 'kind').filter(({ word }) => word.startsWith(start));
+  return others.sort((a, b) => a.word.length - b.word.length);
+}
+
 function refined(entry: Entry, component: Component | null, vocabulary: Vocabulary): Entry {
   if (!component || (entry.type !== 'generic' && entry.type !== 'kind')) return entry;
   const values = component.members.flatMap((member) =>

@@ -381,6 +381,7 @@ export class ArchCompletion implements CompletionProvider {
       ...(offer.description !== undefined && { labelDetails: { description: offer.description } }),
       ...(offer.deprecated === true && { tags: [CompletionItemTag.Deprecated] }),
       ...(offer.from && importDetails(document, offer.from)),
+      ...(offer.filterText !== undefined && { filterText: offer.filterText }),
       sortText: String(index).padStart(5, '0'),
       insertTextFormat: asSnippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
       textEdit: { range, newText: asSnippet ? snippet : plain },

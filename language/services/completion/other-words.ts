@@ -76,7 +76,9 @@ export function otherWordOffers(
     const snippet = engine === undefined ? (setting ?? offer.snippet) : withEngine(offer, engine);
     // A whole word, such as `cpu`, comes before the properties that only begin with it.
     const rank = word === start && offer.node?.$type === 'PropertyDeclaration' ? -1 : RANK;
-    found.set(meaning, { ...offer, label: word, description, snippet, rank });
+    // An editor puts a full match first, whatever its rank. With a longer text to match, `load` stays behind `load_balancer`.
+    const yields = rank === RANK && offers.some((each) => each.label.startsWith(word));
+    found.set(meaning, { ...offer, label: word, description, snippet, rank, ...(yields && { filterText: `${word}_` }) });
   }
   return [...found.values()];
 }

@@ -65,6 +65,7 @@ export class StatementOffers {
         return [
           ...this.kinds(symbols, 1, body),
           keyword('flow', flowSnippet(symbols, this.slots), 'call tree of a request', 2),
+          keyword('expect', `expect \${1:p99}(${this.subject(2, symbols)}) < \${3:250ms}`, 'limit of a metric', 2),
           ...FILE,
           ...this.starts(symbols, 4),
         ];
@@ -252,12 +253,16 @@ export class StatementOffers {
     }));
   }
 
+  /** The placeholder for the subject of an expectation: the first flow. */
+  private subject(index: number, symbols: VisibleSymbols): string {
+    return placeholder(index, flowNames(symbols)[0] ?? 'flow');
+  }
+
   private scenario(symbols: VisibleSymbols): Offer[] {
     const [target] = this.callees(symbols);
-    const [flow] = flowNames(symbols);
     return [
       keyword('at', `at \${1:60s}: fail \${2:${target?.label ?? 'component'}} for \${3:60s}`, 'fault at a given time', 1),
-      keyword('expect', `expect availability(\${1:${flow ?? 'flow'}}) >= \${2:99%}`, 'limit of a metric during the scenario', 1),
+      keyword('expect', `expect availability(${this.subject(1, symbols)}) >= \${2:99%}`, 'limit of a metric during the scenario', 1),
     ];
   }
 }
@@ -294,7 +299,6 @@ export function keyword(label: string, snippet: string, detail: string, rank: nu
 
 const FILE: readonly Offer[] = [
   keyword('scenario', 'scenario ${1:name} "${2:Title}" {\n  at ${3:60s}: $0\n}', 'faults over time, with expectations', 2),
-  keyword('expect', 'expect ${1:p99}(${2:flow}) < ${3:250ms}', 'limit of a metric', 2),
   keyword('let', 'let ${1:name} = ${2:1}', 'named constant', 2),
   keyword('view', 'view ${1:name} "${2:Title}" { include: ${3:*} }', 'diagram of selected components', 2),
   keyword('environment', 'environment ${1:staging} {\n  $0\n}', 'changes of constants and properties', 2),

@@ -19,6 +19,8 @@ const ROOT_KIND = 'component';
 /** An item to offer: its entry in the list, and the snippet that it inserts. */
 export interface Offer {
   readonly label: string;
+  /** The text that an editor compares with the typed letters, if it is not the label. */
+  readonly filterText?: string;
   readonly kind: CompletionItemKind;
   /** The inserted snippet. `${1:…}` is a placeholder. */
   readonly snippet: string;

@@ -4,6 +4,12 @@ import { LIBRARY } from '../../../../src/catalogue/contracts/generated/library.j
 import { editor } from '../editor.js';
 import { accepted, DESIGN, insert, labels, offered } from './offers.js';
 
+/** The item that VS Code selects: a full match, or else the first that begins with the typed letters. */
+async function selected(text: string, typed: string): Promise<string | undefined> {
+  const items = (await offered(text)).filter(({ label }) => label.startsWith(typed));
+  return (items.find(({ label, filterText = label }) => filterText === typed) ?? items[0])?.label;
+}
+
 test.each([
   ['redis<|>', 'cache name { engine: redis  ttl: 5m  replication_factor: 2 }'],
   ['postg<|>', 'sql_database name { engine: postgres  replication_factor: 2  backup: on }'],
@@ -20,8 +26,19 @@ test.each([
   ['users u\nscenario s { at 1s: spike<|> }', 'users u\nscenario s { at 1s: surge u to 5x for 60s }'],
 ])('the first item that fits %j inserts %j', async (text, expected) => {
   const typed = /(\w+)<\|>/.exec(text)?.[1] ?? '';
-  const first = (await labels(text)).find((label) => label.startsWith(typed));
-  expect(await accepted(text, first ?? typed)).toBe(expected);
+  expect(await accepted(text, (await selected(text, typed)) ?? typed)).toBe(expected);
+});
+
+test.each([
+  ['load', 'load_balancer'],
+  ['api', 'api_gateway'],
+  ['web', 'web_server'],
+])('%s selects %s, and no other word', async (typed, kind) => {
+  expect(await selected(`${typed}<|>`, typed)).toBe(kind);
+});
+
+test('an expectation names a flow of the design', async () => {
+  expect(await accepted(`${DESIGN}exp<|>`, 'expect')).toBe(`${DESIGN}expect p99(browse) < 250ms`);
 });
 
 test('every engine inserts a component of each kind that has it, without a finding', async () => {
