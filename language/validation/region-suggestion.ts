@@ -1,7 +1,8 @@
 import { AstUtils } from 'langium';
-import type { Document, Property } from '../generated/ast.js';
+import { isProperty, type Document, type Property } from '../generated/ast.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { didYouMean } from '../types/describe.js';
+import { isOn } from '../vocabulary/values.js';
 import { createFix, replacementFix, spanOf, type Advice } from './report.js';
 
 /** The name of an AWS region, also with `_` for `-`. */
@@ -32,4 +33,16 @@ export function adviseRegion(property: Property, symbols: VisibleSymbols): Advic
     { change: 'replace', source: spanOf(property), text },
   );
   return { text: `; write \`${text}\`, and declare \`${declaration}\``, fixes: [fix] };
+}
+
+/** The name of the recovery plan that gives a region the role that a switch such as `standby: true` states. */
+export function planWithRole(property: Property, symbols: VisibleSymbols): string | undefined {
+  const region = property.$container;
+  if (region.$type !== 'Component' || region.kind?.$refText !== 'region' || !property.value || !isOn(property.value)) return undefined;
+  const roleOf = ({ declaration }: Property): string | undefined => declaration?.$refText.replace('standby', 'secondary');
+  return [...symbols.components()].find(
+    ({ kind, members }) =>
+      kind?.$refText === 'disaster_recovery' &&
+      members.filter(isProperty).some((each) => roleOf(each) === roleOf(property) && each.value?.$cstNode?.text === region.name),
+  )?.name;
 }

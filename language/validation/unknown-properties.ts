@@ -1,13 +1,14 @@
-import type { Change, Fix } from '../../src/model/index.js';
+import { textFor, type Change, type Fix } from '../../src/model/index.js';
 import { isProperty, type Property } from '../generated/ast.js';
 import type { Kinds, KindTable } from '../references/kinds.js';
 import type { VisibleSymbols } from '../references/visible-symbols.js';
 import { didYouMean, withArticle } from '../types/describe.js';
 import type { Types } from '../types/types.js';
 import { PropertyGuesser, type Replacement } from '../vocabulary/properties.js';
-import { adviseRegion } from './region-suggestion.js';
+import { isOn } from '../vocabulary/values.js';
+import { adviseRegion, planWithRole } from './region-suggestion.js';
 import { createFix, replacementFix, spanOf, type Advice } from './report.js';
-import { keyIn, sharedIn, sharedSetting } from '../references/spellings.js';
+import { keyIn, sharedIn, sharedSetting, spellingIn } from '../references/spellings.js';
 
 export interface Declarations {
   readonly symbols: VisibleSymbols;
@@ -30,6 +31,8 @@ export function adviseProperty(property: Property, table: KindTable, { symbols, 
   if (guess?.is === 'note') {
     const region = table.properties.has('in') && guess.isAboutRegion ? adviseRegion(property, symbols) : undefined;
     if (region) return region;
+    const plan = planWithRole(property, symbols);
+    if (plan !== undefined) return { text: `; the plan \`${plan}\` states it already`, fixes: commentOut(property) };
     const owner = property.$container;
     const ownerName = owner.$type === 'Override' ? owner.target?.$cstNode?.text : 'name' in owner ? owner.name : undefined;
     return { text: `; ${guess.text.replaceAll('NAME', ownerName ?? 'NAME')}`, fixes: [] };
@@ -66,11 +69,28 @@ function replace(property: Property, guess: Replacement, guesser: PropertyGuesse
   };
   // Only the first of two unknown properties with the same meaning gets a fix.
   if (siblings.slice(0, Math.max(0, siblings.indexOf(property))).some(isSame)) return { text: didYouMean(name), fixes: [] };
-  if (existing) return { text: `; Arch calls it \`${existing.declaration?.$refText ?? name}\`, which is set already`, fixes: [] };
+  if (existing) return merge(property, guess, existing, guesser.table);
   if (given === undefined || given === property.value?.$cstNode?.text)
     return { text: didYouMean(name), fixes: [replacementFix({ node: property, property: 'declaration' }, name)] };
   const text = `${name}: ${given}`;
   return { text: didYouMean(text), fixes: [replacementFix(property, text)] };
+}
+
+/** Joins an unknown property with the one that has its meaning. Two values that contradict each other get no fix. */
+function merge(property: Property, { name, value }: Replacement, existing: Property, table: KindTable): Advice {
+  const key = existing.declaration?.$refText ?? name;
+  const written = existing.value?.$cstNode?.text ?? '';
+  const spelling = key === name ? undefined : spellingIn(table, key);
+  const wanted = value && spelling ? textFor(key, spelling, value.text) : value?.text;
+  // A switch such as `multi_az: true` asks for a minimum.
+  const least = property.value && isOn(property.value) ? Number(wanted) : NaN;
+  if (existing.value && Number(written) < least) {
+    const text = `${key}: ${least}`;
+    const raise: Change = { change: 'replace', source: spanOf(existing.value), text: String(least) };
+    return { text: didYouMean(text), fixes: [createFix(`Replace with \`${text}\``, raise, removal(property))] };
+  }
+  const isCovered = written === wanted || Number(written) >= least;
+  return { text: `; Arch calls it \`${key}\`, which is set already`, fixes: isCovered ? commentOut(property) : [] };
 }
 
 /** Moves a property into a record, together with the other unknown properties that belong there. */

@@ -36,6 +36,14 @@ test('each flow takes a likely path through components that no flow reaches yet'
   expect(lastBody(await withFlow(second))).toEqual(['readers -> names { timeout: 10s } -> lb -> api', 'api -> finder: read']);
 });
 
+test('a database, a search engine and a bucket each get a flow', async () => {
+  let text = 'users u { rate: 1/s }\napp_server api\nobject_storage files\nsearch_engine index\nsql_database meta';
+  for (const store of ['meta', 'index', 'files']) {
+    text = await withFlow(text);
+    expect(lastBody(text).slice(1)).toEqual([`api -> ${store}: read`]);
+  }
+});
+
 test('the path follows connections, and keeps the flow that expectations name', async () => {
   const design = 'users u { rate: 1/s }\napp_server back\napp_server front\nsql_database other\nsql_database own\n';
   const text = await withFlow(`${design}u -> front -> back -> own\nexpect p99(default) < 1s`);
