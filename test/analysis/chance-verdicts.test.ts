@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { verdictsAfterRun } from '../../src/analysis/verdict/full-run.js';
+import { expectationCountText } from '../../src/catalogue/contracts/scenarios/expectation-text.js';
 import { simulated, solved } from '../catalogue/kinds/design.js';
 
 const runsOf = (text: string) => Promise.all([1, 2, 3, 4, 5, 6].map((seed) => simulated(text, { seed, duration: 60, replications: 6 })));
@@ -17,4 +18,7 @@ test('a full run lifts no failure while its interval contains the limit', async 
   const { expectations } = await solved(text);
   const lucky = (await runsOf(text)).filter((run) => run.expectations[0]?.passed);
   expect(new Set(lucky.map((run) => verdictsAfterRun(expectations, run)[0]?.passed))).toEqual(new Set([false]));
+  const open = expectations.map((each) => ({ ...each, passed: null }));
+  expect(new Set(lucky.map((run) => verdictsAfterRun(open, run)[0]?.passed))).toEqual(new Set([null]));
+  expect(expectationCountText(lucky[0]!.expectations)).toBe('1 expectation holds, perhaps by chance');
 });

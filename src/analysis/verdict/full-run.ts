@@ -1,6 +1,6 @@
 // The verdicts of a design after a run that the user has asked for.
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
-import { WITHIN_INTERVAL } from '../../catalogue/contracts/scenarios/expectations.js';
+import { isChancePass } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { withCause } from '../causes/index.js';
 import { answerOf, onlyRepeats } from './judge.js';
 import { needsTraces } from './wanted.js';
@@ -17,8 +17,8 @@ export function verdictsAfterRun(before: readonly ExpectationResult[], { expecta
     // An aborted run is an overload, after which no pass stands.
     const liftsPass = run?.abortedAt !== undefined || own.dependsOnFit === true;
     if (own.passed === null && earlier.passed !== null && !(earlier.passed && liftsPass)) return earlier;
-    // Chance lifts no failure.
-    if (earlier.passed === false && own.passed && own.reason?.includes(WITHIN_INTERVAL)) return earlier;
+    // Chance lifts no failure, and settles no open verdict.
+    if (earlier.passed !== true && isChancePass(own)) return earlier.passed === false ? earlier : { ...own, passed: null };
     const solved = earlier.engine === 'simulator' ? earlier.solved : answerOf(earlier);
     // A full run has no traces.
     return withCause({ ...own, ...(solved && { solved }) }, needsTraces(own) ? earlier.cause : undefined);

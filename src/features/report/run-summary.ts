@@ -10,7 +10,7 @@ import {
   type Fullness,
 } from '../../catalogue/contracts/metrics/fullness.js';
 import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
-import { whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
+import { expectationCountText, isChancePass, whyText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { averageOfKnown, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity, type Period } from '../../model/index.js';
 import { metricText, expectationSentence, overallOutcome, verdict } from './metric-text.js';
@@ -52,6 +52,7 @@ export function summaryOf(results: Results): readonly Remark[] {
 function failed({ expectations }: Results): Remark[] {
   const broken = expectations.filter(({ passed }) => passed === false);
   if (expectations.length > 0 && overallOutcome(expectations) === true) {
+    if (expectations.some(isChancePass)) return [{ tone: 'neutral', text: `${expectationCountText(expectations)}.`, component: null }];
     const text = expectations.length === 1 ? 'The expectation holds.' : `All ${expectations.length} expectations hold.`;
     return [{ tone: 'good', text, component: null }];
   }

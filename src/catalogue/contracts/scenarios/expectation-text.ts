@@ -144,14 +144,25 @@ export function solvedText(result: ExpectationResult): string | null {
   return `${solved.passed === result.passed ? 'confirms' : 'overrules'} the solved ${value}`;
 }
 
+export const WITHIN_INTERVAL = 'the limit lies within the confidence interval; run more replications';
+
+type Outcome = Pick<ExpectationResult, 'passed'> & Partial<Pick<ExpectationResult, 'reason'>>;
+
+/** True when the estimate of a run meets the limit, and a part of its confidence interval does not. */
+export function isChancePass({ passed, reason }: Outcome): boolean {
+  return passed === true && reason?.includes(WITHIN_INTERVAL) === true;
+}
+
 /** Counts outcomes, the worst first: `1 expectation fails`, `2 of 5 expectations fail, 1 is not known`, `3 expectations hold`. */
-export function expectationCountText(results: readonly Pick<ExpectationResult, 'passed'>[]): string {
+export function expectationCountText(results: readonly Outcome[]): string {
   const count = (outcome: boolean | null): number => results.filter(({ passed }) => passed === outcome).length;
   const [failed, unknown, all] = [count(false), count(null), results.length];
   const subject = (some: number): string => `${some === all ? '' : `${some} of `}${all} ${all === 1 ? 'expectation' : 'expectations'}`;
   const notKnown = `${unknown === 1 ? 'is' : 'are'} not known`;
   if (failed > 0) return `${subject(failed)} ${failed === 1 ? 'fails' : 'fail'}${unknown > 0 ? `, ${unknown} ${notKnown}` : ''}`;
-  return unknown > 0 ? `${subject(unknown)} ${notKnown}` : `${subject(all)} ${all === 1 ? 'holds' : 'hold'}`;
+  if (unknown > 0) return `${subject(unknown)} ${notKnown}`;
+  const lucky = results.filter(isChancePass).length;
+  return `${subject(all)} ${all === 1 ? 'holds' : 'hold'}${lucky === 0 ? '' : `, ${lucky === all ? '' : `${lucky} `}perhaps by chance`}`;
 }
 
 /** False when an expectation fails. Otherwise null when one is not known, and true when all hold. */

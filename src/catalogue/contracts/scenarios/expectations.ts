@@ -1,6 +1,7 @@
 import { wholePercent } from '../../../base/index.js';
 import { isMessageTime } from '../metrics/message-times.js';
 import { metricText } from '../metrics/value-text.js';
+import { WITHIN_INTERVAL } from './expectation-text.js';
 import { formatQuantity, subjectPath, type Comparison, type Expectation } from '../../../model/index.js';
 import { ANOMALIES, effectOf, type Accuracy, type Bounds, type Doubt } from '../../../queueing/network/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../metrics/results.js';
@@ -241,8 +242,6 @@ export function holds(value: number, comparison: Comparison, limit: number): boo
 export function isForbiddenAnomaly({ metric, limit }: Expectation, value: number): boolean {
   return limit === 0 && value > 0 && ANOMALIES.some((name) => name === metric);
 }
-
-export const WITHIN_INTERVAL = 'the limit lies within the confidence interval; run more replications';
 
 /** The reason why the metric is unknown or the result is uncertain. Null when there is nothing to add. */
 function reasonOf(expectation: Expectation, found: MetricValue | undefined): string | null {

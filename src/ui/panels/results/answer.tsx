@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { answerChart, courseOf } from '../../../features/report/answer-chart.js';
 import { mainEvents } from '../../../features/report/answer-events.js';
-import { reasonText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import { isChancePass, reasonText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { coverageText, partsOf, shortOutcome, worstFirst } from '../../../features/report/answer.js';
 import { failureTime } from '../../../features/report/failure-time.js';
 import { metricText, summaryOf, type TitledResults } from '../../../features/report/index.js';
@@ -18,8 +18,8 @@ import { Repairs } from './repairs.js';
 import { hasSource, host } from './state.js';
 import { butText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 
-function toneOf({ passed }: ExpectationResult): string {
-  return passed === null ? 'warning' : passed ? 'good' : 'bad';
+function toneOf({ passed, reason }: ExpectationResult): string {
+  return passed === null || isChancePass({ passed, reason }) ? 'warning' : passed ? 'good' : 'bad';
 }
 
 /** One expectation with its value, chart, cause and repair. It is the worst one until the reader selects another. */

@@ -5,7 +5,7 @@ import { kindWords } from '../../../features/diagram/graph/graph.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { latenciesWithTimeouts } from '../../../catalogue/contracts/metrics/timeouts.js';
 import { endpointMetrics } from '../../../catalogue/contracts/metrics/subjects.js';
-import { scopeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import { isChancePass, scopeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
 import { missingPriceNotes } from '../../../features/report/cost.js';
 import { shortOutcome } from '../../../features/report/answer.js';
@@ -191,7 +191,9 @@ function Heading({ run }: Pick<ShownRun, 'run'>): JSX.Element {
       <h1>
         <span class="name">{scenario === null ? 'Steady state' : <Name id={scenario} titles={titles?.scenarios} />}</span>{' '}
         {expectations.length === 0 ? null : (
-          <span class={`badge ${outcome === null ? 'warning' : outcome ? 'good' : 'bad'}`}>{expectationCountText(expectations)}</span>
+          <span class={`badge ${outcome === null || (outcome && expectations.some(isChancePass)) ? 'warning' : outcome ? 'good' : 'bad'}`}>
+            {expectationCountText(expectations)}
+          </span>
         )}
       </h1>
       <p class="occasion">
