@@ -53,3 +53,11 @@ test.each([
   const found = await findings(`users u { rate: 300/s }  app_server s { time: 2ms  wait: ${wait}  threads: 80 }  flow f { u -> s }`);
   expect(found.some(({ code }) => code === 'app/threads-on-one-cpu')).toBe(isReported);
 });
+
+test.each([
+  [330, false],
+  [450, true],
+])('the threads of a worker with %d messages a second of 2ms are reported: %s', async (rate, isReported) => {
+  const found = await findings(`users u { rate: ${rate}/s }  message_queue q  worker w { time: 2ms  threads: 8 }  flow f { u -> q ~> w }`);
+  expect(found.some(({ code }) => code === 'app/threads-on-one-cpu')).toBe(isReported);
+});

@@ -1,5 +1,5 @@
 // Rules for the spellings of "eight workers" that mean something else.
-import { formatQuantity, type Fix } from '../../../../model/index.js';
+import { formatQuantity, isKind, type Fix } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { threadsOf } from '../../../contracts/primitives/machine-cores.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
@@ -40,10 +40,12 @@ export const workerRules: readonly Rule[] = [
       if (threads < 2 || (workers ?? instance ?? share) !== undefined || app.concurrency > 1 || isWritten(app, 'concurrency')) return;
       const load = workOf(app, context) / Math.max(1, replicaRange(app).most);
       const inside = context.results?.components[app.id]?.metrics.in_flight?.value ?? 0;
-      if (load < BUSY || (load <= TARGET_UTILISATION && inside > WAITING * workOf(app, context))) return;
+      // No caller waits for a worker.
+      const mayWait = isKind(app.component, 'worker') || inside > WAITING * workOf(app, context);
+      if (load < BUSY || (load <= TARGET_UTILISATION && mayWait)) return;
       found(
         at(app, 'threads'),
-        `the ${threads} threads of ${app.name} add no capacity: each replica has one CPU, and its requests need ${formatQuantity(load, 'percent')} of it`,
+        `the ${threads} threads of ${app.name} add no processor time: each replica has one CPU, and its requests need ${formatQuantity(load, 'percent')} of it`,
         ...asWorkers(app, 'threads', threads),
       );
     },
