@@ -91,6 +91,6 @@ function untrackedParts(design: Architecture): unknown {
 }
 
 /** The same for a component. */
-function structureOf({ id, name, kind, lineage, parent, container, hosting, setByKind, standby }: Component): unknown {
-  return [id, name, kind, lineage, parent, container, hosting, setByKind, standby];
+function structureOf({ id, name, kind, lineage, parent, container, hosting, setByKind, redeclared, standby }: Component): unknown {
+  return [id, name, kind, lineage, parent, container, hosting, setByKind, redeclared, standby];
 }

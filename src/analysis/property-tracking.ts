@@ -28,7 +28,7 @@ export interface TrackedArchitecture {
 const FIELDS = [
   ['title', ({ title }: Component) => title],
   // Writing a default can have an effect.
-  ['written', ({ written }: Component) => written.map(({ name, fields, assumed }) => [name, fields, assumed])],
+  ['written', ({ written }: Component) => written.map(({ name, alias, fields, assumed }) => [name, alias, fields, assumed])],
 ] as const;
 
 const TRACKER = Symbol('tracker');

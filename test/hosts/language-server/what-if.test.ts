@@ -257,13 +257,13 @@ expect mean(f) < 18ms
     const sizes = [
       ['api.scaling.min', '9'],
       ['product_cache.capacity', '1GiB'],
-      ['orders.replicas', '0'],
+      ['orders.replication_factor', '1'],
     ] as const;
     const text = await (await open(SHOP)).written({ sizes }, 'design');
     expect(text.split('\n').filter((line, index) => line !== SHOP.split('\n')[index])).toEqual([
       '  scaling: { min: 9, max: 60, target: 60%, delay: 90s }',
       '  capacity: 1GiB',
-      '  replicas: 0',
+      '  replication_factor: 1',
     ]);
   });
 
