@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/index.js';
 import type { Disruption, FaultRun, Network } from '../../queueing/network/index.js';
 
-/** Those without a standby or a follower that takes over. A lost primary has events of its own. */
+/** A component with a standby or a follower that takes over is not lost. A lost primary has events of its own. */
 export function lostComponents(disruptions: readonly Disruption[], { stations }: Network, runs: readonly FaultRun[]): string[] {
   const down = disruptions.flatMap(({ at, effects }) => effects.flatMap((each) => (each.effect === 'down' ? { ...each, at } : [])));
   const isLost = (index: number, replicas: number): boolean =>

@@ -59,5 +59,5 @@ function failureAdvice(failure: Failure, component: string): string {
   if (by === 'crashes') return `Limit the waiting requests of ${component}, and the calls of its start and its liveness probe.`;
   if (by === 'fault' || by === 'outage' || by === 'machine_failures' || by === 'breaker')
     return `Add a fallback for ${component} (\`on failure\`), a standby with a health check, or a queue before it.`;
-  return `Send ${(by === 'timeout' && failure.busy?.component) || component} fewer requests, or put a queue before it.`;
+  return `Send ${by === 'timeout' && failure.busy ? failure.busy.component : component} fewer requests, or put a queue before it.`;
 }
