@@ -36,6 +36,10 @@ export interface WhiteboardRow {
     readonly scales: boolean;
     readonly type: string | null;
     readonly cores: number | null;
+    /** Requests that each one serves at once. */
+    readonly slots: number;
+    /** The part of `count` that serves nothing before a failover. */
+    readonly standbys: number;
   } | null;
   /** Dollars a month. Null without a price. */
   readonly cost: number | null;
@@ -51,20 +55,26 @@ export function whiteboardOf(draft: Draft, contextOf: ContextOf): WhiteboardRow[
   const callRates = callRatesIn(context.compiled, context.offered());
   return design.components.flatMap((component): WhiteboardRow[] => {
     const { id } = component;
-    const sum = (field: 'calls' | 'bytes'): number => (transfers.get(id) ?? []).reduce((total, each) => total + each[field], 0);
+    const sum = (field: 'calls' | 'bytes' | 'responseBytes'): number =>
+      (transfers.get(id) ?? []).reduce((total, each) => total + each[field], 0);
     const { cost } = draft.solved().components[id]?.metrics ?? {};
     if (!cost?.value && (sum('calls') === 0 || isKind(component, 'source'))) return [];
-    const { machines, machine, scaling } = deploymentOf(design, component);
-    const load = machines ? fullestOf((needs.get(id) ?? []).filter(({ type, rate }) => type !== 'rate limit' && rate > 0)) : undefined;
+    const { machines, machine, scaling, shards, roles } = deploymentOf(design, component);
+    const { type, cores, slots } = machine;
+    // A CDN answers with its objects, whose size the calls do not have.
+    const egress = isKind(component, 'cdn') ? context.results?.components[id]?.metrics.egress?.value : null;
+    const load = machines ? fullestOf((needs.get(id) ?? []).filter((need) => need.type !== 'rate limit' && need.rate > 0)) : undefined;
     const limit = load && { type: load.type, rate: load.rate, demand: load.demand, size: load.size, saturation: saturationOf(load) };
     return [
       {
         component: id,
         requests: sum('calls'),
-        bytes: sum('bytes') + pushTrafficAt(id, design, callRates).bytes,
+        bytes: sum('bytes') + (egress ? egress - sum('responseBytes') : 0) + pushTrafficAt(id, design, callRates).bytes,
         storage: dataOf(component, context),
         limit: limit && Number.isFinite(limit.saturation) ? { ...limit, withoutZone: saturationWithoutZone(load, context) } : null,
-        machines: machines ? { count: scaling?.max ?? machines, scales: scaling !== null, type: machine.type, cores: machine.cores } : null,
+        machines: machines
+          ? { count: scaling?.max ?? machines, scales: scaling !== null, type, cores, slots, standbys: shards * roles.standbys }
+          : null,
         cost: cost ? cost.value : 0,
         guesses: machines ? guessedTimes(component, design) : [],
       },

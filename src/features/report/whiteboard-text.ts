@@ -14,7 +14,7 @@ export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
     shown(requests, 'rate'),
     shown(bytes, 'bandwidth'),
     shown(storage, 'size'),
-    limit ? limitText(limit, requests, Boolean(machines?.cores)) : '',
+    limit ? limitText(limit, requests, machines) : '',
     limit ? busyText(limit) : '',
     shown(limit?.withoutZone, 'percent', 2),
     machines ? machinesText(machines) : '',
@@ -43,12 +43,20 @@ function shown(value: number | null | undefined, dimension: Dimension, digits = 
 }
 
 /** `cpu: 100/s × 100ms = 10 of 18 cores`. */
-function limitText({ type, rate, demand, size }: NonNullable<WhiteboardRow['limit']>, requests: number, hasCores: boolean): string {
+function limitText(
+  { type, rate, demand, size }: NonNullable<WhiteboardRow['limit']>,
+  requests: number,
+  machines: WhiteboardRow['machines'],
+): string {
   const share = `${formatQuantity(demand, 'number', 3)} of ${formatQuantity(size, 'number')}`;
   if (type === 'sockets') return `${type}: ${share}`;
   const product = `${rateText(rate, requests)} × ${formatQuantity(demand / rate, 'duration', 3)} = ${share}`;
   if (type !== 'cpu') return `${type}: ${product}`;
-  return hasCores ? `cpu: ${product} ${size === 1 ? 'core' : 'cores'}` : `requests at a time: ${product}`;
+  if (!machines?.cores) return `requests at a time: ${product}`;
+  // A database serves more requests at once than it has cores.
+  if (machines.slots > machines.cores)
+    return `requests at a time: ${product}${size > machines.slots ? ` (${machines.slots} per machine)` : ''}`;
+  return `cpu: ${product} ${size === 1 ? 'core' : 'cores'}`;
 }
 
 /** Cache fills and replication add operations to the requests. A shard or a primary gets only a part of them. */
@@ -64,7 +72,7 @@ function busyText({ type, demand, size, saturation }: NonNullable<WhiteboardRow[
   return shown(saturation, 'percent', 2) + (saturation > demand / size + 0.01 ? busiest : '');
 }
 
-function machinesText({ count, scales, type, cores }: NonNullable<WhiteboardRow['machines']>): string {
+function machinesText({ count, scales, type, cores, standbys }: NonNullable<WhiteboardRow['machines']>): string {
   const each = type ?? (cores === null ? null : `${cores} vCPU`);
-  return `${scales ? 'up to ' : ''}${count}${each === null ? '' : ` × ${each}`}`;
+  return `${scales ? 'up to ' : ''}${count}${each === null ? '' : ` × ${each}`}${standbys > 0 ? ` (${standbys} on standby)` : ''}`;
 }
