@@ -27,7 +27,7 @@ export function adviseProperty(property: Property, table: KindTable, { symbols, 
   const name = property.declaration?.$refText ?? '';
   const guesser = new PropertyGuesser(table, types, kinds.vocabulary);
   const guess = guesser.guess(property);
-  if (guess?.is === 'property') return replace(property, guess, guesser);
+  if (guess?.is === 'property') return withReadRouting(replace(property, guess, guesser), property, guess, table);
   if (guess?.is === 'note') {
     const region = table.properties.has('in') && guess.isAboutRegion ? adviseRegion(property, symbols) : undefined;
     if (region) return region;
@@ -55,6 +55,16 @@ export function listNames(names: readonly string[], most = MAX_NAMES): string {
   if (names.length === 0) return '';
   const shown = names.slice(0, most).map((name) => `\`${name}\``);
   return `; it has ${shown.join(', ')}${names.length > shown.length ? ', …' : ''}`;
+}
+
+/** A count such as `read_replicas` also asks for reads from the replicas, which is a property of its own. */
+function withReadRouting(advice: Advice, property: Property, { name }: Replacement, table: KindTable): Advice {
+  const isAsked = name === 'replicas' && /read/i.test(property.declaration?.$refText ?? '') && table.properties.has('read_from');
+  if (!isAsked || siblingsOf(property).some(({ declaration }) => declaration?.$refText === 'read_from')) return advice;
+  return {
+    ...advice,
+    text: `${advice.text}${advice.text.endsWith('?') ? '' : '.'} For reads from the replicas, add \`read_from: replicas\``,
+  };
 }
 
 function replace(property: Property, guess: Replacement, guesser: PropertyGuesser): Advice {
@@ -90,7 +100,9 @@ function merge(property: Property, { name, value }: Replacement, existing: Prope
     return { text: didYouMean(text), fixes: [createFix(`Replace with \`${text}\``, raise, removal(property))] };
   }
   const isCovered = written === wanted || Number(written) >= least;
-  return { text: `; Arch calls it \`${key}\`, which is set already`, fixes: isCovered ? commentOut(property) : [] };
+  const isConverted = spelling && wanted !== undefined && !isCovered;
+  const equal = isConverted ? `; this value equals \`${key}: ${wanted}\`` : '';
+  return { text: `; Arch calls it \`${key}\`, which is set already${equal}`, fixes: isCovered ? commentOut(property) : [] };
 }
 
 /** Moves a property into a record, together with the other unknown properties that belong there. */
