@@ -7,6 +7,13 @@ export function worstFirst(expectations: readonly ExpectationResult[]): number[]
   return [false, null, true].flatMap((outcome) => expectations.flatMap(({ passed }, index) => (passed === outcome ? index : [])));
 }
 
+/** A line for a run without expectations. It limits the errors of the worst flow, if that loses requests. */
+export function exampleExpectation({ flows }: Results): string {
+  const errorsOf = (flow: string): number => flows[flow]?.errors?.value ?? 0;
+  const [worst = 'FLOW'] = Object.keys(flows).sort((a, b) => errorsOf(b) - errorsOf(a));
+  return errorsOf(worst) >= 0.01 ? `expect errors(${worst}) < 1%` : `expect p99(${worst}) < 500ms`;
+}
+
 /** Splits `errors(buy) < 1% after 20s`. Saved runs have these parts only as text. */
 export function partsOf({ text }: ExpectationResult): Readonly<Record<'name' | 'comparison' | 'window', string>> {
   const [, name = text, comparison = '', rest = ''] = /^([^<>=]*)([<>]=?|==)(.*)$/.exec(text) ?? [];

@@ -6,8 +6,16 @@ import type { TextFormat } from './text.js';
 export const LIKELY_NOTE =
   'A range rests on a default, and about half of real systems fall in it. To narrow it, give the component a measured time, such as `time: 5ms`.';
 
-export function hasRange(metrics: Metrics | undefined): boolean {
+function hasRange(metrics: Metrics | undefined): boolean {
   return Object.values(metrics ?? {}).some(({ likely }) => likely);
+}
+
+/** True when a text has one of the ranges of some metrics. Rounding can make the ends of a range equal. */
+export function showsRange(text: string, metrics: Metrics | undefined): boolean {
+  return Object.values(metrics ?? {}).some((figure) => {
+    const range = figure.likely ? rangeOrValue(figure) : '';
+    return / to | or more/.test(range) && text.replaceAll('\\', '').includes(range);
+  });
 }
 
 export function likelyNotes({ components }: Results): string[] {

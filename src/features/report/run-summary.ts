@@ -187,13 +187,22 @@ interface Peak {
   readonly at: number;
 }
 
-function loadText({ id, mean, peak, highest }: Load, { components }: Results): string {
+function loadText({ id, mean, peak, highest }: Load, { components, faults }: Results): string {
   const metrics = components[id]?.metrics;
   const full = isOverloaded(highest) ? 'is overloaded:' : 'is at its limit:';
   const state = isFull(highest) ? full : `has the highest ${metrics?.saturation ? 'saturation' : 'utilisation'},`;
   if (peak) {
     const at = formatQuantity(peak.at, 'duration');
-    return `${state} ${demandText({ ...mean, ratio: peak.value })} at ${at}, and ${fullnessText({ ratio: mean.ratio })} on average.`;
+    // The demand of blocked consumers grows with the time for which they hold a message, so its number says little.
+    if (peak.value >= FULLEST && resourceWord(mean.resource ?? '') === 'consumers') {
+      const fault = causeOf(
+        faults.filter((each) => peak.at < each.at + (each.duration ?? Infinity)),
+        peak.at,
+      );
+      const during = fault ? ` during \`${fault.text}\`` : '';
+      return `falls behind${during}: at ${at}, messages arrive over ${FULLEST} times as fast as its consumers finish them.`;
+    }
+    return `${state} ${demandText({ ...mean, ratio: Math.min(FULLEST, peak.value) })} at ${at}, and ${fullnessText({ ratio: mean.ratio })} on average.`;
   }
   const queue = metrics?.queue_length?.value ?? 0;
   if (isFull(highest))

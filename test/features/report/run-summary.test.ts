@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { MetricValue, Metrics, Results, Unit } from '../../../src/catalogue/contracts/metrics/results.js';
 import { changeOf, compareRuns, readRunFile, sharePage, summaryOf } from '../../../src/features/report/index.js';
+import { exampleExpectation } from '../../../src/features/report/answer.js';
 import { simulated } from '../../catalogue/kinds/design.js';
 
 const figure = (value: number | null, unit: Unit, ci: readonly [number, number] | null = null): MetricValue => ({
@@ -133,6 +134,26 @@ describe('the summary of a run', () => {
     const moment: Results = { ...at(0.5), timeline: { step: 5, series: { 'components.api.utilisation': [0.4, 0.5, 1, 0.4] } } };
     expect(texts(moment)).toContain('api is overloaded: 100% at 10s, and 50% on average.');
     expect(texts({ ...CALM, components: {} })).toEqual([]);
+  });
+
+  test.each([
+    ['partitions', 10, 'api falls behind during `fail sms`: at 10s, messages arrive over 10 times as fast as its consumers finish them.'],
+    ['partitions', 2, 'api falls behind: at 10s, messages arrive over 10 times as fast as its consumers finish them.'],
+    ['threads', 10, 'api is overloaded: requests need over 1000% of its threads at 10s, and 77% on average.'],
+  ])('gives no number to an extreme peak of %s, with a fault of %d s', (resource, duration, text) => {
+    const results: Results = {
+      ...CALM,
+      components: { api: { kind: 'worker', metrics: { saturation: { ...figure(0.77, 'ratio'), resource } } } },
+      faults: [{ text: 'fail sms', component: 'sms', at: 5, duration }],
+      timeline: { step: 5, series: { 'components.api.saturation': [0.4, 50, 101.8, 0.4] } },
+    };
+    expect(texts(results)).toContain(text);
+  });
+
+  test('proposes an expectation on the flow that loses most requests', () => {
+    const flows = { browse: { errors: figure(0.02, 'ratio') }, order: { errors: figure(0.3, 'ratio') } };
+    expect(exampleExpectation({ ...CALM, flows })).toBe('expect errors(order) < 1%');
+    expect(exampleExpectation(CALM)).toBe('expect p99(checkout) < 500ms');
   });
 
   test('explains the loss of the only database', async () => {

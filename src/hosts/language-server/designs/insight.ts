@@ -16,7 +16,7 @@ import { deploymentText, replicasText } from '../../../catalogue/contracts/deplo
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
 import { verdictsIn } from './parts.js';
-import { hasRange, LIKELY_NOTE } from '../../../features/report/likely-ranges.js';
+import { LIKELY_NOTE, showsRange } from '../../../features/report/likely-ranges.js';
 import { endpointTable } from '../../../features/report/metrics.js';
 
 /**
@@ -38,7 +38,7 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     if (assumptions.length > 0) return `These numbers rest on assumptions: ${assumptionsText(assumptions)}.\n\n${table}`;
     const defaults = metric === 'cost' ? [] : defaultsOf(architecture, subject);
     const results = verdicts().ranged(architecture);
-    const note = hasRange(results?.components[subject]?.metrics ?? results?.flows[subject]) ? ` ${LIKELY_NOTE}` : '';
+    const note = showsRange(table, results?.components[subject]?.metrics ?? results?.flows[subject]) ? ` ${LIKELY_NOTE}` : '';
     return defaults.length === 0 ? table : `${escaped(defaultsText(defaults))}${note}\n\n${table}`;
   };
   return {

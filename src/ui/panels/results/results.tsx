@@ -8,7 +8,7 @@ import { endpointMetrics } from '../../../catalogue/contracts/metrics/subjects.j
 import { isChancePass, scopeText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
 import { missingPriceNotes } from '../../../features/report/cost.js';
-import { shortOutcome } from '../../../features/report/answer.js';
+import { exampleExpectation, shortOutcome } from '../../../features/report/answer.js';
 import {
   aboutRun,
   metricText,
@@ -108,8 +108,8 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
       <Answer key={run.id} run={run} base={before} />
       {isJudged ? null : (
         <p>
-          This run has no expectation. For a verdict, add a line such as{' '}
-          <code>expect p99({Object.keys(results.flows)[0] ?? 'FLOW'}) &lt; 500ms</code>.
+          This run has no expectation. For a verdict, add a line such as <code>{exampleExpectation(results)}</code>
+          {results.scenario === null ? '.' : ' inside the scenario. Expectations outside it are for normal operation.'}
         </p>
       )}
       <AboutText about={aboutRun(results)} />
