@@ -64,7 +64,7 @@ function nameOf({ origin, signIn }: BalancerPlan, cdns: readonly CdnPlan[], cont
   if (domain === undefined || signIn) {
     context.note(
       component,
-      'Point a DNS name on its certificate at it, and set that name as the origin of CloudFront. With a `dns` for it, the export does both.',
+      'CloudFront reaches this load balancer only by a name that its certificate covers. Create a DNS record with such a name, and set it as the origin. If the design has a `dns` for the load balancer, the export does both.',
       'step',
     );
     return null;

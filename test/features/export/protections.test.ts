@@ -27,7 +27,9 @@ describe('A gateway with OIDC and without an identity provider', () => {
   });
 
   test('is provided in Kubernetes only after a manual step', async () => {
-    expect((await exported(text, 'kubernetes')).file('README.md')).toMatch(/`door` +\| This export, after the manual step above/);
+    expect((await exported(text, 'kubernetes')).file('README.md')).toMatch(
+      /the flow `f` can fail or run unprotected.*`door` +\| This export, after the manual step above/s,
+    );
     expect((await exported(text)).file('README.md')).toMatch(/`authentication: oidc` +\| `door` +\| This export +\|/);
   });
 

@@ -11,11 +11,12 @@ export function requiredSteps(design: Architecture, warnings: readonly PlanNote[
     .map(({ component, message, harm = 'outage' }) => {
       const flows = design.flows.filter((flow) => callsIn(flow).some(({ from, to }) => from === component || to === component));
       const names = shortList(flows.map(({ name }) => `\`${name}\``));
-      const effect = flows.length > 1 ? `the flows ${names} do` : `the flow ${names} does`;
+      const [subject, verb] = flows.length > 1 ? ['flows', 'do'] : ['flow', 'does'];
+      const effect = `the ${subject} ${names} ${harm === 'exposure' ? 'can fail or run unprotected' : `${verb} not run`}`;
       return {
         about: 'flow',
         harm,
-        message: `\`${component}\` needs a manual step${flows.length > 0 ? `, or ${effect} not run` : ''}: ${message}`,
+        message: `\`${component}\` needs a manual step${flows.length > 0 ? `, or ${effect}` : ''}: ${message}`,
         isBlocking: false,
       };
     });
