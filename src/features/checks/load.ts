@@ -228,7 +228,10 @@ export function stationName({ component, station }: Loaded): string {
 
 export function capacityText({ component, station: { replicas, servers } }: Loaded): string {
   if (!isKind(component, 'placed')) return 'its bandwidth';
-  const each = servers === 1 ? '1 request at a time' : `${servers} requests at a time`;
+  // With more threads than CPUs, more requests are inside a replica than it works on.
+  const hasThreads = isKind(component, 'app_server') && Number(property(component, 'threads')) > servers;
+  const plural = servers === 1 ? '' : 's';
+  const each = hasThreads ? `${servers} CPU${plural}` : `${servers} request${plural} at a time`;
   return replicas === 1 ? each : `${replicas} ${isKind(component, 'search_engine') ? 'nodes' : 'replicas'} of ${each}`;
 }
 

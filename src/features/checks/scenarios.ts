@@ -2,6 +2,7 @@ import { isOverloaded, saturationOf, demandText } from '../../analysis/capacity/
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { worstLoadsOf, type MomentLoad } from '../../analysis/capacity/worst-moment.js';
 import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
+import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { see, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
 import { formatQuantity, property, type Scenario } from '../../model/index.js';
 import { withDoubt } from './capacity-doubts.js';
@@ -46,7 +47,9 @@ export const scenarioRules: readonly Rule[] = [
     (found, context) => {
       for (const scenario of context.architecture.scenarios) {
         const reported = new Set<string>();
-        for (const resource of overloads(scenario, context)) {
+        const loads = overloads(scenario, context);
+        const inFront = overloadsInFront(loads, context);
+        for (const resource of loads) {
           const component = context.component(resource.component);
           if (!component || (property(component, 'managed') === true && resource.type !== 'sockets') || reported.has(component.id))
             continue;
@@ -56,11 +59,13 @@ export const scenarioRules: readonly Rule[] = [
           const station = context.compiled.network.stations[resource.slot];
           const loaded = station &&
             !station.deviceOf && { component, rate, load, station: { ...station, replicas: resource.size / station.servers } };
+          const first = inFront.get(component.id);
+          const condition = first?.moment === moment ? `, once ${first.component} keeps up` : '';
           found(
             scenario.nameSource,
             ...withDoubt(
               { component, rate, load },
-              `in ${scenario.name}${moment === 0 ? '' : `, from ${formatQuantity(moment, 'duration')} on`}, ${loaded ? stationName(loaded) : resource.name} ${demandText(resource)}${loaded ? ` with ${capacityText(loaded)}` : ''}: ${loadText(load)} its capacity`,
+              `in ${scenario.name}${moment === 0 ? '' : `, from ${formatQuantity(moment, 'duration')} on`}, ${loaded ? stationName(loaded) : resource.name} ${demandText(resource)}${loaded ? ` with ${capacityText(loaded)}` : ''}: ${loadText(load)} its capacity${condition}`,
               property(component, 'scaling') === undefined
                 ? stepsFor(resource, context, { target: TARGET_UTILISATION, hasReserve: false })
                 : [],
@@ -96,4 +101,20 @@ function overloads(scenario: Scenario, context: RuleContext): MomentLoad[] {
     (moment > 0 || scenario.load.some(({ factor }) => factor > 1) || scenario.events.some(({ at }) => at === 0)) &&
     !needsOf(context).some((usual) => usual.component === component && usual.name === name && isOverloaded(usual));
   return worstLoadsOf(context, scenario, 'lasting').filter((load) => load.type !== 'rate limit' && isOverloaded(load) && isNew(load));
+}
+
+/** By component: an overload earlier in a flow, which holds back a part of its load in a run. */
+function overloadsInFront(loads: readonly MomentLoad[], { architecture }: RuleContext): Map<string, MomentLoad> {
+  if (loads.length < 2) return new Map();
+  const busy = new Map(loads.filter(({ type }) => type === 'cpu').map((load) => [load.component, load]));
+  return new Map(
+    architecture.flows.flatMap((flow) => {
+      const inFront = new Map<string, MomentLoad>();
+      for (const { from, to } of callsIn(flow)) {
+        const first = inFront.get(from) ?? busy.get(from);
+        if (first && first.component !== to) inFront.set(to, first);
+      }
+      return [...inFront];
+    }),
+  );
 }
