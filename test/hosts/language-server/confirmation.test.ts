@@ -118,6 +118,14 @@ describe('in an editor that reports its visible designs', () => {
     expect(await server.hover(uri, 8, 12)).not.toContain('**availability**');
   });
 
+  test('the hover of a bucket says when its cost leaves out the data', async () => {
+    const text = 'object_storage files\nusers u { rate: 1/s }\nflow f { u -> files: write }\ndataset d { size: 1TB }';
+    await server.write(uri, text);
+    expect(await server.hover(uri, 0, 17)).toContain('leaves out the stored data');
+    await server.write(uri, text.replace('files', 'files { holds: d }'));
+    expect(await server.hover(uri, 0, 17)).not.toContain('leaves out the stored data');
+  });
+
   test('a guess gets its likely range after a pause, and loses it with a time', async () => {
     const guess = QUEUE.replace('time: exponential(10ms)', 'workload: page  replicas: 50');
     await server.write(uri, guess);

@@ -16,6 +16,7 @@ import { deploymentText, replicasText } from '../../../catalogue/contracts/deplo
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
 import { verdictsIn } from './parts.js';
+import { unbilledDataNotes } from '../../../features/report/cost.js';
 import { LIKELY_NOTE, showsRange } from '../../../features/report/likely-ranges.js';
 import { endpointTable } from '../../../features/report/metrics.js';
 
@@ -33,11 +34,13 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     return table === null ? null : `${table}\n\n${commandLink('All metrics', METRICS_COMMAND, { uri: architecture.file, subject })}`;
   };
   const metrics: Insight['metrics'] = (architecture, subject, metric) => {
-    const [table, assumptions] = [tables(architecture, subject, metric), assumptionsBehind(architecture, subject, true)];
-    if (table === null) return null;
+    const [figures, assumptions] = [tables(architecture, subject, metric), assumptionsBehind(architecture, subject, true)];
+    if (figures === null) return null;
+    const results = verdicts().ranged(architecture);
+    const unbilled = metric === null || metric === 'cost' ? unbilledDataNotes(componentAt(architecture, subject), results) : [];
+    const table = [...unbilled, figures].join('\n\n');
     if (assumptions.length > 0) return `These numbers rest on assumptions: ${assumptionsText(assumptions)}.\n\n${table}`;
     const defaults = metric === 'cost' ? [] : defaultsOf(architecture, subject);
-    const results = verdicts().ranged(architecture);
     const note = showsRange(table, results?.components[subject]?.metrics ?? results?.flows[subject]) ? ` ${LIKELY_NOTE}` : '';
     return defaults.length === 0 ? table : `${escaped(defaultsText(defaults))}${note}\n\n${table}`;
   };
