@@ -1,7 +1,7 @@
 // The place of a harm, and the questions that all repairs ask about it.
 import type { Protection } from '../../analysis/protections/protection.js';
 import { listed } from '../../base/index.js';
-import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
+import { callGraph, callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { pathTo, type CallRow } from '../../catalogue/contracts/call-table.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -100,9 +100,13 @@ export function hasKind(id: string, { architecture }: Pick<Site, 'architecture'>
   return component !== null && kinds.some((kind) => isKind(component, kind));
 }
 
-/** True for a component whose own code makes its calls. */
+/** True for a component whose own code makes its calls. A web server has code when it does more than serve files and pass requests on. */
 export function isService(id: string, site: Pick<Site, 'architecture'>): boolean {
-  return hasKind(id, site, 'app_server', 'function');
+  if (!hasKind(id, site, 'web_server')) return hasKind(id, site, 'app_server', 'function');
+  const workload = componentAt(site.architecture, id)?.properties.workload ?? 'static_file';
+  const needsCode = (callee: string): boolean =>
+    hasKind(callee, site, 'data_store', 'cache', 'message_queue', 'external_service') && !hasKind(callee, site, 'object_storage');
+  return workload !== 'static_file' || callGraph(site.architecture).callees(id).some(needsCode);
 }
 
 export function metricOf({ results }: Site, id: string, metric: string): number {

@@ -66,6 +66,7 @@ test.each([
     /^Fall back from q/,
   ],
   ['a lost session store', `${CACHED}flow f { u -> api -> c: read  api -> c: write }${during('fail c')}`, /^Fall back from c/],
+  ['a lost provider of a web server', MAPS.replace('app_server', 'web_server') + during('fail maps'), /second provider/],
   ['a slow provider', MAPS + during('slow maps by 10x', 'p99(f) < 1s'), /timeout.*second provider/],
   ['a provider that fails some calls', MAPS + during('fail 20% of maps'), /^Set `retries/],
   ['a lost replica', FLEET + during('fail api.replica(1)', 'availability(f) > 95%'), /health_check[\s\S]*retries.* on u -> lb/],
@@ -108,6 +109,10 @@ test.each([
   const repaired = applyEdits(text, edits[0]?.replacements ?? []);
   const { expectations } = await simulated(repaired, { scenario: 's', seed: 9, replications: 4, explains: false });
   expect(new Set(expectations.map(({ passed }) => passed))).toEqual(new Set([true]));
+});
+
+test('a web server that only passes requests on gets no fix that needs code', async () => {
+  expect((await suggestionOf(`${API}web_server web  flow f { u -> web -> api }${during('fail api')}`)).edits).toEqual([]);
 });
 
 test('a timeout that fails the slow requests of the scenario is not offered', async () => {
