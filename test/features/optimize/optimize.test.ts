@@ -24,6 +24,17 @@ const sizesOf = ({ edits }: Answer): string[] =>
   edits.flatMap(({ component, sizes }) => sizes.map(({ name, to }) => `${component}.${name} ${to}`));
 const obstaclesOf = ({ obstacles }: Answer): string => obstacles.map(({ type, text }) => `${type}: ${text}`).join('\n');
 
+test('the bill of a provider does not hide the savings of more and smaller machines', async () => {
+  const sizesAt = async (price: string): Promise<string[]> => {
+    const text = `users u { rate: 37/s }  web_server web { replicas: 2  concurrency: 8  time: 200ms }
+      external_service sms { time: 1ms  price: ${price} per request }  flow f { u -> web -> sms }`;
+    return sizesOf((await optimized(text)).answer);
+  };
+  const sizes = await sizesAt('$0');
+  expect(sizes).toHaveLength(2);
+  expect(await sizesAt('$0.01')).toEqual(sizes);
+});
+
 describe('constants and environments', () => {
   test('a constant with one use is edited, and a calculation is kept with its reason', async () => {
     const sized = (count: number): string => `let count = ${count}\n${service('replicas: count', '')}`;

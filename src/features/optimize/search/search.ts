@@ -5,7 +5,7 @@ import type { Variable } from '../../edits/variables.js';
 /** A search that pauses after each design, so that its caller can report progress and stop it. */
 export type Steps<T> = Generator<void, T>;
 
-/** An exchange must save this share of the cost. Less is not worth two edits. */
+/** An exchange must save this share of the cost of the components that have sizes. Less is not worth two edits. */
 const WORTH = 0.002;
 /** A step that lowers the violation by less than this leads nowhere. */
 const PROGRESS = 1e-3;
@@ -41,7 +41,9 @@ export class Search {
   private isBetter(one: Candidate, other: Candidate): boolean {
     const distance = ({ choice }: Candidate): number =>
       choice.reduce((sum, index, variable) => sum + Math.abs(index - (this.space.written[variable] ?? 0)), 0);
-    return one.cost < other.cost * (1 - WORTH) || (one.cost < other.cost + CENT && distance(one) < distance(other));
+    return (
+      one.cost < other.cost - Math.max(CENT, WORTH * other.sizedCost) || (one.cost < other.cost + CENT && distance(one) < distance(other))
+    );
   }
 
   /** Raises sizes until the design passes or no step helps. Each step removes the most violation for its price. */

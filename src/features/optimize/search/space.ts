@@ -14,6 +14,8 @@ export interface Candidate {
   readonly cost: number;
   /** The cost of the components of each variable. */
   readonly costs: readonly number[];
+  /** The cost of the components of all variables. */
+  readonly sizedCost: number;
   /** In the order of the flows. */
   readonly flows: readonly ChartedFlow[];
   /** The same with headroom. Null until the design has been solved for it. */
@@ -58,12 +60,13 @@ export class Space {
     const known = this.known.get(choice.join());
     if (known) return known;
     const { design, results } = this.solve(choice);
+    const costOfAll = (ids: readonly string[]): number =>
+      ids.reduce((sum, id) => sum + (results.components[id]?.metrics.cost?.value ?? 0), 0);
     const candidate: Candidate = {
       choice,
       cost: costOf(results),
-      costs: this.variables.map(({ components }) =>
-        components.reduce((sum, id) => sum + (results.components[id]?.metrics.cost?.value ?? 0), 0),
-      ),
+      costs: this.variables.map(({ components }) => costOfAll(components)),
+      sizedCost: costOfAll([...new Set(this.variables.flatMap(({ components }) => components))]),
       flows: this.flowsOf(results),
       higher: null,
       stages: [unmet(this.judge.atLoad(design, results))],

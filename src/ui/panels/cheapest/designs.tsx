@@ -80,7 +80,7 @@ export function Designs({ answer, first, titleOf, onOpen }: DesignsProps): JSX.E
       </p>
       {/* Points of similar designs can cover each other. */}
       <details>
-        <summary>All {designs.length} designs as a list</summary>
+        <summary>The {designs.length} designs of the charts as a list</summary>
         <ul>
           {designs.map((design, index) => (
             <li key={index}>
