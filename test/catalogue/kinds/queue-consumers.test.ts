@@ -173,3 +173,12 @@ test.each(['threads: 2', 'cpu_share: 2'])('`%s` limits the consumers of a replic
   expect(lagFinding(await findings(text))?.message).toContain('its lag grows by 30/s');
   expect(value(await solved(text), 'components.q.lag_slope')).toBeCloseTo(30, 2);
 });
+
+test('a thread with a further partition keeps up while the processor of its replica has room', async () => {
+  // The busier replica has 5 of 9 partitions: 50/s × 5/9 × 30ms = 83%, and 106% with 38ms.
+  const withTime = (time: string): string => jobs('partitions: 9', `replicas: 2  threads: 4  time: ${time}`);
+  expect(lagFinding(await findings(withTime('30ms')))).toBeUndefined();
+  expect(lagFinding(await findings(withTime('38ms')))).toBeDefined();
+  const run = await simulated(withTime('30ms') + FROM_START, { scenario: 'z', replications: 1 });
+  expect(lagAt(run, 590)).toBeLessThan(100);
+});

@@ -72,7 +72,12 @@ export function groupLoads(queue: View<'message_queue'>, context: RuleContext): 
       scaler ? consumersAt(size, settledReplicas(network, scaler, context.offered(), factor)) : size.consumers;
     const settled = membersAt(1);
     const members = loadOf(settled) < 1 ? Math.max(settled, membersAt(SATURATING)) : settled;
-    return [{ component, members, partitioning, perReplica, scaler, demand, load: loadOf(members) }];
+    const group = { component, members, partitioning, perReplica, scaler, demand, load: loadOf(members) };
+    if (group.load < 1 || sharing === 1 || perReplica === null || members >= partitioning.partitions) return [group];
+    // A thread with more partitions than the others of its replica takes the processor time that they leave.
+    const ofThread = consumerLoad(queue.id, component.id, served, context).work * largestShare(partitioning, members);
+    const ofReplica = (served.work / servers) * largestShare(partitioning, Math.ceil(members / perReplica));
+    return [{ ...group, load: Math.max(ofThread, ofReplica) }];
   });
 }
 
