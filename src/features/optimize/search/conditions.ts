@@ -78,7 +78,8 @@ export function expectationConditions(
     // More load costs more money.
     if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
     const ratio = Math.max(...[result.value, ...(result.fitRange ?? [])].map((value) => ratioOf(expectation, value)));
-    const verdict = result.passed === null && ratio <= 1 ? ', too near to the limit for the solver' : '';
+    const doubt = ratio > LIKELY ? ', too near to the limit for the solver' : ', but the solver cannot confirm this value';
+    const verdict = result.passed === null && ratio <= 1 ? doubt : '';
     return [
       {
         key: `${load.words} expect ${index}`,
