@@ -35,6 +35,8 @@ const BEYOND_NOISE = 5;
 /** Seconds for which a peak of saturation lasts, and its least distance from the mean. */
 const SUSTAINED = 10;
 const NOTABLE_PEAK = 0.05;
+/** A lag below this share of its peak is shrinking. */
+const PAST_PEAK = 0.99;
 const REMARKS = 12;
 
 /**
@@ -253,7 +255,11 @@ function undecided({ expectations }: Results): Remark[] {
 function growingLag(results: Results): Remark[] {
   return Object.entries(results.components).flatMap(([id, { metrics }]): Remark[] => {
     if (!isFallingBehind(metrics)) return [];
-    const last = results.timeline?.series[`components.${id}.lag`]?.at(-1);
+    const lags = results.timeline?.series[`components.${id}.lag`] ?? [];
+    const [last, peak] = [lags.at(-1) ?? 0, Math.max(0, ...lags.map((each) => each ?? 0))];
+    // The slope is that of the whole run, so it is also positive for a lag that has not drained yet.
+    if (results.faults.length > 0 && last > 0 && last < PAST_PEAK * peak)
+      return [{ tone: 'bad', text: `${id} has a lag that is past its peak, and not gone at the end of the run.`, component: id }];
     const end = last ? `, to ${metricText(Math.round(last), '1')} messages` : '';
     return [
       { tone: 'bad', text: `${id} has a lag that grows by ${metricText(metrics.lag_slope?.value ?? null, '1/s')}${end}.`, component: id },

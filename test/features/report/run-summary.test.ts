@@ -61,6 +61,15 @@ describe('the summary of a run', () => {
     expect(texts(CALM)).toEqual(['api has the highest utilisation, 50% on average.']);
     const queue = { kind: 'message_queue', metrics: { throughput: figure(40, '1/s'), lag_slope: figure(35, '1/s') } };
     expect(texts({ ...CALM, components: { ...CALM.components, queue } })).toContain('queue has a lag that grows by 35/s.');
+    const faults = [{ text: 'fail api', component: 'api', at: 1, duration: 1 }];
+    const endingAt = (last: number): Results => ({
+      ...CALM,
+      faults,
+      components: { queue },
+      timeline: { step: 1, series: { 'components.queue.lag': [0, 120, last] } },
+    });
+    expect(texts(endingAt(140))).toContain('queue has a lag that grows by 35/s, to 140 messages.');
+    expect(texts(endingAt(105))).toContain('queue has a lag that is past its peak, and not gone at the end of the run.');
   });
 
   test('states the effect of a fault, its time, and the cause', () => {

@@ -103,6 +103,7 @@ test.each([
   ['sql_database a { pool_size: 10 }', '`connection_pool` is a property of the calling'],
   ['search_engine a { memory: 32GiB }', 'half of the memory'],
   ['cache a { max_entries: 5000 }', 'limits a cache in bytes'],
+  ['external_service a { price: $500/mo }', 'a fixed fee is `subscription: $500/mo`'],
   ['cache a { nodes: 3 }', '`shards` counts the nodes'],
   ['cache a { replicas_per_shard: 1 }', 'one standby is `replication_factor: 2`'],
   ['app_server a { response_time: 200ms }', 'without waiting and without calls'],

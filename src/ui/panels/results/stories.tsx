@@ -23,7 +23,7 @@ export function Stories({ results }: { readonly results: TitledResults }): JSX.E
                 <td>{at}</td>
                 <td>{after}</td>
                 <td class={`event ${tone}`}>
-                  {text} {spread === '' ? null : <span class="kind">(replications: {spread})</span>}
+                  {text} {spread === '' ? null : <span class="kind">(across simulation runs: {spread})</span>}
                 </td>
               </tr>
             ))}
