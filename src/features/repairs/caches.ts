@@ -4,7 +4,7 @@ import { unusedName } from '../../catalogue/contracts/design-index.js';
 import { componentAt, storedDataset } from '../../catalogue/contracts/view.js';
 import { isKind } from '../../model/index.js';
 import { insertion, placeKey, type Lever, type Option } from './option.js';
-import { callersAbove, choices, isService, onComponent, ownCalls, type Site } from './site.js';
+import { callersAbove, choices, isService, onComponent, ownCalls, rowsTo, type Site } from './site.js';
 
 export function stampedeLock(site: Site): Lever[] {
   return choices(site.source, 'stampede', onComponent(site, site.source, { stampede: 'lock' }));
@@ -28,10 +28,12 @@ export function cacheBefore(site: Site): Lever[] {
   const callee = componentAt(architecture, id);
   const handled = new Set(calls.flatMap(({ onMiss, onFailure }) => [...callsOf([...(onMiss ?? []), ...(onFailure ?? [])])].map(placeKey)));
   const isExternal = callee ? isKind(callee, 'external_service') : false;
+  // A call in the background, such as one that sends a mail, is made for its effect.
+  const awaited = new Set(rowsTo(id, site).flatMap(({ call, isAwaited }) => (isAwaited ? call : [])));
   const reads = calls.filter(
     (call) =>
       call.to === id &&
-      (call.operation === 'read' || call.operation === 'query' || (isExternal && call.operation === null)) &&
+      (call.operation === 'read' || call.operation === 'query' || (isExternal && call.operation === null && awaited.has(call))) &&
       isService(call.from, site) &&
       call.then.length === 0 &&
       !(call.onMiss ?? call.onFailure) &&

@@ -52,6 +52,8 @@ function delayAdvice({ in: activity, component, route }: Delay): string {
 
 function failureAdvice(failure: Failure, component: string): string {
   const { by } = failure;
+  if (by === 'timeout' && failure.fault !== undefined)
+    return `Give the call to ${component} a fallback (\`on failure\`), or a timeout and retries that outlast the fault.`;
   if (by === 'timeout' && !failure.busy)
     return `Shorten the work of ${failure.heldFor ?? component}, raise the timeout, or add a fallback (\`on failure\`).`;
   if (by === 'stated_errors') return `Remove the cause of the errors in ${component}, then lower \`errors\` of the call.`;

@@ -2,6 +2,7 @@
 import { compiledOf } from '../../analysis/compile.js';
 import { machineFaults } from '../../analysis/trials/single-faults.js';
 import { shortestFailover } from '../repairs/failovers.js';
+import { isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { formatQuantity, type Component } from '../../model/index.js';
 import { flowsOf, type Problem } from './lever.js';
@@ -16,6 +17,10 @@ export function stoppedComponent(problem: Problem): Component | null {
       : expectation.subjectKind === 'flow' && flowsOf(problem).some((flow) => requiredComponents(flow, architecture).has(id));
   const event = scenario?.events.find(({ fault, target }) => fault === 'fail' && target.part === null && isNeeded(target.component));
   return event ? componentAt(architecture, event.target.component) : null;
+}
+
+function isBehind(consumer: string, { solved }: Problem): boolean {
+  return solved.components[consumer]?.resources?.some((each) => isOverloaded(each)) ?? false;
 }
 
 const REMEDIES = 'add a fallback (`on failure`) or a queue before it';
@@ -35,6 +40,13 @@ export function outageAdvice(problem: Problem): string | null {
     scenario?.events.some((each) => each.fault === 'fail' && each.target.part === null && each.target.component === consumer)
   )
     return `The lag grows while ${consumer} is down, whatever its size. To judge only its recovery, add \`after\` with a later time to the expectation.`;
+  if (
+    consumer !== null &&
+    scenario?.events.every(({ fault }) => fault === 'partition') &&
+    scenario.events.length > 0 &&
+    !isBehind(consumer, problem)
+  )
+    return `${consumer} keeps up without the partition, and shorter work does not free the messages that wait for its end. To judge only the recovery, add \`after\` with a later time to the expectation.`;
   const failed = cause?.type === 'errors' && cause.failure.by === 'fault' ? componentAt(architecture, cause.component) : null;
   const losesPrimary = scenario?.events.some((each) => each.fault === 'fail' && ['primary', 'zone'].includes(each.target.part ?? ''));
   if (!failed || !losesPrimary || shortestFailover(failed) === 0) return null;

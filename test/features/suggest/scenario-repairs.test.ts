@@ -115,6 +115,13 @@ test('a web server that only passes requests on gets no fix that needs code', as
   expect((await suggestionOf(`${API}web_server web  flow f { u -> web -> api }${during('fail api')}`)).edits).toEqual([]);
 });
 
+test('the advice for a partition does not blame the work', async () => {
+  const lag = `${JOBS}worker w { threads: 9 }  flow f { u -> api -> q ~> w -> mail }${during('partition w from mail', 'delivery_p99(q) < 1s')}`;
+  expect((await suggestionOf(lag, 2e5)).advice).toContain('w keeps up without the partition');
+  const late = `${API}flow f { u -> api { timeout: 1s } }${during('partition u from api')}`;
+  expect((await suggestionOf(late, 2e5)).advice).toContain('outlast the fault');
+});
+
 test('a timeout that fails the slow requests of the scenario is not offered', async () => {
   const { edits } = await suggestionOf(MAPS + during('slow maps by 10x', 'p99(f) < 1s'));
   expect(edits.filter(({ title }) => title.includes('timeout') && !title.includes('fall back'))).toEqual([]);

@@ -242,3 +242,12 @@ test.each([
     flow f { u -> api  ${calls} } flow g { u -> api  ${calls} } expect ${metric}(db) == 0%`);
   expect(edits.find(({ title }) => title.includes(option))).toMatchObject({ after: { passed: true }, changes: { length: 2 } });
 });
+
+test.each([
+  ['mail', false],
+  ['mail: read', true],
+])('a cache for the background call to %s is offered: %s', async (call, isOffered) => {
+  const { edits } = await suggestionOf(`users u { rate: 20/s }  message_queue q { engine: sqs }  worker w { threads: 20 }
+    external_service mail { time: 100ms  price: $0.01 per request }  flow f { u -> q ~> w -> ${call} }  expect cost() < $400000/mo`);
+  expect(edits.some(({ title }) => title.startsWith('Cache'))).toBe(isOffered);
+});
