@@ -85,7 +85,7 @@ export interface DiagramNode {
   readonly machines: number | null;
   /** Set for a service whose provider hides its machines, such as SQS. */
   readonly isManaged?: true;
-  /** Number of the machines that are standbys or followers; absent without any. */
+  /** Number of the machines that serve nothing before a failover; absent without any. */
   readonly standbys?: number;
   /** Limits of autoscaling; absent without it. */
   readonly scaling?: { readonly min: number; readonly max: number };

@@ -1,5 +1,5 @@
 import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
-import type { Architecture, Component } from '../../../model/index.js';
+import { property, type Architecture, type Component } from '../../../model/index.js';
 import type { DiagramNode } from './graph.js';
 
 /** The machines of a card. `isScaled` is true when the results have a number of replicas that autoscaling has chosen. */
@@ -11,6 +11,12 @@ export function machinesFor(
   const { machines, scaling, shards, roles, hosting } = deploymentOf(architecture, component);
   if (machines === null) return { machines, ...(hosting === 'serverless' && { isManaged: true }) };
   if (isScaled && scaling) return { machines, scaling: { min: Math.max(1, scaling.min), max: scaling.max } };
-  const standbys = shards * (roles.followers + roles.standbys);
+  const standbys = shards * ((readsFromFollowers(component) ? 0 : roles.followers) + roles.standbys);
   return { machines, ...(standbys > 0 && { standbys }) };
+}
+
+/** A store without a setting for its reads has followers only to serve them. */
+function readsFromFollowers(component: Component): boolean {
+  const target = property(component, 'read_from') ?? property(component, 'read_preference');
+  return target !== 'primary' && target !== 'primary_preferred';
 }

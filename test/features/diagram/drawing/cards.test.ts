@@ -144,10 +144,11 @@ describe('the machines on a card', () => {
     const node = await nodesOf(`kind records extends sql_database { replicas: 2 }
       records derived
       sql_database plain { replicas: 2 }
+      sql_database read { replication_factor: 3  read_from: replicas }
       cache sharded { shards: 3  replicas: 2 }
       load_balancer passive { replicas: 2  redundancy: active_passive }
       load_balancer active { replicas: 2  redundancy: active_active }`);
-    const texts = ['derived', 'plain', 'sharded', 'passive', 'active'].map((id) => machinesText(node(id)));
-    expect(texts).toEqual([' ×1+2', ' ×1+2', ' ×3+3', ' ×1+1', ' ×2']);
+    const texts = ['derived', 'plain', 'read', 'sharded', 'passive', 'active'].map((id) => machinesText(node(id)));
+    expect(texts).toEqual([' ×1+2', ' ×1+2', ' ×3+1', ' ×3+3', ' ×1+1', ' ×2']);
   });
 });
