@@ -105,3 +105,11 @@ test('the summary counts an expectation that fails as designed too', async () =>
   const { verdict } = await exported(`${SERVICE}  flow f { u -> lb -> api }  expect p99(f) < 1s  expect cost() < $1/mo`);
   expect(verdict).toBe('As deployed, 1 of 2 expectations fails.');
 });
+
+test('a budget that the known bill exceeds fails, although stored files are not billed', async () => {
+  const text = `${SERVICE}  object_storage files { in: r }  flow f { u -> lb -> api -> files: write { size: 200KB } }`;
+  const bill = verdictsOf(await design(text), { simulate: 'never' }).whole.cost!.value!;
+  expect(await said(`${text}  expect cost() < $${Math.round(bill + 50)}/mo`, 'verdict')).toEqual([
+    expect.stringMatching(/is not known as designed, and fails as deployed/),
+  ]);
+});

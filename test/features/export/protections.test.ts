@@ -119,7 +119,7 @@ test('differences are ranked: exposure, loss of data, outage, cost', async () =>
 
 test('the README names an expectation that fails as designed too', async () => {
   const { file } = await exported('load_balancer b  flow f { u -> b -> app }  expect mean(f) < 1us');
-  expect(file('README.md')).toContain('`mean(f) < 1us` fails as designed, and fails as deployed');
+  expect(file('README.md')).toMatch(/`mean\(f\) < 1us` fails as designed \(.+\), and fails as deployed/);
 });
 
 test('a budget that already fails allows no added cost', async () => {

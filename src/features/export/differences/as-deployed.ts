@@ -147,7 +147,10 @@ function adjusted(pair: Pair, scenario: Scenario | null, measured: Verdicts): Ve
     if (verdict.value === null) return verdict;
     const value = verdict.value + (added?.usd ?? 0);
     if (pair.lacksPrice !== null) return { ...verdict, value, passed: null, reason: pair.lacksPrice };
-    return { ...verdict, value, passed: verdict.passed === null ? null : holds(value, expectation.comparison, expectation.limit) };
+    const passed = holds(value, expectation.comparison, expectation.limit);
+    // An unbilled part can only raise a bill that is too high already.
+    const isDecided = verdict.passed !== null || (!passed && verdict.ignored?.every(({ cause }) => cause === 'not_stated'));
+    return { ...verdict, value, passed: isDecided ? passed : null };
   });
 }
 
@@ -159,9 +162,12 @@ function compared(
 ): { changed: Consequence[]; failedBefore: string[] } {
   const { expectations } = scenario ?? pair.design;
   const nameOf = ({ text }: ExpectationResult): string => `\`${text}\`${scenario ? ` in \`${scenario.name}\`` : ''}`;
-  const failedBefore = verdicts
-    .filter(({ passed }, index) => passed !== true && former[index]?.passed === false)
-    .map((is) => `${nameOf(is)} fails as designed, and ${verdictText(is, 'deployed')}.`);
+  const failedBefore = verdicts.flatMap((is, index) => {
+    const was = former[index];
+    return is.passed !== true && was?.passed === false
+      ? `${nameOf(is)} ${verdictText(was, 'designed')}, and ${verdictText(is, 'deployed')}.`
+      : [];
+  });
   const changed = verdicts.flatMap((is, index): Consequence | [] => {
     const was = former[index];
     if (!was || is.passed === true || was.passed === false) return [];
