@@ -11,6 +11,8 @@ test.each([
   [UPLOAD, '', 'retention: 30d', false, /^$/],
   [UPLOAD, '', 'retention: 1d', true, /^$/],
   [UPLOAD.replace('size', 'insert: off, size'), '', '', true, /^$/],
+  // Each month adds $210, so only a later month breaks the limit.
+  [UPLOAD.replace('2MB', '200KB'), '', '', null, /9\.56TiB a month/],
   [UPLOAD.replace('2MB', '2KB'), '', '', true, /^$/],
   [DOWNLOAD, 'in: home', '', null, /95\.6TiB a month that f may send to u: write `response` on the call of u$/],
   [answered('2MB'), '', '', null, /: put api in a region$/],

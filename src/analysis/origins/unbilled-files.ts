@@ -23,6 +23,8 @@ import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
 const PRICES = { stored: 0.02e-9, sent: 0.08e-9 };
 /** Share of the amount of all gaps from which one is named. */
 const NOTABLE = 0.01;
+/** Months of writes that count, because stored files add up. */
+const MONTHS = 12;
 
 interface Gap {
   readonly component: string;
@@ -31,7 +33,7 @@ interface Gap {
   readonly text: string;
 }
 
-/** A limit on a cost is not known when the unbilled bytes of one month could break it. */
+/** A limit on a cost is not known when the unbilled bytes could break it within a year. */
 export function withUnbilledFiles(
   result: ExpectationResult,
   { metric, subject, comparison, limit }: Expectation,
@@ -57,7 +59,7 @@ function uploadsTo(store: Component, architecture: Architecture, callRates: Call
   const writes = (callsByCallee(architecture).get(store.id) ?? []).filter(({ call }) => isInsert(call, store) !== false);
   const bytes = SECONDS_PER_MONTH * storedPerSecond(store, writes, architecture, callRates);
   const text = `${lacks(bytes)} that are written to ${store.id}: give it a \`retention\`, or a dataset with a \`size\` in \`holds\``;
-  return [{ component: store.id, property: 'holds', amount: bytes * PRICES.stored, text }];
+  return [{ component: store.id, property: 'holds', amount: MONTHS * bytes * PRICES.stored, text }];
 }
 
 /** The reads with a stated size that users wait for. The entry of their flow pays for the traffic, and a CDN has its own sizes. */
