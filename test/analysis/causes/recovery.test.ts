@@ -22,7 +22,7 @@ test.each([
   ['rto(plan) < 15m', RESTORED, '`strategy: pilot_light` on plan'],
   ['rto(plan) < 7m', system('1/s') + plan('pilot_light'), '`strategy: warm_standby` on plan'],
   ['rpo(plan) < 1m', RESTORED, '`strategy: pilot_light` on plan'],
-  ['rpo(plan) < 1ms', system('1/s') + plan('pilot_light'), 'sync` on west.db'],
+  ['rpo(plan) < 1ms', system('1/s') + plan('pilot_light'), 'acks: all` on west.db'],
 ])('%s has a fix', async (expectation, text, fix) => {
   const source = { uri: 'file:///design.arch', text: `${text}expect ${expectation}` };
   const { suggestions } = await suggest(source, { read: () => undefined, list: () => [] }, {});

@@ -122,10 +122,10 @@ describe('a store', () => {
   });
 
   test.each([
-    ['cache c { ttl: 1h }', 'key_value_store c { engine: redis replicas: 1 }'],
-    ['cache c {\n  eviction: lfu\n  ttl: 1h\n}', 'key_value_store c { engine: redis replicas: 1 }'],
-    ['cache c', 'key_value_store c { engine: redis replicas: 1 }'],
-    ['cache c { capacity: 3GiB  ttl: 1m }', 'key_value_store c { storage: 3GiB engine: redis replicas: 1 }'],
+    ['cache c { ttl: 1h }', 'key_value_store c { engine: redis replication_factor: 1 }'],
+    ['cache c {\n  eviction: lfu\n  ttl: 1h\n}', 'key_value_store c { engine: redis replication_factor: 1 }'],
+    ['cache c', 'key_value_store c { engine: redis replication_factor: 1 }'],
+    ['cache c { capacity: 3GiB  ttl: 1m }', 'key_value_store c { storage: 3GiB engine: redis replication_factor: 1 }'],
     ['cache c {\n  ttl: 1m\n  replicas: 2\n}', 'key_value_store c { replicas: 2 engine: redis }'],
   ])('replaces %j, which has no source', async (before, after) => {
     const text = await repaired(`${before}\nusers u { rate: 1/s } u -> c`, (all) =>

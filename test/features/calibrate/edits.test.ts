@@ -138,8 +138,10 @@ describe('places', () => {
 
   test('the replicas of a database are those beside its primary', async () => {
     const series: Series = { subject: { type: 'component', name: 'db' }, periods: [{ replicas: 3 }] };
-    const { text } = await calibrated('users u { rate: 9/s }\nsql_database db\nu -> db\n', production(series));
-    expect(text).toContain('sql_database db { replicas: 2 }');
+    const edited = async (body: string) =>
+      (await calibrated(`users u { rate: 9/s }\nsql_database db${body}\nu -> db\n`, production(series))).text;
+    expect(await edited(' { replicas: 1 }')).toMatch(/db\.replicas: .*\nsql_database db \{ replicas: 2 \}/);
+    expect(await edited('')).toMatch(/db\.replication_factor: .*\nsql_database db \{ replication_factor: 3 \}/);
   });
 });
 

@@ -189,7 +189,8 @@ function annotated(text: string, values: readonly NewValue[], before: Architectu
   );
   const comments = placed.flatMap(({ value, written }) => {
     const source = constants.find(({ name }) => name === (written.aliasText ?? written.text))?.source ?? written.source;
-    const key = environment === undefined ? idOf(value) : `${idOf(value)} in ${environment}`;
+    const id = idOf({ of: value.of, property: written.alias ?? written.name });
+    const key = environment === undefined ? id : `${id} in ${environment}`;
     const old = writtenOf(value, before);
     const remaining = commentsIn(written.text);
     const displaced = commentsIn(old?.environment === environment ? (old?.text ?? '') : '').filter((each) => !remaining.includes(each));
