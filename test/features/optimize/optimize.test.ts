@@ -403,3 +403,9 @@ describe('the command line', () => {
     expect([exit, err]).toEqual([64, expect.stringContaining(message)]);
   });
 });
+
+test('the standby of an overloaded design has a reason that needs no metric', async () => {
+  const { answer } = await optimized(`users u { rate: 60/s }  flow f { u -> api -> db: write }
+    region eu "eu-west-1" { app_server api { replicas: 2  time: 35ms }  sql_database db { time: 1ms } }`);
+  expect(JSON.stringify(answer.edits)).toContain('with 1, db has no other copy of its data');
+});

@@ -124,7 +124,8 @@ export function unstatedConditions(architecture: Architecture, results: Results,
     };
     if (metrics.cost?.value === null && typeof was?.cost?.value === 'number') lost('price', `${id} has no price: ${metrics.cost.method}`);
     const endless = Object.keys(metrics).find((name) => metrics[name]?.unbounded && !was?.[name]?.unbounded);
-    if (endless !== undefined) lost('bounded', `${endless}(${id}) grows without end${load.words}`);
+    if (endless === 'rpo') lost('bounded', `${id} has no other copy of its data`);
+    else if (endless !== undefined) lost('bounded', `${endless}(${id}) grows without end${load.words}`);
   }
   return conditions;
 }
