@@ -44,7 +44,7 @@ for (const [name, design] of Object.entries(sized(DESIGNS, { 'first.arch': examp
     // Each call has another load, so that no result can be reused.
     const text = design.replace(/rate: (\d+)/, (_, rate) => `rate: ${String(Number(rate) + round / 100)}`);
     const start = performance.now();
-    answer = await client.callTool({ name: 'check', arguments: { text } });
+    answer = await client.callTool({ name: 'check', arguments: { text, simulate: 'never' } });
     if (round >= WARM_UP) times.push(performance.now() - start);
     if (answer.structuredContent?.valid !== true) throw new Error(`${name}: ${answer.content[0].text}`);
   }
@@ -57,7 +57,12 @@ for (const [name, design] of Object.entries(sized(DESIGNS, { 'first.arch': examp
     'processor ms': Math.round((processorTime() - before) / ROUNDS),
     tokens: encoding.encode(answer.content[0].text).length,
   };
+  const start = performance.now();
+  await client.callTool({ name: 'check', arguments: { text: design.replace(/rate: (\d+)/, 'rate: $1.5') } });
+  rows[name]['with simulation ms'] = Math.round(performance.now() - start);
 }
 await client.close();
 console.table(rows);
-console.log(`${ROUNDS} warm calls each. Limits: ${LIMITS.milliseconds} ms and ${LIMITS.tokens} tokens (o200k_base).`);
+console.log(
+  `${ROUNDS} warm calls without a simulation, and one that simulates the undecided expectations. Limits: ${LIMITS.milliseconds} ms and ${LIMITS.tokens} tokens (o200k_base).`,
+);
