@@ -9,6 +9,7 @@ import { saturatedReplicas } from './saturated-replicas.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { defaultMachineText } from '../../analysis/sizer/machine-steps.js';
 import { defaultTimeText } from '../../catalogue/contracts/stated.js';
+import { heldBackText } from '../../catalogue/contracts/held-back.js';
 import { stepsFor } from '../../analysis/sizer/steps.js';
 
 /** A station with its request rate and its load. */
@@ -54,8 +55,8 @@ export const loadRules: readonly Rule[] = [
           ...withDoubt(
             { component, load },
             offered === served
-              ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks${defaultMachineText(component, loaded.station.servers)}`
-              : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity${defaultMachineText(component, loaded.station.servers)}${isKind(component, 'storage') ? '' : defaultTimeText(component)}`,
+              ? `${stationName(loaded)} is fully busy at ${offered} with ${capacityText(loaded)}, so its queue never shrinks${defaultMachineText(component, loaded.station.servers)}${heldBackText(loaded.need, context)}`
+              : `${stationName(loaded)} gets ${offered} and can serve ${served} with ${capacityText(loaded)}: ${loadText(load)} its capacity${defaultMachineText(component, loaded.station.servers)}${isKind(component, 'storage') ? '' : defaultTimeText(component)}${heldBackText(loaded.need, context)}`,
             stepsFor(loaded.need, context),
             context,
           ),
@@ -88,7 +89,7 @@ export const loadRules: readonly Rule[] = [
           loaded.component,
           ...withDoubt(
             { component: loaded.component, load: loaded.load },
-            `${stationName(loaded)} is ${formatQuantity(loaded.load, 'percent')} busy${defaultMachineText(loaded.component, loaded.station.servers)}`,
+            `${stationName(loaded)} is ${formatQuantity(loaded.load, 'percent')} busy${defaultMachineText(loaded.component, loaded.station.servers)}${heldBackText(loaded.need, context)}`,
             stepsFor(loaded.need, context),
             context,
           ),

@@ -7,6 +7,7 @@ import { viewsOf } from '../../catalogue/contracts/view.js';
 import { isOverloaded } from '../../analysis/capacity/index.js';
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { memoiseByObject } from '../../base/index.js';
+import { heldBackText } from '../../catalogue/contracts/held-back.js';
 import { stepsFor } from '../../analysis/sizer/steps.js';
 
 /** A resource whose demand is at or above its size, with the property that sets the size. */
@@ -26,6 +27,7 @@ interface Demand {
   readonly fixes: readonly Fix[];
   /** The offered rate, the rate that the pool can carry, and the time for which a place is held. */
   readonly texts: readonly [offered: string, carried: string, time: string];
+  readonly heldBack: string;
   /** True when autoscaling settles below its maximum. */
   readonly isBelowMaximum: boolean;
 }
@@ -50,7 +52,13 @@ function excessOf(owner: string, role: string, context: RuleContext): Demand | n
     formatQuantity((rate * size) / held, 'rate'),
     formatQuantity(held / rate, 'duration'),
   ] as const;
-  return { size, fixes: stepsFor({ ...need, capacity: size }, context), texts, isBelowMaximum: size < pool.size };
+  return {
+    size,
+    fixes: stepsFor({ ...need, capacity: size }, context),
+    texts,
+    heldBack: heldBackText(need, context),
+    isBelowMaximum: size < pool.size,
+  };
 }
 
 function threads(context: RuleContext): Saturated[] {
@@ -66,7 +74,7 @@ function threads(context: RuleContext): Saturated[] {
       demand.isBelowMaximum && view.scaling?.requests === undefined
         ? '. Waiting threads keep no server busy, so autoscaling adds too few replicas'
         : '';
-    const message = `${view.name} gets ${offered}, and its ${all} ${carried}: each is held for ${time}, calls included${scaling}`;
+    const message = `${view.name} gets ${offered}, and its ${all} ${carried}: each is held for ${time}, calls included${scaling}${demand.heldBack}`;
     return { component, place: at(view, name), message, fixes: demand.fixes };
   });
 }
@@ -80,7 +88,7 @@ function connections(context: RuleContext): Saturated[] {
       if (!demand) return [];
       const [offered, carried, time] = demand.texts;
       const all = demand.size === 1 ? 'one connection' : `${demand.size} connections`;
-      const message = `${view.name} calls ${store.name} ${offered}, and its \`connection_pool\` carries ${carried} with ${all}: each is held for ${time}`;
+      const message = `${view.name} calls ${store.name} ${offered}, and its \`connection_pool\` carries ${carried} with ${all}: each is held for ${time}${demand.heldBack}`;
       return { component, place: at(view, 'connection_pool'), message, fixes: demand.fixes };
     });
   });
@@ -93,7 +101,7 @@ function sessions(context: RuleContext): Saturated[] {
     const demand = written === undefined ? null : excessOf(view.id, sessionsRole(0), context);
     if (written === undefined || !demand) return [];
     const [offered, carried, time] = demand.texts;
-    const message = `${view.name} gets ${offered} requests for a connection, and its \`connections\` carry ${carried}: each is held for ${time}`;
+    const message = `${view.name} gets ${offered} requests for a connection, and its \`connections\` carry ${carried}: each is held for ${time}${demand.heldBack}`;
     return { component, place: at(view, 'connections'), message, fixes: demand.fixes };
   });
 }
@@ -104,7 +112,7 @@ function hotRows(context: RuleContext): Saturated[] {
     const demand = view.hot_rows === undefined ? null : excessOf(view.id, rowRole(0), context);
     if (!demand) return [];
     const [offered, carried, time] = demand.texts;
-    const message = `each of the \`hot_rows\` of ${view.name} gets ${offered} writes and can take ${carried}: a write holds its lock for ${time}`;
+    const message = `each of the \`hot_rows\` of ${view.name} gets ${offered} writes and can take ${carried}: a write holds its lock for ${time}${demand.heldBack}`;
     return { component: view.component, place: at(view, 'hot_rows'), message, fixes: [] };
   });
 }

@@ -2,7 +2,7 @@ import { isOverloaded, saturationOf, demandText } from '../../analysis/capacity/
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { worstLoadsOf, type MomentLoad } from '../../analysis/capacity/worst-moment.js';
 import { disruptionsOf } from '../../analysis/scenarios/experiment.js';
-import { callsIn } from '../../catalogue/contracts/call-graph.js';
+import { overloadsInFront } from '../../catalogue/contracts/held-back.js';
 import { see, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
 import { formatQuantity, property, type Scenario } from '../../model/index.js';
 import { withDoubt } from './capacity-doubts.js';
@@ -48,7 +48,10 @@ export const scenarioRules: readonly Rule[] = [
       for (const scenario of context.architecture.scenarios) {
         const reported = new Set<string>();
         const loads = overloads(scenario, context);
-        const inFront = overloadsInFront(loads, context);
+        const inFront = overloadsInFront(
+          loads.filter(({ type }) => type === 'cpu'),
+          context.architecture,
+        );
         for (const resource of loads) {
           const component = context.component(resource.component);
           if (!component || (property(component, 'managed') === true && resource.type !== 'sockets') || reported.has(component.id))
@@ -101,20 +104,4 @@ function overloads(scenario: Scenario, context: RuleContext): MomentLoad[] {
     (moment > 0 || scenario.load.some(({ factor }) => factor > 1) || scenario.events.some(({ at }) => at === 0)) &&
     !needsOf(context).some((usual) => usual.component === component && usual.name === name && isOverloaded(usual));
   return worstLoadsOf(context, scenario, 'lasting').filter((load) => load.type !== 'rate limit' && isOverloaded(load) && isNew(load));
-}
-
-/** By component: an overload earlier in a flow, which holds back a part of its load in a run. */
-function overloadsInFront(loads: readonly MomentLoad[], { architecture }: RuleContext): Map<string, MomentLoad> {
-  if (loads.length < 2) return new Map();
-  const busy = new Map(loads.filter(({ type }) => type === 'cpu').map((load) => [load.component, load]));
-  return new Map(
-    architecture.flows.flatMap((flow) => {
-      const inFront = new Map<string, MomentLoad>();
-      for (const { from, to } of callsIn(flow)) {
-        const first = inFront.get(from) ?? busy.get(from);
-        if (first && first.component !== to) inFront.set(to, first);
-      }
-      return [...inFront];
-    }),
-  );
 }

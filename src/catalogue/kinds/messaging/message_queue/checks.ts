@@ -13,6 +13,8 @@ import { limitRules } from './limit-checks.js';
 import { isShared } from './members.js';
 import { engineOf } from './engines/index.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
+import { heldBackText } from '../../../contracts/held-back.js';
+import { consumerGroupName } from '../../../contracts/metrics/resource.js';
 import { defaultTimeText } from '../../../contracts/stated.js';
 import { callsOf } from '../../../contracts/call-graph.js';
 import { isChange } from '../../../contracts/data-calls.js';
@@ -215,14 +217,16 @@ export const messageQueueRules: readonly Rule[] = [
     },
     (queue, found, context) => {
       for (const group of groupLoads(queue, context)) {
+        const { id } = group.component;
+        const heldBack = heldBackText({ component: id, name: consumerGroupName(id, queue.id), rate: group.demand.rate }, context);
         if (group.load < 1) {
           const text = slowSinkText(queue, group, context);
-          if (text !== null) found(group.component, text, see(queue.component, `${queue.name} has the backlog`));
+          if (text !== null) found(group.component, text + heldBack, see(queue.component, `${queue.name} has the backlog`));
           continue;
         }
         found(
           group.component,
-          lagText(queue, group, context) + memoryText(queue, context) + defaultTimeText(group.component),
+          lagText(queue, group, context) + memoryText(queue, context) + defaultTimeText(group.component) + heldBack,
           ...lagFixes(queue, group, context),
           ...batchFixes(queue.component, group.component, context),
           see(queue.component, `${queue.name} has the backlog`),
