@@ -31,7 +31,7 @@ export function risesBetween(before: Results, after: Results, architecture: Arch
     const rise = (metric: Rise['metric'], limitOf: (value: number) => number): Rise[] => {
       const [was, now] = [before, after].map(({ flows }) => flows[flow]?.[metric]);
       if (!now || typeof was?.value !== 'number' || (now.value ?? (now.unbounded ? Infinity : 0)) <= limitOf(was.value)) return [];
-      const text = `${metric}(${flow}) rises from ${rough(was)} to ${now.unbounded ? '' : 'about '}${rough(now)}`;
+      const text = `${metric}(${flow}) ${now.unbounded ? 'grows without end' : `rises from ${rough(was)} to about ${rough(now)}`}`;
       return [{ flow, metric, errors: metric === 'errors' ? (now.value ?? 1) - was.value : 0, text }];
     };
     // The slowest 1% can be requests that timed out before, and were in no percentile then.
@@ -54,5 +54,5 @@ export function failingConsumers(before: Results, after: Results, architecture: 
 }
 
 function rough({ value, unit }: MetricValue): string {
-  return value === null ? 'infinity' : metricText(value, unit, 'rough');
+  return metricText(value, unit, 'rough');
 }

@@ -2,6 +2,8 @@ import { expectationSentence } from '../../../catalogue/contracts/scenarios/expe
 import { isDeepEqual } from '../../../base/index.js';
 import type { Architecture, Expectation, Finding } from '../../../model/index.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
+import { infiniteText } from '../../../catalogue/contracts/metrics/value-text.js';
+import { metricOf } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { metricText } from '../../report/metric-text.js';
 
 /** A requirement on a design, with the distance of one design from it. */
@@ -23,6 +25,8 @@ export interface Condition {
   readonly isCapacity?: true;
   /** True for an expectation that holds with room by the solver's value, and that only a simulation can confirm. */
   readonly isLikely?: boolean;
+  /** True when the solver doubts the value only because of a component elsewhere, which can change the load. */
+  readonly hasIndirectDoubt?: boolean;
   /** The reason why it is not met. */
   readonly text: string;
 }
@@ -47,13 +51,11 @@ export function ratioOf({ comparison, limit, metric }: Expectation, value: numbe
   return metric === 'availability' ? divided(1 - value, 1 - limit) : divided(limit, value);
 }
 
-export function valueText({
-  value,
-  unbounded,
-  unit,
-  accuracy,
-}: Pick<ExpectationResult, 'value' | 'unbounded' | 'unit' | 'accuracy'>): string {
-  return unbounded ? 'infinity' : value === null ? 'unknown' : metricText(value, unit, accuracy);
+export function valueText(
+  { value, unbounded, unit, accuracy }: Pick<ExpectationResult, 'value' | 'unbounded' | 'unit' | 'accuracy'>,
+  metric?: string,
+): string {
+  return unbounded ? infiniteText(metric) : value === null ? 'unknown' : metricText(value, unit, accuracy);
 }
 
 /** A budget is no reason for more machines. The search lowers the cost in any case. */
@@ -68,13 +70,9 @@ export function isLikely(expectation: Expectation, { passed, value, dependsOnFit
   return passed === null && !dependsOnFit && ratioOf(expectation, value) <= LIKELY;
 }
 
-export function expectationConditions(
-  expectations: readonly Expectation[],
-  results: readonly ExpectationResult[],
-  load: Load,
-): Condition[] {
+export function expectationConditions(expectations: readonly Expectation[], results: Results, load: Load): Condition[] {
   return expectations.flatMap((expectation, index): Condition[] => {
-    const result = results[index];
+    const result = results.expectations[index];
     // More load costs more money.
     if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
     const ratio = Math.max(...[result.value, ...(result.fitRange ?? [])].map((value) => ratioOf(expectation, value)));
@@ -87,6 +85,7 @@ export function expectationConditions(
         type: result.passed === null && !result.uncertain && !result.dependsOnFit ? 'guard' : load.type,
         isMet: result.passed === true,
         isLikely: isLikely(expectation, result),
+        hasIndirectDoubt: !result.uncertain && metricOf(expectation, results)?.doubt?.indirect === true,
         ratio,
         subject: expectation.subject,
         text: `${expectationSentence(result)}${load.words === '' ? '' : ','}${load.words}${verdict}`,
@@ -111,7 +110,8 @@ export function unstatedConditions(architecture: Architecture, results: Results,
       );
       if (isStated || !now || typeof was?.value !== 'number') return;
       const ratio = now.value === null ? FAR : now.value / (limitOf(was.value) || 1);
-      const text = `${metric}(${name}) rises from ${valueText(was)} to ${valueText(now)}${load.words}, and no expectation allows that`;
+      const rise = now.unbounded ? 'grows without end' : `rises from ${valueText(was)} to ${valueText(now)}`;
+      const text = `${metric}(${name}) ${rise}${load.words}, and no expectation allows that`;
       conditions.push({ key: `${load.words} ${metric} ${name}`, type: 'guard', isMet: ratio <= 1, ratio, subject: name, text });
     };
     if (load.type === 'objective') guard('p99', /^(?:mean|p\d+|apdex)$/, (value) => value * SLOWER);

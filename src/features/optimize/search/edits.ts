@@ -64,8 +64,8 @@ export function editsOf(
 }
 
 function metricChanges(id: string, before: Results, after: Results): string[] {
-  const rounded = (metric: MetricValue): string => valueText({ ...metric, accuracy: 'rough' });
   return SHOWN.flatMap((name) => {
+    const rounded = (metric: MetricValue): string => valueText({ ...metric, accuracy: 'rough' }, name);
     const [was, now] = [before.components[id]?.metrics[name], after.components[id]?.metrics[name]];
     if (!was || !now || rounded(was) === rounded(now)) return [];
     if (was.value !== null && now.value !== null && Math.abs(now.value - was.value) < NOTICEABLE * was.value) return [];
@@ -90,6 +90,7 @@ function limitOf(space: Space, design: Candidate, index: number, variable: Varia
   const smaller = space.at(moved(design.choice, [{ variable: index, to }]));
   const { text } = sizeOf(variable, to);
   if (smaller.cost > design.cost - CENT && to < variable.written) return `${text} saves nothing`;
-  const [violation] = space.violations(smaller);
+  const violations = space.violations(smaller);
+  const violation = violations.find((each) => space.reaches(each, variable)) ?? violations[0];
   return violation ? `with ${text}, ${violation.text}` : `${text} passes solver and checks, and was not simulated`;
 }

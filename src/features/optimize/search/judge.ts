@@ -69,8 +69,9 @@ export class Judge {
     this.tolerated.set(`${type} ${key}`, ratio <= 1 ? (ratio + 1) / 2 : ratio * 1.001);
   }
 
-  isViolated({ isMet, key, type, ratio, isLikely: mayHold }: Condition): boolean {
-    if (mayHold && this.unconfirmed.has(key)) return false;
+  isViolated({ isMet, key, type, ratio, isLikely: mayHold, hasIndirectDoubt }: Condition): boolean {
+    // The simulation judges these.
+    if (mayHold && (hasIndirectDoubt === true || this.unconfirmed.has(key))) return false;
     return !isMet && ratio > (this.tolerated.get(`${type} ${key}`) ?? -1);
   }
 
@@ -78,7 +79,7 @@ export class Judge {
     const context = contextOf(design, results);
     return [
       ...capacityConditions(context, 1, AS_WRITTEN),
-      ...expectationConditions(design.expectations, results.expectations, AS_WRITTEN),
+      ...expectationConditions(design.expectations, results, AS_WRITTEN),
       ...(this.factor > 1 ? capacityConditions(context, this.factor, this.higher) : []),
       ...reserveConditions(context, this.sized),
       ...trialConditions(context, this.pools),
@@ -95,7 +96,7 @@ export class Judge {
   withHeadroom(design: Architecture, results: Results): Condition[] {
     if (this.factor === 1) return [];
     return [
-      ...expectationConditions(design.expectations, results.expectations, this.higher),
+      ...expectationConditions(design.expectations, results, this.higher),
       ...unstatedConditions(design, results, this.solvedHigher, this.higher),
     ];
   }
