@@ -4,6 +4,7 @@ import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import { placeholder } from '../samples.js';
 import type { SlotResolver } from '../slot-resolver.js';
 import { Candidates, type Candidate, type Role } from './flow-candidates.js';
+import { STARTER_RATE } from './starter-properties.js';
 
 /** The usual order of the components in front of a service. */
 const ENTRY: readonly Role[] = ['dns', 'cdn', 'waf', 'gateway', 'balancer', 'web'];
@@ -37,7 +38,7 @@ export function flowSnippet(symbols: VisibleSymbols, slots: SlotResolver): strin
     return stops.includes(each) ? placeholder(stops.indexOf(each) + 3, each.name) : each.name;
   };
   return [
-    ...(source ? [] : [`users ${print(from)} { rate: 100/s }`]),
+    ...(source ? [] : [`users ${print(from)} { rate: ${STARTER_RATE} }`]),
     ...(isServed ? [] : [`app_server ${print(server)} { replicas: 2 }`]),
     `flow ${placeholder(1, flowName(symbols))} "\${2:Title}" {`,
     `${lines.map((line) => `  ${line.map(print).join('')}`).join('\n')}$0`,

@@ -2,6 +2,9 @@ import { AstUtils } from 'langium';
 import type { KindTable } from '../../references/kinds.js';
 import { isLibrary } from '../../workspace/library.js';
 
+/** A load that the snippet of each kind can serve, also after the loss of a replica. */
+export const STARTER_RATE = '20/s';
+
 /**
  * The properties in the snippet of a kind: those that people set, with values that pass the design rules. `name: value` proposes a value.
  * A name alone proposes the default, a typical value, or the components that fit. A kind that is not listed has the properties of its base.
@@ -9,7 +12,7 @@ import { isLibrary } from '../../workspace/library.js';
  */
 export const STARTER_PROPERTIES: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
-    users: ['rate', 'from: { north_america: 100% }'],
+    users: [`rate: ${STARTER_RATE}`, 'from: { north_america: 100% }'],
     schedule: ['every'],
     dns: ['targets', 'ttl'],
     cdn: ['origin', 'ttl'],
@@ -28,7 +31,8 @@ export const STARTER_PROPERTIES: ReadonlyMap<string, readonly string[]> = new Ma
     'web_server nginx': ['replicas: 2'],
     app_server: ['replicas: 2', 'workload: api_call'],
     system: ['owner'],
-    worker: ['replicas: 2', 'workload: api_call', 'threads: 8'],
+    // Each thread has one partition of the snippet of a queue.
+    worker: ['replicas: 2', 'workload: api_call', 'threads: 3'],
     function: ['workload: api_call'],
     stream_processor: ['engine', 'replicas: 3', 'time: 100us', 'window: 1m', 'keys: 100k', 'checkpoint_interval: 30s'],
     external_service: ['time: 300ms', 'availability: 99.9%', 'rate_limit: 100/s', 'price: $0.002 per request'],

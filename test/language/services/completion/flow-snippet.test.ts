@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { findings } from '../../../catalogue/kinds/design.js';
 import { runs } from '../../../support/campaign.js';
 import { architecture } from '../../reading.js';
 import { accepted } from './offers.js';
@@ -67,4 +68,17 @@ test('the design is valid, whichever components it has', async () => {
     }),
     { seed: 1, numRuns: runs(25), examples: [[[]]] },
   );
+});
+
+test.each([
+  'app_server',
+  'users app_server worker',
+  'users api_gateway app_server message_queue worker',
+  'users api_gateway function message_queue worker key_value_store',
+  'users load_balancer web_server app_server cache sql_database external_service',
+])('the untouched snippets of %s and of a flow have no warning', async (kinds) => {
+  let text = '';
+  for (const kind of kinds.split(' ')) text = (await accepted(`${text}\n<|>`, kind)).replace(`${kind} name`, `${kind} my_${kind}`);
+  const found = (await findings(await withFlow(text))).filter(({ severity }) => severity === 'error' || severity === 'warning');
+  expect(found.map(({ code, message }) => `${code} ${message}`)).toEqual([]);
 });
