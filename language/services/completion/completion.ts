@@ -22,7 +22,7 @@ import { markOffers } from './assumptions.js';
 import { changeableOffers, removalOffers } from './environments.js';
 import { constantOffers } from './constants.js';
 import { COMPARISON_OFFERS, ExpectationOffers } from './expectations.js';
-import { faultOffers, targetsOf } from './faults.js';
+import { faultOffers, indicesOf, targetOffers } from './faults.js';
 import { importDetails, ImportOffers } from './imports.js';
 import { keywordWords, MIN_TYPED, otherWordOffers } from './other-words.js';
 import { keyword, componentOffer, StatementOffers } from './statements.js';
@@ -33,7 +33,7 @@ import { textOffers } from '../known-texts.js';
 import { doc } from '../markdown.js';
 import { anyQuantity, quantitiesAround } from '../quantity-suggestions.js';
 import { placeholder, Samples } from '../samples.js';
-import { isNumber, type PrecedingValue, type Site, type Slot } from './site.js';
+import { isArrow, isNumber, type PrecedingValue, type Site, type Slot } from './site.js';
 import { SlotResolver } from '../slot-resolver.js';
 import { endpointOffers, queryOperationOffers } from './endpoints.js';
 import { originalsFor } from '../../references/standbys.js';
@@ -59,9 +59,6 @@ const OPENED_BY_SPACE: ReadonlySet<Site['at']> = new Set([
   'import',
   'suppression',
 ]);
-
-/** Maximum number of offered indices of a part. */
-const MAX_INDICES = 9;
 
 /** Offers what is valid at the cursor. That depends on the words before it and on the declarations that the file can use. */
 export class ArchCompletion implements CompletionProvider {
@@ -112,7 +109,7 @@ export class ArchCompletion implements CompletionProvider {
       return takesFile ? this.#imports.dataFiles(document).then(list) : nothing;
     }
     if (cursor.quantity !== null) return list(withUnits(cursor.quantity, this.#quantities(cursor.site, symbols)));
-    const offers = this.#offers(cursor.site, symbols, position);
+    const offers = this.#offers(cursor.site, symbols, position, before);
     const marks = markOffers(cursor.site, offers, before);
     const others = this.#otherWords(cursor, offers, symbols);
     return list([
@@ -151,7 +148,7 @@ export class ArchCompletion implements CompletionProvider {
     return { isIncomplete: cursor.quantity !== null || cursor.site.at === 'statement' || cursor.site.at === 'fault', items };
   }
 
-  #offers(site: Site, symbols: VisibleSymbols, position: Position): Offer[] {
+  #offers(site: Site, symbols: VisibleSymbols, position: Position, before: string): Offer[] {
     switch (site.at) {
       case 'nothing':
       case 'operand':
@@ -216,9 +213,7 @@ export class ArchCompletion implements CompletionProvider {
       case 'fault':
         return faultOffers(this.#slots, symbols);
       case 'target':
-        return targetsOf(site.fault, this.#slots, symbols)
-          .filter(({ name = '' }) => !site.written.includes(name))
-          .map((component) => componentOffer(component, 0));
+        return isArrow(site.written.at(-1) ?? '') ? this.#statements.callees(symbols) : targetOffers(site, before, this.#slots, symbols);
       case 'import':
       case 'path':
         return this.#imports.paths(symbols, site.at === 'import');
@@ -305,13 +300,7 @@ export class ArchCompletion implements CompletionProvider {
   /** The first indices of a part: `zone(1)`, `zone(2)`, … */
   #indices(path: readonly string[], symbols: VisibleSymbols): Offer[] {
     const component = this.#slots.component(path.slice(0, -1), symbols);
-    const table = component && this.#slots.of(component);
-    const count = table?.parts.get(path.at(-1) ?? '')?.count?.$refText;
-    if (!component || count === undefined) return [];
-    const own = component.members.find((member) => member.$type === 'Property' && member.declaration?.$refText === count);
-    const value = own?.$type === 'Property' ? own.value : table?.defaults.get(count);
-    const parts = Math.min(Number(value?.$cstNode?.text ?? 1) || 1, MAX_INDICES);
-    return Array.from({ length: parts }, (_, index) => quantityOffer(String(index + 1)));
+    return component ? indicesOf(component, path.at(-1) ?? '', this.#slots).map(quantityOffer) : [];
   }
 
   /** The quantities that are valid at a site. */

@@ -3,7 +3,8 @@ import { FAULT_TARGETS, SYSTEM_FAULTS } from '../../lowering/scenarios.js';
 import { declaredTraits } from '../../references/traits.js';
 import { isSystem } from '../../references/systems.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
-import { keyword } from './statements.js';
+import type { Site } from './site.js';
+import { componentOffer, keyword } from './statements.js';
 import type { Offer } from './values.js';
 import { placeholder } from '../samples.js';
 import type { SlotResolver } from '../slot-resolver.js';
@@ -80,8 +81,41 @@ export function faultOffers(slots: SlotResolver, symbols: VisibleSymbols): Offer
   });
 }
 
+/** The targets of a fault, with the zones of its regions. A part is usually separated from its own component, so that comes first. */
+export function targetOffers(
+  { fault, written }: Extract<Site, { at: 'target' }>,
+  before: string,
+  slots: SlotResolver,
+  symbols: VisibleSymbols,
+): Offer[] {
+  // The words of a site lack the index of a part.
+  const first = /\s([\w.()]+)\s+from\s+\w*$/.exec(before.slice(before.lastIndexOf(':')))?.[1] ?? '';
+  const hasZones = fault === 'partition' || (fault === 'fail' && written.length === 0);
+  return targetsOf(fault, slots, symbols)
+    .flatMap((component) => {
+      const isOwner = first.startsWith(`${component.name ?? ''}.`);
+      const whole = componentOffer(component, isOwner ? -1 : 0);
+      const zones = hasZones ? indicesOf(component, 'zone', slots).map((index) => `${whole.label}.zone(${index})`) : [];
+      return [whole, ...zones.map((label): Offer => ({ ...whole, label, snippet: label, description: 'zone', rank: isOwner ? -1 : 1 }))];
+    })
+    .filter(({ label }) => label !== first);
+}
+
+/** Maximum number of offered indices of a part. */
+const MAX_INDICES = 9;
+
+/** The first indices of a part. Empty when the component has no numbered part of that name. */
+export function indicesOf(component: Component, part: string, slots: SlotResolver): string[] {
+  const table = slots.of(component);
+  const count = table?.parts.get(part)?.count?.$refText;
+  if (count === undefined) return [];
+  const own = component.members.find((member) => member.$type === 'Property' && member.declaration?.$refText === count);
+  const value = own?.$type === 'Property' ? own.value : table?.defaults.get(count);
+  return Array.from({ length: Math.min(Number(value?.$cstNode?.text ?? 1) || 1, MAX_INDICES) }, (_, index) => String(index + 1));
+}
+
 /** The components that a fault is offered for. */
-export function targetsOf(fault: string, slots: SlotResolver, symbols: VisibleSymbols): Component[] {
+function targetsOf(fault: string, slots: SlotResolver, symbols: VisibleSymbols): Component[] {
   const withTrait = (trait: string): KindDeclaration[] => [...symbols.kinds()].filter((kind) => declaredTraits(kind).includes(trait));
   const usual = (OFFERED_FOR.get(fault) ?? []).flatMap((name) => symbols.kind(name) ?? []);
   const kinds = [...usual, ...withTrait(fault === 'flush_share' ? 'fault_flush' : `fault_${fault}`)];

@@ -36,8 +36,6 @@ export class ImportOffers {
         const excluded = CANNOT_BE_CALLED.flatMap((name) => symbols.kind(name) ?? []);
         return this.components(symbols, (component) => !this.slots.is(component, excluded) && !isSystem(component));
       }
-      case 'target':
-        return this.components(symbols, () => true);
       case 'value': {
         const kinds = this.slots.shape(site.slot, symbols)?.kinds ?? [];
         return kinds.length === 0 ? [] : this.components(symbols, (component) => this.slots.isAssignable(component, kinds));

@@ -175,9 +175,9 @@ function inBody(body: Body, words: readonly string[], written: readonly string[]
     if (last === 'without' || last === ',') return { at: 'omitted', written: words };
     if (words.includes('without') || words.includes('{}')) return begin;
   }
+  if (first === 'at' && isNumber(words[1] ?? '')) return inEvent(words);
   if (isArrow(last)) return { at: 'callee', ...((body.of === 'flow' || body.of === 'steps') && { isInFlow: true }) };
   if (first === 'at' && words.length === 1) return { at: 'quantity', dimension: 'duration', sample: '60s' };
-  if (first === 'at' && isNumber(words[1] ?? '')) return inEvent(words);
   if (words.some(isArrow)) return inChain(words);
   if (first === 'transaction' && (body.of === 'flow' || body.of === 'steps'))
     return words.length === 1 ? { at: 'database' } : { at: 'body' };

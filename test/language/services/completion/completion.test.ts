@@ -241,6 +241,13 @@ describe('completion of names in files that are not imported', () => {
     return { from: item.labelDetails?.description, text: apply(document.textDocument.getText(), edits) };
   };
 
+  test.each(['surge', 'fail', 'partition a from', 'lose 2% of a ->'])(
+    'does not offer them after `%s`, because no flow reaches them',
+    async (fault) => {
+      expect(await take(`app_server a\nscenario s { at 1s: ${fault} <|> }`, 'ledger_of_orders')).toBeNull();
+    },
+  );
+
   test('offers them where they fit, and imports the file of the accepted one', async () => {
     expect(await take('app_server a\na -> <|>', 'ledger_of_orders')).toEqual({
       from: '../orders.arch',
@@ -279,14 +286,18 @@ describe('every fault', () => {
     expect(await labels(`${design}flush <|>\n}`)).toEqual(['keep']);
     expect(await labels(`${design}surge <|>\n}`)).toEqual(['people']);
     expect(await labels(`${design}slow <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
-    expect(await labels(`${design}fail <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
+    const places = ['here', 'entry', 'api', 'keep', 'store', 'here.zone(1)', 'here.zone(2)', 'here.zone(3)'];
+    expect(await labels(`${design}fail <|>\n}`)).toEqual(places);
     expect(await labels(`${design}fail 20% <|>\n}`)).toEqual(['of']);
     expect(await labels(`${design}fail 20% of api <|>\n}`)).toEqual(['for']);
     expect(await labels(`${design}pause <|>\n}`)).toEqual(['entry', 'api', 'keep', 'store']);
     for (const fault of ['throttle', 'expire', 'revoke', 'throttle 20% of']) {
       expect([fault, await labels(`${design}${fault} <|>\n}`)]).toEqual([fault, ['entry', 'api', 'keep', 'store']]);
     }
-    expect(await labels(`${design}partition <|>\n}`)).toEqual(['here', 'entry', 'api', 'keep', 'store']);
+    expect(await labels(`${design}partition <|>\n}`)).toEqual(places);
+    expect((await labels(`${design}partition here.zone(2) from <|>\n}`)).slice(0, 3)).toEqual(['here', 'here.zone(1)', 'here.zone(3)']);
+    expect((await labels(`${design}partition store.primary from <|>\n}`))[0]).toBe('store');
+    expect(await labels(`${design}lose 2% of api -> <|>\n}`)).toEqual(await labels(`${DESIGN}api -> <|>`));
     expect(await labels(`${design}deploy <|>\n}`)).toEqual(['entry', 'api', 'keep']);
     expect(await labels(`message_queue jobs\n${design}poison <|>\n}`)).toEqual(['jobs']);
     expect(await labels(`message_queue jobs\n${design}poison jobs <|>\n}`)).toEqual(['for', 'crashing']);

@@ -70,3 +70,7 @@ test('the usual properties come first', async () => {
   expect((await labels('app_server a { <|> }')).slice(0, 4)).toEqual(['replicas', 'workload', 'time', 'concurrency']);
   expect((await labels('kind k extends app_server { property own: flag }\nk a { <|> }')).slice(0, 2)).toEqual(['own', 'replicas']);
 });
+
+test.each(['email', 'mail', 'sms'])('%s selects a provider', async (typed) => {
+  expect(await accepted(`${typed}<|>`, (await selected(`${typed}<|>`, typed)) ?? '')).toMatch(/^external_service /);
+});
