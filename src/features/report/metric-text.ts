@@ -133,8 +133,9 @@ export function outcomeLabel(expectation: ExpectationResult): string {
 }
 
 /** The outcome alone: `holds`, `fails`, `not known`, or `holds, if stripe is up`. */
-export function verdict({ passed, holdsIfUp, reason }: ExpectationResult): string {
-  if (isChancePass({ passed, reason })) return 'holds, perhaps by chance';
+export function verdict(result: ExpectationResult): string {
+  const { passed, holdsIfUp } = result;
+  if (isChancePass(result)) return 'holds, perhaps by chance';
   if (holdsIfUp) return `holds, ${ifUpText(holdsIfUp)}`;
   return passed === null ? 'not known' : passed ? 'holds' : 'fails';
 }

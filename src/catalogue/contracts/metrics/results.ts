@@ -206,6 +206,8 @@ export interface ExpectationResult {
   readonly solved?: Pick<ExpectationResult, 'value' | 'unbounded' | 'accuracy' | 'passed'>;
   /** The 95% confidence interval of a simulated value in a verdict. */
   readonly ci?: readonly [number, number];
+  /** Set when the limit lies within the confidence interval of a simulated value. */
+  readonly withinInterval?: true;
   /** Set when the run behind the value has simulated only some of the requests. */
   readonly shortcut?: Pick<ShortcutFacts, 'scale' | 'simulatedTime' | 'fluid'>;
   /** Set when a simulation that could decide the expectation needs more events than the budget of a verdict has. */

@@ -144,13 +144,11 @@ export function solvedText(result: ExpectationResult): string | null {
   return `${solved.passed === result.passed ? 'confirms' : 'overrules'} the solved ${value}`;
 }
 
-export const WITHIN_INTERVAL = 'the limit lies within the confidence interval; run more replications';
-
-type Outcome = Pick<ExpectationResult, 'passed'> & Partial<Pick<ExpectationResult, 'reason'>>;
+type Outcome = Pick<ExpectationResult, 'passed' | 'withinInterval'>;
 
 /** True when the estimate of a run meets the limit, and a part of its confidence interval does not. */
-export function isChancePass({ passed, reason }: Outcome): boolean {
-  return passed === true && reason?.includes(WITHIN_INTERVAL) === true;
+export function isChancePass({ passed, withinInterval }: Outcome): boolean {
+  return passed === true && withinInterval === true;
 }
 
 /** Counts outcomes, the worst first: `1 expectation fails`, `2 of 5 expectations fail, 1 is not known`, `3 expectations hold`. */

@@ -1,7 +1,6 @@
 import { wholePercent } from '../../../base/index.js';
 import { isMessageTime } from '../metrics/message-times.js';
 import { metricText } from '../metrics/value-text.js';
-import { WITHIN_INTERVAL } from './expectation-text.js';
 import { formatQuantity, subjectPath, type Comparison, type Expectation } from '../../../model/index.js';
 import { ANOMALIES, effectOf, type Accuracy, type Bounds, type Doubt } from '../../../queueing/network/index.js';
 import type { ExpectationResult, MetricValue, Results } from '../metrics/results.js';
@@ -94,6 +93,7 @@ function byValue(expectation: Expectation, found: MetricValue | undefined, figur
         : holds(value, expectation.comparison, expectation.limit),
     ...(doubt === null ? {} : { uncertain: true }),
     ...((isIgnored || isOpen) && found?.accuracy !== 'simulated' ? { needsSimulation: true } : {}),
+    ...(found && isWithinInterval(expectation, found) && { withinInterval: true }),
     line: expectation.source.start.line + 1,
     file: expectation.source.file,
     reason:
@@ -250,8 +250,10 @@ function reasonOf(expectation: Expectation, found: MetricValue | undefined): str
   if (found.ignores !== undefined) return `the solver ignores ${found.ignores}; simulate the design`;
   if (found.atLeast !== undefined) return `at least ${metricText(found.atLeast, found.unit)}; ${found.method}`;
   if (found.value === null) return found.method;
-  if (!found.ci || isForbiddenAnomaly(expectation, found.value)) return null;
-  const [low, high] = found.ci;
-  const decided = holds(low, expectation.comparison, expectation.limit) === holds(high, expectation.comparison, expectation.limit);
-  return decided ? null : WITHIN_INTERVAL;
+  return isWithinInterval(expectation, found) ? 'the limit lies within the confidence interval; run more replications' : null;
+}
+
+function isWithinInterval(expectation: Expectation, { value, ci }: MetricValue): boolean {
+  if (value === null || !ci || isForbiddenAnomaly(expectation, value)) return false;
+  return holds(ci[0], expectation.comparison, expectation.limit) !== holds(ci[1], expectation.comparison, expectation.limit);
 }

@@ -18,8 +18,8 @@ import { Repairs } from './repairs.js';
 import { hasSource, host } from './state.js';
 import { butText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 
-function toneOf({ passed, reason }: ExpectationResult): string {
-  return passed === null || isChancePass({ passed, reason }) ? 'warning' : passed ? 'good' : 'bad';
+function toneOf(result: ExpectationResult): string {
+  return result.passed === null || isChancePass(result) ? 'warning' : result.passed ? 'good' : 'bad';
 }
 
 /** One expectation with its value, chart, cause and repair. It is the worst one until the reader selects another. */
