@@ -23,3 +23,18 @@ test.each([
     object_storage files { ${api} ${files} } flow f { ${flow} } expect cost() < $1000/mo`);
   expect([expectations[0]?.passed, expectations[0]?.reason ?? '']).toEqual([passed, expect.stringMatching(reason)]);
 });
+
+// 1/s × 200 KB × 730 h are 489 GiB a month, and 5,874 GiB after a year.
+test.each([
+  ['object_storage', 'write', '"s3.hot": 0.1', true],
+  ['object_storage', 'write', '"s3.hot": 0.2', null],
+  ['file_storage', 'write', '"efs.hot": 0.1', true],
+  ['file_storage', 'write', '"efs.hot": 0.2', null],
+  ['object_storage', 'read', '"xfer.internet": 1', true],
+  ['object_storage', 'read', '"xfer.internet": 3', null],
+])('unbilled bytes of %s (%s) have the price %s of their region', async (kind, operation, price, passed) => {
+  const { expectations } = await solved(`region home "us-east-1" { prices: { ${price} } }  users u { rate: 1/s }
+    app_server api { in: home  time: 1ms }  ${kind} files { in: home }
+    flow f { u -> api -> files: ${operation} { size: 200KB } }  expect cost() < $1000/mo`);
+  expect(expectations[0]?.passed).toBe(passed);
+});

@@ -156,7 +156,7 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
       results,
       () => offeredLoad(compiled, measurements, experiment).offered,
     );
-    const billed = withUnbilledFiles(spread, expectation, architecture, callRates);
+    const billed = withUnbilledFiles(spread, expectation, architecture, results, callRates);
     const heeded = withExceededLimits(withIgnoredValues(billed, expectation, architecture), expectation, compiled, limits);
     const qualified = (result: typeof heeded): typeof heeded => {
       const fitted = withFitRange(result, expectation, results, fit, arrivals);

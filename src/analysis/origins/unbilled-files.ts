@@ -12,15 +12,14 @@ import {
 import { callsByCallee, perSecond } from '../../catalogue/contracts/call-graph.js';
 import { pathTo, type CallRates } from '../../catalogue/contracts/call-table.js';
 import { storesRecord } from '../../catalogue/contracts/data-calls.js';
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { isInsert, storedPerSecond } from '../../catalogue/contracts/metrics/storage-growth.js';
-import { storedData } from '../../catalogue/contracts/metrics/storage-use.js';
+import { hasUnbilledData, TO_BILL_DATA } from '../../catalogue/contracts/metrics/unbilled-data.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
+import { pricingOf } from '../../catalogue/pricing/provider.js';
 
-/** US dollars for a byte that is stored for a month, or sent to the internet. Our estimates, which only decide whether a gap matters. */
-const PRICES = { stored: 0.02e-9, sent: 0.08e-9 };
 /** Share of the amount of all gaps from which one is named. */
 const NOTABLE = 0.01;
 /** Months of writes that count, because stored files add up. */
@@ -38,12 +37,16 @@ export function withUnbilledFiles(
   result: ExpectationResult,
   { metric, subject, comparison, limit }: Expectation,
   design: Architecture,
+  results: Pick<Results, 'components'>,
   rates: () => CallRates,
 ): ExpectationResult {
   if (metric !== 'cost' || !result.passed || !comparison.startsWith('<')) return result;
   const members = subject === null ? null : (systemAt(design, subject)?.members ?? [subject]);
-  const gaps = componentsOf(design, 'object_storage')
-    .flatMap((store) => [...uploadsTo(store, design, rates()), ...downloadsFrom(store, design, rates())])
+  const gaps = componentsOf(design, 'storage')
+    .flatMap((store) => [
+      ...(hasUnbilledData(store, results) ? [uploadsTo(store, design, rates())] : []),
+      ...(isKind(store, 'object_storage') ? downloadsFrom(store, design, rates()) : []),
+    ])
     .filter(({ component }) => members?.includes(component) !== false);
   const total = sumBy(gaps, ({ amount }) => amount);
   if ((result.value ?? 0) + total <= limit) return result;
@@ -54,12 +57,12 @@ export function withUnbilledFiles(
 
 const lacks = (bytes: number): string => `the bill lacks the ${formatQuantity(bytes, 'size', 3)} a month`;
 
-function uploadsTo(store: Component, architecture: Architecture, callRates: CallRates): Gap[] {
-  if (isSet(store, 'cost') || storedData({ architecture, callRates }, store).size !== null) return [];
+function uploadsTo(store: Component, architecture: Architecture, callRates: CallRates): Gap {
   const writes = (callsByCallee(architecture).get(store.id) ?? []).filter(({ call }) => isInsert(call, store) !== false);
   const bytes = SECONDS_PER_MONTH * storedPerSecond(store, writes, architecture, callRates);
-  const text = `${lacks(bytes)} that are written to ${store.id}: give it a \`retention\`, or a dataset with a \`size\` in \`holds\``;
-  return [{ component: store.id, property: 'holds', amount: MONTHS * bytes * PRICES.stored, text }];
+  const text = `${lacks(bytes)} that are written to ${store.id}: ${TO_BILL_DATA}`;
+  const amount = MONTHS * bytes * pricingOf(store).bytePrice('stored', store, architecture);
+  return { component: store.id, property: 'holds', amount, text };
 }
 
 /** The reads with a stated size that users wait for. The entry of their flow pays for the traffic, and a CDN has its own sizes. */
@@ -82,6 +85,7 @@ function downloadsFrom(store: Component, design: Architecture, rates: CallRates)
     if (steps.length === 0) return [];
     const bytes = SECONDS_PER_MONTH * perSecond(store.id, design, rates, (each) => (each === row ? Math.min(size, stated ?? size) : 0));
     const text = `${lacks(bytes)} that ${flow.name} may send to ${users.id}: ${steps.join(', and ')}`;
-    return [{ component: entry.id, property: stated === undefined ? 'response' : 'in', amount: bytes * PRICES.sent, text }];
+    const amount = bytes * pricingOf(entry).bytePrice('sent', entry, design);
+    return [{ component: entry.id, property: stated === undefined ? 'response' : 'in', amount, text }];
   });
 }

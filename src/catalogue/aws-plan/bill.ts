@@ -1,14 +1,16 @@
 import { billOfKind, pricedMetricsOf } from '../kinds/registry.js';
-import type { Bill, ComponentUsage } from '../contracts/bill.js';
+import type { Architecture, Component } from '../../model/index.js';
+import type { Bill, ByteUse, ComponentUsage } from '../contracts/bill.js';
 import { viewOf } from '../contracts/view.js';
 import type { Estimate } from '../../queueing/network/index.js';
-import { pricesFor } from '../aws-resources/prices.js';
+import { GIB, pricesFor } from '../aws-resources/prices.js';
 import { deploymentOf } from '../contracts/deployment/index.js';
 import { machinesBill } from '../aws-resources/machine-bill.js';
 import { hasFasterVolume } from '../contracts/deployment/bandwidths.js';
 import { machineSizeOf } from '../contracts/deployment/machine.js';
 import { operationOf } from '../contracts/deployment/operation.js';
 import { logBill } from '../kinds/observability/log-bill.js';
+import { skuOf } from '../kinds/storage/savings.js';
 import { BASELINE } from './security-defaults.js';
 
 /** The monthly bill of a component from the price list, without its traffic. */
@@ -28,4 +30,9 @@ export function awsBill(usage: ComponentUsage): Bill {
 export function awsPricedMetrics(usage: Omit<ComponentUsage, 'received'>): Readonly<Record<string, Estimate>> | null {
   const { architecture, component } = usage;
   return pricedMetricsOf(component)?.(viewOf(component), { ...usage, priceOf: pricesFor(architecture, component) }) ?? null;
+}
+
+export function awsBytePrice(use: ByteUse, component: Component, architecture: Architecture): number {
+  const storage = use === 'stored' ? viewOf<'storage'>(component) : null;
+  return (pricesFor(architecture, component)(storage ? skuOf(storage, storage.tier) : 'xfer.internet')?.usd ?? 0) / GIB;
 }

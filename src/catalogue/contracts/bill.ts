@@ -42,6 +42,9 @@ export interface BillLine {
 /** The bill of a component. An item without a price is a text with the reason. */
 export type Bill = readonly (BillLine | string)[];
 
+/** A byte is `stored` in a storage component for a month, or `sent` to the internet. */
+export type ByteUse = 'stored' | 'sent';
+
 /** The usage of a component, as far as its price depends on it. */
 export interface ComponentUsage {
   readonly architecture: Architecture;

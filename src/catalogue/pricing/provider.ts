@@ -1,12 +1,12 @@
-import { providerOf, type Component } from '../../model/index.js';
-import type { Bill, BilledUsage, ComponentUsage } from '../contracts/bill.js';
+import { providerOf, type Architecture, type Component } from '../../model/index.js';
+import type { Bill, BilledUsage, ByteUse, ComponentUsage } from '../contracts/bill.js';
 import type { Rule } from '../contracts/rule.js';
 import type { Estimate } from '../../queueing/network/index.js';
-import { awsBill, awsPricedMetrics } from '../aws-plan/bill.js';
+import { awsBill, awsBytePrice, awsPricedMetrics } from '../aws-plan/bill.js';
 import { awsRules } from '../aws-plan/rules.js';
 import { awsTrafficCharges } from '../aws-plan/traffic-charges.js';
 import { otherProviderRules } from './rules.js';
-import { statedBill, unpricedMetrics } from './stated-prices.js';
+import { statedBill, statedBytePrice, unpricedMetrics } from './stated-prices.js';
 
 /** The prices of a provider. */
 export interface Pricing {
@@ -16,15 +16,18 @@ export interface Pricing {
   bill(usage: BilledUsage): Bill;
   /** The metrics of a component that need prices. Null for a kind without such metrics. */
   pricedMetrics(usage: Omit<ComponentUsage, 'received'>): Readonly<Record<string, Estimate>> | null;
+  /** US dollars for one more byte, without volume discounts. */
+  bytePrice(use: ByteUse, component: Component, architecture: Architecture): number;
 }
 
 const AWS: Pricing = {
   hasPriceList: true,
   bill: (usage) => [...awsBill(usage), ...awsTrafficCharges(usage, usage.calls)],
   pricedMetrics: awsPricedMetrics,
+  bytePrice: awsBytePrice,
 };
 
-const STATED: Pricing = { hasPriceList: false, bill: statedBill, pricedMetrics: unpricedMetrics };
+const STATED: Pricing = { hasPriceList: false, bill: statedBill, pricedMetrics: unpricedMetrics, bytePrice: statedBytePrice };
 
 export function pricingOf(component: Component): Pricing {
   return providerOf(component) === 'aws' ? AWS : STATED;

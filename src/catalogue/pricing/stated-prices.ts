@@ -4,7 +4,7 @@ import { hasMachineType } from '../kinds/ignored-values.js';
 import { pricedMetricsOf } from '../kinds/registry.js';
 import { listed } from '../../base/index.js';
 import { isKind, providerOf, SECONDS_PER_MONTH, type Architecture, type Component } from '../../model/index.js';
-import { incompleteCost, type Bill, type BilledUsage, type BillLine, type ComponentUsage } from '../contracts/bill.js';
+import { incompleteCost, type Bill, type BilledUsage, type BillLine, type ByteUse, type ComponentUsage } from '../contracts/bill.js';
 import { derive, known } from '../contracts/metrics/estimate.js';
 import { declarationOf } from '../contracts/metrics/units.js';
 import { isOutside, regionOf } from '../contracts/primitives/network-distance.js';
@@ -45,6 +45,12 @@ export function statedBill(usage: BilledUsage): Bill {
   if (typeof own === 'string') return [own, ...lines];
   if (missing.length === 0) return lines;
   return [`${noPrices(component)}; write \`cost\`, or add ${listed(missing)} to the \`prices\` of ${region?.id ?? 'the region'}`, ...lines];
+}
+
+/** Without a price, the bytes are free on premises, or the bill is not known in any case. Disks are billed by their size. */
+export function statedBytePrice(use: ByteUse, component: Component, architecture: Architecture): number {
+  const region = use === 'sent' ? billingRegionOf(architecture, component) : undefined;
+  return (new Map(entries<number>(region && viewOf<'region'>(region).prices)).get('xfer.internet') ?? 0) / GIB;
 }
 
 /** True when the region has a price for the series of a type. `vcpu` prices only the component's own series, because it leaves out the memory. */

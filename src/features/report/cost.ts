@@ -1,7 +1,7 @@
 import { groupBy, shortList, wholePercent } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { isSet } from '../../catalogue/contracts/stated.js';
-import { isKind, type Component } from '../../model/index.js';
+import { hasUnbilledData, TO_BILL_DATA } from '../../catalogue/contracts/metrics/unbilled-data.js';
+import type { Component } from '../../model/index.js';
 
 /** One note for each reason of a missing price. */
 export function missingPriceNotes({ components }: Results): string[] {
@@ -17,12 +17,8 @@ export function missingPriceNotes({ components }: Results): string[] {
   );
 }
 
-/** A note for storage with an unknown size. A volume is billed by its `disk_size`. */
 export function unbilledDataNotes(component: Component | null | undefined, results: Results | null): string[] {
-  if (!component || !isKind(component, 'storage') || isKind(component, 'block_storage') || isSet(component, 'cost')) return [];
-  return results?.components[component.id]?.metrics.physical_size?.value === null
-    ? ['The cost leaves out the stored data. To include it, name a `dataset` with a `size` in `holds`.']
-    : [];
+  return component && results && hasUnbilledData(component, results) ? [`The cost leaves out the stored data: ${TO_BILL_DATA}.`] : [];
 }
 
 export function assumedCostNotes({ whole }: Results): string[] {
