@@ -55,7 +55,8 @@ test.each(SUBJECTS)('%s { %s }', async (kind, variant, lines) => {
       const isRight = (): boolean => {
         const coverage = found[0]?.coverage;
         if (coverage === undefined) return target === 'monitoring' && !exported.files.at(-1)!.text.includes('| `x` | `');
-        if (coverage === 'export') return line === 'public: off' || (EVIDENCE[target][line] ?? []).some((each) => each.test(text));
+        if (coverage === 'export' || coverage === 'step')
+          return line === 'public: off' || (EVIDENCE[target][line] ?? []).some((each) => each.test(text));
         if (coverage === 'program') return isProgram || property === 'client_side_encryption';
         if (coverage === 'operator')
           return target === 'monitoring' || (text === '' && !['load_balancer', 'api_gateway', 'waf'].includes(kind));

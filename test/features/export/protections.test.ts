@@ -169,3 +169,19 @@ describe('Kubernetes', () => {
     },
   );
 });
+
+test.each([
+  ['cache x { replication_factor: 2 }', 'replication_factor: 2'],
+  ['cache x { replicas: 2 }', 'replicas: 2'],
+  ['kind pair extends cache { replication_factor: 2 }  pair x', 'replication_factor: 2'],
+  ['kind pair extends cache { replicas: 2 }  pair x', ': 2'],
+  ['key_value_store x { engine: redis  replication_factor: 2 }', 'replication_factor: 2'],
+  ['message_queue x { engine: redis  replicas: 2 }', 'replicas: 2'],
+  ['cache x { replication_factor: 1 }', null],
+  ['cache x { replication_factor: 2  managed: on }', null],
+  ['key_value_store x { engine: redis }', null],
+  ['sql_database x { replication_factor: 2 }', null],
+])('Kubernetes lacks a stated standby of `%s`: %s', async (store, setting) => {
+  const { refusals } = await exported(`${store}  u -> app -> x`, 'kubernetes');
+  expect(refusals).toEqual(setting ? [expect.stringContaining(`${setting}\` is not exported, because it runs as one pod`)] : []);
+});

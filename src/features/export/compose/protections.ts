@@ -7,6 +7,8 @@ export function protectsInCompose(proxies: ReadonlyMap<string, Proxy>): Protects
   return (protection) => {
     const { name, component } = protection;
     const proxy = proxies.get(component.id);
+    // All containers share one machine.
+    if (name === 'standby') return null;
     // Ports are published on localhost only.
     if (name === 'private') return 'export';
     if (!proxy && (isProxy(component) || isKind(component, 'backup'))) return refused(protection, 'Compose leaves the component out');

@@ -71,11 +71,7 @@ export function withDifferences(
   ];
   const completed = (readme: string): string => {
     const [title = '', origin = '', ...rest] = readme.trimEnd().split('\n\n');
-    const first = [
-      ...(judgement ? [] : [UNFINISHED]),
-      ...firstSection(design, consequences, judged),
-      ...protectionSection(protections, exported.warnings),
-    ];
+    const first = [...(judgement ? [] : [UNFINISHED]), ...firstSection(design, consequences, judged), ...protectionSection(protections)];
     return `${[title, origin, ...first, ...rest, ...lastSection(missing), ...remarks].join('\n\n')}\n`;
   };
   return {

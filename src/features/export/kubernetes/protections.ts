@@ -10,14 +10,22 @@ import type { Site } from './site.js';
 import { wantsTls } from './stores/store.js';
 import { CLAIM, ENCRYPTED } from './storage-class.js';
 
+const ONE_POD = 'it runs as one pod, and no standby takes over when that fails. Write `managed: on`, and run it outside the cluster';
+
 export function protectsInClusters(design: Architecture, sites: readonly Site[]): Protects {
   const running = sites.flatMap(({ workloads, stores, volumes, spark, telemetry }) =>
     [workloads, stores, volumes, spark, telemetry.tools].flat(),
+  );
+  const singlePods = new Set(
+    sites
+      .flatMap(({ workloads, stores }) => [...workloads.filter(({ own }) => !own), ...stores.filter(({ keptFile }) => keptFile)])
+      .map(({ id }) => id),
   );
   return (protection) => {
     const { name } = protection;
     // A topic has the protections of its brokers.
     const component = sharedBrokers(protection.component, (id) => componentAt(design, id)) ?? protection.component;
+    if (name === 'standby') return singlePods.has(component.id) ? refused(protection, ONE_POD) : null;
     if (isExisting(design, component)) return 'operator';
     const entry = sites.flatMap(({ entries }) => entries).find(({ id }) => id === component.id);
     if (entry) return inEntry(protection, entry);
@@ -63,7 +71,7 @@ function inEntry(protection: Protection, { layer, authentication, isBypassed }: 
           refusal:
             '`authentication` can be bypassed. The programs and entry points that call it reach the Services behind it without a check, also with requests from the internet.',
         }
-      : 'export';
+      : 'step';
   if (name === 'tls' && tls !== 'terminate') return refused(protection, 'its Gateway ends TLS, and forwards plain text');
   return isEncryption ? 'export' : refused(protection, 'it depends on the implementation of the Gateway. Add a policy of yours');
 }

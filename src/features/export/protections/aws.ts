@@ -31,6 +31,8 @@ export function protectsOnAws(design: Architecture, plan: Plan): Protects {
     return name === 'private' || refused(protection, 'the export leaves the component out');
   };
   return (protection) => {
+    // The plan has the copies of each store, and the design is judged with them.
+    if (protection.name === 'standby') return null;
     const finding = find(protection);
     if (finding !== false) return finding === true ? 'export' : finding;
     const start = new RegExp(`^\`${protection.property}[\`:]`);

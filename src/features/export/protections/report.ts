@@ -1,10 +1,14 @@
 import { groupBy, listed } from '../../../base/index.js';
-import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { Consequence } from '../differences/consequence.js';
 import { markdownSentence, table } from '../markdown.js';
 import type { CoveredProtection } from './stated.js';
 
-const PROVIDERS = { export: 'This export', program: 'Your program', operator: 'Its operator, outside this export' } as const;
+const PROVIDERS = {
+  export: 'This export',
+  step: 'This export, after the manual step above',
+  program: 'Your program',
+  operator: 'Its operator, outside this export',
+} as const;
 
 const namesOf = (all: readonly CoveredProtection[]): string => listed([...new Set(all.map(({ component }) => `\`${component.id}\``))]);
 
@@ -30,13 +34,8 @@ export function uncheckedNotes(protections: readonly CoveredProtection[]): strin
 }
 
 /** The section of the README. */
-export function protectionSection(protections: readonly CoveredProtection[], warnings: readonly PlanNote[]): string[] {
-  const steps = warnings.filter(({ warning }) => warning === 'step');
-  const providerOf = ({ coverage, component, property }: CoveredProtection): string => {
-    if (typeof coverage !== 'string') return '**Missing**';
-    const needsStep = steps.some((step) => step.component === component.id && step.message.includes(`\`${property}\``));
-    return PROVIDERS[coverage] + (needsStep ? ', after the manual step above' : '');
-  };
+export function protectionSection(protections: readonly CoveredProtection[]): string[] {
+  const providerOf = ({ coverage }: CoveredProtection): string => (typeof coverage === 'string' ? PROVIDERS[coverage] : '**Missing**');
   const rows = [...groupBy(protections, ({ text }) => text)].flatMap(([text, same]) =>
     [...groupBy(same, providerOf)].map(([provider, all]) => [markdownSentence(text), markdownSentence(namesOf(all)), provider]),
   );

@@ -1,7 +1,17 @@
 // The protections that a design states. A target must account for each one, so a protection that it does not know is refused.
 import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { isSet } from '../../../catalogue/contracts/stated.js';
-import { isKind, isInherited, type Architecture, type Component, type Value } from '../../../model/index.js';
+import type { Harm } from '../../../catalogue/plan-parts/note.js';
+import {
+  inOwnSpelling,
+  isKind,
+  isInherited,
+  modelName,
+  replicationFactorOf,
+  type Architecture,
+  type Component,
+  type Value,
+} from '../../../model/index.js';
 import { isApplication } from '../software.js';
 
 interface Definition {
@@ -35,6 +45,7 @@ const DEFINITIONS = {
   shed: {},
   immutable: { keepsData: true },
   versioning: { keepsData: true },
+  standby: {},
 } as const satisfies Record<string, Definition>;
 
 export type ProtectionName = keyof typeof DEFINITIONS;
@@ -45,13 +56,13 @@ export interface Protection {
   readonly property: string;
   /** As in a message: `` `authentication: oidc` ``. */
   readonly text: string;
-  readonly harm: 'exposure' | 'data';
+  readonly harm: Harm;
 }
 
-/** The provider of a protection. `program` is the user's code, and `operator` runs a component outside the export. `refusal` has whole sentences. */
-export type Coverage = 'export' | 'program' | 'operator' | { readonly refusal: string };
+/** The provider of a protection. `step` is the export after a manual step, `program` is the user's code, and `operator` runs a component outside the export. `refusal` has whole sentences. */
+export type Coverage = 'export' | 'step' | 'program' | 'operator' | { readonly refusal: string };
 
-/** The answer of a target. Null for a component of a kind that the target is not about. */
+/** The answer of a target. Null for a component or a protection that the target is not about. */
 export type Protects = (protection: Protection) => Coverage | null;
 
 export interface CoveredProtection extends Protection {
@@ -72,7 +83,7 @@ export function protectionsOf(design: Architecture, protects: Protects): Covered
   const components = design.components.filter((each) => isKind(each, 'placed') || isKind(each, 'backup'));
   return (Object.entries(DEFINITIONS) as [ProtectionName, Definition][]).flatMap(([name, definition]) =>
     components.flatMap((component): CoveredProtection | [] => {
-      const protection = stated(component, name, definition);
+      const protection = name === 'standby' ? statedStandby(component) : stated(component, name, definition);
       const coverage = protection && protects(protection);
       if (!protection || !coverage) return [];
       const isInCode = name === 'client_side_encryption' || (definition.isInProgram && isApplication(component));
@@ -88,6 +99,16 @@ function stated(component: Component, name: ProtectionName, { property = name, v
   if (value === undefined || !(name === 'firewall' ? isKind(component, 'waf') : isSet(component, property))) return null;
   if (values ? !values.includes(value) : value === 'none' || value === false) return null;
   return { component, name, property, text: textOf(name, property, value), harm: keepsData ? 'data' : 'exposure' };
+}
+
+/** The further copies of a store, or the further brokers of a queue. */
+function statedStandby(component: Component): Protection | null {
+  const isQueue = isKind(component, 'message_queue');
+  const count = isQueue ? Number(component.properties.replicas) : replicationFactorOf(component);
+  const name = isQueue ? 'replicas' : 'replication_factor';
+  if (count <= 1 || !isSet(component, modelName(component.lineage, name))) return null;
+  const [property, value] = inOwnSpelling(component, name, String(count));
+  return { component, name: 'standby', property, text: `\`${property}: ${value}\``, harm: isKind(component, 'cache') ? 'outage' : 'data' };
 }
 
 function textOf(name: ProtectionName, property: string, value: Value): string {
