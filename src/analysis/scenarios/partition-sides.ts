@@ -1,9 +1,13 @@
 // The machines on each side of a partition.
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
-import type { Component, Target } from '../../model/index.js';
-import type { Disruption } from '../../queueing/network/index.js';
+import { MAIN } from '../../catalogue/contracts/primitives/server.js';
+import { isKind, type Component, type Target } from '../../model/index.js';
+import { maxReplicas, type Disruption, type Machines } from '../../queueing/network/index.js';
 import { membersOf } from './faults.js';
+
+/** Error of a sum of shares. */
+export const ROUNDING = 1e-12;
 
 export interface Side {
   readonly target: Target;
@@ -43,9 +47,43 @@ export function shareOn(side: Side, id: string, compiled: CompiledDesign): numbe
   return stations.reduce((sum, station) => sum + replicasOn(side, station, compiled).length, 0) / all;
 }
 
-/** A service that runs in all zones can be reached from each, and makes its calls from all of them. */
-export function callerShare(side: Side, id: string, compiled: CompiledDesign): number {
+/**
+ * A service that runs in all zones can be reached from each, and makes its calls from all of them. Its provider withdraws it from a zone
+ * that is separated from the whole region. The consumers of such a queue reach it in their own zone.
+ */
+export function callerShare(side: Side, other: Side, id: string, compiled: CompiledDesign): number {
   const caller = compiled.builder.component(id);
-  const { spansZones = false, zones = [] } = caller ? deploymentOf(compiled.architecture, caller) : {};
-  return spansZones && side.target.part === 'zone' ? 1 / Math.max(1, zones.length) : shareOn(side, id, compiled);
+  if (!caller || !side.members.includes(caller)) return 0;
+  const { spansZones, zones } = deploymentOf(compiled.architecture, caller);
+  if (!spansZones || side.target.part !== 'zone') return shareOn(side, id, compiled);
+  const isWithdrawn = other.target.part === null && other.members.includes(caller);
+  return isWithdrawn || isKind(caller, 'message_queue') ? 0 : 1 / Math.max(1, zones.length);
+}
+
+export function hasData(component: Component): boolean {
+  return ['data_store', 'cache', 'message_queue'].some((kind) => isKind(component, kind));
+}
+
+/** The servers of a component on a side, with those that autoscaling can add. Undefined for all or none of them, and for machines with data. */
+export function serversOn(side: Side, id: string, { builder, network }: CompiledDesign): Machines | undefined {
+  const [component, station] = [builder.component(id), builder.lookup(id, MAIN)];
+  if (!component || station === null || hasData(component)) return undefined;
+  const most = maxReplicas(network, station);
+  const replicas = [...Array(most).keys()].filter((replica) => side.has(station, replica));
+  return replicas.length > 0 && replicas.length < most ? { station, replicas } : undefined;
+}
+
+/** The components whose machines on the near side get no work, because it all comes from the far side. */
+export function idleOn(near: Side, far: Side, compiled: CompiledDesign): Set<string> {
+  const idle = new Set(near.members.flatMap(({ id }) => (shareOn(near, id, compiled) > 0 ? id : [])));
+  const isCutOff = ({ id }: Component): boolean =>
+    callerShare(far, near, id, compiled) + (idle.has(id) ? callerShare(near, far, id, compiled) : 0) > 1 - ROUNDING;
+  for (let size = Infinity; idle.size < size;) {
+    size = idle.size;
+    for (const id of idle) {
+      const callers = compiled.builder.callers(id);
+      if (callers.length === 0 || !callers.every(isCutOff)) idle.delete(id);
+    }
+  }
+  return idle;
 }

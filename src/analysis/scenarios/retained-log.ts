@@ -129,7 +129,7 @@ function isStopped({ calls }: Feed, effects: readonly Effect[], compiled: Compil
   return calls.some(({ from, to, onFailure }) => {
     const blocks = (effect: Effect): boolean =>
       (effect.effect === 'cut' || effect.effect === 'errors') &&
-      (effect.share ?? 1) >= 1 &&
+      (effect.effect === 'cut' ? !effect.only?.callers && !effect.only?.callees && (effect.only?.share ?? 1) >= 1 : effect.share >= 1) &&
       owners[effect.to] === to &&
       (effect.from === null || owners[effect.from] === from);
     return onFailure === null && (effects.some(blocks) || isDown(to, effects, compiled));

@@ -11,7 +11,7 @@ import { quorumOf, refusals } from '../../catalogue/kinds/data/wide_column_datab
 import { nodesByZone, shareWithout } from '../../catalogue/contracts/primitives/missing-replicas.js';
 import type { FaultEvent } from '../../model/index.js';
 import type { DataFault, Disruption, Effect, ReplicaSet } from '../../queueing/network/index.js';
-import { callerShare, replicasOn, type Side } from './partition-sides.js';
+import { callerShare, idleOn, replicasOn, type Side } from './partition-sides.js';
 
 export interface Separation {
   readonly store: string;
@@ -44,10 +44,11 @@ export function separationsOf(event: FaultEvent, one: Side, other: Side, compile
   ];
 }
 
-/** The share of the writers of a store that are on the near side. */
-function writersNear(store: string, { near, compiled }: Split): number {
+/** The share of the writers of a store that are on the near side, and get work there. */
+function writersNear(store: string, { near, far, compiled }: Split): number {
+  const idle = idleOn(near, far, compiled);
   const shares = changesOf(store, compiled.architecture).map(({ call: { from } }) =>
-    near.members.some(({ id }) => id === from) ? callerShare(near, from, compiled) : 0,
+    idle.has(from) ? 0 : callerShare(near, far, from, compiled),
   );
   return shares.length > 0 ? average(shares) : 0;
 }

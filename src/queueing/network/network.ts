@@ -7,6 +7,7 @@ import type { Election } from './election.js';
 import type { Breaker, Codel, Pool, RetryBudget, Shedder } from './guards.js';
 import type { Instances } from './instances.js';
 import type { Log } from './log.js';
+import type { MachineCut } from './machine-cut.js';
 import type { Pin } from './pins.js';
 import type { Quorum } from './quorum.js';
 import type { Scaler } from './scaler.js';
@@ -492,9 +493,8 @@ export type Effect =
   /**
    * Network partition. TCP sends requests and answers again with the times of Linux, and they arrive with the first try after the cut. A
    * request on an open connection arrives even when its caller has timed out. A caller without a timeout fails as unavailable when TCP gives up.
-   * With a `share`, only that ratio of the requests crosses the cut. The shares of several cuts add up.
    */
-  | { readonly effect: 'cut'; readonly from: number | null; readonly to: number; readonly share?: number }
+  | { readonly effect: 'cut'; readonly from: number | null; readonly to: number; readonly only?: MachineCut }
   /** Followers (by index from 0) cannot reach their leader. They acknowledge no commit and give no vote. */
   | { readonly effect: 'isolate'; readonly station: number; readonly replicas: readonly number[]; readonly deposes?: Deposal }
   /**

@@ -55,7 +55,8 @@ export function writeGuards(writer: Writer, { network, code, streams, linkFaults
     const station = dividedAmong(network, pool);
     const { size, waiting } = poolAt(network, pool, (each) => (station === null ? initialReplicas(network, each) : 1));
     writer.int(station ?? -1, pool.replicas?.areThreads ? 1 : 0, network.owners.indexOf(pool.owner), streams.races[index] ?? -1);
-    writer.real(size, waiting ?? Infinity, pool.queueTimeout ?? Infinity);
+    writer.int(station === null && pool.replicas && pool.size > pool.replicas.each ? pool.replicas.station : -1);
+    writer.real(size, waiting ?? Infinity, pool.queueTimeout ?? Infinity, pool.replicas?.each ?? 0);
     writer.realList(pool.order === 'priority' ? new Float64Array(LIMITS.ranks) : (pool.order ?? []));
   }
   writer.realList(pools.map(({ codel }) => codel?.target ?? 0));

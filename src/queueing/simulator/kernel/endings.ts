@@ -254,6 +254,9 @@ export class Endings extends Skips {
       case timer.POOL_TIMEOUT:
         this.calling.expire(primitive);
         break;
+      case timer.REQUEST_ARRIVES:
+        this.calling.arrives(index);
+        break;
       case timer.ACK_IS_DUE:
         this.logs[primitive]!.consumers.overdue(index);
         break;

@@ -408,13 +408,30 @@ export class Kernel extends Endings {
 
   /** Takes a task to the queue that a router selects. */
   private route(task: i32, service: Service): i32 {
+    if (this.machines.exist && this.machines.needsRouter(task, service.queue.station) && !this.reachesReplica(task, service)) return -1;
     if (this.calling.hasReplicaThreads && this.calling.needsThread(task, service.queue.station)) return this.routeToThread(task, service);
     return this.enterQueue(task, service, this.pick(task, service));
   }
 
+  /** Selects the replica of a request. Returns false when a cut holds it up. It then repeats its step on arrival. */
+  private reachesReplica(task: i32, service: Service): boolean {
+    this.machines.beforeChoice(task, service.router);
+    const queue = this.choose(task, service);
+    this.machines.chosen(task, service.router, queue);
+    if (queue < 0 || this.links.crosses(task, this.tasks.ints[task * t.STRIDE + t.ENTRY]!)) return true;
+    if (service.router >= 0) this.calling.count(task, service.router, queue);
+    return false;
+  }
+
+  /** @inline */
+  private choose(task: i32, service: Service): i32 {
+    return service.router >= 0 ? this.balancing.pick(task, service.router) : this.routing.pickDefault(service.queue.station);
+  }
+
   /** Selects the queue of a task, or −1. @inline */
   private pick(task: i32, service: Service): i32 {
-    const queue = service.router >= 0 ? this.balancing.pick(task, service.router) : this.routing.pickDefault(service.queue.station);
+    const isChosen = this.machines.exist && this.machines.isRouted(task, service.queue.station);
+    const queue = isChosen ? this.machines.queueOf(task) : this.choose(task, service);
     if (this.hasProcesses && queue >= 0) this.admit(task, queue);
     return queue;
   }

@@ -11,6 +11,7 @@ import { Faults } from './faults.js';
 import { Calling } from './guards/calling.js';
 import { Codel } from './guards/codel.js';
 import { Links } from './guards/links.js';
+import { MachineCuts } from './guards/machine-cuts.js';
 import { Orphans } from './guards/orphans.js';
 import { QueueTimeouts } from './guards/queue-timeouts.js';
 import { Shedder } from './guards/shedder.js';
@@ -77,6 +78,7 @@ export class Parts {
   protected readonly senders: Senders;
   protected readonly faults: Faults;
   protected readonly links: Links;
+  protected readonly machines: MachineCuts;
   protected readonly orphans: Orphans;
   protected readonly deadlines: Deadlines;
   protected readonly balancing: Balancing;
@@ -143,9 +145,11 @@ export class Parts {
     for (let index = 0; index < sets; index++) this.sets.push(new ReplicaSetState(image, samplers, streams));
     this.deadlines = new Deadlines(this.calls, tasks, events);
     this.senders = new Senders(image, samplers, streams, events);
-    const links = new Links(image, this.calls, tasks, events, streams);
+    const machines = new MachineCuts(image, this.calls, tasks, stations, routing, clock);
+    this.machines = machines;
+    const links = new Links(image, machines, this.calls, tasks, events, streams);
     this.links = links;
-    this.calling = new Calling(image, links, this.calls, tasks, ready, stations, routing, timers, clock, streams);
+    this.calling = new Calling(image, links, machines, this.calls, tasks, ready, stations, routing, timers, clock, streams);
     this.balancing = new Balancing(image, events, timers, tasks, this.calls, stations, routing, this.calling, streams);
     const logs = image.int();
     for (let index = 0; index < logs; index++)

@@ -100,6 +100,10 @@ export class Routing {
   private readonly unnoticed: Reals;
   /** The pin of the request that is routed now, or −1. */
   nextPin: i32 = -1;
+  /** The candidates of a lent router, their number, and its turn. */
+  private lent: Ints = newInts(0);
+  private lentCount: i32 = 0;
+  private lentTurn: i32 = 0;
 
   constructor(
     image: Image,
@@ -162,6 +166,35 @@ export class Routing {
     candidates[at] = avoided;
     way.count++;
     return other;
+  }
+
+  /** Lends a router to callers with their own turn and their own view of the replicas, for one choice. */
+  lend(router: i32, turn: i32): void {
+    const way = this.ways[router]!;
+    if (this.lent.length < way.replicas) this.lent = newInts(way.replicas);
+    for (let index = 0; index < way.count; index++) this.lent[index] = way.candidates[index]!;
+    this.lentCount = way.count;
+    this.lentTurn = way.turn;
+    way.turn = turn;
+  }
+
+  /** Takes the replicas with a 1 from a lent router, unless none would be left. */
+  exclude(router: i32, excluded: Ints): void {
+    const way = this.ways[router]!;
+    let kept: i32 = 0;
+    for (let index = 0; index < way.count; index++)
+      if (excluded[way.candidates[index]!]! === 0) way.candidates[kept++] = way.candidates[index]!;
+    if (kept > 0) way.count = kept;
+  }
+
+  /** Restores a lent router, and returns the turn of its callers. */
+  takeBack(router: i32): i32 {
+    const way = this.ways[router]!;
+    const turn = way.turn;
+    way.turn = this.lentTurn;
+    way.count = this.lentCount;
+    for (let index = 0; index < way.count; index++) way.candidates[index] = this.lent[index]!;
+    return turn;
   }
 
   /** Sends a request to a replica. Returns its queue, or −1 when it is down. */

@@ -41,6 +41,7 @@ export class Skips extends Parts {
     events.sort();
     this.senders.skip(seconds);
     this.links.skip(seconds);
+    this.machines.skip(seconds);
     for (let index = 0; index < this.processes.length; index++) this.processes[index]!.skip(seconds);
     for (let index = 0; index < this.sets.length; index++) this.sets[index]!.skip(seconds);
     for (let index = 0; index < this.scalers.length; index++) this.scalers[index]!.skip(seconds);

@@ -91,9 +91,6 @@ export interface Schedule {
   readonly takeovers: readonly Takeover[];
 }
 
-/** The share of a cut is a whole number of these parts, so that its sums have no rounding errors. */
-const CUT_PARTS = 2 ** 20;
-
 /** A period with a value. */
 interface Span extends Interval {
   readonly value: number;
@@ -171,7 +168,8 @@ class Planner {
           }
           case 'delay':
           case 'cut': {
-            const amount = effect.effect === 'delay' ? effect.seconds : Math.ceil((effect.share ?? 1) * CUT_PARTS) / CUT_PARTS;
+            // The image lists the cuts between single machines. Their actions only mark the times.
+            const amount = effect.effect === 'delay' ? effect.seconds : effect.only ? 0 : 1;
             const link = { do: effect.effect, from: effect.from ?? -1, to: effect.to };
             this.addPair(at, end, { ...link, amount }, { ...link, amount: -amount });
             break;

@@ -16,6 +16,7 @@ import { profileOf, surgesOf } from '../primitives/arrivals.js';
 import { exponentOf } from './exponent.js';
 import { writeBalancing } from '../image-balancing.js';
 import { writeGuards, writeLogs, writePins, writeQuotas, writeReplicaChanges } from '../image-primitives.js';
+import { writeMachineCuts } from '../image-machine-cuts.js';
 import { Writer } from '../image-writer.js';
 import * as fault from '../kernel/faults.js';
 import type { Image } from '../kernel/image.js';
@@ -66,6 +67,7 @@ export function imageOf(model: Model, seed: number, replication: number, horizon
     writeReplicaSet(writer, model, set, index);
   });
   writeSources(writer, model, horizon);
+  writeMachineCuts(writer, model);
   writeGuards(writer, model);
   writeBalancing(writer, model);
   writeLogs(writer, model);

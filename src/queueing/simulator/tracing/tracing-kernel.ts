@@ -192,6 +192,12 @@ class TracingKernel extends PlainKernel {
       this.mark(task, 'round_trip', -1);
       return sends(task, call);
     };
+    const crossing = links.crossing.bind(links);
+    links.crossing = (task, call) => {
+      const seconds = crossing(task, call);
+      if (seconds > 0) this.mark(task, 'round_trip', -1);
+      return seconds;
+    };
     links.answers = (task, call, failure) => {
       this.mark(task, 'round_trip', -1);
       answers(task, call, failure);

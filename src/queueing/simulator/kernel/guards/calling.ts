@@ -10,13 +10,14 @@ import type { Routing } from '../routing.js';
 import type { Stations } from '../stations.js';
 import { BEGAN, ENTRY, EXTRA, HANDLING, KIND, PARENT, REPLICA, ROUTER, SERVER, STRIDE, TIMES, NEXT, LINKS, RANK } from '../tasks.js';
 import type { Tasks } from '../tasks.js';
-import { POOL_TIMEOUT } from '../timers.js';
+import { POOL_TIMEOUT, REQUEST_ARRIVES } from '../timers.js';
 import type { Timers } from '../timers.js';
 import { Breaker } from './breaker.js';
 import { Budget } from './budget.js';
 import { Codel } from './codel.js';
 import { LOST } from './links.js';
 import type { Links } from './links.js';
+import type { MachineCuts } from './machine-cuts.js';
 import { OpenConnections } from './open-connections.js';
 import { GOT_CONNECTION, POOL_FULL, Pool } from './pool.js';
 import { Order } from '../order.js';
@@ -46,6 +47,7 @@ export class Calling {
   constructor(
     image: Image,
     private readonly links: Links,
+    private readonly machines: MachineCuts,
     private readonly calls: CallTable,
     private readonly tasks: Tasks,
     private readonly ready: Ready,
@@ -64,9 +66,12 @@ export class Calling {
       const areThreads = image.int() === 1;
       const owner = image.int();
       const raceStream = image.int();
+      const sharedAt = image.int();
       const size = image.real();
       const queueLimit = image.real();
       const pool = new Pool(raceStream, size, queueLimit, image.real(), tasks, clock, streams);
+      pool.each = image.real();
+      if (sharedAt >= 0 && machines.counts[sharedAt]! > 0) pool.sharedAt = sharedAt;
       const weights = image.realList();
       if (weights.length > 0) pool.order = new Order(weights, tasks);
       pool.whole = index;
@@ -77,11 +82,12 @@ export class Calling {
     }
     for (let index = 0; index < pools; index++) {
       const pool = this.pools[index]!;
+      pool.firstPart = this.pools.length;
+      while (pool.sharedAt >= 0 && pool.parts < machines.counts[pool.sharedAt]!) this.pools.push(pool.partFor(-1, pool.each));
       if (pool.station < 0) continue;
       if (pool.areThreads) this.hasReplicaThreads = true;
-      pool.firstPart = this.pools.length;
       for (let queue = stations.first[pool.station]!; queue < stations.first[pool.station + 1]!; queue++)
-        this.pools.push(pool.partFor(queue));
+        this.pools.push(pool.partFor(queue, pool.size));
     }
     this.codel = new Codel(image, tasks, ready, clock);
     this.codel.open(this.pools.length);
@@ -110,18 +116,45 @@ export class Calling {
 
   /** Starts the handling of a call. Returns 0 when it runs now, −1 when it waits, or a cause of failure. */
   begin(task: i32, call: i32): i32 {
-    const at = task * STRIDE + EXTRA;
-    const pool = this.calls.at(call).pool;
-    this.tasks.ints[at] = 0;
+    this.tasks.ints[task * STRIDE + EXTRA] = 0;
     this.tasks.ints[task * STRIDE + ROUTER] = -1;
+    return this.machines.exist && this.isCutFromPool(task, call) ? -1 : this.enterAndSend(task, call);
+  }
+
+  /** Returns true when a cut holds a request up before the pool of its callee, where it takes no place meanwhile. */
+  private isCutFromPool(task: i32, call: i32): boolean {
+    this.machines.place(task, this.links.streamOf(call));
+    const pool = this.calls.at(call).pool;
+    if (pool < 0 || this.pools[pool]!.owner !== this.calls.at(call).owner) return false;
+    const seconds = this.links.crossing(task, call);
+    if (seconds > 0 && seconds < Infinity) this.timers.after(this.clock[NOW]! + seconds, REQUEST_ARRIVES, 0, task);
+    return seconds > 0;
+  }
+
+  /** Continues such a request. */
+  arrives(task: i32): void {
+    const outcome = this.enterAndSend(task, this.tasks.ints[task * STRIDE + ENTRY]!);
+    if (outcome === 0) this.ready.wake(task);
+    else if (outcome > 0) this.ready.fail(task, outcome);
+  }
+
+  /** @inline */
+  private enterAndSend(task: i32, call: i32): i32 {
+    const pool = this.calls.at(call).pool;
     const outcome: i32 = pool >= 0 ? this.enterAtCaller(task, this.pools[pool]!) : 0;
     return outcome === 0 ? this.links.sends(task, call) : outcome;
   }
 
   private enterAtCaller(task: i32, pool: Pool): i32 {
-    if (pool.station < 0) return this.enter(task, pool.whole);
+    if (pool.station < 0) return this.enter(task, pool.sharedAt < 0 ? pool.whole : this.partInCut(task, pool));
     // The thread of a replica is taken later, when a router has selected that replica.
     return pool.areThreads ? 0 : this.enter(task, this.partAt(pool.whole, this.queueOfCaller(task, pool)));
+  }
+
+  /** Hanging calls hold only the places of their own machine: during a cut, and afterwards until one of these is free. */
+  private partInCut(task: i32, pool: Pool): i32 {
+    const part = pool.firstPart + (this.machines.machineOf(task, pool.sharedAt) % pool.parts);
+    return this.pools[part]!.isFull || this.machines.divides(pool.sharedAt) ? part : pool.whole;
   }
 
   /** The queue of the replica that makes a call. A call in the background has no link to its request, and comes from any replica. */
@@ -184,10 +217,8 @@ export class Calling {
   /** A measurement of a pool, summed over its replicas. */
   measure(pool: i32, column: i32): number {
     const whole = this.pools[pool]!;
-    if (whole.station < 0) return whole.get(column);
-    let sum: number = 0;
-    for (let replica = 0; replica < this.stations.queues(whole.station); replica++)
-      sum += this.pools[whole.firstPart + replica]!.get(column);
+    let sum: number = whole.get(column);
+    for (let part = 0; part < whole.parts; part++) sum += this.pools[whole.firstPart + part]!.get(column);
     return sum;
   }
 
@@ -210,7 +241,7 @@ export class Calling {
     const at = task * STRIDE;
     const extra = ints[at + EXTRA]!;
     const waiting = ints[at + PARENT]! >= 0;
-    if (waiting && this.links.cuts[call]! >= 1 && (extra & (LOST | IS_WAITING)) === 0) {
+    if (waiting && this.links.isSevered(task, call) && (extra & (LOST | IS_WAITING)) === 0) {
       this.links.answers(task, call, failure);
       return true;
     }
@@ -316,7 +347,7 @@ export class Calling {
   private opens(task: i32, pool: i32): boolean {
     const state = this.pools[pool]!;
     if (!this.open.counts(state.whole)) return true;
-    return this.open.take(task, state.whole, state.queue < 0 ? -1 : pool - this.pools[state.whole]!.firstPart, state.size);
+    return this.open.take(task, state.whole, pool === state.whole ? -1 : pool - this.pools[state.whole]!.firstPart, state.size);
   }
 
   private disconnect(task: i32, pool: i32): void {

@@ -5,10 +5,11 @@ import type { EventList } from '../events.js';
 import type { Image } from '../image.js';
 import { newBytes, newInts, newReals } from '../native.js';
 import type { Bytes, Ints, Reals } from '../native.js';
-import type { Streams } from '../random.js';
+import type { Stream, Streams } from '../random.js';
 import { BEGAN, EXTRA, FAILURE, PC, STRIDE, TIMES } from '../tasks.js';
 import type { Tasks } from '../tasks.js';
 import { WRITERS } from '../calls.js';
+import type { MachineCuts } from './machine-cuts.js';
 
 /** Flag in the field `EXTRA` of a handling: its request or answer is lost, or its answer is sent again. */
 export const LOST = 4;
@@ -44,10 +45,10 @@ export class Links {
   readonly faulty: boolean;
   /** Random streams by owner. */
   private readonly stream: Ints;
-  /** By call: probability of a lost packet, seconds of delay, and the sum of the shares of the active cuts. */
+  /** By call: probability of a lost packet, seconds of delay, and the number of active cuts between all machines. */
   private readonly loss: Reals;
   private readonly delay: Reals;
-  readonly cuts: Reals;
+  private readonly cuts: Reals;
   private readonly cutChanges: CutChange[] = [];
   /** By call: number of open connections, and of those that carry no request yet in the present cut. */
   private readonly connections: Reals;
@@ -65,6 +66,7 @@ export class Links {
 
   constructor(
     image: Image,
+    private readonly machines: MachineCuts,
     private readonly calls: CallTable,
     private readonly tasks: Tasks,
     private readonly events: EventList,
@@ -93,42 +95,74 @@ export class Links {
   /** Sends a request. Returns 0 when it arrives at once, −1 when it is delayed or lost, or a cause of failure. */
   sends(task: i32, call: i32): i32 {
     if (!this.faulty) return 0;
+    if (this.machines.exist && !this.crosses(task, call)) return -1;
     const owner = this.calls.at(call).owner;
-    const cuts = this.cuts[call]!;
-    const path: number = cuts > 0 && cuts < 1 ? this.streams.at(this.stream[owner]!).uniform() : 0;
-    const isCut = cuts > path;
+    const isCut = this.cuts[call]! > 0;
     if (!isCut && this.rate[owner]! < Infinity && !this.passes(owner)) return REFUSED;
     if (!isCut && this.failing[call]! === 1) {
-      const cause = this.fails(call, this.streams.at(this.stream[owner]!).uniform());
+      const cause = this.fails(call, this.streamOf(call).uniform());
       if (cause > 0) return cause;
     }
+    return this.arrivesNow(task, this.transmit(task, call, isCut ? 0 : Infinity)) ? 0 : -1;
+  }
+
+  /** Sends a request between its two machines. Returns false when a cut delays or loses it. */
+  crosses(task: i32, call: i32): boolean {
+    return this.arrivesNow(task, this.crossing(task, call));
+  }
+
+  /** The same, for a caller that continues the request itself. Returns the seconds until then, or Infinity for a lost one. */
+  crossing(task: i32, call: i32): number {
+    if (!this.machines.departs(task)) return 0;
+    const share = this.machines.shareAt(task, this.events.clock[NOW]!);
+    const path: number = share > 0 ? this.streamOf(call).uniform() : 0;
+    return share > path ? this.transmit(task, call, path) : 0;
+  }
+
+  streamOf(call: i32): Stream {
+    return this.streams.at(this.stream[this.calls.at(call).owner]!);
+  }
+
+  private arrivesNow(task: i32, seconds: number): boolean {
+    if (seconds > 0 && seconds < Infinity) this.events.push(this.events.clock[NOW]! + seconds, (task << 3) | RESUME);
+    return seconds === 0;
+  }
+
+  /** Returns the seconds until a request on a path arrives, or loses it and returns Infinity. */
+  private transmit(task: i32, call: i32, path: number): number {
+    const isCut = path < Infinity;
     const isNew = isCut && this.idle[call]! < 1;
     if (isCut && !isNew) this.idle[call]!--;
     const timeout = isNew ? SYN_TIMEOUT : OPEN_TIMEOUT;
     // A caller that gives up closes its connection. A request that it has sent is still delivered, but no new connection is opened.
     const limit = Math.min(timeout, Math.max(this.timeLeft(task, call), isNew ? 0 : CLOSED_TIMEOUT));
-    const seconds = this.delay[call]! + this.retransmissions(call, path, isNew ? FIRST_SYN_RETRANSMISSION : FIRST_RETRANSMISSION, limit);
-    if (seconds === 0) return 0;
+    const seconds = this.retransmissions(task, call, path, isNew ? FIRST_SYN_RETRANSMISSION : FIRST_RETRANSMISSION, limit);
     if (seconds === Infinity) this.lose(task, call, timeout);
-    else this.events.push(this.events.clock[NOW]! + seconds, (task << 3) | RESUME);
-    return -1;
+    return this.delay[call]! + seconds;
+  }
+
+  /** True when the answer of a handling cannot reach its caller now. @inline */
+  isSevered(task: i32, call: i32): boolean {
+    return this.cuts[call]! > 0 || (this.machines.exist && this.machines.shareAt(task, this.events.clock[NOW]!) >= 1);
   }
 
   /** Sends the answer of a call during a cut. It arrives with the first retransmission afterwards, if the caller still waits then. */
   answers(task: i32, call: i32, failure: i32): void {
-    const seconds = this.retransmissions(call, 0, FIRST_RETRANSMISSION, Math.min(OPEN_TIMEOUT, this.timeLeft(task, call)));
+    const seconds = this.retransmissions(task, call, 0, FIRST_RETRANSMISSION, Math.min(OPEN_TIMEOUT, this.timeLeft(task, call)));
     if (seconds === Infinity) this.lose(task, call, OPEN_TIMEOUT);
     else this.endLater(task, failure, seconds);
   }
 
-  /** Seconds until a packet gets through. Infinity when no try before `limit` does. Its `path`, from 0 to 1, crosses larger cuts. */
-  private retransmissions(call: i32, path: number, first: number, limit: number): number {
+  /**
+   * Seconds until a packet gets through. Infinity when no try before `limit` does. Its `path`, from 0 to 1, crosses the cuts with a larger
+   * share. It is Infinity for a packet that meets no cut.
+   */
+  private retransmissions(task: i32, call: i32, path: number, first: number, limit: number): number {
     const loss = this.loss[call]!;
-    const isCut = this.cuts[call]! > path;
-    const stream = this.streams.at(this.stream[this.calls.at(call).owner]!);
+    const stream = this.streamOf(call);
     let seconds: number = 0;
     let pause: number = first;
-    while ((isCut && (seconds === 0 || this.cutsIn(call, seconds) > path)) || (loss > 0 && stream.uniform() < loss)) {
+    while ((path < Infinity && (seconds === 0 || this.cutsIn(task, call, seconds) > path)) || (loss > 0 && stream.uniform() < loss)) {
       seconds += pause;
       pause = Math.min(LONGEST_RETRANSMISSION, 2 * pause);
       if (seconds >= limit - ROUNDING) return Infinity;
@@ -136,9 +170,9 @@ export class Links {
     return seconds;
   }
 
-  private cutsIn(call: i32, seconds: number): number {
+  private cutsIn(task: i32, call: i32, seconds: number): number {
     const time = this.events.clock[NOW]! + seconds;
-    let cuts: number = 0;
+    let cuts: number = this.machines.exist ? this.machines.shareAt(task, time) : 0;
     for (let index = 0; index < this.cutChanges.length; index++) {
       const each = this.cutChanges[index]!;
       if (each.at <= time && this.matches(call, each.from, each.to)) cuts += each.change;

@@ -34,6 +34,10 @@ export class Pool {
   /** For a pool that is divided among the replicas of a station: that station or −1, and the index of the first replica's pool. */
   station: i32 = -1;
   firstPart: i32 = -1;
+  parts: i32 = 0;
+  /** For a pool that the replicas of a central queue share: that station if a cut divides it or else −1, and the places of each replica. */
+  sharedAt: i32 = -1;
+  each: number = 0;
   /** For the pool of one replica: the queue of that replica. −1 for other pools. */
   queue: i32 = -1;
   /** Its index, or that of the pool of which it is a part. */
@@ -66,9 +70,11 @@ export class Pool {
     private readonly streams: Streams,
   ) {}
 
-  /** Creates an empty pool with the same limits for the replica of a queue. */
-  partFor(queue: i32): Pool {
-    const part = new Pool(this.raceStream, this.size, this.queueLimit, this.queueTimeout, this.tasks, this.clock, this.streams);
+  /** Creates an empty pool for a replica, with its queue or −1. The waiting places follow the size. */
+  partFor(queue: i32, size: number): Pool {
+    const limit = size < this.size ? Math.ceil((this.queueLimit * size) / this.size) : this.queueLimit;
+    const part = new Pool(this.raceStream, size, limit, this.queueTimeout, this.tasks, this.clock, this.streams);
+    this.parts++;
     part.queue = queue;
     part.whole = this.whole;
     part.areThreads = this.areThreads;

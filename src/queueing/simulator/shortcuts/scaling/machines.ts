@@ -1,6 +1,14 @@
 // The machines of a scaled system. Every station keeps its utilisation exactly.
 import { groupBy } from '../../../../base/index.js';
-import { initialReplicas, type Experiment, type Log, type Network, type Station } from '../../../network/index.js';
+import {
+  initialReplicas,
+  type Effect,
+  type Experiment,
+  type Log,
+  type Machines,
+  type Network,
+  type Station,
+} from '../../../network/index.js';
 import { areServedApart } from '../../program/branches.js';
 import { blackHolesOf } from './black-holes.js';
 import { stepsOf } from './steps.js';
@@ -41,9 +49,7 @@ export function scaledStations(network: Network, experiment: Experiment, scale: 
   const fixed = fixedReplicas(network);
   const blackHoles = blackHolesOf(network, experiment);
   const faults = groupBy(
-    experiment.disruptions.flatMap(({ effects }) =>
-      effects.flatMap((each) => ('replicas' in each && each.replicas ? { ...each, replicas: each.replicas } : [])),
-    ),
+    experiment.disruptions.flatMap(({ effects }) => effects.flatMap(machinesOf)),
     ({ station }) => station,
   );
   return network.stations.map((station, index): ScaledStation => {
@@ -66,6 +72,11 @@ export function scaledStations(network: Network, experiment: Experiment, scale: 
       faultError: error,
     };
   });
+}
+
+function machinesOf(effect: Effect): Machines[] {
+  if (effect.effect === 'cut') return [effect.only?.callers ?? [], effect.only?.callees ?? []].flat();
+  return 'replicas' in effect && effect.replicas ? [{ station: effect.station, replicas: effect.replicas }] : [];
 }
 
 /** Skew up to which the partitions of a log count as equal. */

@@ -1,0 +1,37 @@
+import { children, maxReplicas, type Machines, type Step } from '../network/index.js';
+import type { Writer } from './image-writer.js';
+import type { Model } from './program/model.js';
+
+/** Writes the cuts between single machines, and the stations at the ends of each call whose machines they tell apart. */
+export function writeMachineCuts(writer: Writer, { network, experiment, code }: Model): void {
+  const cuts = experiment.disruptions.flatMap(({ at, duration, effects }) =>
+    effects.flatMap((each) => (each.effect === 'cut' && each.only ? { ...each, ...each.only, at, end: at + (duration ?? Infinity) } : [])),
+  );
+  writer.int(cuts.length);
+  if (cuts.length === 0) return;
+  const writeEnd = (machines: Machines | undefined): void => {
+    const named = new Set(machines?.replicas);
+    writer.int(machines?.station ?? -1);
+    writer.intList(Array.from({ length: machines ? maxReplicas(network, machines.station) : 0 }, (_, at) => (named.has(at) ? 1 : 0)));
+  };
+  for (const { from, to, callers, callees, isAvoided, at, end, share } of cuts) {
+    writer.int(from ?? -1, to, isAvoided ? 1 : 0);
+    writeEnd(callers);
+    writeEnd(callees);
+    writer.real(at, end, share);
+  }
+  const ends = cuts.flatMap(({ callers, callees }) => [callers ?? [], callees ?? []].flat());
+  const divided = new Map(ends.map(({ station }) => [network.stations[station]?.owner, station]));
+  for (const { from, owner, body } of code.calls.steps) {
+    const [sending = -1, receiving = -1] = [from ?? -1, owner].map((each) => divided.get(network.owners[each]));
+    const hasQueues = network.stations[receiving]?.queueing === 'per_replica' && maxReplicas(network, receiving) > 1;
+    writer.int(sending, receiving, hasQueues && isServedAt(receiving, body) ? 1 : 0);
+  }
+}
+
+/** True when the task of a step is served at a station on each of its ways. */
+function isServedAt(station: number, step: Step): boolean {
+  if (step.do === 'serve') return step.station === station;
+  if (step.do === 'sequence') return step.steps.some((each) => isServedAt(station, each));
+  return (step.do === 'choose' || step.do === 'lookup') && children(step).every((each) => isServedAt(station, each));
+}

@@ -1,0 +1,239 @@
+import type { CallTable } from '../calls.js';
+import { doubledInts } from '../doubled.js';
+import { NOW } from '../events.js';
+import type { Image } from '../image.js';
+import { newInts } from '../native.js';
+import type { Ints, Reals } from '../native.js';
+import type { Stream } from '../random.js';
+import type { Routing } from '../routing.js';
+import type { Stations } from '../stations.js';
+import { CONSUMING, ENTRY, EXTRA, HANDLING, HOME_REPLICA, HOME_STATION, KIND, PARENT, STRIDE, SUPERVISED } from '../tasks.js';
+import type { Tasks } from '../tasks.js';
+
+/** Fields of a handling: the replicas of its caller and of its callee or −1, and its progress. */
+const SENDER = 0;
+const RECEIVER = 1;
+const PROGRESS = 2;
+const FIELDS = 3;
+
+const NEEDS_ROUTER = 0;
+const UNSENT = 1;
+const SENT = 2;
+
+/** The machines at one end of a cut. */
+class CutEnd {
+  /** −1 for all machines. */
+  readonly station: i32;
+  /** By replica: 1 when it is one of them. */
+  readonly named: Ints;
+
+  constructor(image: Image) {
+    this.station = image.int();
+    this.named = image.intList();
+  }
+
+  has(replica: i32): boolean {
+    return this.station < 0 || (replica >= 0 && replica < this.named.length && this.named[replica]! === 1);
+  }
+}
+
+/** See `MachineCut` of the network. */
+class Cut {
+  readonly from: i32;
+  readonly to: i32;
+  readonly isAvoided: boolean;
+  readonly callers: CutEnd;
+  readonly callees: CutEnd;
+  at: number;
+  end: number;
+  readonly share: number;
+  /** The callers that avoid it have a round robin of their own. */
+  turn: i32 = 0;
+
+  constructor(image: Image) {
+    this.from = image.int();
+    this.to = image.int();
+    this.isAvoided = image.int() === 1;
+    this.callers = new CutEnd(image);
+    this.callees = new CutEnd(image);
+    this.at = image.real();
+    this.end = image.real();
+    this.share = image.real();
+  }
+
+  lastsAt(time: number): boolean {
+    return this.at <= time && time < this.end;
+  }
+}
+
+/** The cuts of a call, and the stations at its ends whose machines they tell apart, or −1. */
+class CallEnds {
+  readonly sending: i32;
+  readonly receiving: i32;
+  /** True when a router chooses the receiver. */
+  readonly isRouted: boolean;
+  readonly cuts: Cut[] = [];
+
+  constructor(image: Image) {
+    this.sending = image.int();
+    this.receiving = image.int();
+    this.isRouted = image.int() === 1;
+  }
+}
+
+/** The cuts between single machines, and the machines at the ends of each call. Runs without such cuts do not pass through this class. */
+export class MachineCuts {
+  readonly exist: boolean;
+  private readonly cuts: Cut[] = [];
+  /** By call. */
+  private readonly ends: CallEnds[] = [];
+  /** By task. */
+  private fields: Ints = newInts(16 * FIELDS);
+  /** By station: its most replicas if a cut tells them apart or else 0, and the one that has received the latest request. */
+  readonly counts: Ints;
+  private readonly latest: Ints;
+  /** The cut that a router avoids in its present choice. */
+  private avoided: Cut | null = null;
+
+  constructor(
+    image: Image,
+    calls: CallTable,
+    private readonly tasks: Tasks,
+    private readonly stations: Stations,
+    private readonly routing: Routing,
+    private readonly clock: Reals,
+  ) {
+    const count = image.int();
+    this.exist = count > 0;
+    this.counts = newInts(stations.count);
+    this.latest = newInts(stations.count);
+    for (let index = 0; index < count; index++) {
+      const cut = new Cut(image);
+      this.cuts.push(cut);
+      if (cut.callers.station >= 0) this.counts[cut.callers.station] = cut.callers.named.length;
+      if (cut.callees.station >= 0) this.counts[cut.callees.station] = cut.callees.named.length;
+    }
+    for (let call = 0; count > 0 && call < calls.count; call++) {
+      const ends = new CallEnds(image);
+      this.ends.push(ends);
+      for (let index = 0; index < count; index++) {
+        const cut = this.cuts[index]!;
+        if (cut.to === calls.at(call).owner && (cut.from < 0 || cut.from === calls.at(call).from)) ends.cuts.push(cut);
+      }
+    }
+  }
+
+  /** Finds the machines at the ends of a new handling. */
+  place(task: i32, stream: Stream): void {
+    while ((task + 1) * FIELDS > this.fields.length) this.fields = doubledInts(this.fields);
+    const ends = this.endsOf(task);
+    const at = task * FIELDS;
+    this.fields[at + RECEIVER] = -1;
+    this.fields[at + SENDER] = ends.sending < 0 ? -1 : this.machineOf(task, ends.sending);
+    this.fields[at + PROGRESS] = ends.isRouted ? NEEDS_ROUTER : UNSENT;
+    if (ends.receiving < 0 || ends.isRouted) return;
+    const home = this.homeOf(task, ends.receiving);
+    this.fields[at + RECEIVER] = home >= 0 ? home : stream.below(this.stations.replicas[ends.receiving]!);
+  }
+
+  /** The replica of a station for which a task works. Work in the background has no link to its request, and follows the latest one. */
+  machineOf(task: i32, station: i32): i32 {
+    const ints = this.tasks.ints;
+    for (let each: i32 = task; each >= 0; each = ints[each * STRIDE + PARENT]!) {
+      if (ints[each * STRIDE + KIND]! === SUPERVISED) return ints[each * STRIDE + EXTRA]!;
+      if (ints[each * STRIDE + KIND]! !== HANDLING || this.endsOf(each).receiving !== station) continue;
+      if (this.fields[each * FIELDS + RECEIVER]! >= 0) return this.fields[each * FIELDS + RECEIVER]!;
+    }
+    return this.latest[station]!;
+  }
+
+  /** The replica of a station that runs the consumer for which a task works, or −1. */
+  private homeOf(task: i32, station: i32): i32 {
+    const ints = this.tasks.ints;
+    let at: i32 = task * STRIDE;
+    while (ints[at + PARENT]! >= 0) at = ints[at + PARENT]! * STRIDE;
+    return ints[at + KIND]! === CONSUMING && ints[at + HOME_STATION]! === station ? ints[at + HOME_REPLICA]! : -1;
+  }
+
+  /** True when the receiver of a task is the choice of a router at a station. */
+  isRouted(task: i32, station: i32): boolean {
+    return this.tasks.ints[task * STRIDE + KIND]! === HANDLING && this.endsOf(task).isRouted && this.endsOf(task).receiving === station;
+  }
+
+  needsRouter(task: i32, station: i32): boolean {
+    return this.isRouted(task, station) && this.fields[task * FIELDS + PROGRESS]! === NEEDS_ROUTER;
+  }
+
+  /** Hides the replicas that the sender of a task avoids from a router (−1 without one), until `chosen`. */
+  beforeChoice(task: i32, router: i32): void {
+    const cuts = this.endsOf(task).cuts;
+    for (let index = 0; router >= 0 && index < cuts.length; index++) {
+      const cut = cuts[index]!;
+      if (!cut.isAvoided || !cut.lastsAt(this.clock[NOW]!) || !cut.callers.has(this.fields[task * FIELDS + SENDER]!)) continue;
+      if (this.avoided === null) {
+        this.avoided = cut;
+        this.routing.lend(router, cut.turn);
+      }
+      this.routing.exclude(router, cut.callees.named);
+    }
+  }
+
+  chosen(task: i32, router: i32, queue: i32): void {
+    const avoided = this.avoided;
+    if (avoided !== null) avoided.turn = this.routing.takeBack(router);
+    this.avoided = null;
+    this.fields[task * FIELDS + RECEIVER] = queue < 0 ? -1 : queue - this.stations.first[this.endsOf(task).receiving]!;
+    this.fields[task * FIELDS + PROGRESS] = UNSENT;
+  }
+
+  /** The chosen queue of a routed task. −1 when it is down. */
+  queueOf(task: i32): i32 {
+    const replica = this.fields[task * FIELDS + RECEIVER]!;
+    const queue = this.stations.first[this.endsOf(task).receiving]! + replica;
+    return replica >= 0 && this.stations.isUp(queue) ? queue : -1;
+  }
+
+  /** Marks a request as sent. Returns false when it was sent before, or has no receiver yet. */
+  departs(task: i32): boolean {
+    const at = task * FIELDS;
+    if (this.fields[at + PROGRESS]! !== UNSENT) return false;
+    this.fields[at + PROGRESS] = SENT;
+    const receiver = this.fields[at + RECEIVER]!;
+    if (receiver >= 0 && this.shareAt(task, this.clock[NOW]!) < 1) this.latest[this.endsOf(task).receiving] = receiver;
+    return true;
+  }
+
+  /** The sum of the shares of the cuts between the machines of a handling at a time. 0 until it is sent. */
+  shareAt(task: i32, time: number): number {
+    const at = task * FIELDS;
+    if (this.fields[at + PROGRESS]! !== SENT) return 0;
+    const cuts = this.endsOf(task).cuts;
+    let share: number = 0;
+    for (let index = 0; index < cuts.length; index++) {
+      const cut = cuts[index]!;
+      if (cut.lastsAt(time) && cut.callers.has(this.fields[at + SENDER]!) && cut.callees.has(this.fields[at + RECEIVER]!))
+        share += cut.share;
+    }
+    return share;
+  }
+
+  /** True while a cut tells the machines of a station apart. */
+  divides(station: i32): boolean {
+    for (let index = 0; index < this.cuts.length; index++) {
+      const cut = this.cuts[index]!;
+      if ((cut.callers.station === station || cut.callees.station === station) && cut.lastsAt(this.clock[NOW]!)) return true;
+    }
+    return false;
+  }
+
+  skip(seconds: number): void {
+    for (let index = 0; index < this.cuts.length; index++) {
+      this.cuts[index]!.at -= seconds;
+      this.cuts[index]!.end -= seconds;
+    }
+  }
+
+  private endsOf(task: i32): CallEnds {
+    return this.ends[this.tasks.ints[task * STRIDE + ENTRY]!]!;
+  }
+}
