@@ -21,10 +21,10 @@ export function withArrows(compiled: Compiled, sites: readonly CallStep[]): Comp
  * `calls.web -> db.errors` is absent when no try failed.
  */
 export function trafficSeries({ architecture, roles, arrows = [] }: Compiled, { owners, calls }: TrafficCourse, step: number): Series {
-  const ofArrows = calls.flatMap(({ tries, failures }, group): Series => {
+  const ofArrows = calls.flatMap(({ tries, failures, answers }, group): Series => {
     const name = `calls.${arrows[group] ?? ''}`;
-    // A try can fail in a later step than it began, and a circuit breaker refuses tries before they begin.
-    const errors = failures.map((failed, point) => (failed > 0 ? rounded(failed / Math.max(failed, tries[point] ?? 0)) : 0));
+    // A try can end in a later step than it began. As for a flow, the ratio is among those that end.
+    const errors = failures.map((failed, point) => (failed > 0 ? rounded(failed / (failed + (answers[point] ?? 0))) : 0));
     const rate = [`${name}.rate`, tries.map((count) => rounded(count / step))] as const;
     return errors.some((ratio) => ratio > 0) ? [rate, [`${name}.errors`, errors]] : [rate];
   });

@@ -301,8 +301,12 @@ export interface Timeline {
 export interface TrafficCourse {
   /** By owner: the calls that were answered or timed out, and the seconds that their callers waited. */
   readonly owners: readonly { readonly waits: readonly number[]; readonly seconds: readonly number[] }[];
-  /** By group of sites: the tries that began, and those that failed. */
-  readonly calls: readonly { readonly tries: readonly number[]; readonly failures: readonly number[] }[];
+  /** By group of sites: the tries that began, those that failed, and those that were answered. */
+  readonly calls: readonly {
+    readonly tries: readonly number[];
+    readonly failures: readonly number[];
+    readonly answers: readonly number[];
+  }[];
 }
 
 export interface RunFacts {

@@ -269,6 +269,7 @@ function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
         calls: first.course.traffic.calls.map((_, group) => ({
           tries: averaged((sample) => sample.course.traffic?.calls[group]?.tries),
           failures: averaged((sample) => sample.course.traffic?.calls[group]?.failures),
+          answers: averaged((sample) => sample.course.traffic?.calls[group]?.answers),
         })),
       },
     }),

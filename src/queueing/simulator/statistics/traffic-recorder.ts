@@ -1,3 +1,4 @@
+import { groupBy, sum } from '../../../base/index.js';
 import type { Engine } from '../engine.js';
 import { FAILED_TRIES, TRIES } from '../kernel/calls.js';
 import { ANSWERED, FAILED, LATENCY, TIMEOUT_SECONDS } from '../kernel/tally.js';
@@ -12,12 +13,22 @@ interface Counter {
   total: number;
 }
 
+/** The tries of a group of sites. */
+type Tries = Record<'tries' | 'failures' | 'answers', number[]>;
+
+/** The answers of an owner, and the groups that call it. */
+interface Callee {
+  readonly answers: readonly number[];
+  readonly groups: readonly Tries[];
+}
+
 /** Records the calls of each group of sites and the latency of each owner at the end of each step. It only reads the kernel. */
 export class TrafficRecorder {
   readonly course: TrafficCourse;
   private readonly counters: Counter[] = [];
   /** The counters that the kernel resets after the warm-up. */
   private readonly restarted: readonly Counter[];
+  private readonly callees: readonly Callee[];
 
   constructor({ network, code }: Model, groups: readonly number[]) {
     const owners = network.owners.map((_, owner) => {
@@ -27,13 +38,16 @@ export class TrafficRecorder {
         seconds: this.count((kernel) => kernel.outcome(row, LATENCY) + kernel.outcome(row, TIMEOUT_SECONDS)),
       };
     });
+    const answers = network.owners.map((_, owner) => this.count((kernel) => kernel.outcome(network.flows.length + owner, ANSWERED)));
     this.restarted = [...this.counters];
     const members = Array.from({ length: groups.reduce((most, group) => Math.max(most, group + 1), 0) }, (): number[] => []);
     code.calls.steps.forEach(({ site }, call) => members[groups[site ?? -1] ?? -1]?.push(call));
-    const calls = members.map((own) => {
+    const calls = members.map((own): Tries => {
       const of = (column: number): number[] => this.count((kernel) => own.reduce((sum, call) => sum + kernel.tries(call, column), 0));
-      return { tries: of(TRIES), failures: of(FAILED_TRIES) };
+      return { tries: of(TRIES), failures: of(FAILED_TRIES), answers: [] };
     });
+    const byOwner = groupBy([...calls.entries()], ([group]) => code.calls.owner[members[group]?.[0] ?? -1] ?? -1);
+    this.callees = [...byOwner].map(([owner, own]) => ({ answers: answers[owner] ?? [], groups: own.map(([, tries]) => tries) }));
     this.course = { owners, calls };
   }
 
@@ -43,6 +57,7 @@ export class TrafficRecorder {
       counter.series.push(total - counter.total);
       counter.total = total;
     }
+    for (const callee of this.callees) divideAnswers(callee);
   }
 
   /** Preserves the counts of the current step. The kernel restarts afterwards. */
@@ -55,4 +70,11 @@ export class TrafficRecorder {
     this.counters.push({ read, series, total: 0 });
     return series;
   }
+}
+
+/** The kernel counts answers by owner. Its groups share those of the latest step as they share the tries that did not fail. */
+function divideAnswers({ answers, groups }: Callee): void {
+  const passed = groups.map(({ tries, failures }) => Math.max(0, (tries.at(-1) ?? 0) - (failures.at(-1) ?? 0)));
+  const all = sum(passed);
+  groups.forEach((group, index) => group.answers.push((answers.at(-1) ?? 0) * (all > 0 ? (passed[index] ?? 0) / all : 1 / groups.length)));
 }

@@ -59,6 +59,15 @@ test('the caller of a lost component shows its errors', () => {
   expect(badges).toMatchObject([{ title: 'mean' }, { title: 'errors', text: '100%', level: 'bad' }]);
 });
 
+test('a call has the errors of its only caller, also while late timeouts and new answers end together', async () => {
+  const text = `users u { rate: 100/s }  app_server a { time: 1ms }  flow f { u -> a { timeout: 10s } }
+    scenario s { duration: 40s  at 5s: partition u from a for 15s }`;
+  const { timeline } = simulateArchitecture(await design(text), { scenario: 's', seed: 1, replications: 1, playback: true });
+  const ofFlow = sure(timeline?.series['flows.f.errors']).map((each) => each ?? 0);
+  expect(ofFlow.some((each) => each > 0.1 && each < 0.9)).toBe(true);
+  expect(timeline?.series['calls.u -> a.errors']).toEqual(ofFlow.map((each): unknown => expect.closeTo(each, 2)));
+});
+
 test('an outdated run is not shown with the machines of the edited design', () => {
   const run = sure(playbackOf(simulateArchitecture(architecture, { scenario: 'unpaid', seed: 1, replications: 1 })) ?? undefined);
   const edited = { ...graph, nodes: graph.nodes.map((node) => ({ ...node, machines: 6 })) };
