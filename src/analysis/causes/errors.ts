@@ -163,6 +163,7 @@ function mechanismOf(call: Call, kind: Cause, fault: string | undefined, seen: O
       const isElsewhere = heldFor !== undefined && heldFor !== componentOf(seen, call.owner);
       const callee = seen.compiled.builder.component(componentOf(seen, call.owner));
       const isDefault = callee && isKind(callee, 'function') && !isSet(callee, 'timeout') && property(callee, 'timeout') === timeout;
+      const separated = inside === undefined ? [] : separatedIn(call, seen);
       return {
         by: 'timeout',
         timeout,
@@ -170,6 +171,7 @@ function mechanismOf(call: Call, kind: Cause, fault: string | undefined, seen: O
         ...(isDefault && { isDefault }),
         ...(isElsewhere && { heldFor }),
         ...(inside === undefined ? busy && { busy } : { fault: inside }),
+        ...(separated.length > 0 && { separated }),
       };
     };
     return { key: 'timeout', failure };
@@ -205,6 +207,15 @@ function mechanismOf(call: Call, kind: Cause, fault: string | undefined, seen: O
     return { key: 'pool', failure };
   }
   return kind === 'unavailable' ? downtimeOf(stations, network) : null;
+}
+
+/** The components on the way of a call that a blamed partition of machines cuts calls to. */
+function separatedIn(call: Call, seen: Observation): string[] {
+  const way = new Set(calleesOf(call, seen));
+  const cut = seen.experiment.disruptions
+    .filter(({ at }) => seen.faults.some((fault) => fault.at === at))
+    .flatMap(({ effects }) => effects.flatMap((each) => (each.effect === 'cut' && each.only ? componentOf(seen, each.to) : [])));
+  return [...way].filter((id) => cut.includes(id));
 }
 
 function downtimeOf(stations: readonly Station[], { processes = [] }: Network): Pick<Origin, 'key' | 'failure'> | null {

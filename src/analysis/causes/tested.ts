@@ -8,6 +8,7 @@ import { planOf, type Plan } from '../../queueing/simulator/index.js';
 import { resultsOf } from '../metrics/results-of.js';
 import { isUtilisation } from '../metrics/simulated.js';
 import { faultsOf } from '../scenarios/experiment.js';
+import { separatesMachines } from '../scenarios/machine-partition.js';
 import { needsTests } from '../verdict/wanted.js';
 import { blamedFaults, outcomeOf, type Outcome } from './blame.js';
 import { impactsIn } from './impact.js';
@@ -114,10 +115,12 @@ class CauseTests {
     const { period, metric } = expectation;
     if (peak && !period && isUtilisation(metric)) return { from: peak.from, until: peak.until };
     const judged = { from: period?.from ?? 0, until: period?.until ?? this.plan.duration };
-    const events = [
-      ...blamed.experiment.disruptions.map(({ at, duration }) => ({ from: at, until: at + (duration ?? Infinity) })),
-      ...(peak ? [peak] : []),
+    // The cuts of one partition follow each other, and a request that hangs in one fails in the next.
+    const spans = [
+      ...blamed.experiment.disruptions.filter(({ effects }) => !effects.some((each) => each.effect === 'cut' && each.only)),
+      ...(blamed.scenario?.events.filter(separatesMachines) ?? []),
     ];
+    const events = [...spans.map(({ at, duration }) => ({ from: at, until: at + (duration ?? Infinity) })), ...(peak ? [peak] : [])];
     if (events.length === 0) return judged;
     const timeline = this.measured('windows', this.faults, 1, [])?.measurements.timeline;
     return timeline ? worstWindow(judged, events, harmTo(expectation, this.run.compiled, timeline), timeline) : undefined;

@@ -19,6 +19,8 @@ export interface Span {
 const TAIL = 0.01;
 /** Ratio of a phase that must be without harm to be cut off. */
 const CALM = 0.2;
+/** Ratio of the failures below which a phase does not explain them. */
+const FEW = 0.2;
 
 /** By step: the requests that fail, and the requests or messages that wait. */
 interface Harm {
@@ -66,12 +68,15 @@ export function worstWindow(
   // The last step before a fault has the requests that it breaks off.
   const calm = failures.slice(0, Math.max(0, Math.ceil(onset / step) - 1));
   const usual = sum(calm) / Math.max(1, calm.length);
+  const lostFrom = (first: number, steps: number): number[] => {
+    let failed = 0;
+    return Array.from({ length: steps }, (_, at) => (failed += (failures[first + at] ?? 0) - usual));
+  };
   const phases = starts.map((from, index) => {
     const until = starts[index + 1] ?? judged.until;
     const first = Math.floor(from / step);
     const piled = backlog.slice(first, Math.ceil(until / step)).map((waiting) => waiting - (backlog[Math.max(0, first - 1)] ?? 0));
-    let failed = 0;
-    const lost = piled.map((_, at) => (failed += (failures[first + at] ?? 0) - usual));
+    const lost = lostFrom(first, piled.length);
     const course = added([piled, lost]);
     return { from, until, first, course, lost, harm: Math.max(0, ...course), left: piled.at(-1) ?? 0 };
   });
@@ -86,5 +91,10 @@ export function worstWindow(
   const end = (first + main.findIndex((each) => each >= (1 - TAIL) * most) + 1) * step;
   const least = CALM * (until - from);
   const lasts = left >= harm / 2 || (left > BACKLOG && (shed[Math.ceil(until / step) - 1] ?? 0) >= 1);
-  return { from: start - from > least ? start : from, until: until - end > least && !lasts ? end : until };
+  const window = { from: start - from > least ? start : from, until: until - end > least && !lasts ? end : until };
+  // The requests that hang at the end of a phase can time out after it.
+  const all = lostFrom(first, Math.ceil(judged.until / step) - first);
+  const late = Math.min(left, Math.max(...all));
+  if (late < BACKLOG || Math.max(...lost) >= FEW * late) return window;
+  return { ...window, until: Math.min(judged.until, (first + all.findIndex((each) => each >= (1 - TAIL) * late) + 1) * step) };
 }

@@ -52,6 +52,8 @@ function delayAdvice({ in: activity, component, route }: Delay): string {
 
 function failureAdvice(failure: Failure, component: string): string {
   const { by } = failure;
+  if (by === 'timeout' && failure.separated)
+    return 'Put the separated servers behind balancers with fast health checks, and give their callers short timeouts with retries.';
   if (by === 'timeout' && failure.fault !== undefined)
     return `Give the call to ${component} a fallback (\`on failure\`), or a timeout and retries that outlast the fault.`;
   if (by === 'timeout' && !failure.busy)

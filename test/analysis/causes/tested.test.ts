@@ -144,3 +144,8 @@ test('a backlog that only rejections shorten lasts as long as its fault', () => 
   expect(windowWith([0, 0, 0, 900, 900, 900, 900, 0])).toEqual(fault);
   expect(windowWith([])).toEqual({ from: 10, until: 30 });
 });
+
+test('the window of a hang includes the timeouts after its end', () => {
+  const harm = { backlog: [0, 400, 0, 0], failures: [0, 5, 300, 0] };
+  expect(worstWindow({ from: 0, until: 40 }, [{ from: 10, until: 20 }], harm, { step: 10 } as Timeline)).toEqual({ from: 10, until: 30 });
+});

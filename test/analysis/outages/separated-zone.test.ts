@@ -65,6 +65,16 @@ describe('a health check', () => {
     expect(rates.reduce((sum, each) => sum + each, 0) / rates.length).toBeCloseTo(2 / 0.025, 0);
   });
 
+  test('ends the window of the cause, after the last timeout', async () => {
+    const { expectations } = await run(region(FRONT, 'u -> lb { timeout: 10s } -> a'), 100, FAULT, 'expect errors(f) < 1%');
+    // A third of the requests from 10 s to 20 s hangs, and fails 10 s later.
+    expect(expectations[0]?.cause).toMatchObject({
+      during: { from: 10, until: expect.closeTo(30, -0.5) as number },
+      share: expect.closeTo(1 / 6, 1) as number,
+      failure: { separated: ['a'] },
+    });
+  });
+
   test('gives both kernels the same results', () =>
     expectSameKernels(region(FRONT + servers('b', 'threads: 5'), 'u -> lb { timeout: 1s } -> a -> b -> files'), `${FAULT} for 20s`));
 

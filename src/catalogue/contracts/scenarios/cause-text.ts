@@ -130,11 +130,11 @@ const FAILURES: Table<Failure, 'by', [component: string]> = {
   rate_limit: ({ limit, clients, rate: offered }, at) =>
     `are refused by the rate limit of ${at}: it gets ${rate(offered)} and allows ${rate(limit)}${clients > 1 ? ` for each of ${number(clients)} clients or partitions` : ''}`,
   timeout: (failure, at) => {
-    const { timeout, busy, fault } = failure;
+    const { timeout, busy, fault, separated } = failure;
     const late = failure.isDefault
       ? `exceed the default \`timeout\` of ${time(timeout)} of ${at}`
       : `exceed the timeout of ${time(timeout)} of the call to ${at}`;
-    if (fault !== undefined) return `${late} after the fault "${fault}"`;
+    if (fault !== undefined) return `${late} after the fault "${fault}"${separated ? `, which cuts calls to ${listed(separated)}` : ''}`;
     if (busy) return `${late}, because ${stateText(busy)}`;
     return `${late}, which takes ${time(failure.time)} on average without waits${heldText(failure)}`;
   },

@@ -46,6 +46,8 @@ export type Failure =
       readonly heldFor?: string;
       readonly busy?: Resource;
       readonly fault?: string;
+      /** The components on the way of the call that a partition separates from some of their callers. */
+      readonly separated?: readonly string[];
     }
   | { readonly by: 'breaker'; readonly caller: string }
   | { readonly by: 'fault'; readonly fault: string }
