@@ -4,12 +4,14 @@ import { formatQuantity, type Architecture } from '../../model/index.js';
 import { rowsOf, type CallRow } from './call-table.js';
 import { isOverloaded, type Resource } from './metrics/resource.js';
 import type { RuleContext } from './rule.js';
+import { callsByCallee } from './call-graph.js';
 
 /** By component: an overload earlier in a flow, which holds back a part of its load. */
-export function overloadsInFront<T extends Pick<Resource, 'component'>>(overloads: readonly T[], { flows }: Architecture): Map<string, T> {
+export function overloadsInFront<T extends Pick<Resource, 'component'>>(overloads: readonly T[], design: Architecture): Map<string, T> {
   const busy = new Map(overloads.map((each) => [each.component, each]));
   const inFront = new Map<string, T>();
-  for (const flow of busy.size === 0 ? [] : flows) {
+  const flows = [...busy.keys()].flatMap((id) => callsByCallee(design).get(id) ?? []).map(({ flow }) => flow);
+  for (const flow of new Set(flows)) {
     /** By call: the overload that limits the further calls of its callee. */
     const limits = new Map<CallRow | null, T>();
     for (const row of rowsOf(flow)) {
