@@ -36,8 +36,7 @@ import { isLibrary } from '../workspace/library.js';
 import { applyEngineDefaults } from './engine-defaults.js';
 import { applyWorkload } from './workloads.js';
 import { standbyRegionIn } from '../references/standbys.js';
-import { redeclaredIn } from '../references/added-properties.js';
-import { defaultName, keyIn, spellingIn, spellingsOf } from '../references/spellings.js';
+import { defaultName, keyIn, spellingIn } from '../references/spellings.js';
 import { referredValue, withoutAliases } from './spellings.js';
 
 /** Maximum number of components after composites are expanded. Composites within composites multiply. */
@@ -48,11 +47,10 @@ const MAX_PROPERTY_CHAIN = 100;
 /** Defaults that refer to other properties or to inner components. They are evaluated for each component. */
 const dependentDefaultsOf = memoiseByObject((kind: KindTable) => [...kind.defaults].filter(([, value]) => dependsOnComponent(value)));
 
-/** The defaults that the kinds of the design set, and the aliases that they declare again. */
-const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKind' | 'redeclared'> => {
+/** The defaults that the kinds of the design set. */
+const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKind'> => {
   const setByKind = [...kind.defaults].flatMap(([name, value]) => (isLibrary(AstUtils.getDocument(value).uri) ? [] : keyIn(kind, name)));
-  const redeclared = spellingsOf(kind).flatMap(({ alias }) => (redeclaredIn(kind).includes(alias) ? alias : []));
-  return { ...(setByKind.length > 0 && { setByKind }), ...(redeclared.length > 0 && { redeclared }) };
+  return setByKind.length > 0 ? { setByKind } : {};
 });
 
 /** All components of an architecture, in source order. A composite comes before its inner components. */

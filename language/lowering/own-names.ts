@@ -12,12 +12,12 @@ export function withOwnNames(
   kind: KindTable,
   all: Fields,
   written: readonly WrittenProperty[],
-): Pick<Component, 'properties' | 'written' | 'about' | 'icon' | 'fitted'> {
+): Pick<Component, 'properties' | 'written' | 'about' | 'icon' | 'fitted' | 'redeclared'> {
   const lowered = withAbout(all, (name) => !isAddedProperty(kind.properties.get(name)));
   const own = redeclaredIn(kind).filter((name) => name !== SYSTEM && !ABOUT_PROPERTIES.includes(name));
   if (own.length === 0) return { ...lowered, written };
   const nameOf = (name: string): string => (own.includes(name) ? `${kind.kind.name ?? ''}.${name}` : name);
   const renamed = table<Value>();
   for (const [name, value] of Object.entries(lowered.properties)) if (value !== undefined) renamed[nameOf(name)] = value;
-  return { ...lowered, properties: renamed, written: written.map((each) => ({ ...each, name: nameOf(each.name) })) };
+  return { ...lowered, redeclared: own, properties: renamed, written: written.map((each) => ({ ...each, name: nameOf(each.name) })) };
 }

@@ -1,10 +1,10 @@
-import { parseQuantity, type Fix, type Target } from '../../src/model/index.js';
+import { valueFor, parseQuantity, type Fix, type Target } from '../../src/model/index.js';
 import { isComponent, type PartDeclaration, type Path } from '../generated/ast.js';
 import { evaluateQuantity, quantityShape } from '../types/quantities.js';
 import { replacementFix } from '../validation/report.js';
 import type { Components } from './components.js';
 import type { LoweringContext } from './lowering-context.js';
-import { keyIn } from '../references/spellings.js';
+import { keyIn, spellingIn } from '../references/spellings.js';
 
 /** The component, or the part of one, that a path names. Null when there is none. */
 export function targetOf(path: Path | undefined, context: LoweringContext, components: Components): Target | null {
@@ -48,13 +48,17 @@ function indexOf(
     );
     return undefined;
   }
-  const available = components.valueOf(id, keyIn(components.get(id)?.kind, count));
+  const kind = components.get(id)?.kind;
+  const stored = components.valueOf(id, keyIn(kind, count));
+  const spelling = kind && spellingIn(kind, count);
+  const available = spelling && stored !== undefined ? valueFor(count, spelling, stored) : stored;
   const limit = typeof available === 'number' ? { max: String(available) } : {};
   const read = path.index.literal === undefined ? undefined : parseQuantity(path.index.literal);
   if (read && !('error' in read) && read.dimension === 'number' && typeof available === 'number' && read.value > available) {
+    const reason = available === stored ? `: \`${keyIn(kind, count)}\` is ${available}` : ' besides its primary';
     context.report.error(
       'unknown-part',
-      `\`${id}\` has ${available === 0 ? 'no' : available} ${name}${available === 1 ? '' : 's'}: \`${count}\` is ${available}`,
+      `\`${id}\` has ${available === 0 ? 'no' : available} ${name}${available === 1 ? '' : 's'}${reason}`,
       path.index,
       ...(available > 0 ? [replacementFix(path.index, String(available))] : []),
     );

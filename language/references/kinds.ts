@@ -13,7 +13,7 @@ import type {
 import type { Shape } from '../types/shape.js';
 import type { Vocabulary } from '../vocabulary/vocabulary.js';
 import type { ResultCache } from '../workspace/result-cache.js';
-import { SPELLINGS, sharedName } from '../../src/model/index.js';
+import { SPELLINGS } from '../../src/model/index.js';
 
 const BOOLEANS = ['flag', 'isText', 'timeOfDay', 'operation', 'condition'] as const;
 const ARRAYS = ['lists', 'records', 'maps'] as const;
@@ -102,7 +102,7 @@ function lineageOf(kind: KindDeclaration): [KindDeclaration, ...KindDeclaration[
 }
 
 function isSharedName(declaration: PropertyDeclaration | undefined): boolean {
-  return SPELLINGS.some(({ kind, property }) => declaration?.$container.name === kind && declaration.name === sharedName([kind], property));
+  return SPELLINGS.some(({ kind, property }) => declaration?.$container.name === kind && declaration.name === property);
 }
 
 function collect(lineage: [KindDeclaration, ...KindDeclaration[]]): KindTable {

@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../../src/base/index.js';
-import { SPELLINGS, textFor, inSharedSpelling, sharedName, type PropertyText, type Spelling } from '../../src/model/index.js';
+import { SPELLINGS, textFor, inModelSpelling, type PropertyText, type Spelling } from '../../src/model/index.js';
 import type { Value } from '../generated/ast.js';
 import { redeclaredIn } from './added-properties.js';
 import type { KindTable } from './kinds.js';
@@ -9,27 +9,21 @@ export const spellingsOf = memoiseByObject(({ lineage }: KindTable): readonly Sp
   SPELLINGS.filter(({ kind }) => lineage.some(({ name }) => name === kind)),
 );
 
-/** The spelling with a name. There is none when a design's own kind has given one of its two names another meaning. */
+/** The spelling with a name. There is none when a design's own kind has given the name of its property another meaning. */
 export function spellingIn(kind: KindTable, name: string): Spelling | undefined {
   const found = spellingsOf(kind).find(({ alias, property }) => name === alias || name === property);
-  return found && !redeclaredIn(kind).some((own) => own === found.alias || own === found.property) ? found : undefined;
+  return found && !redeclaredIn(kind).includes(found.property) ? found : undefined;
 }
 
-/** The same for two spellings of one property. */
+/** The same for two spellings of one property. The editor proposes this name. */
 export function keyIn(kind: KindTable | null | undefined, name: string): string {
   return (kind && spellingIn(kind, name)?.property) ?? name;
-}
-
-/** The spelling that the editor proposes. */
-export function sharedIn(kind: KindTable, name: string): string {
-  const spelling = spellingIn(kind, name);
-  return spelling ? sharedName([spelling.kind], name) : name;
 }
 
 /** A property and its value in that spelling, if it can state the value. */
 export function sharedSetting(kind: KindTable, name: string, text: string): PropertyText {
   const spelling = spellingIn(kind, name);
-  return spelling ? inSharedSpelling([spelling.kind], name, text) : [name, text];
+  return spelling ? inModelSpelling([spelling.kind], name, text) : [name, text];
 }
 
 export function otherName({ alias, property }: Spelling, name: string): string {

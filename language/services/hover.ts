@@ -34,7 +34,7 @@ import { engineDefaultIn } from '../lowering/engine-defaults.js';
 import { isPart } from '../workspace/designs.js';
 import { notImportedHint } from './parts.js';
 import { isEndpoint } from '../references/endpoints.js';
-import { defaultText, sharedIn, sharedSetting } from '../references/spellings.js';
+import { defaultText, keyIn, sharedSetting } from '../references/spellings.js';
 
 /** Describes the name at the mouse pointer: its declaration, its documentation and its metrics. */
 export class ArchHover implements HoverProvider {
@@ -146,7 +146,7 @@ export class ArchHover implements HoverProvider {
     const source = ofEngine === undefined && given && isProperty(given.$container) ? given.$container : null;
     const explanation = source && this.comment(source);
     const by = source && isKindDeclaration(source.$container) ? (source.$container.name ?? '') : '';
-    const shared = owner?.properties.get(sharedIn(owner, declaration.name ?? ''));
+    const shared = owner?.properties.get(keyIn(owner, declaration.name ?? ''));
     if (owner && shared && shared !== declaration) {
       const value = isProperty(leaf.astNode) ? sourceLine(leaf.astNode.value) : '';
       const equal = sharedSetting(owner, declaration.name ?? '', value);

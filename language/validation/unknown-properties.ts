@@ -8,7 +8,7 @@ import { PropertyGuesser, type Replacement } from '../vocabulary/properties.js';
 import { isOn } from '../vocabulary/values.js';
 import { adviseRegion, planWithRole } from './region-suggestion.js';
 import { createFix, replacementFix, spanOf, type Advice } from './report.js';
-import { keyIn, sharedIn, sharedSetting, spellingIn } from '../references/spellings.js';
+import { keyIn, sharedSetting, spellingIn } from '../references/spellings.js';
 
 export interface Declarations {
   readonly symbols: VisibleSymbols;
@@ -47,7 +47,7 @@ export function adviseProperty(property: Property, table: KindTable, { symbols, 
   if (other && owners.length === 1 && !other.abstract) return { text: `; only ${withArticle(other.name ?? '')} has it`, fixes: [] };
   const own = table.lineage
     .flatMap(({ members }) => members.flatMap((each) => (each.$type === 'PropertyDeclaration' ? (each.name ?? []) : [])))
-    .filter((each) => sharedIn(table, each) === each);
+    .filter((each) => keyIn(table, each) === each);
   return { text: own.length === 0 ? '' : `, and nothing like it${listNames(own)}`, fixes: [] };
 }
 

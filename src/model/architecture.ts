@@ -80,7 +80,7 @@ export interface Component {
   readonly written: readonly WrittenProperty[];
   /** The properties whose values come from a kind of the design instead of the standard library. Absent without any. */
   readonly setByKind?: readonly string[];
-  /** The aliases to which a kind of the design has given another meaning. */
+  /** The names of standard properties to which a kind of the design has given another meaning (`redeclared.ts`). */
   readonly redeclared?: readonly string[];
   /** Set in a deployed design, for a database whose commits wait for a standby while its read replicas lag. */
   readonly hasLaggingReaders?: boolean;

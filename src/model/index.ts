@@ -16,6 +16,7 @@ export * from './markdown-text.js';
 export { parseQuantity, SECONDS_PER_MONTH, UNITS, type Dimension, type Quantity, type QuantityError } from './quantity.js';
 export * from './quantity-text.js';
 export * from './quoted-text.js';
+export * from './redeclared.js';
 export * from './route.js';
 export * from './source.js';
 export * from './spellings.js';

@@ -1,6 +1,5 @@
 // Other spellings of properties. The language translates them when it builds a component, so no other code reads an alias.
 import type { Component, WrittenProperty } from './architecture.js';
-import type { KindDeclaration, PropertyDeclaration } from './catalogue.js';
 import { parseQuantity } from './quantity.js';
 import type { Value } from './value.js';
 
@@ -11,13 +10,11 @@ export interface Spelling {
   /** The standard kind that has both names. */
   readonly kind: string;
   readonly alias: string;
-  /** The name in the model. */
+  /** The name in the model. Completion, the manual and new texts use it. */
   readonly property: string;
   /** Absent when a value stays as it is. */
   readonly toProperty?: Convert;
   readonly toAlias?: Convert;
-  /** Set when the alias is the shared name, and the model keeps the earlier one. */
-  readonly isShared?: true;
 }
 
 /** The rounding makes the rest of 90% equal to 10%. */
@@ -27,24 +24,35 @@ export function restOf(share: number): number {
 
 const rest: Convert = (share) => (typeof share === 'number' ? restOf(share) : undefined);
 
-const COPIES = { alias: 'replication_factor', property: 'replicas', isShared: true } as const;
+const COPIES = { alias: 'replicas', property: 'replication_factor' } as const;
 const WITHOUT_PRIMARY: Omit<Spelling, 'kind'> = {
   ...COPIES,
-  toProperty: (copies) => (typeof copies === 'number' ? copies - 1 : undefined),
-  toAlias: (replicas) => (typeof replicas === 'number' ? replicas + 1 : undefined),
+  toProperty: (replicas) => (typeof replicas === 'number' ? replicas + 1 : undefined),
+  toAlias: (copies) => (typeof copies === 'number' ? copies - 1 : undefined),
 };
 
 /** `acks` for the modes of `replication`. */
 function modes(acks: Readonly<Record<string, Value>>): Omit<Spelling, 'kind'> {
   const pairs = Object.entries(acks);
   return {
-    alias: 'acks',
-    property: 'replication',
-    isShared: true,
-    toProperty: (value) => pairs.find(([, each]) => each === value)?.[0],
-    toAlias: (value) => pairs.find(([mode]) => mode === value)?.[1],
+    alias: 'replication',
+    property: 'acks',
+    toProperty: (value) => pairs.find(([mode]) => mode === value)?.[1],
+    toAlias: (value) => pairs.find(([, each]) => each === value)?.[0],
   };
 }
+
+/** `replicas` and `replication` in stores. A text with one of them gets the other too, instead of a mix of two vocabularies. */
+export const STORE_SPELLINGS: readonly Spelling[] = [
+  { kind: 'sql_database', ...WITHOUT_PRIMARY },
+  { kind: 'document_database', ...WITHOUT_PRIMARY },
+  { kind: 'graph_database', ...WITHOUT_PRIMARY },
+  { kind: 'search_engine', ...WITHOUT_PRIMARY },
+  { kind: 'cache', ...COPIES },
+  { kind: 'key_value_store', ...COPIES },
+  { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
+  { kind: 'storage', ...modes({ async: 1, sync: 'all', chain: 'chain' }) },
+];
 
 export const SPELLINGS: readonly Spelling[] = [
   { kind: 'cache', alias: 'content', property: 'holds' },
@@ -59,14 +67,7 @@ export const SPELLINGS: readonly Spelling[] = [
   { kind: 'wide_column_database', alias: 'N', property: 'replication_factor' },
   { kind: 'message_queue', alias: 'replication', property: 'replication_factor' },
   { kind: 'analytics_cluster', alias: 'replication', property: 'replication_factor' },
-  { kind: 'sql_database', ...WITHOUT_PRIMARY },
-  { kind: 'document_database', ...WITHOUT_PRIMARY },
-  { kind: 'graph_database', ...WITHOUT_PRIMARY },
-  { kind: 'search_engine', ...WITHOUT_PRIMARY },
-  { kind: 'cache', ...COPIES },
-  { kind: 'key_value_store', ...COPIES },
-  { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
-  { kind: 'storage', ...modes({ async: 1, sync: 'all', chain: 'chain' }) },
+  ...STORE_SPELLINGS,
 ];
 
 /** The row that has a name as its alias or as its property. */
@@ -79,10 +80,9 @@ export function modelName(lineage: readonly string[], name: string): string {
   return spellingOf(lineage, name)?.property ?? name;
 }
 
-/** The name that completion, the manual and new texts use. */
-export function sharedName(lineage: readonly string[], name: string): string {
-  const spelling = spellingOf(lineage, name);
-  return spelling?.isShared ? spelling.alias : (spelling?.property ?? name);
+/** The property that counts the equal machines or the copies of a component: `replicas`, or the `replication_factor` that it spells. */
+export function countName({ lineage }: Pick<Component, 'lineage'>): string {
+  return modelName(lineage, COPIES.alias);
 }
 
 /** The value for one name of a spelling, from that of its other name. */
@@ -109,49 +109,38 @@ export function convertedText({ toProperty }: Spelling, value: Value | undefined
 
 /** The statement that sets a property, in any spelling. */
 export function writtenAs(component: Component, name: string): WrittenProperty | undefined {
-  const property = spellingFor(component, name)?.property ?? name;
+  const property = modelName(component.lineage, name);
   return component.written.findLast((each) => each.name === property);
 }
 
-function spellingFor({ lineage, redeclared }: Component, name: string): Spelling | undefined {
+/** The name of a property in the text of a component, or the name that an edit gives it. */
+export function ownName({ lineage, written, redeclared }: Component, name: string): string {
   const spelling = spellingOf(lineage, name);
-  return spelling && redeclared?.includes(spelling.alias) ? undefined : spelling;
-}
-
-/** The name of a property in the text of a component. One that is not written has its shared name, except beside an earlier name. */
-export function ownName(component: Component, name: string): string {
-  const spelling = spellingFor(component, name);
   if (!spelling) return name;
   // A value that an analysis has added has no place of its own.
-  const stated = component.written.filter(({ source, valueSource }) => source !== valueSource);
-  const written = stated.findLast((each) => each.name === spelling.property);
-  if (written) return written.alias ?? written.name;
-  const hasEarlierName = stated.some((each) => each.alias === undefined && spellingOf(component.lineage, each.name)?.isShared);
-  return spelling.isShared && !hasEarlierName ? spelling.alias : name;
-}
-
-/** The `replication_factor` of a store: the copies of its data, with the primary. */
-export function replicationFactorOf({ lineage, properties }: Component): number {
-  const spelling = spellingOf(lineage, COPIES.alias);
-  const value = properties[spelling?.property ?? COPIES.alias] ?? 1;
-  return Number(spelling ? valueFor(COPIES.alias, spelling, value) : value);
+  const stated = written.filter(({ source, valueSource }) => source !== valueSource);
+  const own = stated.findLast((each) => each.name === spelling.property);
+  if (own) return own.alias ?? own.name;
+  const isPaired = STORE_SPELLINGS.includes(spelling) && stated.some((each) => STORE_SPELLINGS.some(({ alias }) => alias === each.alias));
+  return isPaired || redeclared?.includes(spelling.property) ? spelling.alias : spelling.property;
 }
 
 export type PropertyText = readonly [name: string, text: string];
 
-function withName(other: string, spelling: Spelling | undefined, [name, text]: PropertyText): PropertyText {
+/** A property and its value under another name of its spelling, if that name can state the value. */
+export function withName(other: string, spelling: Spelling | undefined, [name, text]: PropertyText): PropertyText {
   const converted = spelling && other !== name ? textFor(other, spelling, text) : undefined;
   return converted === undefined ? [name, text] : [other, converted];
 }
 
 /** A new value in the spelling that the component has, if that spelling can state it. */
 export function inOwnSpelling(component: Component, name: string, text: string): PropertyText {
-  return withName(ownName(component, name), spellingFor(component, name), [name, text]);
+  return withName(ownName(component, name), spellingOf(component.lineage, name), [name, text]);
 }
 
 /** The same for a new component. */
-export function inSharedSpelling(lineage: readonly string[], name: string, text: string): PropertyText {
-  return withName(sharedName(lineage, name), spellingOf(lineage, name), [name, text]);
+export function inModelSpelling(lineage: readonly string[], name: string, text: string): PropertyText {
+  return withName(modelName(lineage, name), spellingOf(lineage, name), [name, text]);
 }
 
 /** A value for a message about a component: `` `acks: all` ``. */
@@ -162,12 +151,4 @@ export function settingText(component: Component | null, name: string, text: str
 /** A statement as the file has it. */
 export function asWritten(component: Component, { name, alias = name, text, aliasText }: WrittenProperty): PropertyText {
   return aliasText === undefined ? inOwnSpelling(component, name, text) : [alias, aliasText];
-}
-
-/** The properties of a kind under their shared names, or under those of one of its components. */
-export function spelledProperties({ lineage, properties, aliases }: KindDeclaration, component?: Component): PropertyDeclaration[] {
-  return properties.map((each) => {
-    const own = component ? ownName(component, each.name) : sharedName(lineage, each.name);
-    return aliases.find(({ name }) => name === own) ?? each;
-  });
 }

@@ -9,8 +9,8 @@ export type Trait =
   | 'transparent'
   /** Can be the target of an alias record, whose queries are free. */
   | 'dns_alias'
-  /** Counts only followers in `replicas`. The leader is one more machine. */
-  | 'counts_followers'
+  /** Has a primary, which takes all writes, and followers. */
+  | 'has_followers'
   /** Has its own rule about redundancy, in place of `reliability/spof`. */
   | 'own_redundancy_rule'
   /** Has no transactions over several records. */

@@ -9,6 +9,7 @@ import { promptOf } from '../bench/agents/prompt.js';
 import { choicesOf, factsOf, readTask, sourceText, TASK_IDS, type Task } from '../bench/agents/task.js';
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';
+import { countName } from '../../src/model/index.js';
 
 const named = (number: string): Promise<Task> => readTask(TASK_IDS.find((id) => id.startsWith(number)) ?? '');
 
@@ -61,17 +62,17 @@ describe('the tasks', () => {
 
     test('is failed by an answer that buys far too much', async () => {
       const task = await readTask(id);
-      const plenty = { replicas: '40', provisioned: '500' };
+      const plenty = (each) => ({ [countName(each)]: '40', provisioned: '500' });
       const answer = answerWith(
         task,
         (each) => ({
           ...valuesOf(each.written.filter(({ name }) => name !== 'scaling')),
-          ...Object.fromEntries(Object.entries(plenty).filter(([name]) => choicesOf(task, each).includes(name))),
+          ...Object.fromEntries(Object.entries(plenty(each)).filter(([name]) => choicesOf(task, each).includes(name))),
         }),
         flowsOf(task),
       );
       // A few tasks have no capacity to choose.
-      const isChoice = task.reference.components.some((each) => choicesOf(task, each).some((name) => name in plenty));
+      const isChoice = task.reference.components.some((each) => choicesOf(task, each).some((name) => name in plenty(each)));
       const { reasons } = await judge(task, answer);
       expect(reasons.some((reason) => reason.startsWith('cost()'))).toBe(isChoice);
     });

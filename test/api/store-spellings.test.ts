@@ -8,9 +8,9 @@ import { withModelNames } from '../../src/features/calibrate/edits/kept.js';
 import { isNamedBy, variablesOf } from '../../src/features/edits/variables.js';
 import { updateDesign } from '../../src/features/import/update/update.js';
 import { copyOf } from '../../src/features/repairs/statements.js';
+import { migratedDesign } from '../../src/features/shards/earlier-design.js';
 import { controlsOf, steppedSizes } from '../../src/features/what-if/controls.js';
 import { detailsOf } from '../../src/hosts/language-server/designs/details.js';
-import { replicationFactorOf } from '../../src/model/index.js';
 import { design } from '../catalogue/kinds/design.js';
 import { optimized, withText } from '../features/optimize/designs.js';
 import { compare } from '../features/review/designs.js';
@@ -35,6 +35,25 @@ describe.each([
       expect(variables.filter((each) => isNamedBy(each, pattern)).map(({ id }) => id)).toEqual([`db.${name}`]);
   });
 
+  test('is sized through the property of a composite', async () => {
+    const composite = (machines: number): string =>
+      `kind k { property n: integer ${count(4)}..9 = 5  sql_database db { time: 1ms  ${name}: n } }\nk x { n: ${count(machines)} }\nusers u { rate: 5/s }\nflow f { u -> x.db: read }\n`;
+    expect((await optimized(composite(6))).text).toContain(`k x { n: ${count(4)} }`);
+    const size = { component: 'x.db', property: 'replication_factor', value: '7' };
+    expect(inText(size, await design(composite(6)))).toEqual({ component: 'x', property: 'n', value: count(7) });
+  });
+
+  test('keeps the follower that a scenario names', async () => {
+    const architecture = await design(`${store(setting(6))}scenario s { at 1s: fail db.replica(4) }`);
+    expect(variablesOf(architecture, null).find(({ id }) => id === `db.${name}`)?.sizes[0]?.text).toBe(count(5));
+  });
+
+  test('has a numbered replica for each machine but the primary', async () => {
+    const failing = (index: string): string => `${store(setting(3))}scenario s { at 1s: fail db.replica(${index}) }`;
+    expect((await (await editor(failing('<|>'))).completion()).map(({ label }) => label)).toEqual(['1', '2']);
+    await expect(design(failing('3'))).rejects.toThrow('`db` has 2 replicas besides its primary');
+  });
+
   test('has a stepper that writes the number that it shows', async () => {
     await withText(store(setting(4)), async (text) => {
       const sizes = steppedSizes(text.architecture);
@@ -49,10 +68,12 @@ describe.each([
 
   test('is calibrated in its spelling', async () => {
     await withText(store(setting(2)), async (text) => {
-      const edited = await withValues(text, [{ of: { type: 'component', name: 'db' }, property: 'replicas', text: '3', evidence: '' }]);
+      const edited = await withValues(text, [
+        { of: { type: 'component', name: 'db' }, property: 'replication_factor', text: '4', evidence: '' },
+      ]);
       expect(edited.edits).toMatchObject([{ property: name, before: count(2), after: count(4) }]);
       expect(edited.text).toContain(setting(4));
-      expect(withModelNames([`db.${name}`], text.architecture)).toContain('db.replicas');
+      expect(withModelNames([`db.${name}`], text.architecture)).toContain('db.replication_factor');
     });
   });
 
@@ -64,11 +85,12 @@ describe.each([
   test('shows and copies its constant', async () => {
     const architecture = await design(`let n = ${count(3)}\n${store(`${name}: n`)}`);
     const database = architecture.components[0]!;
-    expect(replicationFactorOf(database)).toBe(3);
+    expect(database.properties.replication_factor).toBe(3);
+    expect(database.properties).not.toHaveProperty('replicas');
     const rows = detailsOf(architecture, null, 'db')?.properties.filter((each) => /^replica(?:s|tion_factor)$/.test(each.name));
     expect(rows).toMatchObject([{ name, written: 'n', default: count(1) }]);
     expect(copyOf(database, 'b')).toMatchObject({ text: `sql_database b { time: 1ms  ${name}: n }` });
-    expect(copyOf(database, 'b', { replicas: '0' })).toMatchObject({ text: `sql_database b { time: 1ms  ${setting(1)} }` });
+    expect(copyOf(database, 'b', { replication_factor: '1' })).toMatchObject({ text: `sql_database b { time: 1ms  ${setting(1)} }` });
   });
 
   test('is swept by either name, and follows --set', async () => {
@@ -104,12 +126,6 @@ test('fewer `acks` are a weaker safeguard', async () => {
   expect(JSON.stringify(review.consequences)).toContain('can lose more acknowledged writes');
 });
 
-test('no size replaces the property of a composite by a count without the primary', async () => {
-  const architecture = await design('kind k { property n: integer = 4  sql_database db { replication_factor: n } } k x');
-  expect(inText({ component: 'x.db', property: 'replicas' }, architecture)).toBeNull();
-  expect(variablesOf(architecture, null).map(({ name }) => name)).not.toContain('replicas');
-});
-
 test.each([
   ['sql_database', '', /^(?:replica|acks)/, ['acks', 'replication_factor']],
   ['sql_database', 'replicas: 1  ', /^replica/, []],
@@ -143,4 +159,38 @@ test.each([
   ['acks: sync', '`acks: all` is synchronous'],
 ])('the error for `%s` proposes %s', async (body, advice) => {
   await expect(design(`sql_database x { ${body} }`)).rejects.toThrow(advice);
+});
+
+describe('a kind with a `replication_factor` of its own', () => {
+  const own = (body: string): string =>
+    `kind pg extends sql_database { property replication_factor: integer = 3  shards: replication_factor }\n${store(body).replace('sql_database', 'pg')}`;
+
+  test.each([
+    [own(''), []],
+    [own('replication_factor: 2'), []],
+    [`${own('')}environment e { db { replication_factor: 2 } }`, ['--environment', 'e']],
+  ])('is swept by that property: %#', async (text, args) => {
+    const { spandrel } = workspace({ 'a.arch': text, 'plain.arch': store('') });
+    const cost = async (...more: string[]): Promise<string> =>
+      /\$[\d,.]+/.exec((await spandrel(['sweep', '--metric', 'cost(db)', ...more])).out)![0];
+    expect(await cost('a.arch', '--vary', 'db.replication_factor=4', ...args)).toBe(await cost('plain.arch', '--vary', 'db.shards=4'));
+  });
+
+  test('gets the copies of a fix as `replicas`', async () => {
+    await withText(own('replication_factor: 2'), async (text) => {
+      const edited = text.edited([{ change: 'set', component: 'db', property: 'replication_factor', value: '5' }]);
+      expect(edited).toBe(own('replication_factor: 2  replicas: 4'));
+    });
+  });
+});
+
+test.each([
+  ['sql_database', { replicas: 2, replication: 'semi_sync' }, { replication_factor: 3, acks: 2 }],
+  ['cache', { replicas: 2, takeover: 5, content: 'd' }, { replication_factor: 2, failover: 5, holds: 'd' }],
+  ['message_queue', { replicas: 6, replication: 2 }, { replicas: 6, replication_factor: 2 }],
+])('a %s in the part of a released shard gets the names of the model', async (kind, properties, expected) => {
+  const architecture = await design(`${kind} x`);
+  const components = architecture.components.map((each) => ({ ...each, properties }));
+  expect(migratedDesign({ ...architecture, components }).components[0]?.properties).toEqual(expected);
+  expect(migratedDesign(architecture)).toEqual(architecture);
 });

@@ -1,5 +1,5 @@
 import { deploymentOf } from '../../src/catalogue/contracts/deployment/index.js';
-import { hasTrait } from '../../src/catalogue/contracts/traits.js';
+import { membersName } from '../../src/catalogue/contracts/deployment/roles.js';
 import type { Architecture, Component } from '../../src/model/index.js';
 
 /**
@@ -9,14 +9,13 @@ import type { Architecture, Component } from '../../src/model/index.js';
 function resolvedProperties(architecture: Architecture, component: Component): string[] {
   const { machine, machines, members, zones, hosting } = deploymentOf(architecture, component);
   if (machines === null) return [];
-  const replicas = hasTrait(component, 'counts_followers') ? members - 1 : members;
   const values = {
     ...(machine.type !== null && { instance: JSON.stringify(machine.type) }),
     concurrency: machine.slots,
     // Without a capacity, a cache uses all the memory of a written type.
     ...(component.lineage.includes('cache') &&
       !('instance' in component.properties) && { capacity: `${Number(component.properties.capacity)}B` }),
-    ...('nodes' in component.properties ? { nodes: members } : { replicas }),
+    [membersName(component)]: members,
     ...(hosting === 'self_hosted' && { managed: 'off' }),
     // A written `zones` makes the spread of a program's pods mandatory.
     ...(zones.length > 1 && component.lineage.includes('data_store') && { zones: zones.length }),

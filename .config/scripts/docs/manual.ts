@@ -4,13 +4,7 @@ import { readFileSync } from 'node:fs';
 import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { UNIT_OF } from '../../../src/catalogue/contracts/metrics/units.js';
-import {
-  sharedName,
-  spelledProperties,
-  type KindDeclaration,
-  type MetricDeclaration,
-  type PropertyDeclaration,
-} from '../../../src/model/index.js';
+import { modelName, type KindDeclaration, type MetricDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
 import { cliPage } from './cli-page.js';
 import { CONTENTS } from './contents.js';
 import { engineSections } from './engine-sections.js';
@@ -109,14 +103,12 @@ function kindSection(kind: KindDeclaration, all: readonly KindDeclaration[], pag
   const example = exampleOf(kind);
   if (example !== null) lines.push('```arch', example, '```', '');
 
-  const properties = spelledProperties(kind);
+  const { properties } = kind;
   const own = properties.filter(({ declaredBy }) => declaredBy === kind.name);
   if (own.length > 0) lines.push(...propertyTable(own));
-  const aliases = [...kind.properties, ...kind.aliases].filter(
-    (each) => !properties.includes(each) && own.some(({ name }) => name === sharedName(kind.lineage, each.name)),
-  );
+  const aliases = kind.aliases.filter((each) => own.some(({ name }) => name === modelName(kind.lineage, each.name)));
   if (aliases.length > 0) lines.push(...aliases.map(({ name, doc, defaultDoc }) => `- \`${name}\`: ${cell(defaultDoc ?? doc)}`), '');
-  const inherited = new Map(base && spelledProperties(base).map((property) => [property.name, property]));
+  const inherited = new Map(base?.properties.map((property) => [property.name, property]));
   const changed = properties.filter(
     (property) => property.declaredBy !== kind.name && property.default !== (inherited.get(property.name)?.default ?? null),
   );
@@ -155,7 +147,7 @@ function metricTable(metrics: readonly MetricDeclaration[]): string[] {
 /** A component of a kind with the first of its own properties, each at its default: an example that says what may be changed. */
 function exampleOf(kind: KindDeclaration): string | null {
   if (kind.abstract || !kind.lineage.includes('component')) return null;
-  const written = spelledProperties(kind)
+  const written = kind.properties
     .filter(({ declaredBy, default: value, deprecated }) => declaredBy === kind.name && value !== null && deprecated === null)
     .filter(({ default: value }) => value !== null && value.length < 40)
     .slice(0, 3)

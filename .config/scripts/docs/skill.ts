@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import { solveArchitecture } from '../../../src/analysis/index.js';
-import { spelledProperties, type KindDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
+import type { KindDeclaration, PropertyDeclaration } from '../../../src/model/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 /** The page of the skill, below docs/. */
@@ -225,7 +225,7 @@ function kindNamed(kinds: readonly KindDeclaration[], name: string): KindDeclara
 
 function kindLine(kind: KindDeclaration, names: readonly string[]): string {
   const properties = names.map((name) => {
-    const property = spelledProperties(kind).find((each) => each.name === name);
+    const property = kind.properties.find((each) => each.name === name);
     if (!property) throw new Error(`The skill names the property ${name} of ${kind.name}, which does not exist`);
     return propertyText(kind.abstract ? { ...property, default: null } : property);
   });

@@ -11,7 +11,7 @@ import { ArchLexer } from '../../../language/parser/lexer.js';
 import { declaredTraits } from '../../../language/references/traits.js';
 import { parseEntries } from '../../../language/vocabulary/vocabulary.js';
 import { serializeTree } from '../../../language/workspace/serialized-tree.js';
-import { SPELLINGS } from '../../../src/model/spellings.js';
+import { modelName, SPELLINGS } from '../../../src/model/spellings.js';
 import './generate-icons.js';
 import './generate-logos.mjs';
 import { sourceText } from './source-text.js';
@@ -142,12 +142,28 @@ function lineage(kind: KindDeclaration): KindDeclaration[] {
   return base ? [kind, ...lineage(base)] : [kind];
 }
 
+/** True when a name is an alias in a kind, or in one that extends it. The model has no value under an alias. */
+function isAliasBelow(name: string | undefined, property: string | undefined): boolean {
+  return SPELLINGS.some(({ kind, alias }) => {
+    const owner = declared.get(kind);
+    return alias === property && owner !== undefined && lineage(owner).some((each) => each.name === name);
+  });
+}
+
 let out = `// Generated from the standard library (src/catalogue/kinds/**/*.arch) by .config/scripts/generate/generate-kinds.ts.\nimport type { Trait } from '../../../model/index.js';\n\n/** The id of a component. */\nexport type ComponentId = string;\n`;
 for (const [name, type] of aliases) out += `\nexport type ${camel(name)} =\n  | ${type.options.map(optionOf).join('\n  | ')};\n`;
 for (const kind of declared.values()) {
   const base = kind.base?.$refText;
-  const own = kind.members.flatMap((member) =>
-    member.$type === 'PropertyDeclaration' && !SPELLINGS.some((each) => each.kind === kind.name && each.alias === member.name)
+  const [, ...ancestors] = lineage(kind);
+  const names = ancestors.map(({ name = '' }) => name);
+  // The type of the parent lacks a property that is an alias in another of its descendants.
+  const lacking = ancestors
+    .flatMap(({ members }) => members)
+    .filter(
+      (each) => each.$type === 'PropertyDeclaration' && isAliasBelow(base, each.name) && modelName(names, each.name ?? '') === each.name,
+    );
+  const own = [...lacking, ...kind.members].flatMap((member) =>
+    member.$type === 'PropertyDeclaration' && !isAliasBelow(kind.name, member.name)
       ? [`${doc(member)}  readonly ${member.name ?? ''}${member.default ? '' : '?'}: ${typeOf(member.type)};`]
       : [],
   );

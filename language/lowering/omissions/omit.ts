@@ -1,5 +1,6 @@
 import { listed } from '../../../src/base/index.js';
 import {
+  withoutKind,
   copyTable,
   isKind,
   calledName,
@@ -173,8 +174,7 @@ class Omitter {
     let changed: Record<string, Value | undefined> | undefined;
     for (const [key, value] of Object.entries(properties)) {
       if (typeof value !== 'string' && typeof value !== 'object') continue;
-      // A property that a kind has redeclared has the name of the kind as a prefix.
-      const name = key.slice(key.indexOf('.') + 1);
+      const name = withoutKind(key);
       const type = kind.properties.get(name)?.type;
       const pruned = type ? withoutNames(value, types.of(type), (each) => this.causes.has(each), types) : value;
       if (pruned === value) continue;

@@ -8,6 +8,8 @@ import { componentOffer, keyword } from './statements.js';
 import type { Offer } from './values.js';
 import { placeholder } from '../samples.js';
 import type { SlotResolver } from '../slot-resolver.js';
+import { withName } from '../../../src/model/index.js';
+import { defaultText, spellingIn, keyIn } from '../../references/spellings.js';
 
 /** The usual kinds that each fault is offered for. Other kinds ask for it with a trait: `fault_flush`. Some faults are valid for more kinds. */
 const OFFERED_FOR: ReadonlyMap<string, readonly string[]> = new Map([
@@ -108,10 +110,14 @@ const MAX_INDICES = 9;
 export function indicesOf(component: Component, part: string, slots: SlotResolver): string[] {
   const table = slots.of(component);
   const count = table?.parts.get(part)?.count?.$refText;
-  if (count === undefined) return [];
-  const own = component.members.find((member) => member.$type === 'Property' && member.declaration?.$refText === count);
-  const value = own?.$type === 'Property' ? own.value : table?.defaults.get(count);
-  return Array.from({ length: Math.min(Number(value?.$cstNode?.text ?? 1) || 1, MAX_INDICES) }, (_, index) => String(index + 1));
+  if (!table || count === undefined) return [];
+  const own = component.members
+    .filter((member) => member.$type === 'Property')
+    .find(({ declaration }) => keyIn(table, declaration?.$refText ?? '') === keyIn(table, count));
+  const [, text] = own
+    ? withName(count, spellingIn(table, count), [own.declaration?.$refText ?? count, own.value?.$cstNode?.text ?? ''])
+    : [count, defaultText(table, count)];
+  return Array.from({ length: Math.min(Number(text) || 1, MAX_INDICES) }, (_, index) => String(index + 1));
 }
 
 /** The components that a fault is offered for. */

@@ -1,6 +1,6 @@
 // Offers under the words of other tools: `redis` for a cache, `const` for `let`. They appear only for the letters that are typed.
 import type { KindTable } from '../../references/kinds.js';
-import { sharedIn, sharedSetting } from '../../references/spellings.js';
+import { keyIn, sharedSetting } from '../../references/spellings.js';
 import type { Types } from '../../types/types.js';
 import { ANY_KIND, type Vocabulary } from '../../vocabulary/vocabulary.js';
 import type { Offer } from './values.js';
@@ -44,11 +44,11 @@ export function propertyWords(table: KindTable, vocabulary: Vocabulary): OtherWo
   const { lineage, properties } = table;
   const entries = vocabulary.all('property', 'note', 'absent');
   const meanings = new Map<string, Omit<OtherWord, 'word'> | null>();
-  for (const name of properties.keys()) if (sharedIn(table, name) !== name) meanings.set(name, { label: sharedIn(table, name) });
+  for (const name of properties.keys()) if (keyIn(table, name) !== name) meanings.set(name, { label: keyIn(table, name) });
   for (const section of [...lineage.map(({ name }) => name), ANY_KIND]) {
     for (const { type, kind, word, target, value } of entries) {
       if (kind !== section || meanings.has(word) || properties.has(word)) continue;
-      const label = sharedIn(table, target);
+      const label = keyIn(table, target);
       if (value === word && label !== target) meanings.set(word, { label, setting: sharedSetting(table, target, value).join(': ') });
       // A word with a value of its own, such as `multi_az`, means more than the property.
       else if (type !== 'property' || value !== undefined) meanings.set(word, null);

@@ -27,7 +27,7 @@ import { engineDefaultIn } from '../../lowering/engine-defaults.js';
 import { flowSnippet } from './flow-snippet.js';
 import { likelyKinds } from './likely-references.js';
 import { memoiseByObject } from '../../../src/base/index.js';
-import { defaultText, sharedIn } from '../../references/spellings.js';
+import { defaultText, keyIn } from '../../references/spellings.js';
 
 /** Kinds whose components are not part of flows. */
 const NOT_IN_FLOWS = [PLACE_KIND, FACT_KIND];
@@ -109,12 +109,12 @@ export class StatementOffers {
     if (!table) return [];
     const offers: Offer[] = [];
     const component = body.of === 'component' ? symbols.component(body.name) : undefined;
-    const usual = usualProperties(table).map((name) => sharedIn(table, name));
+    const usual = usualProperties(table).map((name) => keyIn(table, name));
     for (const name of new Set([...usual, ...table.properties.keys()])) {
       const declaration = table.properties.get(name);
-      if (!declaration || sharedIn(table, name) !== name) continue;
+      if (!declaration || keyIn(table, name) !== name) continue;
       if (
-        written.some((each) => sharedIn(table, each) === name) ||
+        written.some((each) => keyIn(table, each) === name) ||
         (isSystemProperty(declaration) && ![...symbols.components()].some(isSystem))
       )
         continue;

@@ -11,6 +11,7 @@ import {
 } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import {
+  withoutKind,
   declarationAt,
   inOwnSpelling,
   writtenAs,
@@ -75,7 +76,7 @@ export function workspaceEdit(
       // The new value is a decision, so the mark `assumed` goes.
       const isWhole = written.assumed ?? name !== (written.alias ?? written.name);
       const { file, start, end } = isWhole ? written.source : written.valueSource;
-      add(file, { range: { start, end }, newText: isWhole ? `${name}: ${value}` : value });
+      add(file, { range: { start, end }, newText: isWhole ? `${withoutKind(name)}: ${value}` : value });
     } else {
       const [property, value] = inOwnSpelling(part, change.property, change.value);
       additions.set(part.id, [...(additions.get(part.id) ?? []), { property, value }]);
@@ -87,7 +88,7 @@ export function workspaceEdit(
     const document = part && documentOf(part.source.file, documents);
     const statement = part && document && componentAt(document, part);
     if (!part || !document || !statement) return null;
-    const texts = properties.map(({ property, value }) => `${property}: ${value}`);
+    const texts = properties.map(({ property, value }) => `${withoutKind(property)}: ${value}`);
     const place = freed.get(id);
     if (place) add(place.file, { range: { start: place.start, end: place.end }, newText: texts.join('  ') });
     else add(part.source.file, addProperties(document, statement, texts));

@@ -1,6 +1,7 @@
 import { CstUtils, GrammarUtils, URI, AstUtils, type LangiumDocument, type LangiumDocuments } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import {
+  typedName,
   quoteText,
   declarationAt,
   declaredId,
@@ -65,7 +66,9 @@ function editOfChange(change: DesignEdit, architecture: Architecture, services: 
       return edit ? { ok: true, edit, component: part.id } : NOT_IN_TEXT;
     }
     case 'set': {
-      const { component, property } = change;
+      const { component } = change;
+      const part = declarationAt(architecture, component);
+      const property = part ? typedName(part, change.property) : change.property;
       const value = change.value.trim();
       if (/[\r\n]/.test(value)) return { ok: false, error: 'The value of a property must be on one line.' };
       const step: Change = value === '' ? { change: 'remove', component, property } : { change: 'set', component, property, value };

@@ -1,7 +1,16 @@
 import { AstUtils, CstUtils, URI, type AstNode, type LangiumDocuments } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
 import { groupBy } from '../../../src/base/index.js';
-import { declarationAt, modelName, writtenAs, ownName, type Architecture, type Change } from '../../../src/model/index.js';
+import {
+  withoutKind,
+  typedName,
+  declarationAt,
+  modelName,
+  writtenAs,
+  ownName,
+  type Architecture,
+  type Change,
+} from '../../../src/model/index.js';
 import { isConnection, isOverride, isProperty, type Override } from '../../generated/ast.js';
 import { changesIn, environmentsIn, type EnvironmentBlock } from '../../references/environments.js';
 import { spanOf } from '../../validation/report.js';
@@ -61,9 +70,10 @@ export function intoOverrides(
     const added: string[] = [];
     for (const change of own) {
       const { property } = change;
-      const isSame = (name = ''): boolean => modelName(part.lineage, name) === modelName(part.lineage, property);
+      const isSame = (name = ''): boolean => modelName(part.lineage, typedName(part, name)) === modelName(part.lineage, property);
       const setting = bodies.flatMap(settingsOf).find(({ declaration }) => isSame(declaration?.$refText));
-      const text = change.change === 'set' ? `${property}: ${change.value}` : `without ${ownName(part, property)}`;
+      const text =
+        change.change === 'set' ? `${withoutKind(property)}: ${change.value}` : `without ${withoutKind(ownName(part, property))}`;
       const base = part.source.file === file ? componentAt(document, part) : null;
       // A property that the base design lacks needs no `without`. The environment of an imported file could set it.
       const isOnlyHere =

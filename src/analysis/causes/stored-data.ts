@@ -1,7 +1,7 @@
 // The causes of a replication lag, a recovery point, a recovery time and a use of storage.
 import { ageOf } from '../../catalogue/kinds/recovery/data-copies.js';
 import { copiesOf, recoverySteps, secondsOf } from '../../catalogue/kinds/recovery/planned-recovery.js';
-import { property } from '../../model/index.js';
+import { isKind, countName, property } from '../../model/index.js';
 import { datasetOf } from '../../catalogue/contracts/declarations.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { datasetSize } from '../../catalogue/contracts/metrics/storage-use.js';
@@ -14,6 +14,7 @@ import { resourceAt } from './resources.js';
 import { isInMemory, storageOf } from '../../catalogue/contracts/deployment/in-memory.js';
 import { storageFactorOf } from '../../catalogue/contracts/deployment/stored-size.js';
 import { insertsOf } from '../../catalogue/contracts/metrics/storage-growth.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** The largest part of a lag: the replication itself, the queue of the machines that apply the changes, or a network link. */
 export function replicationLagCause(component: string, results: Results, seen: Observation): VerdictCause | undefined {
@@ -72,7 +73,8 @@ export function recoveryPointCause(id: string, results: Results, { compiled: { a
   const store = componentAt(architecture, id);
   if (!store || value === 0 || (value === null && !unbounded)) return undefined;
   if (value === null) return { ...cause, copy: 'none' };
-  if (property(store, 'replicas') === 0) return { ...cause, copy: 'restore', seconds: value };
+  if (countName(store) !== 'replicas' && !isKind(store, 'cache') && countOf(store) === 1)
+    return { ...cause, copy: 'restore', seconds: value };
   const lag = results.components[id]?.metrics.replication_lag?.value ?? Infinity;
   // No lag explains a loss beyond itself.
   return { ...cause, copy: property(store, 'acid') === false && value > lag ? 'unflushed' : 'replica', seconds: value };

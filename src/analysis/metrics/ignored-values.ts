@@ -1,5 +1,5 @@
 // Names, in a verdict, the stated values that its metric ignores.
-import { systemAt, type Architecture, type Expectation } from '../../model/index.js';
+import { ownName, systemAt, type Architecture, type Expectation } from '../../model/index.js';
 import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { ignoredText, type MetricGroup } from '../../catalogue/contracts/ignored-value.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
@@ -26,7 +26,7 @@ export function withIgnoredValues(result: ExpectationResult, expectation: Expect
     reason: [...(result.reason === null ? [] : [result.reason]), ...new Set(values.map(ignoredText))].join('; '),
     ignored: values.map(({ component, property, cause, call }) => ({
       component: component.id,
-      property,
+      property: ownName(component, property),
       cause,
       ...(call && { caller: call.from }),
     })),

@@ -1,5 +1,5 @@
 // The protections of one write, the preferred one first.
-import { commitModeOf } from '../../catalogue/contracts/deployment/commit-mode.js';
+import { acksOf } from '../../catalogue/contracts/deployment/acks.js';
 import { leaseAround } from '../../catalogue/contracts/leases.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
@@ -14,8 +14,8 @@ export function againstRepetition({ call }: Site): Protection[] {
 }
 
 function synchronous(database: Component): Protection {
-  const title = `Set ${settingText(database, 'replication', 'sync')} on ${database.id}`;
-  return { ...byProperty('durability', database.id, 'replication', 'sync'), title };
+  const title = `Set ${settingText(database, 'acks', 'all')} on ${database.id}`;
+  return { ...byProperty('durability', database.id, 'acks', 'all'), title };
 }
 
 export function againstLostUpdate(read: Site, write: Site, architecture: Architecture): Protection[] {
@@ -42,7 +42,7 @@ export function againstLoss(id: string, architecture: Architecture): Protection[
   const durable = (property: string, value: string): Protection[] => [byProperty('durability', id, property, value)];
   const database = viewAt(architecture, id, 'sql_database');
   if (database?.acid === false) return durable('acid', 'on');
-  if (database && database.replicas > 0 && commitModeOf(database) === 'async') return [synchronous(database.component)];
+  if (database && database.replication_factor > 1 && acksOf(database) === 1) return [synchronous(database.component)];
   if (viewAt(architecture, id, 'document_database')?.acks === 1) return durable('acks', 'majority');
   const cache = viewAt(architecture, id, 'cache');
   if (cache?.write === 'back') return durable('write', 'through');

@@ -93,7 +93,7 @@ function ofCache(view: View<'cache'>, split: Split): Separation | null {
   const isAtRisk = hasOnlyCopy(view, architecture);
   if (!isAtRisk && changesOf(store, architecture).length > 0) return null;
   const { part, index } = far.target;
-  const standbys = Math.round(view.replicas) - 1;
+  const standbys = Math.round(view.replication_factor) - 1;
   const isAlone = (shard: number): boolean =>
     part === 'zone'
       ? builder.zones(view.component, standbys, shard + 1).every((zone) => zone === index)

@@ -28,7 +28,7 @@ export function lags(site: Site, architecture: Architecture): boolean {
 /** True for several primaries that commit without each other. A lock or a condition holds on only one of them. */
 export function mergesLater(store: Component): boolean {
   const database = isKind(store, 'sql_database') ? viewOf<'sql_database'>(store) : null;
-  return database !== null && hasPeers(database) && database.replication !== 'sync';
+  return database !== null && hasPeers(database) && database.acks !== 'all';
 }
 
 /** True for a store that can commit a message together with a record. */

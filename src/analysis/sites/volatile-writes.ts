@@ -36,6 +36,6 @@ function lossOf(id: string, architecture: Architecture): VolatileWrite['after'] 
     return cache.persistence && engineOf(cache).persists ? null : 'crash';
   }
   const store = viewAt(architecture, id, 'key_value_store');
-  if (!store || !isInMemory(store.component) || store.replicas < 2) return null;
+  if (!store || !isInMemory(store.component) || store.replication_factor < 2) return null;
   return store.holds === undefined || holdersOf(architecture, store.holds).every(isInMemory) ? 'failover' : null;
 }

@@ -4,6 +4,7 @@ import { withProperty } from '../../catalogue/contracts/fitted-values.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import {
+  inOwnSpelling,
   copyTable,
   fieldText,
   parseQuantity,
@@ -72,7 +73,7 @@ export class Draft {
   }
 }
 
-type Place = Pick<SizeChange, 'component' | 'property'>;
+type Place = Pick<SizeChange, 'component' | 'property'> & { readonly value?: string };
 
 /** A size that a composite passes to its part is a property of the composite. Null when the part calculates it from one. */
 export function inText<T extends Place>(size: T, architecture: Architecture): T | null {
@@ -80,9 +81,11 @@ export function inText<T extends Place>(size: T, architecture: Architecture): T 
   const parent = component?.parent ? componentAt(architecture, component.parent) : null;
   const written = parent && component?.written.findLast(({ name }) => name === size.property);
   const text = written?.aliasText ?? written?.text;
-  if (!parent || !text) return size;
-  if (text === written?.text && has(architecture, parent, text))
-    return inText({ ...size, component: parent.id, property: text }, architecture);
+  if (!component || !parent || !text) return size;
+  if (has(architecture, parent, text)) {
+    const passed = size.value !== undefined && { value: inOwnSpelling(component, size.property, size.value)[1] };
+    return inText({ ...size, ...passed, component: parent.id, property: text }, architecture);
+  }
   return text.split(/\W+/).some((word) => has(architecture, parent, word)) ? null : size;
 }
 

@@ -2,13 +2,14 @@
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { setProperty } from '../../catalogue/contracts/rule.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
-import { isKind, property, type Architecture } from '../../model/index.js';
+import { countName, isKind, type Architecture } from '../../model/index.js';
 import { needsOf } from '../capacity/needs.js';
 import { withCheapestClasses } from './classes.js';
 import { Draft } from './draft.js';
 import { withExpectationsMet } from './expectations.js';
 import { Fitting, type SizerHost } from './fitting.js';
 import { profileOf } from '../../catalogue/contracts/deployment/profiles.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** No written size falls. The draft has no changes when the design has room, or when no size helps. */
 export function size(architecture: Architecture, host: SizerHost): Draft {
@@ -42,7 +43,7 @@ function withSecondMachines(draft: Draft, fitting: Fitting): Draft {
       if (!isAlone || !loaded.has(component.id) || isKind(component, 'storage') || isSet(component, 'follows')) return [];
       if (profileOf(component).hasNoReplicas)
         return isSet(component, 'shards') ? [] : fitting.allowed([setProperty(component, 'shards', '2')], draft);
-      const changes = fitting.allowed([setProperty(component, 'replicas', String(Number(property(component, 'replicas')) + 1))], draft);
+      const changes = fitting.allowed([setProperty(component, countName(component), String(countOf(component) + 1))], draft);
       const { design } = draft.with(changes);
       return design.components.some((each) => each.id === component.id && deploymentOf(design, each).members > 1) ? changes : [];
     }),

@@ -2,7 +2,7 @@
 import { scalingRangeOf } from '../../catalogue/contracts/deployment/scaling.js';
 import { withField } from '../../catalogue/contracts/record-text.js';
 import { setProperty } from '../../catalogue/contracts/rule.js';
-import type { Component, Fix } from '../../model/index.js';
+import { countName, type Component, type Fix } from '../../model/index.js';
 
 /** Maximum number of replicas that the language accepts. */
 export const MOST_REPLICAS = 100_000;
@@ -11,7 +11,7 @@ export const MOST_REPLICAS = 100_000;
 export function socketReplicas(component: Component, count: number): Fix[] {
   if (count > MOST_REPLICAS) return [];
   const range = scalingRangeOf(component);
-  if (!range) return [setProperty(component, 'replicas', String(count))];
+  if (!range) return [setProperty(component, countName(component), String(count))];
   const written = component.written.findLast(({ name }) => name === 'scaling')?.text;
   if (!written?.startsWith('{')) return [];
   const raised = count > range.max ? withField(written, 'max', String(count)) : written;

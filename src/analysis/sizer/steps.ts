@@ -8,7 +8,6 @@ import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
 import { withField } from '../../catalogue/contracts/record-text.js';
 import { FAULT_UTILISATION, machinesFor, machinesLeft, roundedUp, USUAL_GOAL, type Goal } from '../../catalogue/contracts/reserve.js';
 import { setProperty, type RuleContext } from '../../catalogue/contracts/rule.js';
-import { hasTrait } from '../../catalogue/contracts/traits.js';
 import { viewAt, viewOf } from '../../catalogue/contracts/view.js';
 import { redundancyOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
 import { groupLoads } from '../../catalogue/kinds/messaging/message_queue/consumers.js';
@@ -22,6 +21,7 @@ import { deviceSteps } from './device-steps.js';
 import { largerMachine, moreProcessors } from './machine-steps.js';
 import { MOST_REPLICAS, socketReplicas } from './socket-steps.js';
 import { roundUp } from '../../catalogue/contracts/primitives/rate-limit.js';
+import { primariesOf, membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 /** A resource under its usual load, or at a moment of a scenario. */
 export type Load = MeasuredResource & Partial<Pick<MomentLoad, 'fullSize' | 'lostZones'>>;
@@ -86,7 +86,7 @@ function fleetOf(load: Load, context: RuleContext): Fleet | null {
   }
   const machines = machinesOf(load, context);
   if (!machines || leverOf(component, machines) !== 'machines') return null;
-  return fleet(compiled.network.stations[part.index]?.servers, hasTrait(component, 'counts_followers') ? 1 : 0);
+  return fleet(compiled.network.stations[part.index]?.servers, primariesOf(component));
 }
 
 /** The station of the processors, also for a network or a disk. */
@@ -131,7 +131,7 @@ function moreMachines(component: Component, load: Load, context: RuleContext, go
   const fleet = fleetOf(load, context);
   if (!fleet) return larger;
   const count = countFor(load, fleet, goal);
-  return fleet.primaries > 0 && count > MOST_FOLLOWERS ? sharded : [...larger, ...withMachines(component, count)];
+  return fleet.primaries > 0 && count > MOST_FOLLOWERS ? sharded : [...larger, ...withMachines(component, count + fleet.primaries)];
 }
 
 export function moreShards(component: Component, growth: number, { architecture }: RuleContext): Fix[] {
@@ -144,13 +144,11 @@ export function moreShards(component: Component, growth: number, { architecture 
 
 /** Sets the machines of a fleet. With autoscaling, these are its maximum. */
 export function withMachines(component: Component, count: number): Fix[] {
-  // The `replicas` of a search engine are copies of its shards. Its machines are `nodes`.
-  const name = property(component, 'nodes') === undefined ? 'replicas' : 'nodes';
   if (count > (isKind(component, 'search_engine') ? 1000 : MOST_REPLICAS)) return [];
   const scaling = component.written.findLast((each) => each.name === 'scaling')?.text;
   if (scaling?.startsWith('{') && scalingRangeOf(component))
     return [setProperty(component, 'scaling', withField(scaling, 'max', String(count)))];
-  return [setProperty(component, name, String(count))];
+  return [setProperty(component, membersName(component), String(count))];
 }
 
 /** True when a fix sets one of the properties. */

@@ -6,7 +6,7 @@ import { usableStorageOf } from '../../catalogue/contracts/deployment/stored-siz
 import { storedData } from '../../catalogue/contracts/metrics/storage-use.js';
 import { setProperty, type RuleContext } from '../../catalogue/contracts/rule.js';
 import { YEAR } from '../../catalogue/contracts/sizing.js';
-import { isKind, property, replicationFactorOf, type Component, type Fix } from '../../model/index.js';
+import { isKind, property, type Component, type Fix } from '../../model/index.js';
 import { moreShards, withMachines } from './steps.js';
 
 const GIB = 2 ** 30;
@@ -24,7 +24,7 @@ export function dataOf(component: Component, context: RuleContext): number {
 function spreadOf(component: Component): { readonly machines: number; readonly copies: number; readonly isSharded?: true } | null {
   const count = (name: string): number => Number(property(component, name) ?? 1);
   if (operationOf(component).hosting === 'serverless' || isInMemory(component) || hasClusterVolume(component)) return null;
-  if (isKind(component, 'search_engine')) return { machines: count('nodes'), copies: replicationFactorOf(component) };
+  if (isKind(component, 'search_engine')) return { machines: count('nodes'), copies: count('replication_factor') };
   if (isKind(component, 'wide_column_database')) return { machines: count('replicas'), copies: count('replication_factor') };
   const hasPrimary = (['sql_database', 'document_database', 'graph_database'] as const).some((kind) => isKind(component, kind));
   return hasPrimary ? { machines: count('shards'), copies: 1, isSharded: true } : null;

@@ -1,16 +1,15 @@
 // The evidence for an outage in a design with assumptions.
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import type { Component, Scenario } from '../../model/index.js';
+import { countName, type Component, type Scenario } from '../../model/index.js';
 import { isStoppedBy } from './estimate.js';
 import type { Baseline } from './trial.js';
 
-const REDUNDANCY = ['replicas', 'nodes', 'redundancy'];
-
-function hasStatedRedundancy({ written, properties, assumesDefaults }: Component): boolean {
-  const own = written.filter(({ name }) => REDUNDANCY.includes(name));
+function hasStatedRedundancy({ lineage, written, properties, assumesDefaults }: Component): boolean {
+  const names = [countName({ lineage }), 'nodes', 'redundancy'];
+  const own = written.filter(({ name }) => names.includes(name));
   if (own.length > 0) return !own.some(({ assumed }) => assumed);
-  return assumesDefaults !== true || !REDUNDANCY.some((name) => name in properties);
+  return assumesDefaults !== true || !names.some((name) => name in properties);
 }
 
 /**

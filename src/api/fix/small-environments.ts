@@ -37,7 +37,17 @@ export async function withSizesKept(versions: Versions, before: string, after: s
   return text;
 }
 
-const SIZES: ReadonlySet<string> = new Set(['replicas', 'nodes', 'shards', 'concurrency', 'instance', 'acu', 'scaling', 'redundancy']);
+const SIZES: ReadonlySet<string> = new Set([
+  'replicas',
+  'replication_factor',
+  'nodes',
+  'shards',
+  'concurrency',
+  'instance',
+  'acu',
+  'scaling',
+  'redundancy',
+]);
 
 function overrideFor(change: Change, { design, components }: Growth): Change | null {
   if (change.change !== 'set' || !components.includes(change.component)) return null;

@@ -1,5 +1,5 @@
 /** Converts new values of properties to changes of a design. */
-import { modelName, writtenAs, type Architecture, type Change, type Component } from '../../model/index.js';
+import { typedName, modelName, writtenAs, type Architecture, type Change, type Component } from '../../model/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import { didYouMean } from '../did-you-mean.js';
 import { Refusal } from '../refusal.js';
@@ -19,8 +19,9 @@ export function changesOf(settings: readonly Setting[], architecture: Architectu
     const { component } = setting;
     const found = componentNamed(component, architecture);
     const [, property = setting.property, field] = /^(\w+)\.(\w+)$/.exec(setting.property) ?? [];
-    const key = `${component} ${modelName(found.lineage, property)}`;
-    const written = writtenAs(found, property)?.text;
+    const own = typedName(found, property);
+    const key = `${component} ${modelName(found.lineage, own)}`;
+    const written = writtenAs(found, own)?.text;
     let value = textOf(setting.value);
     if (field !== undefined) {
       const earlier = changes.get(key);
@@ -30,7 +31,7 @@ export function changesOf(settings: readonly Setting[], architecture: Architectu
       value = withField(record, field, value);
     }
     if (value === null && written === undefined) throw new Refusal(`${component} does not set \`${property}\``);
-    changes.set(key, value === null ? { change: 'remove', component, property } : { change: 'set', component, property, value });
+    changes.set(key, value === null ? { change: 'remove', component, property: own } : { change: 'set', component, property: own, value });
   }
   return [...changes.values()];
 }

@@ -2,7 +2,7 @@ import { instanceRules } from './instance-rules.js';
 import { unsupportedProperties } from './unsupported-properties.js';
 import { at, wholeRule, type Rule } from '../contracts/rule.js';
 import { memoiseByObject } from '../../base/index.js';
-import { isKind, providerOf, ownName, sharedName, type Component } from '../../model/index.js';
+import { isKind, providerOf, ownName, type Component } from '../../model/index.js';
 
 /** All components but the edited one stay the same between two keystrokes. */
 const unsupportedOf = memoiseByObject((component: Component) => unsupportedProperties(component));
@@ -23,7 +23,7 @@ export const awsRules: readonly Rule[] = [
       for (const component of architecture.components)
         for (const { property, message, isUnsupported } of providerOf(component) === 'aws' ? unsupportedOf(component) : []) {
           if (!isUnsupported) continue;
-          const text = message.replace(`\`${sharedName(component.lineage, property)}\``, `\`${ownName(component, property)}\``);
+          const text = message.replace(`\`${property}\``, `\`${ownName(component, property)}\``);
           found(at({ component }, property), `${component.name} on AWS: ${text.replace(/\.$/, '')}`);
         }
     },

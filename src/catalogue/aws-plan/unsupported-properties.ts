@@ -1,4 +1,4 @@
-import { sharedName, type Component } from '../../model/index.js';
+import type { Component } from '../../model/index.js';
 import { EXISTING } from '../contracts/existing.js';
 import type { View } from '../contracts/behaviour.js';
 import type { KindName } from '../contracts/generated/kinds.js';
@@ -47,7 +47,7 @@ export function unsupportedProperties(
   const notes = component.written.flatMap(({ name }): UnsupportedProperty[] => {
     const reason = external.get(name) ?? unsupported.get(name);
     if (reason === undefined) return [];
-    return [{ property: name, message: `\`${sharedName(component.lineage, name)}\` ${reason}.`, isUnsupported: !external.has(name) }];
+    return [{ property: name, message: `\`${name}\` ${reason}.`, isUnsupported: !external.has(name) }];
   });
   const valueChecks: Readonly<Record<string, (of: View<KindName>) => string | null>> = own.unsupportedValues ?? {};
   const valueNotes = Object.entries(valueChecks).flatMap(([property, check]): UnsupportedProperty[] => {

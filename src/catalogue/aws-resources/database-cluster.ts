@@ -11,9 +11,8 @@ export function classOf(view: { readonly component: Component }, service: 'Docum
 /** Maximum number of instances in DocumentDB and Neptune: a primary and 15 replicas (docs.aws.amazon.com/documentdb, docs.aws.amazon.com/neptune). */
 const MAX_INSTANCES = 16;
 
-/** Number of instances for a primary with a number of replicas. */
-export function instancesOf(replicas: number, component: Component, service: string, context: PlanContext): number {
-  const wanted = 1 + replicas;
+/** Number of instances for a `replication_factor`. */
+export function instancesOf(wanted: number, component: Component, service: string, context: PlanContext): number {
   const instances = Math.min(MAX_INSTANCES, Math.max(1, Math.round(wanted)));
   if (instances !== wanted)
     context.note(component, `A ${service} cluster has 1 to ${MAX_INSTANCES} instances, so it gets ${instances} instead of ${wanted}.`);

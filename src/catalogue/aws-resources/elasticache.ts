@@ -6,8 +6,9 @@ import { noteKept } from './kept-settings.js';
 import type { CachePlan } from './plan.js';
 import { memoryLimitOf } from '../contracts/deployment/in-memory.js';
 import { isSet } from '../contracts/stated.js';
+import { countOf } from '../contracts/deployment/scaling.js';
 
-type Cache = Pick<View<'cache'>, 'component' | 'capacity' | 'shards' | 'replicas' | 'persistence'>;
+type Cache = Pick<View<'cache'>, 'component' | 'capacity' | 'shards' | 'replication_factor' | 'persistence'>;
 
 /** The node type of ElastiCache: the one in `instance`, or the smallest that holds a shard. */
 export function nodeTypeOf(view: Cache, shards: number, allowsTiering: boolean, context: PlanContext): string {
@@ -32,7 +33,8 @@ export function valkeyPlan(view: Cache, policyOn: (nodeType: string) => string, 
   context.note(component, 'Redis is exported as Valkey 8, which has the same protocol. ElastiCache supports Redis only up to version 7.1.');
   const nodes = nodesOf(view, context);
   const { clustered, replicas, nodeType } = nodes;
-  if (view.replicas > 6) context.note(component, `ElastiCache supports at most 6 nodes per shard: 6 instead of ${view.replicas}.`);
+  if (view.replication_factor > 6)
+    context.note(component, `ElastiCache supports at most 6 nodes per shard: 6 instead of ${view.replication_factor}.`);
   if (view.persistence)
     context.note(
       component,
@@ -55,13 +57,18 @@ export function valkeyPlan(view: Cache, policyOn: (nodeType: string) => string, 
 }
 
 /** The nodes of a queue or a store: one shard that evicts nothing. */
-export function durablePlan({ component, replicas }: View<'placed'>, hasSnapshots: boolean, context: PlanContext): PlannedResource {
-  if (replicas < 2)
+export function durablePlan({ component }: View<'placed'>, hasSnapshots: boolean, context: PlanContext): PlannedResource {
+  const copies = countOf(component);
+  if (copies < 2)
     context.note(component, 'ElastiCache replaces a failed node by an empty one. With `replication_factor: 2`, its data survives.');
   const capacity = isSet(component, 'storage') ? memoryLimitOf(component) : 0;
   return {
     as: 'cache',
-    plan: valkeyPlan({ component, replicas, capacity, shards: 1, persistence: hasSnapshots }, () => 'noeviction', context),
+    plan: valkeyPlan(
+      { component, replication_factor: copies, capacity, shards: 1, persistence: hasSnapshots },
+      () => 'noeviction',
+      context,
+    ),
   };
 }
 
@@ -69,7 +76,7 @@ export function durablePlan({ component, replicas }: View<'placed'>, hasSnapshot
 function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 'clustered' | 'replicas' | 'nodeType' | 'migratedFrom'> {
   const { component } = view;
   const previous = context.previous(component, 'valkey');
-  const isMigrating = previous.migratable === true && view.shards > 1 && view.replicas >= 2;
+  const isMigrating = previous.migratable === true && view.shards > 1 && view.replication_factor >= 2;
   const migratedFrom = previous.migratedFrom ?? (isMigrating ? previous.instance : undefined);
   const clustered = migratedFrom !== undefined || (previous.clustered ?? view.shards > 1);
   const shards = clustered ? view.shards : 1;
@@ -80,7 +87,7 @@ function nodesOf(view: Cache, context: PlanContext): Pick<CachePlan, 'shards' | 
       context,
     );
   if (clustered && shards === 1) noteKept(component, 'cluster mode with 1 shard, because ElastiCache cannot disable that mode', context);
-  const wanted = Math.min(5, Math.max(0, Math.round(view.replicas) - 1));
+  const wanted = Math.min(5, Math.max(0, Math.round(view.replication_factor) - 1));
   const replicas = previous.replicas ?? wanted;
   if (replicas !== wanted)
     noteKept(component, `\`replication_factor: ${replicas + 1}\`, because another number would replace a sharded cache`, context);

@@ -6,6 +6,8 @@ import { countRange, instanceRange, type Count, type Size, type SizeRange } from
 import { viewOf } from '../contracts/view.js';
 import { DEFAULT_TASK, machineOf, taskSizeFor } from '../plan-parts/container-sizes.js';
 
+type Service = View<'placed'> & { readonly replicas: number };
+
 /** The processors and memory that a server states apart from its `concurrency`. */
 export interface ServiceNeeds {
   readonly cpus?: number | undefined;
@@ -13,14 +15,14 @@ export interface ServiceNeeds {
 }
 
 /** The number of replicas of a server, or the limits of its autoscaling, and the size of each replica. */
-export function serviceSizing(view: View<'placed'>, architecture: Architecture, needs: ServiceNeeds): readonly (SizeRange | null)[] {
+export function serviceSizing(view: Service, architecture: Architecture, needs: ServiceNeeds): readonly (SizeRange | null)[] {
   const redundancy = redundancyOf(view, architecture);
   const counts = view.scaling ? scalingRanges(view, view.scaling, redundancy) : [replicaRange(view, redundancy)];
   return [...counts, view.instance === undefined ? taskRange(view, needs) : machineRange(view, view.instance, needs)];
 }
 
 /** The replicas that a server keeps: two, and one in each zone that it uses. */
-function redundancyOf({ zones, zone, component }: View<'placed'>, architecture: Architecture): Pick<Count, 'least' | 'floor'> {
+function redundancyOf({ zones, zone, component }: Service, architecture: Architecture): Pick<Count, 'least' | 'floor'> {
   const region = regionOf(architecture, component);
   const spread = region && zone === undefined ? Math.min(zones ?? Infinity, viewOf<'region'>(region).zones) : 1;
   return spread > 2
@@ -28,15 +30,15 @@ function redundancyOf({ zones, zone, component }: View<'placed'>, architecture: 
     : { least: 2, floor: 'one replica would be a single point of failure' };
 }
 
-function replicaRange({ replicas }: View<'placed'>, redundancy: Pick<Count, 'least' | 'floor'>): SizeRange {
+function replicaRange({ replicas }: Service, redundancy: Pick<Count, 'least' | 'floor'>): SizeRange {
   const effect = (count: number): string | undefined =>
     count === 2 && replicas > 2 ? 'after the loss of a replica, a single one remains' : undefined;
   return { ...countRange({ name: 'replicas', written: replicas, ...redundancy, effect }), isPool: true };
 }
 
 function scalingRanges(
-  { replicas }: View<'placed'>,
-  { min, max }: NonNullable<View<'placed'>['scaling']>,
+  { replicas }: Service,
+  { min, max }: NonNullable<Service['scaling']>,
   redundancy: Pick<Count, 'least' | 'floor'>,
 ): SizeRange[] {
   const highest = max ?? Math.max(min, replicas);
@@ -62,10 +64,7 @@ function scalingRanges(
 }
 
 /** Smaller Fargate tasks. Larger ones are not offered, because the program may not be able to use more processors. */
-function taskRange(
-  { concurrency, component }: View<'placed'>,
-  { cpus, memory = DEFAULT_TASK.memory * 2 ** 20 }: ServiceNeeds,
-): SizeRange | null {
+function taskRange({ concurrency, component }: Service, { cpus, memory = DEFAULT_TASK.memory * 2 ** 20 }: ServiceNeeds): SizeRange | null {
   if (cpus !== undefined) return null;
   const task = (count: number): string => {
     if (providerOf(component) !== 'aws') return `${count} vCPU`;
@@ -81,13 +80,13 @@ function taskRange(
   return { name: 'concurrency', sizes: [...sizes, { text: String(concurrency), settings: [] }], floor: 'a task keeps one processor' };
 }
 
-function machineRange(view: View<'placed'>, instance: string, { cpus = 0, memory = 0 }: ServiceNeeds): SizeRange | null {
+function machineRange(view: Service, instance: string, { cpus = 0, memory = 0 }: ServiceNeeds): SizeRange | null {
   const perCore = memoryPerCore(view, instance);
   return perCore === null ? null : instanceRange(view, Math.max(cpus, memory / perCore), memory > 0 ? memory : undefined);
 }
 
 /** Bytes of memory for each vCPU. Null when they are unknown, and for a type of AWS on which the export runs no server. */
-function memoryPerCore({ component }: View<'placed'>, instance: string): number | null {
+function memoryPerCore({ component }: Service, instance: string): number | null {
   if (providerOf(component) === 'aws') {
     const machine = machineOf(instance);
     return machine && (machine.memory * 2 ** 20) / machine.cpus;

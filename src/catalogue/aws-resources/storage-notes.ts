@@ -10,7 +10,7 @@ export const DAY = 86_400;
 /** Properties that AWS storage sets itself, with the text of their notes. */
 export const AWS_DECIDES = {
   replication_factor: 'is up to AWS, which stores several replicas',
-  replication: 'is up to AWS: a write is acknowledged once it is replicated',
+  acks: 'is up to AWS: a write is acknowledged once it is replicated',
   deduplication: 'is not exported: AWS storage has no deduplication',
   instance: 'has no effect: AWS storage has no instance types',
   scaling: 'is not exported: AWS storage grows automatically or has a fixed size',

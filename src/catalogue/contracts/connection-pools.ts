@@ -67,8 +67,8 @@ function hasCallersWithoutPool({ id }: Component, architecture: Architecture): b
 /** The limit against which a simulation counts idle connections: that of a SQL database whose calls all go to one machine. */
 export function contestedLimit(database: Component, architecture: Architecture): number | null {
   if (!isKind(database, 'sql_database')) return null;
-  const { shards, replicas, read_from, write_to } = viewOf<'sql_database'>(database);
-  const isOneMachine = shards === 1 && (replicas === 0 || (read_from === 'primary' && write_to !== 'any'));
+  const { shards, replication_factor, read_from, write_to } = viewOf<'sql_database'>(database);
+  const isOneMachine = shards === 1 && (replication_factor === 1 || (read_from === 'primary' && write_to !== 'any'));
   return isOneMachine ? exceededLimit(database, architecture) : null;
 }
 

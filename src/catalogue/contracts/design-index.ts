@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/index.js';
 import {
-  isKind,
+  writtenAs,
   type Architecture,
   type Component,
   type Expectation,
@@ -13,6 +13,7 @@ import { selector } from './selector.js';
 import { regionOf } from './primitives/network-distance.js';
 import { viewsOf } from './view.js';
 import { withMemberFaults } from './scenarios/system-faults.js';
+import { countOf } from './deployment/scaling.js';
 
 /** Indexes of a design. Each is built once, however many rules read it. */
 
@@ -36,11 +37,7 @@ export function hasOtherReplicas(architecture: Architecture, except: Component):
 }
 
 const replicated = selector(({ components }) => {
-  const replicatedComponents = components.filter((component) => {
-    if (!component.written.some(({ name }) => name === 'replicas')) return false;
-    const { replicas } = component.properties;
-    return typeof replicas === 'number' && replicas > (isKind(component, 'sql_database') ? 0 : 1);
-  });
+  const replicatedComponents = components.filter((component) => countOf(component) > 1 && writtenAs(component, 'replicas') !== undefined);
   return new Set(replicatedComponents.map(({ id }) => id));
 });
 

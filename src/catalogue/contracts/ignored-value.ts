@@ -1,4 +1,4 @@
-import type { CallStep, Component } from '../../model/index.js';
+import { ownName, type CallStep, type Component } from '../../model/index.js';
 
 /**
  * The reason why a stated value has no effect.
@@ -57,5 +57,5 @@ export interface IgnoredValue extends Ignoring {
 }
 
 export function ignoredText({ component, property, call, text }: IgnoredValue): string {
-  return `\`${property}\` of ${call ? `${call.from} ${call.mode === 'async' ? '~>' : '->'} ${call.to}` : component.name} has no effect${text}`;
+  return `\`${call ? property : ownName(component, property)}\` of ${call ? `${call.from} ${call.mode === 'async' ? '~>' : '->'} ${call.to}` : component.name} has no effect${text}`;
 }

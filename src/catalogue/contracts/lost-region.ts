@@ -1,7 +1,7 @@
 import type { Component } from '../../model/index.js';
 import { mean, type Estimate } from '../../queueing/network/index.js';
 import type { Measured } from './behaviour.js';
-import { commitModeOf } from './deployment/commit-mode.js';
+import { acksOf } from './deployment/acks.js';
 import { followersOf, replicationDelay } from './followers.js';
 import { known, unknown } from './metrics/estimate.js';
 import { regionOf } from './primitives/network-distance.js';
@@ -23,7 +23,7 @@ export function rpoWithoutRegion(store: Component, measured: Measured): Estimate
   if (followers.length === 0 || scenario?.events.some(({ fault }) => fault === 'pause' || fault === 'partition'))
     return unknown('its replicas are lost with its region; use `rpo` of a recovery plan');
   const lags = followers.map((each) =>
-    commitModeOf(each) === 'async' ? mean(replicationDelay(each, viewOf<'sql_database'>(store), architecture)) : 0,
+    acksOf(each) === 1 ? mean(replicationDelay(each, viewOf<'sql_database'>(store), architecture)) : 0,
   );
   return known(Math.min(...lags), 'replication lag + network delay to the other region');
 }

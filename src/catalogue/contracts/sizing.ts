@@ -79,16 +79,16 @@ export function countRange({ name, written, least, most = Math.max(32, 10 * writ
   return { name, sizes, floor };
 }
 
-/** Replicas that each store all data of their primary. With two of them, the data survives the loss of two machines. */
+/** A primary and up to 15 followers, which each store all data. With three copies, the data survives the loss of two machines. */
 export function followerRange(written: number, step = 1): SizeRange {
   return countRange({
-    name: 'replicas',
+    name: 'replication_factor',
     written,
-    least: 2,
-    most: written === 0 ? 0 : 15,
+    least: 3,
+    most: written === 1 ? 1 : 16,
     step,
     floor: 'data is never stored on fewer than 3 machines, or fewer than before',
-    effect: (count) => (count < written ? `each record is on ${count + 1} machines instead of ${written + 1}` : undefined),
+    effect: (count) => (count < written ? `each record is on ${count} machines instead of ${written}` : undefined),
   });
 }
 

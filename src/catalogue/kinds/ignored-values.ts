@@ -131,7 +131,7 @@ function clusterVolume(view: View<'sql_database'>) {
     iops: rates,
     disk_bandwidth: rates,
     write_to: otherEngine(view, 'a cluster has one primary', ...TRAFFIC),
-    replication: view.follows === undefined && otherEngine(view, 'a commit waits for the shared volume, and for no replica', ...TRAFFIC),
+    acks: view.follows === undefined && otherEngine(view, 'a commit waits for the shared volume, and for no replica', ...TRAFFIC),
   };
 }
 
@@ -222,8 +222,9 @@ const CONDITIONS: { readonly [K in KindName]?: Conditions<K> } = {
       eviction: eviction(view.eviction) !== view.eviction && otherEngine(view, 'it evicts by LRU', 'own'),
       flush_every: view.write !== 'back' && worsens(needs('`write: back`', 'own')),
       key_size: view.entry_overhead !== undefined && notApplicable('`entry_overhead` includes the key', 'own'),
-      replicas: noStandby && { ...noStandby, hasRule: true },
-      failover: noStandby || (view.replicas <= 1 && needs(`a standby in \`${ownName(view.component, 'replicas')}\``, 'errors')),
+      replication_factor: noStandby && { ...noStandby, hasRule: true },
+      failover:
+        noStandby || (view.replication_factor <= 1 && needs(`a standby in \`${ownName(view.component, 'replication_factor')}\``, 'errors')),
       persistence: !persists && { ...otherEngine(view, 'it has no disk', 'own'), hasRule: true },
     };
   },

@@ -98,9 +98,7 @@ function pairs(
 function hashedEntry({ lineage, properties }: Component, name: string): readonly [string, unknown] {
   const spelling = spellingOf(lineage, name);
   const value = properties[name];
-  return spelling && !spelling.isShared && value !== undefined
-    ? [spelling.alias, valueFor(spelling.alias, spelling, value) ?? value]
-    : [name, value ?? null];
+  return spelling && value !== undefined ? [spelling.alias, valueFor(spelling.alias, spelling, value) ?? value] : [name, value ?? null];
 }
 
 /** Returns a function that hashes the properties of a component. References to other components are left out, because those can be renamed too. */

@@ -6,7 +6,9 @@ import type { Measurements } from './measurements.js';
 import { summaryOf } from './sources.js';
 
 /** The values that a calibration can write, and that differ between a design and its shrunk form. */
-export const SIZES = ['replicas', 'concurrency', 'workers', 'threads', 'keys', 'objects', 'popularity'].map((name) => `*.${name}`);
+export const SIZES = ['replicas', 'replication_factor', 'nodes', 'concurrency', 'workers', 'threads', 'keys', 'objects', 'popularity'].map(
+  (name) => `*.${name}`,
+);
 
 /** The factor of all sources; undefined at full size. A source without one has the stated factor, or that of the load test that it was taken in. */
 export function shrinkOf(sources: readonly Measurements[], stated: number | undefined): number | undefined | { readonly error: string } {

@@ -1,6 +1,6 @@
 // Findings that rest on an assumption, and the list of the values to fill in.
 import { groupBy } from '../../base/index.js';
-import type { Architecture, CallStep, Component, Finding, Span } from '../../model/index.js';
+import { ownName, type Architecture, type CallStep, type Component, type Finding, type Span } from '../../model/index.js';
 import { assumptionsBehind, assumptionsOf, assumptionsText, limitOf, type Assumption } from '../../catalogue/contracts/assumptions.js';
 import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { connectionsTo } from '../../catalogue/contracts/connection-pools.js';
@@ -145,8 +145,8 @@ function callOf({ from, to, source }: CallStep): Assumption {
   return { type: 'call', subject: `${from} -> ${to}`, source };
 }
 
-function valueOf({ id, nameSource }: Component, property: string): Assumption {
-  return { type: 'value', subject: id, property, source: nameSource };
+function valueOf(component: Component, property: string): Assumption {
+  return { type: 'value', subject: component.id, property, alias: ownName(component, property), source: component.nameSource };
 }
 
 function lineOf({ file, start }: Span): string {

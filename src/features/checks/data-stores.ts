@@ -1,4 +1,4 @@
-import { formatQuantity, isKind, property, ownKey, replicationFactorOf, type Component } from '../../model/index.js';
+import { formatQuantity, isKind, property, ownKey, type Component } from '../../model/index.js';
 import { familyOf, has, isStateful } from '../../catalogue/contracts/declarations.js';
 import { regionOf, regionRoundTrip } from '../../catalogue/contracts/primitives/network-distance.js';
 import { zonesOf } from '../../catalogue/contracts/topology.js';
@@ -10,12 +10,13 @@ import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
 import { isInMemory } from '../../catalogue/contracts/deployment/in-memory.js';
 import { pathTo, repeatsOf } from '../../catalogue/contracts/call-table.js';
 import { storageRules } from './storage.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** Kinds that agree by majority, and the property that counts their members. */
 function members(component: Component): number | null {
   if (engineOfComponent(component)?.sharedStorage || isInMemory(component)) return null;
-  if (isKind(component, 'document_database')) return replicationFactorOf(component);
-  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return replicationFactorOf(component);
+  if (isKind(component, 'document_database')) return countOf(component);
+  if (isKind(component, 'key_value_store') && !engineOfComponent(component)?.isRegionalApi) return countOf(component);
   return null;
 }
 
@@ -44,9 +45,9 @@ export const dataStoreRules: readonly Rule[] = [
       if (count === null || count < 2 || count % 2 === 1) return;
       const tolerated = Math.floor((count - 1) / 2);
       found(
-        at(store, 'replicas'),
+        at(store, 'replication_factor'),
         `the ${count} members of ${store.name} survive the loss of ${tolerated === 0 ? 'none' : tolerated} of them; ${count + 1} survive ${tolerated + 1}`,
-        setProperty(store.component, 'replicas', String(store.replicas + 1)),
+        setProperty(store.component, 'replication_factor', String(count + 1)),
       );
     },
   ),
@@ -67,7 +68,7 @@ export const dataStoreRules: readonly Rule[] = [
       fixable: true,
     },
     (store, found, context) => {
-      const count = isKind(store.component, 'wide_column_database') ? store.replicas : members(store.component);
+      const count = isKind(store.component, 'wide_column_database') ? countOf(store.component) : members(store.component);
       if (count === null || count < 3 || zonesOf(store.component, context) !== 2) return;
       const isOwn = property(store.component, 'zones') !== undefined;
       found(
@@ -197,7 +198,7 @@ export const dataStoreRules: readonly Rule[] = [
       fixable: true,
     },
     (store, found) => {
-      if (property(store.component, 'consistency') !== 'strong' || store.replicas === 0) return;
+      if (property(store.component, 'consistency') !== 'strong' || countOf(store.component) <= 1) return;
       const graph = isKind(store.component, 'graph_database') && property(store.component, 'read_from') !== 'primary';
       const preference = property(store.component, 'read_preference');
       const document =
@@ -226,12 +227,12 @@ export const dataStoreRules: readonly Rule[] = [
     },
     (store, found, context) => {
       const isDocument = isKind(store.component, 'document_database');
-      if ((!isDocument && !isKind(store.component, 'graph_database')) || store.replicas > 0) return;
+      if ((!isDocument && !isKind(store.component, 'graph_database')) || countOf(store.component) > 1) return;
       if (!hasAvailabilityObjective(context.architecture) && !hasOtherReplicas(context.architecture, store.component)) return;
       found(
         store.component,
         `${store.name} runs on one machine and has no follower to take over`,
-        setProperty(store.component, 'replicas', '2'),
+        setProperty(store.component, 'replication_factor', '3'),
       );
     },
   ),

@@ -4,7 +4,7 @@ import { formatQuantity, isKind, property, quantityLiteral, type Component } fro
 import { connectionsTo, sumOf } from '../../catalogue/contracts/connection-pools.js';
 import { at, rule, setProperty, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
-import { replicaRange } from '../../catalogue/contracts/deployment/scaling.js';
+import { countOf, replicaRange } from '../../catalogue/contracts/deployment/scaling.js';
 
 export const engineLimitRules: readonly Rule[] = [
   rule(
@@ -49,13 +49,15 @@ export const engineLimitRules: readonly Rule[] = [
       fixable: true,
       safe: false,
     },
-    ({ component, replicas }, found) => {
+    ({ component }, found) => {
       const limit = engineOfComponent(component)?.limits?.followers;
-      if (limit === undefined || replicas <= limit) return;
+      if (limit === undefined) return;
+      const replicas = countOf(component) - 1;
+      if (replicas <= limit) return;
       found(
-        at({ component }, 'replicas'),
+        at({ component }, 'replication_factor'),
         `${component.name} has ${replicas} replicas, and ${engineName(component)} accepts ${limit} at most`,
-        setProperty(component, 'replicas', String(limit)),
+        setProperty(component, 'replication_factor', String(limit + 1)),
       );
     },
   ),

@@ -11,6 +11,7 @@ import { defaultMachineText } from '../../analysis/sizer/machine-steps.js';
 import { defaultTimeText } from '../../catalogue/contracts/stated.js';
 import { heldBackText } from '../../catalogue/contracts/held-back.js';
 import { stepsFor } from '../../analysis/sizer/steps.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** A station with its request rate and its load. */
 export interface Loaded {
@@ -116,7 +117,7 @@ export const loadRules: readonly Rule[] = [
       if (!scaler || sources.every(({ load }) => load.type === 'closed')) return;
       const servers = stations[scaler.station]?.servers ?? 1;
       const work = context.offered().stations[scaler.station]?.work ?? 0;
-      const first = Math.max(placed.replicas, scaler.min);
+      const first = Math.max(countOf(placed.component), scaler.min);
       if (work < first * servers || work >= scaler.max * servers) return;
       found(
         at(placed, 'replicas'),
@@ -142,7 +143,7 @@ export const loadRules: readonly Rule[] = [
       safe: false,
     },
     (placed, found, context) => {
-      if (placed.replicas > 0 || placed.managed || deploymentOf(context.architecture, placed.component).machines !== 0) return;
+      if (countOf(placed.component) > 0 || placed.managed || deploymentOf(context.architecture, placed.component).machines !== 0) return;
       found(
         { component: placed.component, property: 'replicas' },
         `${placed.name} has no replicas: no machine serves its requests`,

@@ -1,6 +1,6 @@
 import { socketLimitOf, socketsOf } from '../../analysis/callers/open-sockets.js';
 import { listed } from '../../base/index.js';
-import { formatQuantity } from '../../model/index.js';
+import { countName, formatQuantity } from '../../model/index.js';
 import { roundUp } from '../../catalogue/contracts/primitives/rate-limit.js';
 import { at, setProperty, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
@@ -71,7 +71,7 @@ export const longLivedConnectionRules: readonly Rule[] = [
           `${component.name} gets ${formatQuantity(wanted, 'number')} long-lived connections from ${names} and accepts ${accepts}: it rejects ${formatQuantity(rejected, 'percent')} of them`,
           replicas === null || more > MOST_REPLICAS || component.properties.scaling !== undefined
             ? setProperty(component, limit.property, String(roundUp(needed / (replicas ?? 1))))
-            : setProperty(component, 'replicas', String(more)),
+            : setProperty(component, countName(component), String(more)),
         );
       }
     },

@@ -47,10 +47,6 @@ function report(component: Component, worsens: boolean, found: Found, architectu
       ? (call.written?.findLast(({ name }) => name === property)?.source ?? call.source)
       : at({ component }, property.split('.')[0] ?? property);
     // The value may describe the real system, which its removal does not change.
-    found(
-      place,
-      ignoredText({ ...value, property: written?.alias ?? property }),
-      ...(written ? [{ ...removeProperty(component, property), interactive: true as const }] : []),
-    );
+    found(place, ignoredText(value), ...(written ? [{ ...removeProperty(component, property), interactive: true as const }] : []));
   }
 }

@@ -1,6 +1,6 @@
 // The overload of single replicas behind a load balancer that spreads its requests unevenly.
 import { counted } from '../../base/index.js';
-import { formatQuantity, isKind, type Component, type Fix } from '../../model/index.js';
+import { countName, formatQuantity, isKind, type Component, type Fix } from '../../model/index.js';
 import { engineOf } from '../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import type { View } from '../../catalogue/contracts/behaviour.js';
 import { pinnedCallers, type Pinned } from '../../analysis/callers/pinning.js';
@@ -52,7 +52,7 @@ export function saturatedReplicas(context: RuleContext): Saturated[] {
     if (!isOverloaded((most * demand) / servers) || isOverloaded(demand / size)) return [];
     const [offered, served] = [formatQuantity(most * rate, 'rate'), formatQuantity((rate * servers) / demand, 'rate')];
     const message = `${callee.name}.replica(${shares.indexOf(most) + 1}) gets ${offered} and can serve ${served}: ${causeText(spread, context)}`;
-    return { component: callee, place: at({ component: callee }, 'replicas'), message, fixes: spreadFixes(spread) };
+    return { component: callee, place: at({ component: callee }, countName(callee)), message, fixes: spreadFixes(spread) };
   });
 }
 

@@ -5,13 +5,14 @@ import { selector } from '../../catalogue/contracts/selector.js';
 import { hasOtherReplicas, hasAvailabilityObjective } from '../../catalogue/contracts/design-index.js';
 import { repair, rule, setProperty, type Rule } from '../../catalogue/contracts/rule.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import { isKind, property, withoutStandbys, type Architecture, type Component, type Fix, type Flow } from '../../model/index.js';
+import { countName, isKind, property, withoutStandbys, type Architecture, type Component, type Fix, type Flow } from '../../model/index.js';
 import { hasTrait } from '../../catalogue/contracts/traits.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { socketReplicas } from '../../analysis/sizer/socket-steps.js';
 import { requiredComponents } from '../../catalogue/contracts/call-need.js';
 import { withMachines } from '../../analysis/sizer/steps.js';
 import { FAULT_UTILISATION, roundedUp } from '../../catalogue/contracts/reserve.js';
+import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 /** Rules from the quick estimate of the trials. */
 export const survivalRules: readonly Rule[] = [
@@ -35,7 +36,7 @@ export const survivalRules: readonly Rule[] = [
       // A standby covers the loss of a region, and its own machines matter only after that.
       if (placed.component.standby) return;
       const flows = flowsThatNeed(placed.id, withoutStandbys(architecture));
-      const fix = setProperty(placed.component, 'replicas', '2');
+      const fix = setProperty(placed.component, countName(placed.component), '2');
       if (flows.length === 0) {
         const queue = context.callers(placed.id).find((each) => isKind(each, 'message_queue') && context.callers(each.id).length > 0);
         if (queue) found(placed.component, `the messages of ${queue.name} need ${placed.name}, which runs on a single machine`, fix);
@@ -83,12 +84,12 @@ export const survivalRules: readonly Rule[] = [
       fixable: true,
       safe: false,
     },
-    ({ component, replicas }, found, context) => {
+    ({ component, replication_factor: copies }, found, context) => {
       if (weaknessOf(context, component, 'machine')?.cause !== 'no-standby') return;
-      const enough = String(Math.max(2, replicas));
-      const edits = [setProperty(component, 'replicas', enough), setProperty(component, 'replication', 'semi_sync')];
-      const fix = repair(`Wait for one of ${enough} replicas`, ...edits.flatMap(({ changes }) => changes));
-      found({ component, property: 'replication' }, `${component.name} accepts no write after the loss of one replica`, fix);
+      const enough = Math.max(3, copies);
+      const edits = [setProperty(component, 'replication_factor', String(enough)), setProperty(component, 'acks', '2')];
+      const fix = repair(`Wait for one of ${enough - 1} replicas`, ...edits.flatMap(({ changes }) => changes));
+      found({ component, property: 'acks' }, `${component.name} accepts no write after the loss of one replica`, fix);
     },
   ),
 ];
@@ -103,7 +104,7 @@ function reserveFix(architecture: Architecture, component: Component, { machines
   let added = 1;
   while (machines + added - lostWith(added) < needed) added++;
   if (type === 'sockets') return socketReplicas(component, machines + added);
-  return withMachines(component, (scaling ? machines : Number(property(component, 'nodes') ?? property(component, 'replicas'))) + added);
+  return withMachines(component, (scaling ? machines : Number(property(component, membersName(component)))) + added);
 }
 
 /** The flows whose every request needs a component, without those that a schedule starts. */

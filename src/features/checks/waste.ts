@@ -8,6 +8,7 @@ import { viewsOf } from '../../catalogue/contracts/view.js';
 import { socketLimitOf, socketsOf } from '../../analysis/callers/open-sockets.js';
 import { USUAL_OPEN_FILES } from '../../catalogue/kinds/exceeded-limits.js';
 import { guessedTimes } from '../../analysis/sizer/guessed-times.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** Utilisation that a fix leaves: half of the usual target, so that latency stays as it is. */
 const CALM = 0.35;
@@ -38,7 +39,7 @@ export const wasteRules: readonly Rule[] = [
     },
     (placed, found, context) => {
       const { component, scaling } = placed;
-      const replicas = scaling ? scaling.min : placed.replicas;
+      const replicas = scaling ? scaling.min : countOf(component);
       if (!isService(component) || replicas < FACTOR * LEAST) return;
       // A consumer or a thread is also occupied while it waits for other components.
       if (threadsOf(component) !== undefined || context.callers(component.id).some((caller) => isKind(caller, 'message_queue'))) return;

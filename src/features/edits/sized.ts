@@ -3,7 +3,7 @@ import { inText, type Draft, type SizeChange } from '../../analysis/sizer/draft.
 import { size } from '../../analysis/sizer/index.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
-import type { Architecture, Fix } from '../../model/index.js';
+import { countName, type Architecture, type Fix } from '../../model/index.js';
 import { contextOf } from '../checks/context.js';
 import { RULES } from '../checks/index.js';
 import { signsOfWaiting } from '../checks/measured-times.js';
@@ -12,9 +12,9 @@ import type { DesignText } from './design-text.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 
-/** The properties that the fix of a limit may set. Its other fixes change behaviour. */
+/** The properties that the fix of a limit may set, besides the count of a component. Its other fixes change behaviour. */
 const SIZES: ReadonlySet<string> = new Set([
-  ...['replicas', 'nodes', 'shards', 'partitions', 'instance', 'memory', 'storage', 'iops', 'bandwidth', 'executors'],
+  ...['nodes', 'shards', 'partitions', 'instance', 'memory', 'storage', 'iops', 'bandwidth', 'executors'],
   ...['read_capacity', 'write_capacity', 'concurrency_limit', 'connections'],
 ]);
 
@@ -53,14 +53,19 @@ export function isEditableIn(text: DesignText): (change: SizeChange) => boolean 
 function limitSteps(context: RuleContext, written: Architecture): Fix[][] {
   const steps: Fix[][] = [];
   const isSize = ({ changes, interactive }: Fix): boolean =>
-    !interactive && changes.every((each) => each.change === 'set' && SIZES.has(each.property));
+    !interactive && changes.every((each) => each.change === 'set' && (SIZES.has(each.property) || setsCount(each, written)));
   for (const { code, on, check } of RULES.filter(({ code }) => LIMIT_RULES.includes(code)))
     for (const subject of on === null ? [null] : viewsOf(context.architecture, on))
       check(subject, context, (_where, _message, ...more) => {
         // Redundancy is added only where the text states no number of machines.
         const original = subject && componentAt(written, subject.id);
-        if (code.startsWith('reliability/') && original && isSet(original, 'replicas')) return;
+        if (code.startsWith('reliability/') && original && isSet(original, countName(original))) return;
         steps.push(more.filter((each) => 'changes' in each).filter(isSize));
       });
   return steps;
+}
+
+function setsCount({ component: id, property }: SizeChange, design: Architecture): boolean {
+  const component = componentAt(design, id);
+  return component !== null && property === countName(component);
 }

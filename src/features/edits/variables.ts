@@ -1,6 +1,8 @@
 import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
 import { groupBy, listed } from '../../base/index.js';
 import {
+  STORE_SPELLINGS,
+  countName,
   copyTable,
   fieldText,
   property,
@@ -9,7 +11,6 @@ import {
   withComponents,
   inOwnSpelling,
   ownName,
-  sharedName,
   writtenAs,
   type Architecture,
   type Change,
@@ -30,6 +31,7 @@ import { pricingOf } from '../../catalogue/pricing/provider.js';
 import { hasStatedPrice } from '../../catalogue/pricing/stated-prices.js';
 import { guessedTimes } from '../../analysis/sizer/guessed-times.js';
 import { machineSizeOf, machineSizeWith } from '../../catalogue/contracts/deployment/machine.js';
+import { primariesOf } from '../../catalogue/contracts/deployment/roles.js';
 
 /** A value in the text that the search may change. */
 export interface Variable extends SizeRange {
@@ -80,12 +82,21 @@ export function variablesOf(architecture: Architecture, solved: Results | null):
 }
 
 /** The sizes that set the processors of a component. */
-const PROCESSORS: ReadonlySet<string> = new Set(['replicas', 'scaling.min', 'concurrency', 'instance', 'shards', 'nodes', 'provisioned']);
+const PROCESSORS: ReadonlySet<string> = new Set([
+  'replicas',
+  'replication_factor',
+  'scaling.min',
+  'concurrency',
+  'instance',
+  'shards',
+  'nodes',
+  'provisioned',
+]);
 
 /** A default time can be wrong by a factor of 100, so it removes no processors. */
 function withoutGuess(range: SizeRange, component: Component, architecture: Architecture): SizeRange {
   const written = range.sizes.findIndex(({ settings }) => settings.length === 0);
-  const areStandbys = range.name === 'replicas' && isKind(component, 'cache');
+  const areStandbys = range.name === 'replication_factor' && isKind(component, 'cache');
   const guesses = written > 0 && PROCESSORS.has(range.name) && !areStandbys ? guessedTimes(component, architecture) : [];
   if (guesses.length === 0) return range;
   const coresOf = ({ settings: [first] }: Size): number =>
@@ -132,14 +143,13 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
   // A derived component follows the variables of its original.
   if (settings.some((each) => isInherited(component, each.property))) return null;
   const parent = component.parent === null ? null : componentAt(architecture, component.parent);
-  // A property of the composite would need its value in the other spelling.
-  if (parent && writtenAs(component, range.name)?.aliasText !== undefined) return null;
-  const texts = [...new Set(settings.map((each) => each.property))].map((name) => writtenText(component, name) ?? '');
+  const textOf = (name: string): string => writtenAs(component, name)?.aliasText ?? writtenText(component, name) ?? '';
+  const texts = [...new Set(settings.map((each) => each.property))].map(textOf);
   // A field is replaced in the text of its record, so the component must write the record.
   if (settings.some(({ property: name, field }) => field !== undefined && writtenText(component, name)?.startsWith('{') !== true))
     return null;
   const values = settings.map(({ property: name, field }) => {
-    const text = writtenText(component, name) ?? '';
+    const text = textOf(name);
     return field === undefined ? text : (fieldText(text, field) ?? '');
   });
   const parameter = values.find((text) => parent !== null && has(architecture, parent, text)) ?? null;
@@ -150,14 +160,30 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
   // The default of another property would change as well.
   if (declared.some((each) => each.default !== null && each.default === name)) return null;
   const [, least = '0', most = ''] = /^integer (\d+)\.\.(\d*)$/.exec(declared.find((each) => each.name === name)?.type ?? '') ?? [];
-  const lowest = Math.max(Number(least), highestFault(component, range.name, architecture));
+  const inPart = (text: string): string => inOwnSpelling(component, range.name, text)[1];
+  // The property of a composite counts as the part spells it: its `replicas` lack the primary.
+  const uncounted = parameter === null ? 0 : 1 - Number(inPart('1'));
+  const lowest = Math.max(Number(least) + uncounted, highestFault(component, range.name, architecture));
   const sizes = range.sizes.filter(({ settings: [first] }) => {
     const value = first?.value;
-    return typeof value !== 'number' || (value >= lowest && (most === '' || value <= Number(most)));
+    return typeof value !== 'number' || (value >= lowest && (most === '' || value <= Number(most) + uncounted));
   });
   const isRaised = sizes[0] !== range.sizes[0];
-  const floor = isRaised ? `the text needs at least ${inOwnSpelling(statement, name, String(lowest))[1]}` : range.floor;
-  return spelled({ ...range, sizes, floor, components: [component.id], written: 0, statement, parameter });
+  const floor = isRaised ? `the text needs at least ${inPart(String(lowest))}` : range.floor;
+  const passed = (size: Size): Size => ({
+    ...size,
+    text: inPart(size.text),
+    settings: size.settings.map((each) => ({ ...each, text: inPart(each.text) })),
+  });
+  return spelled({
+    ...range,
+    sizes: parameter === null ? sizes : sizes.map(passed),
+    floor,
+    components: [component.id],
+    written: 0,
+    statement,
+    parameter,
+  });
 }
 
 /** The name of a size in the text. */
@@ -172,10 +198,14 @@ export function spelled(variable: Omit<Variable, 'id'>): Variable {
   return { ...variable, id: `${statement.id}.${nameOf(variable)}`, sizes };
 }
 
-/** The highest number of a replica, shard or node that a scenario names. */
-function highestFault({ id }: Component, name: string, { scenarios }: Architecture): number {
+/** The smallest count that has each replica, shard or node that a scenario names. The numbers of followers leave out the primary. */
+function highestFault(sized: Component, name: string, { scenarios }: Architecture): number {
+  const [parts, primaries] = name === countName(sized) ? ['replicas', primariesOf(sized)] : [name, 0];
   const targets = scenarios.flatMap(({ events }) => events.map(({ target }) => target));
-  return Math.max(0, ...targets.map(({ component, part, index }) => (component === id && `${part ?? ''}s` === name ? (index ?? 0) : 0)));
+  return Math.max(
+    0,
+    ...targets.map(({ component, part, index }) => (component === sized.id && `${part ?? ''}s` === parts ? primaries + (index ?? 0) : 0)),
+  );
 }
 
 export function sizeOf(variable: Variable, index: number | undefined): Size {
@@ -232,7 +262,8 @@ function withSettings(component: Component, settings: readonly Setting[]): Compo
 }
 
 /** True when a pattern of `--keep` names the variable: `orders`, `orders.shards`, `*.shards` or `api.scaling`. */
-export function isNamedBy({ id, name, components, statement }: Variable, pattern: string): boolean {
-  const names = [id, ...[...components, '*'].flatMap((each) => [`${each}.${name}`, `${each}.${sharedName(statement.lineage, name)}`])];
+export function isNamedBy({ id, name, components }: Variable, pattern: string): boolean {
+  const alias = STORE_SPELLINGS.find((each) => each.property === name)?.alias ?? name;
+  const names = [id, ...[...components, '*'].flatMap((each) => [`${each}.${name}`, `${each}.${alias}`])];
   return names.some((each) => each === pattern || each.startsWith(`${pattern}.`));
 }

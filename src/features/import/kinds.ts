@@ -1,6 +1,6 @@
 import { cacheEngineOf, isRegionalApi } from './engines.js';
 import { SOFTWARE, type KindName } from '../../catalogue/contracts/generated/kinds.js';
-import { assumed, newComponent, numberOf, set, type Component, type Evidence } from './system.js';
+import { countKey, assumed, newComponent, numberOf, set, type Component, type Evidence } from './system.js';
 import { quoted, snakeCase } from './words.js';
 
 /** For a name with several products, the earliest of these kinds counts: `percona-mongodb` is a document database, and `ingress-nginx` a load balancer. */
@@ -124,8 +124,6 @@ export const isProgram = among('app_server web_server worker function');
 /** Components that pass each request to one of their targets. */
 export const isRouter = among('load_balancer api_gateway cdn waf dns');
 export const isTelemetry = among('otel_collector prometheus alertmanager jaeger loki tempo thanos grafana fluent_bit fluentd');
-/** Kinds whose `replicas` does not count the primary. */
-const hasPrimary = among('sql_database document_database graph_database');
 
 /** True for a program that does its work without requests. */
 export function isBackground({ kind, duty }: Component): boolean {
@@ -138,13 +136,14 @@ export function isStore({ kind }: Software): boolean {
 
 /** The number of machines that `setMachines` has set for a database or for Redis. */
 export function machinesSetFor(component: Component): number {
-  return (numberOf(component, 'replicas') ?? 1) + Number(hasPrimary(component));
+  return numberOf(component, countKey(component)) ?? 1;
 }
 
 /** The mark for a number that follows from the machines of some components. Undefined when the sources state all of them. */
 export function doubtAboutMachines(components: readonly Component[]): Evidence | undefined {
-  for (const { properties } of components) {
-    const machines = properties.get('nodes') ?? properties.get('replicas') ?? properties.get('shards');
+  for (const component of components) {
+    const { properties } = component;
+    const machines = properties.get('nodes') ?? properties.get(countKey(component)) ?? properties.get('shards');
     if (!machines) return assumed('the sources do not show its machines');
     if (machines.isAssumed) return { note: machines.note ?? 'assumed', isAssumed: true };
   }
@@ -157,8 +156,7 @@ export function setMachines(component: Component, machines: number | undefined, 
   const { kind, properties } = component;
   const engine = properties.get('engine')?.value;
   const sharesVolume = typeof engine === 'string' && engine.startsWith('aurora');
-  if (kind === 'sql_database' && (machines ?? 0) > 1 && !sharesVolume && !properties.has('replication'))
-    set(component, 'replication', 'async');
+  if (kind === 'sql_database' && (machines ?? 0) > 1 && !sharesVolume && !properties.has('acks')) set(component, 'acks', 1);
 }
 
 /** Sets the number of machines, in the properties that the kind uses for it. */
@@ -172,9 +170,9 @@ export function setMachineCount(component: Component, machines: number | undefin
   if (kind === 'search_engine') {
     set(component, 'nodes', count, remark);
     if (count < 3) set(component, 'master_eligible', count, derived);
-    if (count === 1) set(component, 'replicas', 0, derived);
+    if (count === 1) set(component, 'replication_factor', 1, derived);
   } else if (cacheEngineOf(component)?.replicates === false) set(component, 'shards', count, remark);
-  else set(component, 'replicas', hasPrimary(component) ? count - 1 : count, remark);
+  else set(component, countKey(component), count, remark);
   if (count < 3 && kind === 'message_queue') set(component, 'replication_factor', count, derived);
   if (count < 3 && kind === 'wide_column_database') set(component, 'replication_factor', count, derived);
   if (count > 1 && kind === 'load_balancer') set(component, 'redundancy', 'active_active', derived);

@@ -1,5 +1,6 @@
 import type { Setting } from './setting.js';
 import { Questions } from './questions.js';
+import { countName } from '../../model/index.js';
 
 /** A property in Arch syntax. The note becomes a comment at its line. */
 export interface Property {
@@ -260,6 +261,11 @@ export function set(component: Component, name: string, value: Property['value']
   if (value === undefined) return;
   const more = typeof evidence === 'string' ? { note: evidence } : evidence;
   component.properties.set(name, { value: typeof value === 'number' ? String(value) : value, ...more });
+}
+
+/** `replicas`, or the `replication_factor` of a store that counts its machines by it. */
+export function countKey({ kind }: Component): string {
+  return countName({ lineage: [kind] });
 }
 
 /** The value of a numeric property. */

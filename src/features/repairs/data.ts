@@ -9,8 +9,6 @@ import { choices, joined, onComponent, type Site } from './site.js';
 import { isShared } from '../../catalogue/kinds/messaging/message_queue/members.js';
 
 const DURABILITY: readonly Values[] = [
-  { replication: 'semi_sync' },
-  { replication: 'sync' },
   { acks: 'all', min_in_sync: '2' },
   { acks: 'all', min_in_sync: '2', replication_factor: '3' },
   { delivery: 'at_least_once' },
@@ -21,12 +19,14 @@ const DURABILITY: readonly Values[] = [
 export function durability(site: Site): Lever[] {
   const { component: id } = site;
   if (viewAt(site.architecture, id, 'document_database')) return choices(id, 'acks', onComponent(site, id, { acks: 'majority' }));
-  if (viewAt(site.architecture, id, 'sql_database')?.acid !== false)
-    return DURABILITY.flatMap((values) => choices(id, Object.keys(values).join(), onComponent(site, id, values)));
+  const database = viewAt(site.architecture, id, 'sql_database');
+  const acks = database ? ['2', 'all'] : viewAt(site.architecture, id, 'storage') ? ['all'] : [];
+  const all = [...acks.map((each): Values => ({ acks: each })), ...DURABILITY];
+  if (database?.acid !== false) return all.flatMap((values) => choices(id, Object.keys(values).join(), onComponent(site, id, values)));
   return choices(
     id,
     'acid',
-    [{}, ...DURABILITY].flatMap((values) => onComponent(site, id, { acid: 'on', ...values })),
+    [{}, ...all].flatMap((values) => onComponent(site, id, { acid: 'on', ...values })),
   );
 }
 

@@ -12,6 +12,7 @@ import type { Lever, Option } from './option.js';
 import { choices, joined, onComponent, type Site } from './site.js';
 import { FAILOVER_TTL, NEW_CHECK, NEW_CHECK_TEXT } from '../../catalogue/contracts/advised-values.js';
 import { clusterEngineFor } from '../../catalogue/kinds/data/sql_database/engines/index.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 const FALSE_ALARMS = 'false alarms after a short pause are acceptable';
 
@@ -53,7 +54,7 @@ function asCluster(component: Component, site: Site): Option[] {
     engine,
     // Aurora has no general-purpose classes.
     ...(typeof type === 'string' && type.startsWith('db.m') && { instance: JSON.stringify(type.replace('db.m', 'db.r')) }),
-    ...(property(component, 'replicas') === 0 && { replicas: '1' }),
+    ...(countOf(component) === 1 && { replication_factor: '2' }),
     ...(written.some(({ name }) => name === 'failover') && {
       failover: `{ detect: ${CLUSTER_FAILOVER.detect}s, promote: ${CLUSTER_FAILOVER.promote}s }`,
     }),
@@ -66,7 +67,7 @@ export function readsFromReplicas(site: Site): Lever[] {
   const store = viewAt(site.architecture, site.component, 'data_store');
   if (!store) return [];
   // One replica becomes the new primary.
-  const more = store.replicas < 2 ? { replicas: '2' } : {};
+  const more = countOf(store.component) < 3 ? { replication_factor: '3' } : {};
   const options = [{ read_from: 'replicas' }, { read_preference: 'secondary_preferred' }].flatMap((values) =>
     onComponent(site, store.id, { ...values, ...more }, 'readers accept the lag of a replica'),
   );

@@ -153,7 +153,7 @@ function wayOf(row: CallRow, site: Site): Way | null {
       (each) => (each.follows ?? each.id) === leader && each.id !== id && !site.faulty.includes(each.id),
     );
     if (other) return { title: `Fall back from ${id} to ${other.id}`, hops: to(other.id), changes: [], condition };
-    return added('standby', 'the new follower', condition, (name) => copyOf(callee, name, { follows: leader, replicas: '0' }));
+    return added('standby', 'the new follower', condition, (name) => copyOf(callee, name, { follows: leader, replication_factor: '1' }));
   }
   if (!isService(id, site)) return behind ? null : added('standby', 'the standby', `the standby gets all writes of ${id}`, copy);
   const store = (name: string): Change => statementBeside(caller, 'key_value_store', name, { engine: 'redis', replication_factor: '2' });

@@ -3,10 +3,11 @@ import { listed } from '../../base/index.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { healthCheckOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
-import { quantityLiteral } from '../../model/index.js';
+import { countName, quantityLiteral } from '../../model/index.js';
 import type { Lever, Option } from './option.js';
 import { choices, hasKind, metricOf, onComponent, replicasOf, type Site } from './site.js';
 import { missingSignal } from '../../catalogue/kinds/compute/app_server/scaling-checks.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 export function moreMemory(site: Site): Lever[] {
   const { architecture, component: id } = site;
@@ -113,7 +114,9 @@ export function moreReplicas(site: Site): Option[] {
   return [1.5, 2.5].flatMap((factor) =>
     fleetsAt(site).flatMap((id) => {
       const fleet = viewAt(site.architecture, id, 'placed');
-      return fleet && !fleet.scaling ? onComponent(site, id, { replicas: String(Math.ceil(factor * fleet.replicas) || 1) }) : [];
+      return fleet && !fleet.scaling
+        ? onComponent(site, id, { [countName(fleet.component)]: String(Math.ceil(factor * countOf(fleet.component)) || 1) })
+        : [];
     }),
   );
 }

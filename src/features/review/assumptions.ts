@@ -1,16 +1,13 @@
 // The marks of assumptions in a comparison.
-import { sharedName, type Architecture, type Component, type Flow } from '../../model/index.js';
+import type { Architecture, Component, Flow } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import type { Names } from './canonical.js';
 import type { FindingChange } from './comparison.js';
 import { gapOf, type Gap } from './gaps.js';
 
 /** The assumed properties of a component as a list. Null without any. */
-export function assumedIn({ written, lineage, assumesDefaults }: Component): string | null {
-  return listOf([
-    ...written.flatMap(({ name, assumed }) => (assumed ? sharedName(lineage, name) : [])),
-    ...(assumesDefaults ? ['defaults'] : []),
-  ]);
+export function assumedIn({ written, assumesDefaults }: Component): string | null {
+  return listOf([...written.flatMap(({ name, assumed }) => (assumed ? name : [])), ...(assumesDefaults ? ['defaults'] : [])]);
 }
 
 /** The same for a flow, with its calls and their options. */

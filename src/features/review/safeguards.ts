@@ -42,7 +42,8 @@ const order =
     return rank < 0 ? null : rank;
   };
 /** A number of acknowledgements, or a word for many. */
-const acknowledgements: Strength = (value) => (value === 'all' ? Infinity : value === 'majority' ? 2 : high(null)(value));
+const acknowledgements: Strength = (value) =>
+  value === 'all' || value === 'chain' ? Infinity : value === 'majority' ? 2 : high(null)(value);
 const covers =
   (part: string): Strength =>
   (value) =>
@@ -134,8 +135,7 @@ const DURABILITY = [
   safeguard('', 'backup snapshots versioning', set, 'cannot be restored after data is deleted or corrupted'),
   safeguard('', 'immutable', set, 'can be overwritten or deleted by an attacker'),
   safeguard('', 'replication_factor erasure_code.parity', high(null), 'stores fewer copies of its data'),
-  safeguard('data_store', 'replication', order('async', 'semi_sync', 'sync chain'), 'can lose more acknowledged writes in a failover'),
-  safeguard('', 'acks min_in_sync', acknowledgements, 'acknowledges a write that fewer machines have stored'),
+  safeguard('', 'acks min_in_sync', acknowledgements, 'can lose more acknowledged writes in a failover'),
   safeguard('', 'lag', low, 'loses more writes in a failover and serves older data from its replicas'),
   safeguard('', 'retention keep snapshots.keep', high(), 'deletes its data earlier'),
   safeguard('backup storage', 'every snapshots.every', low, 'loses more data in a restore'),

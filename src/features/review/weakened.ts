@@ -16,7 +16,7 @@ import type { Edit } from './comparison.js';
 import type { Sides } from './edits.js';
 import { isLooser } from './objectives.js';
 import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
-import { replicationSetting } from '../../catalogue/contracts/deployment/commit-mode.js';
+import { acksOf } from '../../catalogue/contracts/deployment/acks.js';
 
 /** The safeguards that an edit weakens, one sentence each. */
 export function weakenedBy(edit: Edit, sides: Sides): string[] {
@@ -40,10 +40,10 @@ export function weakenedBy(edit: Edit, sides: Sides): string[] {
   return [...new Set(effects)].map((effect) => `${name} ${effect}`);
 }
 
-/** The default `visibility_timeout` of a queue depends on its consumers, and the `replication` of a database on its standby. */
+/** The default `visibility_timeout` of a queue depends on its consumers, and the `acks` of a database on its standby. */
 function withDerivedDefaults(component: Component, design: Architecture): Component {
   if (isKind(component, 'sql_database'))
-    return { ...component, properties: { ...component.properties, replication: replicationSetting(component) } };
+    return { ...component, properties: { ...component.properties, acks: acksOf(viewOf<'sql_database'>(component)) } };
   if (!isKind(component, 'message_queue')) return component;
   const seconds = visibilityOf(viewOf<'message_queue'>(component), design);
   return { ...component, properties: { ...component.properties, visibility_timeout: seconds } };

@@ -1,11 +1,12 @@
 // A scorecard gives no grade on an assumption.
-import { isKind, type Architecture, type Component } from '../../model/index.js';
+import { countName, isKind, type Architecture, type Component } from '../../model/index.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
 import { verdictOf } from '../report/verdict.js';
 import type { Aspect, FaultTrial, ScoreLine } from './card.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 
 /** The aspects whose poor grades follow from the structure, whatever the load is. */
 const STRUCTURAL: ReadonlySet<Aspect> = new Set(['consistency', 'fault tolerance', 'security']);
@@ -32,13 +33,12 @@ export function withoutAssumedVerdicts(trial: FaultTrial, architecture: Architec
 function hasAssumedRedundancy({ component: id, fault }: FaultTrial, architecture: Architecture): boolean {
   const component = componentAt(architecture, id);
   if (!component) return false;
-  if (component.written.some(({ name, assumed }) => assumed && /^(?:replicas|nodes|redundancy)$/.test(name))) return true;
+  if (component.written.some(({ name, assumed }) => assumed && [countName(component), 'nodes', 'redundancy'].includes(name))) return true;
   const isBlind = (balancer: Component): boolean =>
     isKind(balancer, 'load_balancer') &&
     balancer.assumesDefaults === true &&
     !balancer.written.some(({ name }) => name === 'health_check') &&
-    (isKind(component, 'region') ||
-      (Number(component.properties.replicas) > 1 && callGraph(architecture).callers(id).includes(balancer.id)));
+    (isKind(component, 'region') || (countOf(component) > 1 && callGraph(architecture).callers(id).includes(balancer.id)));
   return fault !== `fail ${id}` && architecture.components.some(isBlind);
 }
 

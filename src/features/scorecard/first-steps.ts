@@ -10,7 +10,7 @@ import { survives } from './wording.js';
 const STEPS = 3;
 
 /** The properties that decide whether a component survives the loss of a machine. */
-const REDUNDANCY = /^(?:replicas|nodes|scaling|zones?|redundancy|health_check|replication)$/;
+const REDUNDANCY = /^(?:replicas|nodes|scaling|zones?|redundancy|health_check|replication_factor|acks)$/;
 
 /** Errors come first, then failing expectations and scenarios, failing aspects, warnings and aspects that need a review. A component has one step. */
 export function firstStepsOf(

@@ -11,7 +11,7 @@ import { contextOf } from '../checks/context.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { hasLastingPeak, solveArchitecture, solveAtPeak } from '../../analysis/solve.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { property, type Architecture, type Component, type Expectation, type Fields } from '../../model/index.js';
+import { isKind, countName, type Architecture, type Component, type Expectation, type Fields } from '../../model/index.js';
 import { hasLimit } from '../../catalogue/kinds/external/external_service/unstated.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
@@ -24,6 +24,8 @@ import { computed, heldBack, scored, type Growth, type ScoreLine } from './card.
 import { causesOf } from './causes.js';
 import { unknownText, type Objective } from './objectives.js';
 import { withoutText } from './wording.js';
+import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
+import { primariesOf } from '../../catalogue/contracts/deployment/roles.js';
 
 /** Multiples of the bottleneck's replicas that are tested. */
 const MULTIPLES = [2, 3, 4];
@@ -192,9 +194,9 @@ type Grown = LoadLimit & { readonly replicas: number };
 
 /** The solved load limits with more replicas of one component. With autoscaling, the replicas are its maximum. */
 function grownLimits(architecture: Architecture, component: Component, plain: LoadLimit, ignored: readonly string[]): Grown[] {
-  const written = property(component, 'replicas');
+  const written = countOf(component) - primariesOf(component);
   const { hosting, scaling } = deploymentOf(architecture, component);
-  if (typeof written !== 'number' || written < 1 || hosting === 'serverless') return [];
+  if (!isKind(component, 'placed') || written < 1 || hosting === 'serverless') return [];
   const replicas = scaling?.max ?? written;
   const grown = MULTIPLES.map((times) => ({
     ...loadLimitOf(withReplicas(architecture, component, written * times, times), { ignored, simulates: false, from: plain.failure?.load }),
@@ -215,7 +217,9 @@ function stepOf({ replicas, load, isLowerBound, breach }: Grown): Growth['steps'
 }
 
 function withReplicas(architecture: Architecture, component: Component, replicas: number, times: number): Architecture {
-  const properties = Object.assign(Object.create(null) as Record<string, unknown>, component.properties, { replicas });
+  const properties: Record<string, unknown> = Object.assign(Object.create(null) as Record<string, unknown>, component.properties, {
+    [countName(component)]: replicas + primariesOf(component),
+  });
   const { scaling } = properties;
   const range = deploymentOf(architecture, component).scaling;
   if (isFields(scaling) && range) properties.scaling = { ...scaling, min: range.min * times, max: range.max * times };

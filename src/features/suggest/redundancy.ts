@@ -12,6 +12,7 @@ import { NEW_CHECK, NEW_CHECK_TEXT } from '../../catalogue/contracts/advised-val
 import { FASTEST_CHECK_TEXT } from '../repairs/failovers.js';
 import type { Problem } from './lever.js';
 import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
+import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 /** Zones and members with which a majority outlasts the loss of one. */
 const MAJORITY = 3;
@@ -69,7 +70,7 @@ function standby(component: Component, { target }: FaultEvent, { architecture }:
   const { members, zones } = deploymentOf(architecture, component);
   const needsOnlyZones = target.part === 'zone' && zones.length === 1 && members > 1;
   if (members === 0 || members >= MAJORITY || needsOnlyZones) return [];
-  const name = property(component, 'nodes') === undefined ? 'replicas' : 'nodes';
+  const name = membersName(component);
   const count = property(component, 'scaling') === undefined ? Number(property(component, name)) : members;
   return [
     set(component.id, name, count + 1),

@@ -3,6 +3,8 @@ import { fullestOf } from '../../analysis/capacity/bottleneck.js';
 import { saturationOf } from '../../analysis/capacity/index.js';
 import { groupSize, isShared } from '../../catalogue/kinds/messaging/message_queue/members.js';
 import {
+  ownName,
+  countName,
   fieldText,
   isKind,
   property,
@@ -43,6 +45,7 @@ const forMetric =
 
 const LIMITS: readonly Limit[] = [
   { name: 'replicas', hasDefault: true, only: (component) => property(component, 'scaling') === undefined },
+  { name: 'replication_factor', hasDefault: true, only: (component) => countName(component) === 'replication_factor' },
   { name: 'scaling.min', hasDefault: true },
   { name: 'connection_pool' },
   { name: 'workers' },
@@ -147,7 +150,8 @@ function leverOf(variable: Variable, type: 'ladder' | 'cuts'): Lever {
   const indexes = [...sizes.keys()];
   const options = (type === 'cuts' ? indexes.slice(0, written).reverse() : indexes.slice(written + 1)).map((index): Option => {
     const { settings = [], text = '' } = sizes[index] ?? {};
-    const values = settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? name}: ${text}`];
+    const values =
+      settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? ownName(statement, name)}: ${text}`];
     return { title: titleOf(statement, values), changes: changesFor([variable], [index]) };
   });
   return { component: components[0] ?? statement.id, key: id, type, options };
@@ -181,7 +185,7 @@ function limitLever(component: Component, { name, dimension, isLowered, hasDefau
     changes: changesOf([{ component, property: own, field, text }]),
     condition: condition?.(component.id),
   }));
-  return { component: component.id, key: `${component.id}.${name}`, type: 'ladder', options };
+  return { component: component.id, key: `${component.id}.${ownName(component, name)}`, type: 'ladder', options };
 }
 
 /** The most consumers, as a multiple of those that the worst moment keeps busy. More hardly shorten a lag. */

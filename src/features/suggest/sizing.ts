@@ -28,6 +28,7 @@ import { misses } from '../../analysis/sizer/expectations.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
 import { isEditableIn, sized } from '../edits/sized.js';
 import { raisedRateLimit } from '../../catalogue/contracts/advised-values.js';
+import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 export interface Sizing {
   readonly option: Option;
@@ -128,7 +129,7 @@ function capacityChanges(load: MomentLoad, context: RuleContext, { cause, scenar
   const [, first] = withDoubt(
     { component },
     '',
-    [...(station ? fixes.filter((fix) => sets(fix, 'replicas', 'nodes')) : []), ...larger, ...fixes],
+    [...(station ? fixes.filter((fix) => sets(fix, membersName(component))) : []), ...larger, ...fixes],
     context,
   );
   return first?.changes.flatMap((change) => withScaling(change, context, scenario, load.part.primitive === 'station')) ?? [];

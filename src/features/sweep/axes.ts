@@ -1,5 +1,5 @@
 import { nearest } from '../../base/index.js';
-import { parseQuantity, type Architecture } from '../../model/index.js';
+import { typedName, parseQuantity, type Architecture } from '../../model/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import { writtenText, type Assignment } from '../edits/design-text.js';
 
@@ -64,10 +64,11 @@ export function axisOf(text: string, architecture: Architecture): Axis | string 
       each.source.start.character === character,
   );
   if (isBase && twin) return `${component.id} and ${twin.id} are the same part of a kind; vary a property of ${component.parent ?? ''}`;
-  if (rest.length > 0 || (field !== undefined && writtenText(component, property)?.startsWith('{') !== true))
+  const own = typedName(component, property);
+  if (rest.length > 0 || (field !== undefined && writtenText(component, own)?.startsWith('{') !== true))
     return `${component.id} does not write \`${property}\` in braces, so it has no field to vary`;
   const values = valuesOf(text.slice(equals + 1), type.startsWith('integer') || field !== undefined);
-  return typeof values === 'string' ? values : { name, target: { component, property, field }, values };
+  return typeof values === 'string' ? values : { name, target: { component, property: own, field }, values };
 }
 
 /** The values of a list with ranges, or its problem. `isWhole` is true when a range of plain numbers has whole steps. */

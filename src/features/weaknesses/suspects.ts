@@ -2,7 +2,7 @@
 import { hazardsOf, type Hazard } from '../../analysis/hazards/index.js';
 import { otherCallOf } from '../../analysis/hazards/protections.js';
 import { memoiseByObject } from '../../base/index.js';
-import { commitModeOf } from '../../catalogue/contracts/deployment/commit-mode.js';
+import { acksOf } from '../../catalogue/contracts/deployment/acks.js';
 import type { AnomalyMetric } from '../../catalogue/contracts/metrics/anomalies.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import type { Architecture } from '../../model/index.js';
@@ -32,7 +32,7 @@ const EARLY_ACKNOWLEDGEMENT = new Set(['document/write-concern-1', 'queue/acks-a
 export function losesByRule(store: string, architecture: Architecture): boolean {
   if (architecture.expectations.some(({ subject, metric }) => subject === store && metric.startsWith('lost_'))) return false;
   const database = viewAt(architecture, store, 'sql_database');
-  if (database) return commitModeOf(database) === 'async';
+  if (database) return acksOf(database) === 1;
   return findingsOf(architecture).some(({ code, component }) => component === store && EARLY_ACKNOWLEDGEMENT.has(code));
 }
 

@@ -29,7 +29,7 @@ export function isStopped(component: Component): boolean {
 }
 
 /** The properties that the strategy scales. An override of one of them turns that off for its component. */
-export const STANDBY_SIZES: readonly string[] = ['replicas', 'scaling', 'provisioned'];
+export const STANDBY_SIZES: readonly string[] = ['replicas', 'replication_factor', 'scaling', 'provisioned'];
 
 /** The share of a component that runs before a failover. */
 export function shareInStandby(
@@ -79,13 +79,13 @@ export function withPropertiesOf(component: Component, other: Component, names: 
 
 /** The sizes in which a standby differs from the primary region. Caches, brokers and most stores keep their size. */
 export function sizesInStandby(component: Component, { share }: Standby): Fields {
-  const { replicas, scaling, provisioned, cost } = component.properties;
-  if (share === 1 || typeof replicas !== 'number') return {};
+  const { replicas, replication_factor: copies, scaling, provisioned, cost } = component.properties;
+  if (share === 1) return {};
   if (isKind(component, 'function')) return { provisioned: standbyReplicas(Number(provisioned), share) };
-  if (isKind(component, 'sql_database')) return share === 0 ? { replicas: 0 } : {};
+  if (isKind(component, 'sql_database')) return share === 0 ? { replication_factor: 1 } : {};
   if (isKind(component, 'document_database') || isKind(component, 'graph_database'))
-    return { replicas: Math.max(0, standbyReplicas(replicas + 1, share) - 1) };
-  if (!isServer(component) || share === 0) return {};
+    return { replication_factor: Math.max(1, standbyReplicas(Number(copies), share)) };
+  if (!isServer(component) || share === 0 || typeof replicas !== 'number') return {};
   return {
     replicas: standbyReplicas(replicas, share),
     ...(typeof cost === 'number' && replicas > 0 && { cost: (cost * standbyReplicas(replicas, share)) / replicas }),

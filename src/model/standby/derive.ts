@@ -130,8 +130,8 @@ function copyOf(
     ...sizesInStandby(original, standby),
     ...(Number(zone) > available && { zone: available }),
     ...(Number(zones) > available && { zones: available }),
-    // `replication` of a follower would make each commit wait for the other region.
-    ...(isKind(original, 'sql_database') && follows === undefined && { follows: original.id, replication: undefined }),
+    // `acks` of a follower would make each commit wait for the other region.
+    ...(isKind(original, 'sql_database') && follows === undefined && { follows: original.id, acks: undefined }),
   };
   const inherited = Object.entries(implied).filter(([name]) => !standby.overrides.includes(name));
   const { hosting: _, ...copy } = withChanged(

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
-import type { Architecture, Component, Span, WrittenProperty } from '../../../src/model/index.js';
+import { modelName, type Architecture, type Component, type Span, type WrittenProperty } from '../../../src/model/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 
 export interface Task {
@@ -24,20 +24,21 @@ const CHOICES: Readonly<Record<string, string>> = {
   app_server: 'replicas zones scaling queue codel',
   worker: 'replicas zones scaling',
   function: 'provisioned concurrency_limit',
-  cache: 'capacity ttl eviction shards replicas stampede consistency persistence',
-  sql_database: 'replicas shards replication read_from connections pooler',
-  document_database: 'replicas shards acks read_preference',
+  cache: 'capacity ttl eviction shards replication_factor stampede consistency persistence',
+  sql_database: 'replication_factor shards acks read_from connections pooler',
+  document_database: 'replication_factor shards acks read_preference',
   wide_column_database: 'replicas replication_factor R acks consistency',
-  key_value_store: 'replicas consistency read_capacity write_capacity',
-  message_queue: 'partitions replication min_in_sync acks',
-  search_engine: 'nodes shards replicas',
+  key_value_store: 'replication_factor consistency read_capacity write_capacity',
+  message_queue: 'partitions replication_factor min_in_sync acks',
+  search_engine: 'nodes shards replication_factor',
 };
 
 export const CALL_CHOICES = ['timeout', 'retries', 'backoff', 'hedge_after'] as const;
 
-export function choicesOf({ text }: Task, { id, kind }: Component): string[] {
+export function choicesOf({ text }: Task, { id, kind, lineage }: Component): string[] {
   const fixed = [...text.matchAll(/^\/\/ fixed: (.+)$/gm)].flatMap(([, names = '']) => names.split(' '));
-  return (CHOICES[kind]?.split(' ') ?? []).filter((name) => !fixed.includes(`${id}.${name}`));
+  const own = fixed.flatMap((each) => (each.startsWith(`${id}.`) ? modelName(lineage, each.slice(id.length + 1)) : []));
+  return (CHOICES[kind]?.split(' ') ?? []).filter((name) => !own.includes(name));
 }
 
 /** The properties of a component that the task gives. */

@@ -29,14 +29,14 @@ export function flawsOf({ checkArchitecture }, { design, solved }) {
 /** The sizes of a component with their ranges. Like the sizer, the search splits no store, keeps a second machine, and trusts no default time. */
 function sizesOf({ deploymentOf, guessedTimes }, component, design, bare) {
   const { id, properties, lineage, standby } = component;
-  const { machines, members, machine } = deploymentOf(design, component);
+  const { machines, machine } = deploymentOf(design, component);
   if (standby || !machines) return [];
   const before = bare.components.find((each) => each.id === id).properties;
   const isGuessed = guessedTimes(component, design).length > 0;
-  const hasFollowers = members > properties.replicas && properties.nodes === undefined;
+  const count = 'replicas' in properties ? 'replicas' : 'replication_factor';
   const isServer = lineage.includes('app_server') || lineage.includes('web_server');
   const ranges = {
-    replicas: [Math.min(properties.replicas, Math.max(before.replicas, hasFollowers ? 1 : 2)), hasFollowers ? 15 : 100_000],
+    [count]: [Math.min(properties[count], Math.max(before[count], 2)), count === 'replicas' ? 100_000 : 16],
     nodes: [before.nodes, 1000],
     shards: [1, properties.shards === 1 && !lineage.includes('cache') ? 1 : 64],
     partitions: [1, 100_000],

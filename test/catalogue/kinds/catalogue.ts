@@ -8,7 +8,13 @@ import { experimentOf } from '../../../src/analysis/scenarios/experiment.js';
 import { resultsOf } from '../../../src/analysis/metrics/results-of.js';
 import type { Metrics, Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { simulateArchitecture } from '../../../src/analysis/index.js';
-import { ABOUT_PROPERTIES, type Architecture, type KindDeclaration, type PropertyDeclaration } from '../../../src/model/index.js';
+import {
+  modelName,
+  ABOUT_PROPERTIES,
+  type Architecture,
+  type KindDeclaration,
+  type PropertyDeclaration,
+} from '../../../src/model/index.js';
 import { COMPANION_PROPERTIES } from './companion-properties.js';
 
 /** True when two of the designs have different keys. It computes only as many keys as it needs. */
@@ -155,13 +161,13 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
     about: 'flow f { u -> s  s -> c: read  s -> q: read }',
   },
   cache: {
-    properties: ['ttl: 1m', 'replicas: 2', 'shards: 2', 'capacity: 1MiB'],
+    properties: ['ttl: 1m', 'replication_factor: 2', 'shards: 2', 'capacity: 1MiB'],
     around: 'sql_database q {}',
     about: 'flow f { u -> s  s -> x: read on miss -> q: read  s -> x: write -> q: write }  scenario z { at 1s: fail x.shard(1) for 10s }',
   },
-  sql_database: { ...STORE, properties: ['holds: d', 'replicas: 2', 'shards: 2', 'read_from: any', 'instance: "m6i.2xlarge"'] },
+  sql_database: { ...STORE, properties: ['holds: d', 'replication_factor: 3', 'shards: 2', 'read_from: any', 'instance: "m6i.2xlarge"'] },
   document_database: { ...STORE, properties: ['holds: d', 'shards: 2', 'read_preference: nearest'] },
-  graph_database: { ...STORE, properties: ['holds: d', 'replicas: 2', 'read_from: any'] },
+  graph_database: { ...STORE, properties: ['holds: d', 'replication_factor: 3', 'read_from: any'] },
   wide_column_database: {
     ...STORE,
     about: 'flow f { u -> s  s -> x: read  s -> x: write  s -> x: scan }  scenario z { at 1s: fail x.replica(1) for 10s }',
@@ -275,7 +281,9 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   'region.location': ['"Tokyo"', '"Oslo"'],
   'region.machines': ['{ big: { cores: 2 } }', '{ big: { cores: 8 } }'],
   key_rotation: [LEFT_OUT, '90d'],
-  'search_engine.replicas': ['0', '1'],
+  'search_engine.replication_factor': ['1', '2'],
+  'sql_database.acks': ['1', '2', 'all'],
+  acks: ['1', 'all', 'chain'],
   'search_engine.query_fan_out': ['1', '2'],
   'search_engine.heap': ['8GiB', '20GiB'],
   attached_to: ['[s]', '[s, x]'],
@@ -411,7 +419,7 @@ export function designOf(
   const beside = Object.keys(written).flatMap((name) => companions[`${kind}.${name}`] ?? companions[name] ?? []);
   for (const property of [...(placed ? ['in: here'] : []), ...(setting.properties ?? []), ...beside]) {
     const [name = '', ...value] = property.split(': ');
-    if (value.length > 0) properties.set(name, value.join(': '));
+    if (value.length > 0) properties.set(modelName([kind], name), value.join(': '));
   }
   for (const [name, value] of Object.entries(written)) properties.set(name, value);
   const x = [...properties]

@@ -52,11 +52,11 @@ export const KINDS: readonly KindDeclaration[] = [
   kind('app_server', 'compute', [['replicas', 'number', '1']]),
   kind('cache', 'data', [
     ['holds', 'dataset', null],
-    ['replicas', 'number', '1'],
+    ['replication_factor', 'number', '1'],
   ]),
   kind('sql_database', 'data', [
     ['holds', 'dataset', null],
-    ['replicas', 'number', '0'],
+    ['replication_factor', 'number', '1'],
   ]),
   kind('dataset', 'data'),
 ];
@@ -77,7 +77,11 @@ export function componentOf(part: Part, index: number): Component {
     name: part.id,
     title: part.title ?? null,
     kind: part.kind,
-    lineage: [part.kind, ...(part.properties?.replicas === undefined ? [] : ['placed']), 'component'],
+    lineage: [
+      part.kind,
+      ...((part.properties?.replicas ?? part.properties?.replication_factor) === undefined ? [] : ['placed']),
+      'component',
+    ],
     parent: null,
     container: part.in ?? null,
     properties: Object.assign(table<Value>(), part.properties),
@@ -137,8 +141,14 @@ const PARTS: readonly Part[] = [
   { id: 'api', kind: 'app_server', title: 'Shop API', in: 'virginia', properties: { replicas: 20 } },
   { id: 'products', kind: 'dataset', title: 'Product pages' },
   { id: 'orders_data', kind: 'dataset', title: 'Orders' },
-  { id: 'sessions', kind: 'cache', title: 'Product cache', in: 'virginia', properties: { replicas: 2, holds: 'products' } },
-  { id: 'orders', kind: 'sql_database', title: 'Orders', in: 'virginia', properties: { replicas: 2, shards: 4, holds: 'orders_data' } },
+  { id: 'sessions', kind: 'cache', title: 'Product cache', in: 'virginia', properties: { replication_factor: 2, holds: 'products' } },
+  {
+    id: 'orders',
+    kind: 'sql_database',
+    title: 'Orders',
+    in: 'virginia',
+    properties: { replication_factor: 3, shards: 4, holds: 'orders_data' },
+  },
   { id: 'queue', kind: 'component', title: 'Order events', in: 'virginia' },
 ];
 

@@ -92,14 +92,14 @@ describe('a replica of RDS', () => {
     dataset rows { objects: 10 }  users u { rate: 100/s }  flow w { u -> api -> db: write }  flow f { u -> api -> db: read }`;
 
   test.each([
-    ['replicas: 1', true, 0, 'sync'],
-    ['replicas: 1  replication: async', true, 0, 'sync'],
-    ['replicas: 2  replication: sync', true, 1, 'semi_sync'],
-    ['replicas: 1  read_from: replicas', true, 1, 'sync'],
-    ['replicas: 1  replication: sync  zones: 1', false, 1, 'async'],
-  ])('is judged as it is built with %s', async (db, multiAz, replicas, replication) => {
+    ['replicas: 1', true, 0, 'all'],
+    ['replicas: 1  replication: async', true, 0, 'all'],
+    ['replicas: 2  replication: sync', true, 1, 2],
+    ['replicas: 1  read_from: replicas', true, 1, 'all'],
+    ['replicas: 1  replication: sync  zones: 1', false, 1, 1],
+  ])('is judged as it is built with %s', async (db, multiAz, replicas, acks) => {
     expect(only(await planned(store(db))).databases).toMatchObject([{ multiAz, replicas }]);
-    expect((await deployed(store(db))).components.find(({ id }) => id === 'db')?.properties.replication).toBe(replication);
+    expect((await deployed(store(db))).components.find(({ id }) => id === 'db')?.properties.acks).toBe(acks);
   });
 
   test('that serves reads lags, and its standby loses no writes', async () => {

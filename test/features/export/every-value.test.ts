@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { completed } from '../../../src/base/index.js';
 import { unusedValues } from '../../../src/features/export/differences/unused-values.js';
 import { draftOf, EXPORT_TARGETS, exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
-import { sharedName, type Architecture } from '../../../src/model/index.js';
+import type { Architecture } from '../../../src/model/index.js';
 import { design, example } from './design.js';
 import { alone, propertiesOf, valuesFor } from './every.js';
 
@@ -48,10 +48,9 @@ async function silent(subject: string, values: readonly (readonly [string, reado
       return false;
     };
     for (const [name, [first = '', ...others]] of values) {
-      const shared = sharedName(architecture.components.find(({ id }) => id === subject)?.lineage ?? [], name);
       const isNoted =
-        unused.some((each) => each.subject === subject && each.name === shared) ||
-        exported.notes.some((note) => note.startsWith(`${subject}:`) && note.includes(`\`${shared}`));
+        unused.some((each) => each.subject === subject && each.name === name) ||
+        exported.notes.some((note) => note.startsWith(`${subject}:`) && note.includes(`\`${name}`));
       if (!isNoted && !(await changes(name, ['', ...others, ...scaled(first), '[]', '"r7g.4xlarge"']))) found.push(`${name} in ${target}`);
     }
   }

@@ -22,7 +22,7 @@ import { isPolled } from '../stream-polling.js';
 import { streamValues, withDeployedRetries } from './retries.js';
 import { cloudKindOf } from '../../kinds/registry.js';
 import { privateFlowsOf, withCacheKeys } from './cache-keys.js';
-import { commitModeOf } from '../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../contracts/deployment/acks.js';
 import { withValues, type Values, type DeployedChange, type DeployedDesign } from '../../plan/deployed-design.js';
 
 /** The design that a plan builds. The load, the applications and the components without a resource stay as they are. */
@@ -82,7 +82,7 @@ function hasLaggingReaders(plan: Plan, component: Component): boolean {
   const resource = resourcesIn(plan).get(component.id);
   if (resource?.is !== 'database' || resource.storage === 0 || resource.replicas === 0) return false;
   const view = viewOf<'sql_database'>(component);
-  return commitModeOf(view) !== 'async' && view.read_from !== 'primary';
+  return acksOf(view) !== 1 && view.read_from !== 'primary';
 }
 
 function deployedValues(design: Architecture, plan: Plan, component: Component): Values {

@@ -1,5 +1,5 @@
 // The properties that describe a planned resource. They are read from the plan, so they have the values that the printers write.
-import type { Component } from '../../../model/index.js';
+import { countName, type Component } from '../../../model/index.js';
 import type { TopicPlan } from '../../aws-resources/managed-services.js';
 import type { BalancerPlan, CachePlan, DatabasePlan, FirewallPlan, ServicePlan } from '../../aws-resources/plan.js';
 import { machineSizeOf } from '../../contracts/deployment/machine.js';
@@ -9,9 +9,10 @@ import { plainType } from '../../providers/aws/instance-types.js';
 import type { Resource } from './resources.js';
 import { ALIAS_TTL } from '../../kinds/edge/dns/aws.js';
 import { deployedProcess } from './process.js';
-import { commitModeOf, replicationSetting } from '../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../contracts/deployment/acks.js';
 import { spotShareOf } from '../../contracts/deployment/spot.js';
 import type { Values } from '../../plan/deployed-design.js';
+import type { View } from '../../contracts/behaviour.js';
 
 const [MIB, GIB, HOUR, DAY] = [2 ** 20, 2 ** 30, 3600, 86_400];
 
@@ -69,7 +70,7 @@ export function valuesOf(resource: Resource, component: Component): Values {
     case 'graph':
       return {
         ...(resource.is === 'graph' ? { engine: 'neptune' } : { engine: 'documentdb', shards: 1 }),
-        replicas: resource.instances - 1,
+        replication_factor: resource.instances,
         ...machine(resource.instanceClass, component),
         ...failover(FAILOVER.cluster, component),
       };
@@ -162,29 +163,28 @@ const EVICTIONS: ReadonlyMap<string, string> = new Map([
 
 function cacheValues({ shards, replicas, nodeType, parameters }: CachePlan, component: Component): Values {
   const eviction = EVICTIONS.get(parameters.find(({ name }) => name === 'maxmemory-policy')?.value ?? '');
-  return { shards, replicas: replicas + 1, ...machine(nodeType, component), ...(eviction !== undefined && { eviction }) };
+  return { shards, [countName(component)]: replicas + 1, ...machine(nodeType, component), ...(eviction !== undefined && { eviction }) };
 }
 
 /** A commit of RDS waits for the standby, and for no read replica. */
-function replicationOf(hasStandby: boolean, component: Component): string {
-  const view = viewOf<'sql_database'>(component);
-  const [replication, replicas] = [commitModeOf(view), view.replicas];
-  if (replicas === 0) return replication;
-  if (!hasStandby) return 'async';
-  return replicas === 1 && replication !== 'semi_sync' ? 'sync' : 'semi_sync';
+function deployedAcks(hasStandby: boolean, view: View<'sql_database'>): number | 'all' {
+  if (view.replication_factor === 1) return acksOf(view);
+  if (!hasStandby) return 1;
+  return view.replication_factor === 2 && acksOf(view) !== 2 ? 'all' : 2;
 }
 
 function databaseValues({ storage, shards, replicas, multiAz, instanceClass, follows }: DatabasePlan, component: Component): Values {
   const isCluster = storage === 0;
-  const replication = follows ? 'async' : replicationOf(multiAz, component);
+  const view = viewOf<'sql_database'>(component);
+  const acks = follows ? 1 : deployedAcks(multiAz, view);
   return {
     shards: shards.length,
-    replicas: Math.min(viewOf<'sql_database'>(component).replicas, replicas + (multiAz ? 1 : 0)),
+    replication_factor: Math.min(view.replication_factor, 1 + replicas + (multiAz ? 1 : 0)),
     pooler: false,
     acid: true,
     write_to: 'primary',
     promote: 'manual',
-    ...(!isCluster && replication !== replicationSetting(component) && { replication }),
+    ...(!isCluster && acks !== acksOf(view) && { acks }),
     ...(!isCluster && { storage: storage * GIB }),
     ...machine(instanceClass, component),
     ...failover(isCluster ? FAILOVER.cluster : FAILOVER.instance, component),

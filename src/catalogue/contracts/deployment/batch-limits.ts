@@ -45,7 +45,7 @@ export function batchLimitsOf(
 
 /** The machines of a shard that serve reads, and their number. */
 function readersOf(store: Component, members: number): readonly [BatchLimit['machines'], number] {
-  if (!hasTrait(store, 'counts_followers')) return ['all', isKind(store, 'cache') ? 1 : members];
+  if (!hasTrait(store, 'has_followers')) return ['all', isKind(store, 'cache') ? 1 : members];
   const from = property(store, 'read_from') ?? property(store, 'read_preference') ?? 'primary';
   if (members === 1 || from === 'primary' || from === 'primary_preferred') return ['primaries', 1];
   return from === 'any' || from === 'nearest' ? ['all', members] : ['followers', members - 1];

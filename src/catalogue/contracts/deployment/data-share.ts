@@ -1,4 +1,4 @@
-import { isKind, property, replicationFactorOf, type Architecture, type Component } from '../../../model/index.js';
+import { isKind, property, type Architecture, type Component } from '../../../model/index.js';
 import { storeState } from '../../../queueing/network/index.js';
 import { recordsOf, type Records } from '../metrics/records.js';
 import { datasetSize } from '../metrics/storage-use.js';
@@ -17,7 +17,7 @@ export interface MachineData {
 export function dataShareOf(store: Component): number {
   const count = (name: string): number => Math.max(1, Math.round(Number(property(store, name) ?? 1)));
   if (isKind(store, 'wide_column_database')) return Math.min(1, count('replication_factor') / count('replicas'));
-  if (isKind(store, 'search_engine')) return Math.min(1, replicationFactorOf(store) / count('nodes'));
+  if (isKind(store, 'search_engine')) return Math.min(1, count('replication_factor') / count('nodes'));
   return isKind(store, 'sql_database') || isKind(store, 'document_database') ? 1 / count('shards') : 1;
 }
 

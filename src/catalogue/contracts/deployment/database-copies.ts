@@ -9,7 +9,7 @@ export function copiesIn(database: Component): { readonly machines: number; read
     machines: Math.max(1, machines),
     copies: Math.max(1, Math.min(machines, copies)),
   });
-  if (isKind(database, 'search_engine')) return spread(viewOf<'search_engine'>(database).nodes, 1 + replicas);
+  if (isKind(database, 'search_engine')) return spread(viewOf<'search_engine'>(database).nodes, replicas);
   if (isKind(database, 'wide_column_database')) return spread(replicas, viewOf<'wide_column_database'>(database).replication_factor);
   if (isKind(database, 'time_series_database')) return spread(replicas, Number(property(database, 'replication_factor') ?? 1));
   return spread(Number(property(database, 'shards') ?? 1), 1);

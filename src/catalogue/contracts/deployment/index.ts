@@ -5,7 +5,7 @@ import { isSet, type ValueOrigin } from '../stated.js';
 import { componentAt, viewOf } from '../view.js';
 import { machineSizeOf, type MachineSize } from './machine.js';
 import { operationOf, type Operation } from './operation.js';
-import { CLUSTER_ZONES, membersOf, NO_ROLES, rolesOf, type Roles } from './roles.js';
+import { membersName, CLUSTER_ZONES, membersOf, NO_ROLES, rolesOf, type Roles } from './roles.js';
 import { scalingRangeOf, type ScalingRange } from './scaling.js';
 
 /** The machines of a component and their operator, for metrics, rules, bills, cards and exports. */
@@ -49,7 +49,7 @@ export const deploymentOf = selectorByComponent((architecture, component): Deplo
     zones,
     origins: {
       hosting: origin,
-      machines: scaling ? 'derived' : originOf(hasNodes ? 'nodes' : 'replicas'),
+      machines: scaling ? 'derived' : originOf(membersName(component)),
       zones: originOf('zone', 'zones'),
     },
   };

@@ -1,4 +1,4 @@
-import { isKind, property, type Component } from '../../../model/index.js';
+import { countName, isKind, property, type Component } from '../../../model/index.js';
 import type { View } from '../behaviour.js';
 import { isSet } from '../stated.js';
 import { hasTrait } from '../traits.js';
@@ -30,8 +30,17 @@ export function membersOf(component: Component): number {
   if (isKind(component, 'load_balancer') && property(component, 'redundancy') === 'none') return 1;
   if (profileOf(component).hasNoReplicas) return 1;
   const { initial } = replicaRange({ component });
-  if (hasTrait(component, 'counts_followers')) return initial + 1;
   return profileOf(component).isInMemory || NEVER_EMPTY.some((kind) => isKind(component, kind)) ? Math.max(1, initial) : initial;
+}
+
+/** The property that sets these machines. */
+export function membersName(component: Component): string {
+  return property(component, 'nodes') === undefined ? countName(component) : 'nodes';
+}
+
+/** The members of one shard that are no replicas: 1 for a primary with followers. */
+export function primariesOf(component: Component): number {
+  return hasTrait(component, 'has_followers') ? 1 : 0;
 }
 
 /** Kinds that run one machine even with `replicas: 0`. */
@@ -46,7 +55,7 @@ export function rolesOf(component: Component, zones: number): Roles {
   if (isProvided && isKind(component, 'sql_database')) return managedSqlRoles(viewOf<'sql_database'>(component), zones > 1);
   if (profileOf(component).isInMemory)
     return { ...NO_ROLES, serving: 1, [property(component, 'consistency') === 'eventual' ? 'followers' : 'standbys']: members - 1 };
-  if (hasTrait(component, 'counts_followers')) return { ...NO_ROLES, serving: 1, followers: members - 1 };
+  if (hasTrait(component, 'has_followers')) return { ...NO_ROLES, serving: 1, followers: members - 1 };
   const isPassive = isKind(component, 'load_balancer') && property(component, 'redundancy') === 'active_passive';
   if (members > 0 && (isPassive || isKind(component, 'cache'))) return { ...NO_ROLES, serving: 1, standbys: members - 1 };
   const search = isProvided && isKind(component, 'search_engine') ? viewOf<'search_engine'>(component) : null;
@@ -63,14 +72,15 @@ export function rolesOf(component: Component, zones: number): Roles {
 
 /**
  * A managed relational database fails over only to a standby in another zone, which serves no reads. When the primary serves all reads, one of the
- * `replicas` is that standby. Otherwise the service adds it to them. A database that follows another one has no read replicas.
+ * replicas is that standby. Otherwise the service adds it to them. A database that follows another one has no read replicas.
  */
 export function managedSqlRoles(view: View<'sql_database'>, hasSeveralZones: boolean, isFollower = view.follows !== undefined): Roles {
+  const replicas = view.replication_factor - 1;
   // Each reader of a shared volume can take over.
-  if (hasClusterVolume(view.component)) return { ...NO_ROLES, serving: 1, followers: view.replicas };
-  const standbys = view.replicas > 0 && hasSeveralZones ? 1 : 0;
-  const unread = profileOf(view.component).hasLicensedReaders ? 0 : view.replicas - standbys;
-  const followers = view.read_from === 'primary' ? unread : view.replicas;
+  if (hasClusterVolume(view.component)) return { ...NO_ROLES, serving: 1, followers: replicas };
+  const standbys = replicas > 0 && hasSeveralZones ? 1 : 0;
+  const unread = profileOf(view.component).hasLicensedReaders ? 0 : replicas - standbys;
+  const followers = view.read_from === 'primary' ? unread : replicas;
   return { ...NO_ROLES, serving: 1, standbys, followers: isFollower ? 0 : followers };
 }
 

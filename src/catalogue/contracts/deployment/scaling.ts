@@ -7,10 +7,16 @@ export interface ScalingRange {
   readonly max: number;
 }
 
+/** The value of the property that `countName` names. It is 1 for a component with neither. */
+export function countOf(component: Component): number {
+  const view: { readonly id: string; readonly replicas?: number; readonly replication_factor?: number } = viewOf<'placed'>(component);
+  return view.replicas ?? view.replication_factor ?? 1;
+}
+
 /** The range of autoscaling. Null without `scaling`, and where it has no effect. */
 export function scalingRangeOf(component: Component): ScalingRange | null {
-  const { scaling, replicas } = viewOf<'placed'>(component);
-  return scaling && !profileOf(component).isFixed ? rangeOf(scaling, replicas) : null;
+  const { scaling } = viewOf<'placed'>(component);
+  return scaling && !profileOf(component).isFixed ? rangeOf(scaling, countOf(component)) : null;
 }
 
 /** The range that `scaling` states. Its default maximum is `replicas`. */
@@ -20,7 +26,7 @@ export function rangeOf({ min, max }: { readonly min: number; readonly max?: num
 
 /** The replicas of a component at the start, and the most that autoscaling can reach. */
 export function replicaRange({ component }: { readonly component: Component }): { readonly initial: number; readonly most: number } {
-  const written = Math.max(0, Math.round(viewOf<'placed'>(component).replicas));
+  const written = Math.max(0, Math.round(countOf(component)));
   const range = scalingRangeOf(component);
   if (!range) return { initial: written, most: written };
   return { initial: Math.min(range.max, Math.max(range.min, written)), most: range.max };

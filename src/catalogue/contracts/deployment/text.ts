@@ -1,7 +1,8 @@
 import { counted, listed } from '../../../base/index.js';
-import { formatQuantity, isKind, property, type Component } from '../../../model/index.js';
+import { countName, formatQuantity, isKind, property, type Component } from '../../../model/index.js';
 import { isSet } from '../stated.js';
 import type { Deployment } from './index.js';
+import { countOf } from './scaling.js';
 
 /** The machines of a deployment and the origin of their type, in Markdown. Null without a machine type. */
 export function deploymentText({ machine, machines, scaling, roles, shards, hosting, offer }: Deployment): string | null {
@@ -23,15 +24,15 @@ export function deploymentText({ machine, machines, scaling, roles, shards, host
   ].join(' ');
 }
 
-/** The machines that a written `replicas` comes to: `1 primary + 2 replicas`. Null when they are that many equal machines, or scale. */
+/** The machines that a written count comes to: `1 primary + 2 replicas`. Null when they are that many equal machines, or scale. */
 export function replicasText(component: Component, { machines, roles, shards, scaling }: Deployment): string | null {
-  if (machines === null || scaling || !isSet(component, 'replicas') || property(component, 'nodes') !== undefined) return null;
+  if (machines === null || scaling || !isSet(component, countName(component)) || property(component, 'nodes') !== undefined) return null;
   const others = [
     ...(roles.followers > 0 ? [counted(roles.followers, 'replica')] : []),
     ...(roles.standbys > 0 ? [counted(roles.standbys, 'standby')] : []),
   ];
   const isAlone = roles.serving === 1 && (isKind(component, 'cache') || isKind(component, 'data_store'));
-  if (others.length === 0 && !isAlone && machines === property(component, 'replicas')) return null;
+  if (others.length === 0 && !isAlone && machines === countOf(component)) return null;
   if (others.length === 0) return `${shards > 1 ? `${shards} shards × ` : ''}${counted(roles.serving, 'machine')}`;
   const group = [`${roles.serving} primary`, ...others].join(' + ');
   return shards > 1 ? `${shards} shards × (${group})` : group;

@@ -5,7 +5,7 @@ import { primaryOf } from '../followers.js';
 import { total } from '../metrics/estimate.js';
 import { componentAt, viewsOf } from '../view.js';
 import { MAIN } from './server.js';
-import { commitModeOf } from '../deployment/commit-mode.js';
+import { acksOf } from '../deployment/acks.js';
 
 /** The steps that send bytes over the links between two components. */
 export function linkTransfers(from: Component, to: Component, bytes: number, net: NetworkBuilder): Step[] {
@@ -22,7 +22,7 @@ type Components = Pick<NetworkBuilder, 'component'>;
 /** Mean seconds for which the changes of a primary wait at the links to an asynchronous follower. Null when they pass none. */
 export function linkBacklog(follower: View<'sql_database'>, measured: Measured): Estimate | null {
   const { architecture, measurements } = measured;
-  const leader = commitModeOf(follower) === 'async' ? primaryOf(follower, architecture) : null;
+  const leader = acksOf(follower) === 1 ? primaryOf(follower, architecture) : null;
   const components: Components = { component: (id) => componentAt(architecture, id) };
   const waits = viewsOf(architecture, 'network_link').flatMap((link) => {
     const wait = measurements.stations[measured.indexOf(link.id, MAIN) ?? -1]?.wait;

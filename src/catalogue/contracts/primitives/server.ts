@@ -5,7 +5,7 @@ import { known, unknown } from '../metrics/estimate.js';
 import { scalingTargets } from '../scaling-targets.js';
 import { sequence } from './steps.js';
 import { serviceTime } from './service-time.js';
-import { replicaRange, scalingRangeOf } from '../deployment/scaling.js';
+import { countOf, replicaRange, scalingRangeOf } from '../deployment/scaling.js';
 import { concurrencyOf } from '../deployment/machine.js';
 import { viewOf } from '../view.js';
 import { failuresOf } from '../deployment/spot.js';
@@ -32,7 +32,7 @@ export function addStation(view: Placed, net: NetworkBuilder, own: Partial<Stati
     zones: net.zones(view.component, own.replicas ?? most),
     detection: 0,
     takeover: 0,
-    ...breakdowns(view, own.takeover ? view.replicas - 1 : 0),
+    ...breakdowns(view, own.takeover ? countOf(view.component) - 1 : 0),
     ...own,
   });
   net.register(view.id, own.role === undefined || own.role === '' ? MAIN : own.role, station);

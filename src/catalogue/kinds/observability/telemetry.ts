@@ -173,7 +173,6 @@ export function receiversOf(sender: Component, signal: 'logs' | 'traces', archit
 /** Number of time series that a component exposes. */
 export function seriesOf(view: View<'placed'>): number {
   const { instrument, series } = view;
-  // The `replicas` of a database do not count its primary.
   return instrument?.includes('metrics') ? series * Math.max(1, replicaRange(view).initial) : 0;
 }
 

@@ -8,7 +8,7 @@ import { regionOf } from '../../contracts/primitives/network-distance.js';
 import { viewAt } from '../../contracts/view.js';
 import { backupRpo, backupTransfers, durationOf } from './backup-times.js';
 import { NO_FLOWS } from '../../contracts/deployment/batch-limits.js';
-import { commitModeOf } from '../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../contracts/deployment/acks.js';
 
 type Plan = View<'disaster_recovery'>;
 export type Strategy = Plan['strategy'];
@@ -67,7 +67,7 @@ export function replicaOf(store: Component, plan: Plan, architecture: Architectu
       is: 'replica' as const,
       in: follower.id,
       // A commit waits for a synchronous follower, so that no acknowledged write is lost.
-      lag: commitModeOf(follower) === 'async' ? replicationDelay(follower, leader, architecture) : IMMEDIATELY,
+      lag: acksOf(follower) === 1 ? replicationDelay(follower, leader, architecture) : IMMEDIATELY,
     }));
   return replicas.sort((a, b) => mean(a.lag) - mean(b.lag))[0] ?? null;
 }

@@ -127,12 +127,12 @@ function secondsPerOperation(view: Storage, size: number): number {
 
 /** The time for which a write waits for its other replicas. */
 function replicated(view: Storage): Step | null {
-  if (view.replication === 'async' || copiesOf(view) <= 1) return null;
+  if (view.acks === 1 || copiesOf(view) <= 1) return null;
   // Replicas of a volume are in one zone. Replicas of objects and files are in several zones.
   const trip = isKind(view.component, 'block_storage') ? SAME_ZONE_RTT : CROSS_ZONE_RTT;
   const code = codeOf(view);
   const others = code ? code.data + code.parity - 1 : Math.round(view.replication_factor) - 1;
-  return delay(view.replication === 'chain' ? others * trip : trip, 'replication');
+  return delay(view.acks === 'chain' ? others * trip : trip, 'replication');
 }
 
 /** The time in which one request of S3 transfers a large object. A written `time` includes it. */

@@ -13,6 +13,7 @@ import { skuOf } from './savings.js';
 import { tierShares } from './tiers.js';
 import { TARGET_UTILISATION } from '../../contracts/target-utilisation.js';
 import { recordSize } from '../../contracts/record-size.js';
+import { countOf } from '../../contracts/deployment/scaling.js';
 
 const ON = 'storage';
 
@@ -117,7 +118,7 @@ export const storageRules: readonly Rule[] = [
         const component = context.component(id);
         return component && isKind(component, 'placed') ? [viewOf<'placed'>(component)] : [];
       });
-      const count = machines.reduce((sum, { replicas }) => sum + replicas, 0);
+      const count = machines.reduce((sum, { component }) => sum + countOf(component), 0);
       if (count < 2) return;
       const { start } = disk.component.source;
       const end = { line: start.line, character: start.character + disk.component.kind.length };

@@ -10,7 +10,7 @@ export const storageReplication: Replication<'storage'> = {
   protocol: (view) => {
     const code = codeOf(view);
     const members = code ? 3 : Math.max(1, Math.round(view.replication_factor));
-    if (view.replication === 'async') return ledProtocol(members, { election: 'outside', failover: LEASE });
+    if (view.acks === 1) return ledProtocol(members, { election: 'outside', failover: LEASE });
     const isTolerated = !code || Math.ceil((code.data + code.parity) / 3) <= code.parity;
     return ledProtocol(members, {
       acknowledgements: members - 1,

@@ -1,12 +1,12 @@
 // The design as it ran during each measured period.
 import type { Architecture } from '../../../model/index.js';
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
-import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { casesOf } from '../fit/index.js';
 import type { MeasuredLevel } from '../match/loads.js';
 import type { LevelCase } from './metrics.js';
 import { hasCountableReplicas } from './structure.js';
+import { membersName } from '../../../catalogue/contracts/deployment/roles.js';
 
 export async function levelCases(design: DesignText, levels: readonly MeasuredLevel[]): Promise<LevelCase[] | { readonly error: string }> {
   const cases = await casesOf(
@@ -29,11 +29,7 @@ export function asMeasured(architecture: Architecture, { replicas }: MeasuredLev
     if (isDistant(component)) return withProperty(component, 'from', undefined);
     const count = replicas.get(component.id);
     if (count === undefined || !hasCountableReplicas(component)) return component;
-    return withProperty(
-      withProperty(component, 'scaling', undefined),
-      'replicas',
-      count - (hasTrait(component, 'counts_followers') ? 1 : 0),
-    );
+    return withProperty(withProperty(component, 'scaling', undefined), membersName(component), count);
   });
   return { ...architecture, components };
 }

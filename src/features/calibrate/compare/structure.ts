@@ -1,10 +1,11 @@
 // Compares the replicas and the calls of a running system with a design.
-import type { Architecture, Component, Fields } from '../../../model/index.js';
+import { isKind, type Architecture, type Component, type Fields } from '../../../model/index.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { calleesIn, passesOn } from '../match/calls.js';
 import type { MatchedSource } from '../match/index.js';
 import type { Direct } from './production-load.js';
+import { membersName } from '../../../catalogue/contracts/deployment/roles.js';
 
 export function replicaCounts({ components }: MatchedSource, architecture: Architecture): Direct[] {
   return [...components].flatMap(([id, { periods }]) => {
@@ -15,23 +16,25 @@ export function replicaCounts({ components }: MatchedSource, architecture: Archi
 }
 
 /** A source does not see the machines of a managed service, and cannot tell shards from their replicas. */
-export function hasCountableReplicas({ properties: { replicas, shards = 1, managed } }: Component): boolean {
-  return typeof replicas === 'number' && shards === 1 && managed !== true;
+export function hasCountableReplicas(component: Component): boolean {
+  const { shards = 1, managed } = component.properties;
+  return isKind(component, 'placed') && shards === 1 && managed !== true;
 }
 
 function replicaCount(component: Component, measured: number): Direct[] {
   const { id, properties } = component;
   if (!hasCountableReplicas(component)) return [];
-  const replicas = Number(properties.replicas);
-  const leaders = hasTrait(component, 'counts_followers') ? 1 : 0;
+  const property = membersName(component);
+  const replicas = Number(properties[property]);
+  const hasPrimary = hasTrait(component, 'has_followers');
   const scaling = properties.scaling as Fields | undefined;
-  const designed = scaling ? Math.min(Number(scaling.max ?? Infinity), Math.max(Number(scaling.min ?? 1), measured)) : replicas + leaders;
-  const reason = designed === measured ? null : scaling ? 'outside the range of `scaling`' : leaders > 0 ? 'with the primary' : null;
+  const designed = scaling ? Math.min(Number(scaling.max ?? Infinity), Math.max(Number(scaling.min ?? 1), measured)) : replicas;
+  const reason = designed === measured ? null : scaling ? 'outside the range of `scaling`' : hasPrimary ? 'with the primary' : null;
   const decided = { verdict: designed === measured ? 'agrees' : 'drifted', reason } as const;
   const value = {
     of: { type: 'component', name: id },
-    property: 'replicas',
-    text: String(measured - leaders),
+    property,
+    text: String(measured),
     evidence: 'counted',
   } as const;
   return [{ pair: { subject: id, metric: 'replicas', unit: '1', measured, noise: 0, designed, decided }, values: scaling ? [] : [value] }];

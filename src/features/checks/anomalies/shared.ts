@@ -7,6 +7,7 @@ import { selector } from '../../../catalogue/contracts/selector.js';
 import { viewAt, storedDataset } from '../../../catalogue/contracts/view.js';
 import { isKind, property, type CallStep, type Fix } from '../../../model/index.js';
 import { fixesOf } from '../../repairs/records.js';
+import { hasTrait } from '../../../catalogue/contracts/traits.js';
 
 export const HOT_STANDBY = {
   text: 'PostgreSQL documentation, “Hot Standby”',
@@ -63,7 +64,7 @@ export interface Lagging {
 export function laggingOf(read: CallStep, context: RuleContext): Lagging | null {
   const store = context.component(read.to);
   if (!store || property(store, 'consistency') === 'strong') return null;
-  const isBrief = property(store, 'replication') === 'sync' || (isKind(store, 'document_database') && property(store, 'acks') === 'all');
+  const isBrief = property(store, 'acks') === 'all' && (hasTrait(store, 'has_followers') || isKind(store, 'storage'));
   const replica = { place: `a replica of ${store.id}`, advice: '', isBrief };
   if (hasPrimary(store)) return replica;
   if (isKind(store, 'search_engine')) return { ...replica, place: `the index of ${store.id}`, advice: '; a `read` by id needs no refresh' };

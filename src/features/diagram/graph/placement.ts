@@ -24,7 +24,7 @@ export function placementOf(
       turns(shards, first) * turns(total / shards, (position - first + used.length) % used.length);
     machines[zone - 1] = used.reduce((sum, _, first) => sum + ofShards(first), 0);
   });
-  const hasPrimary = hasTrait(component, 'counts_followers') && shards === 1 && total > 1 && hasOneLeader(component);
+  const hasPrimary = hasTrait(component, 'has_followers') && shards === 1 && total > 1 && hasOneLeader(component);
   return { placement: { region: region.id, machines, ...(hasPrimary && { primary: used[0] ?? 1 }) } };
 }
 

@@ -1,14 +1,6 @@
 import { groupBy, listed } from '../../../base/index.js';
 import { declarationOf } from '../../../catalogue/contracts/metrics/units.js';
-import {
-  quantityLiteral,
-  inSharedSpelling,
-  sharedName,
-  type Architecture,
-  type Dimension,
-  type Fields,
-  type Value,
-} from '../../../model/index.js';
+import { quantityLiteral, type Architecture, type Dimension, type Fields, type Value } from '../../../model/index.js';
 import { entries } from '../../../catalogue/contracts/view.js';
 import type { DeployedChange } from '../../../catalogue/plan/deployed-design.js';
 
@@ -22,9 +14,7 @@ export function changeTexts(design: Architecture, changes: readonly DeployedChan
     if (text !== undefined) return text;
     const type = declarationOf(design, component)?.properties.find(({ name }) => name === property)?.type ?? 'duration';
     const dimension = DIMENSIONS.find((each) => type.startsWith(each)) ?? 'number';
-    return value === undefined
-      ? `no \`${sharedName(component.lineage, property)}\``
-      : `\`${inSharedSpelling(component.lineage, property, literal(value, dimension)).join(': ')}\``;
+    return value === undefined ? `no \`${property}\`` : `\`${property}: ${literal(value, dimension)}\``;
   };
   return [...groupBy(changes, ({ component }) => component.id)].map(([id, own]) => [id, listed(own.map(textOf))]);
 }

@@ -9,7 +9,6 @@ import {
   withCalls,
   isInherited,
   withoutStandbys,
-  sharedName,
   type Architecture,
   type Component,
   type Fields,
@@ -27,8 +26,6 @@ export interface Stated {
 }
 
 interface Trial extends Stated {
-  /** The name of a property in the model. */
-  readonly key?: string;
   /** Undefined removes the value. */
   readonly others: readonly (Value | undefined)[];
   readonly withValue: (value: Value | undefined) => Architecture;
@@ -64,9 +61,9 @@ export function* unusedValues(
   };
   const trials = [...propertyTrials(design), ...flowTrials(design), ...optionTrials(design)];
   const unused: Stated[] = [];
-  for (const [index, { others, withValue, key, ...stated }] of trials.entries()) {
+  for (const [index, { others, withValue, ...stated }] of trials.entries()) {
     if (isNoted(stated) || unbuilt.has(stated.subject.replace(/ .*/, ''))) continue;
-    if (!read.has(`${stated.subject} ${key ?? stated.name}`)) unused.push(stated);
+    if (!read.has(`${stated.subject} ${stated.name}`)) unused.push(stated);
     else if (left <= 0) untried++;
     else {
       yield Math.max(index / trials.length, 1 - left / BUDGET);
@@ -120,7 +117,7 @@ function propertyTrials(design: Architecture): Trial[] {
         components: design.components.with(index, { ...component, properties: withField(component.properties, name, other) }),
       });
       const others = [...(declared.default === null ? [undefined] : []), ...otherValues(value, declared.type)];
-      return { subject: component.id, name: sharedName(component.lineage, name), key: name, others, withValue };
+      return { subject: component.id, name, others, withValue };
     }),
   );
 }

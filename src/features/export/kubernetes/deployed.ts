@@ -1,5 +1,5 @@
 // The design that the manifests build. Components outside the cluster, and the speed of its nodes and disks, stay as designed.
-import { isKind, type Component } from '../../../model/index.js';
+import { countName, isKind, type Component } from '../../../model/index.js';
 import { machineSizeOf } from '../../../catalogue/contracts/deployment/machine.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
@@ -54,14 +54,12 @@ function programValues(component: Component, workload: Workload): Values {
 /** Its one pod has the memory of all shards. */
 function valkeyValues(component: Component): Values {
   const view = viewOf<'cache'>(component);
-  return { replicas: 1, shards: 1, ...(isKind(component, 'cache') && view.shards > 1 && { capacity: capacityOf(view) }) };
+  return { [countName(component)]: 1, shards: 1, ...(isKind(component, 'cache') && view.shards > 1 && { capacity: capacityOf(view) }) };
 }
 
 function storeValues(component: Component, store: OperatedStore): Values {
   if (!store.keptFile) return { ...processorValues(component, store), ...store.deployed?.() };
-  // The `replicas` of these kinds do not count the primary.
-  const countsFollowers = ['sql_database', 'document_database', 'graph_database', 'search_engine'].some((kind) => isKind(component, kind));
-  return { ...processorValues(component, store), replicas: countsFollowers ? 0 : 1, nodes: 1, shards: 1, backup: false };
+  return { ...processorValues(component, store), [countName(component)]: 1, nodes: 1, shards: 1, backup: false };
 }
 
 /** Neither a Gateway nor a Service has these. */

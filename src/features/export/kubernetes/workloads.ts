@@ -9,7 +9,7 @@ import { scalingMetrics } from './scaling-metrics.js';
 import { noteShards, ownMachineSize, podSize, storeSize, volumeSize, type Context } from './stores/store.js';
 import { OWN_USER, type Workload } from './workload.js';
 import { lifecycleOf, USUAL_LIFECYCLE } from './lifecycle.js';
-import { rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
+import { countOf, rangeOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { isInMemory, memoryLimitOf } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
 import { DEFAULT_TASK, requestedTaskSize } from '../../../catalogue/plan-parts/container-sizes.js';
@@ -55,7 +55,7 @@ export function application(planned: PlannedWorkload, context: Context): Workloa
     );
   for (const note of streamExportNotes(component)) context.note(note);
   if (isKind(component, 'function')) context.note('Kubernetes has no functions, so it runs permanently as a Deployment.');
-  const range = scaling && rangeOf(scaling, view.replicas);
+  const range = scaling && rangeOf(scaling, countOf(view.component));
   return {
     ...common(component, context),
     runs,
@@ -105,7 +105,7 @@ export function cache(component: Component, software: Software, context: Context
   const password = { secret: variableName(named.name, 'PASSWORD') };
   const exporter = typeof software.metrics === 'object' ? software.metrics : null;
   noteShards(shards, context);
-  if (view.replicas > 1) note('It is one pod here, without replicas and shards.');
+  if (countOf(component) > 1) note('It is one pod here, without replicas and shards.');
   if (software.data !== null && 2 * capacity > CACHE_VOLUME)
     note(
       `Its volume has ${volumeSize(CACHE_VOLUME)}. Enlarge its PersistentVolumeClaim to ${volumeSize(2 * capacity)}, so that it can rewrite its log.`,

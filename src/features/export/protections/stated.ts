@@ -2,16 +2,7 @@
 import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { isSet } from '../../../catalogue/contracts/stated.js';
 import type { Harm } from '../../../catalogue/plan-parts/note.js';
-import {
-  inOwnSpelling,
-  isKind,
-  isInherited,
-  modelName,
-  replicationFactorOf,
-  type Architecture,
-  type Component,
-  type Value,
-} from '../../../model/index.js';
+import { inOwnSpelling, isKind, isInherited, type Architecture, type Component, type Value } from '../../../model/index.js';
 import { isApplication } from '../software.js';
 
 interface Definition {
@@ -103,10 +94,9 @@ function stated(component: Component, name: ProtectionName, { property = name, v
 
 /** The further copies of a store, or the further brokers of a queue. */
 function statedStandby(component: Component): Protection | null {
-  const isQueue = isKind(component, 'message_queue');
-  const count = isQueue ? Number(component.properties.replicas) : replicationFactorOf(component);
-  const name = isQueue ? 'replicas' : 'replication_factor';
-  if (count <= 1 || !isSet(component, modelName(component.lineage, name))) return null;
+  const name = isKind(component, 'message_queue') ? 'replicas' : 'replication_factor';
+  const count = Number(component.properties[name] ?? 1);
+  if (count <= 1 || !isSet(component, name)) return null;
   const [property, value] = inOwnSpelling(component, name, String(count));
   return { component, name: 'standby', property, text: `\`${property}: ${value}\``, harm: isKind(component, 'cache') ? 'outage' : 'data' };
 }

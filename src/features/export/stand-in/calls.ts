@@ -94,8 +94,8 @@ export function keysOf(call: CallStep, store: Component, { architecture }: Scene
 
 /** The share of a call that the replicas of a database serve. */
 export function replicaShare({ call, blocks }: CallRow, store: Component): number {
-  const { read_from: from, replicas } = viewOf<'sql_database'>(store);
+  const { read_from: from, replication_factor: copies } = viewOf<'sql_database'>(store);
   const isInTransaction = blocks.some((block) => block.step === 'transaction' && block.database === store.id);
-  if (isChange(call) || call.options.read_from || isInTransaction || !(replicas > 0)) return 0;
-  return from === 'any' ? replicas / (replicas + 1) : Number(from === 'replicas');
+  if (isChange(call) || call.options.read_from || isInTransaction || !(copies > 1)) return 0;
+  return from === 'any' ? (copies - 1) / copies : Number(from === 'replicas');
 }

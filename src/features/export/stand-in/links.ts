@@ -87,7 +87,7 @@ function limitsOf(callee: Component, own: ReadonlySet<CallRow>, scene: Scene): P
   const onReplicas = (row: CallRow): number => replicaShare(row, callee);
   return {
     capacity: capacity(cores, (row) => 1 - onReplicas(row)),
-    ...([...own].some(onReplicas) && { replicaCapacity: capacity(cores * view.replicas, onReplicas) }),
+    ...([...own].some(onReplicas) && { replicaCapacity: capacity(cores * (view.replication_factor - 1), onReplicas) }),
   };
 }
 

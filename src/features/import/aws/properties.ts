@@ -191,7 +191,7 @@ function database({ component, resource, group, resources, number, isOn, attache
     setCapacityRange(component, resource, resources);
   }
   setCount(component, isInstance ? 1 + replicas + Number(isOn('multiaz')) : members.length || inModule || undefined);
-  if (isInstance && isOn('multiaz')) set(component, 'replication', replicas === 0 ? 'sync' : 'semi_sync', 'Multi-AZ');
+  if (isInstance && isOn('multiaz')) set(component, 'acks', replicas === 0 ? 'all' : 2, 'Multi-AZ');
   set(component, 'storage', size((number('allocatedstorage') ?? 0) * 2 ** 30));
   // The default retention is one day, except for an instance in Terraform.
   const retention = number('backupretentionperiod') ?? Number(!isInstance || resource.id !== resource.address);

@@ -74,7 +74,11 @@ export function secondariesOf(resource: Resource, primary: Component, resources:
     ? resources.targets(group, 'partnerserver partnerservers')
     : valuesOf(resource, 'geolocation geolocations').map((values) => ({ ...resource, values }));
   if (group)
-    doubt(primary, ['replicas'], `its failover group has a secondary${textOf(group, 'mode') === 'Manual' ? ', with manual failover' : ''}`);
+    doubt(
+      primary,
+      ['replication_factor'],
+      `its failover group has a secondary${textOf(group, 'mode') === 'Manual' ? ', with manual failover' : ''}`,
+    );
   return unique(places.flatMap((each) => regionOf(each, resources) ?? []))
     .filter((region) => region !== primary.region)
     .map((region) => {
@@ -84,7 +88,7 @@ export function secondariesOf(resource: Resource, primary: Component, resources:
         if (/^(?:engine|instance|managed|backup|encryption)$/.test(name)) set(secondary, name, value);
       if (group) {
         set(secondary, 'follows', primary);
-        set(secondary, 'replicas', 0, assumed());
+        set(secondary, 'replication_factor', 1, assumed());
       }
       return Object.assign(secondary, { region, provider: primary.provider, place: place?.() });
     });

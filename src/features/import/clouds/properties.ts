@@ -244,9 +244,9 @@ function database({ component, resource, count, resources, number, word }: Readi
   const isCluster = /^azurerm_(?:ms)?sql_/.test(resource.type) && /^(?:BC_|P\d)/.test(word('skuname'));
   setMachines(component, 1 + readers + (isCluster ? 3 : Number(hasStandby) + (number('readreplicacount') ?? 0)));
   setConnections(component, resource, resources);
-  if (isCluster) set(component, 'replication', 'semi_sync', 'Business Critical');
+  if (isCluster) set(component, 'acks', 2, 'Business Critical');
   if (isCluster && !hasStandby) set(component, 'zones', 1, assumed('it is not zone-redundant'));
-  if (hasStandby && !isCluster) set(component, 'replication', readers === 0 ? 'sync' : 'semi_sync', 'a standby');
+  if (hasStandby && !isCluster) set(component, 'acks', readers === 0 ? 'all' : 2, 'a standby');
   set(component, 'storage', size((number('storagemb') ?? 0) * MIB || (number('disksize maxsizegb sizegb storagesizeingb') ?? 0) * GIB));
   // Azure moves a SQL Database to another machine when its own fails.
   if (/^azurerm_(?:ms)?sql_/.test(resource.type)) set(component, 'managed', 'on');

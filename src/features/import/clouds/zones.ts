@@ -4,7 +4,7 @@ import { isUnknown } from '../aws/references.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { ensure, texts, unique } from '../data.js';
 import { isProgram, isStore, machinesSetFor } from '../kinds.js';
-import { assumed, set, type Component } from '../system.js';
+import { countKey, assumed, set, type Component } from '../system.js';
 
 /** The zones of an imported region. */
 const ZONES = 3;
@@ -13,7 +13,8 @@ export function setZones(components: ReadonlyMap<Resource, Component>, resources
   // The language counts zones from 1, so each name gets the next number of its region.
   const byRegion = new Map<string | undefined, Map<string, number>>();
   for (const [component, group] of groupBy([...components.keys()], (each) => components.get(each))) {
-    if (component?.region === undefined || !component.properties.has('replicas') || !(isProgram(component) || isStore(component))) continue;
+    if (component?.region === undefined || !component.properties.has(countKey(component)) || !(isProgram(component) || isStore(component)))
+      continue;
     const isSameZone = group.some((each) => textOf({ values: valuesOf(each, 'highavailability') }, 'mode') === 'SameZone');
     // The `zone` of a store with a standby is only that of its primary.
     const isWhole = isProgram(component) || isSameZone || machinesSetFor(component) <= group.length;

@@ -38,7 +38,7 @@ export function joinClusters<W extends Workload>(workloads: readonly W[], resolv
     if (!first || !(agree || members.every((one) => members.some((other) => listedWith.get(one)?.has(other))))) continue;
     const machines = sum(members.map((each) => numberOf(each, 'nodes') ?? machinesSetFor(each)));
     const doubt = doubtAboutMachines(members);
-    for (const derived of ['replicas', 'replication', 'master_eligible', 'replication_factor']) first.properties.delete(derived);
+    for (const derived of ['replicas', 'acks', 'master_eligible', 'replication_factor']) first.properties.delete(derived);
     setMachines(first, machines, doubt ?? `${shortList(members.map(({ name }) => name))} together`);
     first.aliases.push(...members.map(({ name }) => name));
     first.name = stemOf(first) || first.name;

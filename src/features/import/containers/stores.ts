@@ -79,7 +79,7 @@ const JOB_SETTING = /(?:^|_)(?:broker|sidekiq|resque|rq|bull|bullmq|queue_redis|
 /** The properties of a cache that a queue keeps, with their names there. */
 const QUEUE_PROPERTIES = Object.entries({
   capacity: 'storage',
-  replicas: 'replicas',
+  replication_factor: 'replicas',
   instance: 'instance',
   encryption: 'encryption',
   managed: 'managed',

@@ -64,7 +64,7 @@ export function isTransient(sources: readonly Source[]): boolean {
   );
 }
 
-const REDUNDANCY = /^(?:replicas|replication|redundancy|nodes|master_eligible|shards|replication_factor|backup|failover)$/;
+const REDUNDANCY = /^(?:replicas|acks|redundancy|nodes|master_eligible|shards|replication_factor|backup|failover)$/;
 
 /** The replicas and backups of a development set-up say nothing about the system, so no warning may rest on them. */
 export function doubtRedundancy(components: readonly Component[]): void {

@@ -2,7 +2,17 @@ import { groupBy, shortList } from '../../../base/index.js';
 import { ensure, only, unique } from '../data.js';
 import { withCloudStores } from '../deployments/outside-stores.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, softwareOf } from '../kinds.js';
-import type { Call, CallStep, Component, Notes, Property, Route, Step, System } from '../system.js';
+import {
+  countKey,
+  type Call,
+  type CallStep,
+  type Component,
+  type Notes,
+  type Property,
+  type Route,
+  type Step,
+  type System,
+} from '../system.js';
 
 const AWS_ADDRESS = /\baws_\w+\./;
 
@@ -56,7 +66,7 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
     }
     for (const route of system.routes ?? []) routes.push({ ...route, entry: mergedCall(route.entry) });
   }
-  const isUnsized = ({ properties }: Component): boolean => !properties.has('replicas') && !properties.has('managed');
+  const isUnsized = (each: Component): boolean => !each.properties.has(countKey(each)) && !each.properties.has('managed');
   const unsized = components.filter((each) => isProgram(each) && each.kind !== 'function' && isUnsized(each));
   if (unsized.length > 0)
     notes.questions.add(
@@ -157,7 +167,7 @@ function absorb(known: Component, other: Component, notes: Notes): void {
     if (known.kind !== other.kind) {
       const keepsReplicas = (isProgram(known) && isProgram(other)) || [known, other].every(({ kind }) => /^(?:sql|document)_/.test(kind));
       for (const name of known.properties.keys())
-        if (name !== 'time' && !(name === 'replicas' && keepsReplicas)) known.properties.delete(name);
+        if (name !== 'time' && !(name === countKey(known) && keepsReplicas)) known.properties.delete(name);
     }
     Object.assign(known, { kind: other.kind, guessed: false });
   }
@@ -165,7 +175,7 @@ function absorb(known: Component, other: Component, notes: Notes): void {
     const own = known.properties.get(name);
     if (known.kind !== other.kind && name !== 'time') continue;
     if (!own || own.isAssumed || own.isAbsent) known.properties.set(name, property);
-    else if (name === 'replicas' && own.value !== property.value)
+    else if (name === countKey(known) && own.value !== property.value)
       notes.questions.add('value', `How many replicas has ${known.name}? The sources differ.`, [known, other]);
   }
   known.aliases.push(other.name, ...other.aliases);

@@ -1,4 +1,4 @@
-import { inSharedSpelling, sharedName } from '../../../model/index.js';
+import { STORE_SPELLINGS, withName, type Spelling } from '../../../model/index.js';
 import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
 import { errorsText } from '../../../analysis/measured/calls.js';
 import { ensure, unique } from '../data.js';
@@ -166,7 +166,7 @@ class Printer {
       ...[...overrides].flatMap(([component, values]) => {
         const own = [...values].map(([key, property]) =>
           !property || (property.isAbsent && !this.marks)
-            ? `without ${this.earlierNames ? key : sharedName([component.kind], key)}`
+            ? `without ${this.earlierSpelling(component, key)?.alias ?? key}`
             : this.setting(component, key, property.value, property.isAssumed),
         );
         const inline = `${this.name(component)} { ${own.join('  ')} }`;
@@ -180,8 +180,13 @@ class Printer {
       : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
   }
 
-  private setting({ kind }: Component, key: string, value: Property['value'], isAssumed: boolean | undefined): string {
-    const [name, text] = this.earlierNames ? [key, this.value(value)] : inSharedSpelling([kind], key, this.value(value));
+  private earlierSpelling({ kind }: Component, key: string): Spelling | undefined {
+    return this.earlierNames ? STORE_SPELLINGS.find((each) => each.kind === kind && each.property === key) : undefined;
+  }
+
+  private setting(component: Component, key: string, value: Property['value'], isAssumed: boolean | undefined): string {
+    const spelling = this.earlierSpelling(component, key);
+    const [name, text] = withName(spelling?.alias ?? key, spelling, [key, this.value(value)]);
     return `${name}: ${this.mark(isAssumed)}${text}`;
   }
 

@@ -5,6 +5,7 @@ import type { Flow } from './flows.js';
 /** The whole numbers that the language allows, by property, or by kind and property. A field of a record follows its property. */
 const RANGES = new Map<string, readonly [number, number]>([
   ['replicas', [0, 100_000]],
+  ['replication_factor', [1, 100_000]],
   ['concurrency', [1, 1_000_000]],
   ['concurrency_limit', [1, 1_000_000]],
   ['partitions', [1, 100_000]],

@@ -11,9 +11,7 @@ import { terraformSystem } from './system.js';
 
 /** A pipeline passes these one by one, also when all defaults apply. */
 const PASSED = /password|secret|token|key|image|tag|version/i;
-const SIZES = 'replicas replication replication_factor nodes shards scaling zones instance cpu_share memory storage capacity backup'.split(
-  ' ',
-);
+const SIZES = 'replicas acks replication_factor nodes shards scaling zones instance cpu_share memory storage capacity backup'.split(' ');
 
 /** The variables whose defaults may not apply. */
 function openDefaults(blocks: readonly HclBlock[]): HclBlock[] {

@@ -2,9 +2,10 @@
 import { groupBy, shortList } from '../../../base/index.js';
 import { isUnknown } from '../aws/references.js';
 import { ensure, isFields, list, number, plainKey, spelledEntries, sorted, text, texts, unique, wasRead } from '../data.js';
-import { assumed, set, type Component, type Notes } from '../system.js';
+import { countKey, assumed, set, type Component, type Notes } from '../system.js';
 import { snakeCase } from '../words.js';
 import { withoutSecrets } from '../secrets/index.js';
+import { modelName } from '../../../model/index.js';
 
 interface Subject {
   readonly pattern: RegExp;
@@ -23,7 +24,7 @@ const COUNT = subject(
   'replicas nodes scaling',
   'shards partitions provisioned concurrency_limit',
 );
-const ZONES = subject('(?<!time_)(?:zones?|azs?)(?:_\\w+)?', 'zone zones', 'replication replication_factor');
+const ZONES = subject('(?<!time_)(?:zones?|azs?)(?:_\\w+)?', 'zone zones', 'acks replication_factor');
 /** The first subject that matches the path of a setting counts. The keys of a path are in snake case. */
 const SUBJECTS: readonly Subject[] = [
   subject('(?:probe|health_?check)[\\w.]*timeout\\w*', ''),
@@ -99,9 +100,9 @@ function settingsIn(holder: unknown, path: readonly string[], others: ReadonlySe
   });
 }
 
-/** Marks the stated values of some properties as assumed. */
+/** Marks the stated values of some properties as assumed. The names can have any spelling. */
 export function doubt(component: Component, names: readonly string[], reason: string): void {
-  for (const name of names) {
+  for (const name of names.map((each) => modelName([component.kind], each))) {
     const property = component.properties.get(name);
     if (property && !property.isAssumed) set(component, name, property.value, assumed(reason));
   }
@@ -117,7 +118,9 @@ export function noteUnreadSettings(
   notes: Notes,
   others: ReadonlySet<unknown> = new Set(),
 ): void {
-  const has = (name: string): boolean => component.properties.has(name) || (name === 'timeout' && component.timeout !== undefined);
+  // The subjects call each number of machines `replicas`.
+  const stated = [...component.properties.keys()].map((name) => (name === countKey(component) ? 'replicas' : name));
+  const has = (name: string): boolean => stated.includes(name) || (name === 'timeout' && component.timeout !== undefined);
   const all = definitions.flatMap((each) => settingsIn(each, [], others));
   for (const { label } of all.filter(({ isInvalid }) => isInvalid)) {
     doubt(component, COUNT.decides, `${label} is not a number`);

@@ -1,4 +1,4 @@
-import { modelName, spellingOf, textFor, sharedName } from '../../../model/index.js';
+import { STORE_SPELLINGS, modelName, spellingOf, textFor } from '../../../model/index.js';
 import { outlineOf, type Item } from './outline.js';
 
 /** The properties of a component. Two spellings of one have the same key and the same code, and `name` is the written one. */
@@ -18,7 +18,7 @@ export function isRespelled({ word, properties }: Item, other: Item | undefined)
 /** True when a store of a design has `replicas` or `replication`. */
 export function hasEarlierNames(design: string): boolean {
   return [...outlineOf(design).values()].some(({ word, properties }) =>
-    properties.some(({ key }) => modelName([word], key) === key && sharedName([word], key) !== key),
+    properties.some(({ key }) => STORE_SPELLINGS.some(({ kind, alias }) => kind === word && alias === key)),
   );
 }
 

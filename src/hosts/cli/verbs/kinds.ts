@@ -1,6 +1,6 @@
 import { standardCatalogue } from '../../../../language/index.js';
 import { LIBRARY } from '../../../catalogue/contracts/generated/library.js';
-import { spelledProperties, type KindDeclaration } from '../../../model/index.js';
+import type { KindDeclaration } from '../../../model/index.js';
 import { CommandError } from '../host.js';
 import { jsonText } from '../output/json.js';
 import { didYouMean } from '../../../api/did-you-mean.js';
@@ -72,7 +72,7 @@ function printKind(kind: KindDeclaration, terminal: Terminal): void {
   if (kind.properties.length > 0) {
     terminal.line();
     terminal.line(style.heading('Properties'));
-    for (const property of spelledProperties(kind)) {
+    for (const property of kind.properties) {
       const value = property.default === null ? '' : style.detail(` = ${property.default}`);
       terminal.line(`  ${style.name(property.name)}: ${property.type}${value}`);
       const doc = property.deprecated === null ? property.doc : `Deprecated: ${property.deprecated}`;

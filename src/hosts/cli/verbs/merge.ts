@@ -1,5 +1,6 @@
 import { solve } from '../../../api/solve.js';
 import { removePrototypes } from '../../../model/index.js';
+import { migratedDesign } from '../../../features/shards/earlier-design.js';
 import type { Part } from '../../../features/shards/part.js';
 import { joinedResults } from '../../../features/shards/simulation.js';
 import type { Point, SweepHead } from '../../../features/sweep/sweep.js';
@@ -52,7 +53,7 @@ function mergeSimulation(
   if (options.format === 'csv' || options.format === 'svg')
     throw new CommandError(`a simulation has the formats text, json, junit, markdown and html, and not ${options.format}`);
   const job = jobOf(parts);
-  const architecture = removePrototypes(job.architecture);
+  const architecture = migratedDesign(removePrototypes(job.architecture));
   const design = { architecture, findings: job.findings, results: solve(architecture).results, label: (name: string) => name };
   return simulateAndPrint(
     {

@@ -6,8 +6,7 @@ import {
   engineDefaultText,
   asWritten,
   ownName,
-  sharedName,
-  spelledProperties,
+  modelName,
   type Architecture,
   type Component,
   type KindDeclaration,
@@ -50,13 +49,12 @@ function propertiesOf(
 ): Details['properties'] {
   const foreign = foreignPropertiesOf(component).map((name) => ownName(component, name));
   const { lineage, properties: values, setByKind = [] } = component;
-  const properties = (kind ? spelledProperties(kind, component) : []).filter(
-    ({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name),
-  );
+  const spelled = kind?.properties.map((each) => kind.aliases.find(({ name }) => name === ownName(component, each.name)) ?? each) ?? [];
+  const properties = spelled.filter(({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name));
   const rows = properties.map(({ name, type, doc, defaultDoc, default: value }) => ({
     name,
     type,
-    doc: name === sharedName(lineage, name) ? doc : (defaultDoc ?? doc),
+    doc: name === modelName(lineage, name) ? doc : (defaultDoc ?? doc),
     written: written.get(name) ?? null,
     default:
       name === 'time' && values.workload !== undefined

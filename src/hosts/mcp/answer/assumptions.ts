@@ -1,4 +1,4 @@
-import { isKind, inOwnSpelling, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
+import { countName, isKind, inOwnSpelling, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { otherNotes } from '../../../catalogue/contracts/metrics/missing-notes.js';
 import { entriesByWorkload } from '../../../catalogue/contracts/stated.js';
@@ -7,7 +7,7 @@ import { assumptionsOf, assumptionsText } from '../../../catalogue/contracts/ass
 
 /** Properties whose defaults decide capacity, latency and hit ratios. */
 const DECISIVE = new Set(
-  'time replicas concurrency think keys objects capacity popularity cold_start concurrency_limit partitions failover'.split(' '),
+  'time concurrency think keys objects capacity popularity cold_start concurrency_limit partitions failover'.split(' '),
 );
 
 /** Properties of a dataset that replace those of a cache or a CDN. */
@@ -55,9 +55,9 @@ function defaultsOf(architecture: Architecture, { kind, lineage, written }: Comp
 function isDecisive(name: string, component: Component): boolean {
   const { instance, workers, managed, holds, count } = component.properties;
   if (name === 'concurrency' && (instance ?? workers) !== undefined) return false;
-  if ((name === 'concurrency' || name === 'replicas') && managed === true) return false;
+  if ((name === 'concurrency' || name === countName(component)) && managed === true) return false;
   if (name === 'think') return isKind(component, 'users') && count !== undefined;
-  return DECISIVE.has(name) && !(FROM_CONTENT.has(name) && holds !== undefined);
+  return (DECISIVE.has(name) || name === countName(component)) && !(FROM_CONTENT.has(name) && holds !== undefined);
 }
 
 function flowAssumptions({ flows }: Architecture): string[] {

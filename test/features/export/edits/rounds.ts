@@ -1,6 +1,6 @@
 /** One design has all stores of the edit table. A round edits each store once, so that one plan answers many edits. */
 import { createHash } from 'node:crypto';
-import { inSharedSpelling, sharedName } from '../../../../src/model/index.js';
+import { inModelSpelling, modelName } from '../../../../src/model/index.js';
 import { exportArchitecture, reconcile, type Exported } from '../../../../src/features/export/index.js';
 import type { Tool } from '../../../../src/features/export/edits/stores.js';
 import { design } from '../design.js';
@@ -19,7 +19,7 @@ export interface Round {
 export function propertiesText(kind: string, properties: Properties): string {
   return Object.entries(properties)
     .map(([name, value]) =>
-      value === null ? `no \`${sharedName([kind], name)}\`` : `\`${inSharedSpelling([kind], name, value).join(': ')}\``,
+      value === null ? `no \`${modelName([kind], name)}\`` : `\`${inModelSpelling([kind], name, value).join(': ')}\``,
     )
     .join(', ');
 }

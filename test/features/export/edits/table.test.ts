@@ -8,6 +8,7 @@ import { AROUND, everything, valuesFor } from '../every.js';
 import { BEFORE, designWith, exportsOf, fingerprintOf, ROUNDS, TOOLS, type Exports, type Round } from './rounds.js';
 import { SUBJECTS } from './subjects.js';
 import { PAGE, pageOf, protectionsIn, readAnswers, UNPROTECTED } from './table.js';
+import { modelName } from '../../../../src/model/index.js';
 
 const answers = readAnswers();
 const exported = new Map<Round, Exports>();
@@ -67,7 +68,9 @@ test('the table has every type of store, and every kind that stores data', async
 test.each([0, 1, -1])('properties outside the table change no resource (value %i of each)', async (turn) => {
   const { catalogue } = await design('');
   const others = ({ kind }) => {
-    const edited = SUBJECTS.filter((each) => each.kind === kind).flatMap(({ edits }) => edits.flatMap((edit) => Object.keys(edit)));
+    const edited = SUBJECTS.filter((each) => each.kind === kind).flatMap(({ edits }) =>
+      edits.flatMap((edit) => Object.keys(edit).map((name) => modelName([kind], name))),
+    );
     const rest = valuesFor(catalogue, kind).filter(([name]) => !['in', 'owner', 'tags', ...edited].includes(name));
     return Object.fromEntries(rest.map(([name, values]) => [name, values.at(turn) ?? values[0]!]));
   };

@@ -101,16 +101,18 @@ export const jobRules: readonly Rule[] = [
     },
     (job, found, { architecture }) => {
       const database = viewAt(architecture, job.from, 'sql_database');
-      if (!database || (database.read_from !== 'primary' && database.replicas > 0)) return;
+      if (!database || (database.read_from !== 'primary' && database.replication_factor > 1)) return;
       found(
         at(job, 'from'),
         `${job.name} reads from the primary of ${database.name}, which serves requests`,
         repair(
           'Read from replicas',
-          ...(database.replicas > 0 ? [] : [{ change: 'set', component: database.id, property: 'replicas', value: '1' } as const]),
+          ...(database.replication_factor > 1
+            ? []
+            : [{ change: 'set', component: database.id, property: 'replication_factor', value: '2' } as const]),
           { change: 'set', component: database.id, property: 'read_from', value: 'replicas' },
         ),
-        see(database.component, `${database.name} has ${database.replicas} replicas`),
+        see(database.component, `${database.name} has ${database.replication_factor - 1} replicas`),
       );
     },
   ),

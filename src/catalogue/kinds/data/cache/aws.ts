@@ -11,7 +11,7 @@ export const cacheOnAws = cloudKind<'cache'>({
   kind: 'cache',
   exported: [
     'in',
-    'replicas',
+    'replication_factor',
     'zones',
     'zone',
     'engine',
@@ -45,9 +45,9 @@ export const cacheOnAws = cloudKind<'cache'>({
       const { name, persists } = engineOf(view);
       return !persists && view.persistence ? `${name} has no persistence, so \`persistence\` is not exported.` : null;
     },
-    replicas: (view) => {
+    replication_factor: (view) => {
       const { name, replicates } = engineOf(view);
-      return !replicates && view.replicas > 1 ? `${name} does not replicate: each shard has one node.` : null;
+      return !replicates && view.replication_factor > 1 ? `${name} does not replicate: each shard has one node.` : null;
     },
   },
   plan: planCache,

@@ -86,12 +86,12 @@ export const cacheRules: readonly Rule[] = [
       safe: false,
     },
     (cache, found) => {
-      if (engineOf(cache).replicates || cache.replicas < 2) return;
+      if (engineOf(cache).replicates || cache.replication_factor < 2) return;
       found(
-        at(cache, 'replicas'),
-        `${cache.name} is ${engineOf(cache).name}, which cannot replicate: ${cache.replicas} replicas count as one`,
+        at(cache, 'replication_factor'),
+        `${cache.name} is ${engineOf(cache).name}, which cannot replicate: ${cache.replication_factor} replicas count as one`,
         setProperty(cache.component, 'engine', 'redis'),
-        removeProperty(cache.component, 'replicas'),
+        removeProperty(cache.component, 'replication_factor'),
       );
     },
   ),
@@ -112,9 +112,9 @@ export const cacheRules: readonly Rule[] = [
       safe: false,
     },
     (cache, found) => {
-      if (cache.write !== 'back' || cache.persistence || cache.replicas > 1) return;
+      if (cache.write !== 'back' || cache.persistence || cache.replication_factor > 1) return;
       const fix = engineOf(cache).replicates
-        ? setProperty(cache.component, 'replicas', '2')
+        ? setProperty(cache.component, 'replication_factor', '2')
         : setProperty(cache.component, 'write', 'through');
       found(at(cache, 'write'), `${cache.name} acknowledges writes before the store has them, and has the only copy`, fix);
     },

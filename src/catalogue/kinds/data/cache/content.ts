@@ -38,7 +38,7 @@ export function refreshTime({ stampede, ttl }: Cache): number {
 }
 
 export function hasStandby(view: Cache): boolean {
-  return engineOf(view).replicates && view.replicas > 1;
+  return engineOf(view).replicates && view.replication_factor > 1;
 }
 
 /** Cached objects: those of the dataset, or those that the properties of the cache describe. */

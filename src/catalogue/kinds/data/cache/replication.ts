@@ -9,7 +9,7 @@ export const cacheReplication: Replication<'cache'> = {
   protocol: (view) => {
     if (!hasStandby(view))
       return copyProtocol({ ttl: view.ttl ?? null, invalidated: view.consistency === 'invalidate', write: view.write });
-    const members = Math.round(view.replicas);
+    const members = Math.round(view.replication_factor);
     return ledProtocol(members, { election: 'outside', failover: view.failover, stepsDown: view.shards > 1 ? view.failover : null });
   },
 };

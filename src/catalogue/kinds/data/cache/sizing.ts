@@ -7,18 +7,18 @@ import { cacheNode } from '../../../providers/aws/offers.js';
 
 /** The standbys, the shards and the capacity of a cache. With a written `instance`, shards and capacity stay, because they must fit its memory. */
 export function cacheSizing(view: View<'cache'>): readonly (SizeRange | null)[] {
-  const { replicas, shards, instance } = view;
+  const { replication_factor: copies, shards, instance } = view;
   const standbys = countRange({
-    name: 'replicas',
-    written: replicas,
+    name: 'replication_factor',
+    written: copies,
     least: 2,
-    most: replicas,
+    most: copies,
     floor: 'each shard keeps a standby',
-    effect: (count) => `each shard has ${count} nodes instead of ${replicas}`,
+    effect: (count) => `each shard has ${count} nodes instead of ${copies}`,
   });
   if (instance !== undefined || providerOf(view.component) !== 'aws') return [standbys];
   // Without a standby, the loss of the only shard would empty the whole cache.
-  const least = engineOf(view).replicates && replicas > 1 ? 1 : 2;
+  const least = engineOf(view).replicates && copies > 1 ? 1 : 2;
   const split = countRange({
     name: 'shards',
     written: shards,

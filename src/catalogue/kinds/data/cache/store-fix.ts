@@ -29,7 +29,9 @@ export function storeFix(cache: Cache, context: RuleContext): Fix[] {
   const isNamed = subjectsOf(architecture).has(id) || faultsOn(architecture, id).length > 0;
   const hasSource = context.callsOf(id).some(({ call }) => call.onMiss !== null || call.then.length > 0);
   const common = kindNamed(architecture, 'placed')?.properties.map(({ name }) => name) ?? [];
-  const fits = written.every(({ name }) => name === 'engine' || common.includes(name) || IN_A_STORE.has(name));
+  const fits = written.every(
+    ({ name }) => name === 'engine' || name === 'replication_factor' || common.includes(name) || IN_A_STORE.has(name),
+  );
   if (isNamed || hasSource || !fits || architecture.environments) return [];
   const renamed = written.flatMap(({ name, alias = name, source: { start } }): Change[] => {
     const text = IN_A_STORE.get(name);
@@ -38,7 +40,7 @@ export function storeFix(cache: Cache, context: RuleContext): Fix[] {
     return [{ change: 'replace', source: { ...source, start, end: { ...start, character: start.character + alias.length } }, text }];
   });
   // A store has other defaults.
-  const stated = (['engine', 'replicas'] as const)
+  const stated = (['engine', 'replication_factor'] as const)
     .filter((property) => !written.some(({ name }) => name === property))
     .map((property): Change => ({ change: 'set', component: id, property, value: String(cache[property]) }));
   const declared: Change = { change: 'replace', source: { ...source, end: nameSource.start }, text: 'key_value_store ' };

@@ -7,7 +7,7 @@ import { engineOf } from './engines/index.js';
 export const documentDatabaseOnAws = cloudKind<'document_database'>({
   kind: 'document_database',
   opensNoConnections: 'A managed database',
-  exported: ['engine', 'in', 'replicas', 'shards', 'holds', 'backup', 'instance', 'encryption', 'public', 'owner', 'tags'],
+  exported: ['engine', 'in', 'replication_factor', 'shards', 'holds', 'backup', 'instance', 'encryption', 'public', 'owner', 'tags'],
   external: {
     retention: 'is up to the application, which creates a TTL index',
     read_concern: 'is chosen by the application with each read',
@@ -43,7 +43,7 @@ function planDocuments(view: View<'document_database'>, context: PlanContext): P
     port: 27017,
     version: '5.0.0',
     family: 'docdb5.0',
-    instances: instancesOf(view.replicas, component, 'DocumentDB', context),
+    instances: instancesOf(view.replication_factor, component, 'DocumentDB', context),
     instanceClass: classOf(view, 'DocumentDB', context),
     backupDays: backupsOf(view, context),
     follows: null,

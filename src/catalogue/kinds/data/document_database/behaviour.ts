@@ -56,7 +56,7 @@ export const documentDatabase: Behaviour<'document_database'> = {
 };
 
 export function documentLeader(view: Documents): Leader {
-  const followers = Math.max(0, Math.round(view.replicas));
+  const followers = Math.max(0, Math.round(view.replication_factor) - 1);
   const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view), view.connections ?? Infinity)));
   const { sharedStorage } = engineOf(view);
   const failover = isStated(view.component, 'failover', { detect: 10, promote: 2 }) ? view.failover : null;

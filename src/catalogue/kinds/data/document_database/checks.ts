@@ -1,4 +1,4 @@
-import { formatQuantity, replicationFactorOf } from '../../../../model/index.js';
+import { formatQuantity } from '../../../../model/index.js';
 import type { CallIn } from '../../../contracts/call-graph.js';
 import { datasetOf } from '../../../contracts/declarations.js';
 import { at, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
@@ -18,11 +18,11 @@ export const documentDatabaseRules: readonly Rule[] = [
       fixable: true,
     },
     (database, found, { architecture }) => {
-      if (database.acks !== 1 || database.replicas === 0) return;
+      if (database.acks !== 1 || database.replication_factor === 1) return;
       const dataset = datasetOf(architecture, database.component);
       found(
         at(database, 'acks'),
-        `${database.name} acknowledges writes${dataset ? ` of ${dataset.name}` : ''} that only one of its ${replicationFactorOf(database.component)} members has: they are lost with that member`,
+        `${database.name} acknowledges writes${dataset ? ` of ${dataset.name}` : ''} that only one of its ${database.replication_factor} members has: they are lost with that member`,
         setProperty(database.component, 'acks', 'majority'),
       );
     },
@@ -44,10 +44,10 @@ export const documentDatabaseRules: readonly Rule[] = [
     },
     (database, found) => {
       const { acks: concern } = database;
-      if (typeof concern !== 'number' || concern <= replicationFactorOf(database.component)) return;
+      if (typeof concern !== 'number' || concern <= database.replication_factor) return;
       found(
         at(database, 'acks'),
-        `a write to ${database.name} waits for ${concern} members, and there are only ${formatQuantity(replicationFactorOf(database.component), 'number')}`,
+        `a write to ${database.name} waits for ${concern} members, and there are only ${formatQuantity(database.replication_factor, 'number')}`,
         setProperty(database.component, 'acks', 'majority'),
       );
     },

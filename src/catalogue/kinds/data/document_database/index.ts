@@ -13,7 +13,7 @@ export const documentDatabaseKind = defineKind('document_database', {
   clouds: { aws: { plan: documentDatabaseOnAws, bill: (view, usage) => engineOf(view).aws.bill?.(view, usage) ?? machinesBill(usage) } },
   sizing: (view, architecture) => [
     // An even number of members elects a primary no better than the odd number below it.
-    followerRange(view.replicas, 2),
+    followerRange(view.replication_factor, 2),
     dataRange(view, architecture, { name: 'shards', written: view.shards, least: 1, storage: view.storage, copies: view.key_skew }),
     instanceRange(view),
   ],

@@ -7,7 +7,7 @@ import { engineOf } from './engines/index.js';
 export const graphDatabaseOnAws = cloudKind<'graph_database'>({
   kind: 'graph_database',
   opensNoConnections: 'A managed database',
-  exported: ['engine', 'in', 'replicas', 'holds', 'backup', 'instance', 'encryption', 'public', 'owner', 'tags'],
+  exported: ['engine', 'in', 'replication_factor', 'holds', 'backup', 'instance', 'encryption', 'public', 'owner', 'tags'],
   external: {
     retention: 'is up to the application, which deletes old records',
     limit: 'is up to the queries of the application',
@@ -38,7 +38,7 @@ function planGraph(view: View<'graph_database'>, context: PlanContext): PlannedR
     port: 8182,
     version: '1.4.6.0',
     family: 'neptune1.4',
-    instances: instancesOf(view.replicas, component, 'Neptune', context),
+    instances: instancesOf(view.replication_factor, component, 'Neptune', context),
     instanceClass: classOf(view, 'Neptune', context),
     backupDays: backupsOf(view, context),
     follows: null,

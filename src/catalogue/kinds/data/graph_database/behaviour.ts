@@ -82,7 +82,7 @@ function timeOf(view: Graph, call: Called, architecture: Architecture): Distribu
 
 export function graphLeader(view: Graph): Leader {
   const servers = concurrencyOf(view);
-  const followers = Math.max(0, Math.round(view.replicas));
+  const followers = Math.max(0, Math.round(view.replication_factor) - 1);
   const { queue, sharedStorage } = engineOf(view);
   const failover = isStated(view.component, 'failover', { detect: 5, promote: 2 }) ? view.failover : null;
   return {

@@ -11,7 +11,7 @@ export const graphDatabaseKind = defineKind('graph_database', {
   behaviour: graphDatabase,
   rules: graphDatabaseRules,
   clouds: { aws: { plan: graphDatabaseOnAws, bill: (view, usage) => engineOf(view).aws.bill?.(view, usage) ?? machinesBill(usage) } },
-  sizing: (view) => [followerRange(view.replicas, engineOf(view).followerStep), instanceRange(view)],
+  sizing: (view) => [followerRange(view.replication_factor, engineOf(view).followerStep), instanceRange(view)],
   partition: graphReplication,
   container: (view, key) => engineOf(view).container(view, key),
 });

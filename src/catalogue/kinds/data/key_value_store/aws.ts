@@ -28,7 +28,7 @@ export const keyValueStoreOnAws = cloudKind<'key_value_store'>({
   },
   unsupported: {
     ...VOLUME_PROPERTIES,
-    replicas: 'is up to DynamoDB, which has three replicas in three zones',
+    replication_factor: 'is up to DynamoDB, which has three replicas in three zones',
     partitions: 'is up to DynamoDB, which splits partitions automatically',
     max_record_size: 'is up to DynamoDB, whose items have 400 KiB at most',
     election_timeout: 'is up to DynamoDB',

@@ -72,7 +72,7 @@ function isWrite(visit: Visit): boolean {
 
 /** Raft: the leader counts as one acknowledgement, so a majority of five members needs two others. Strongly consistent reads use the leader. */
 export function keyValueLeader(view: Store): Leader {
-  const members = Math.max(1, Math.round(view.replicas));
+  const members = Math.max(1, Math.round(view.replication_factor));
   const servers = concurrencyOf(view);
   const { vote, detect } = electionOf(view, members);
   return {

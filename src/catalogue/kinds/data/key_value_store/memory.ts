@@ -47,7 +47,7 @@ export function memoryMetrics(view: Store, design: Loaded): Readonly<Record<stri
   const { architecture } = design;
   const size = datasetSize(architecture, view.holds);
   const memory = datasetMemory(view, architecture);
-  const replicas = Math.max(0, Math.round(view.replicas) - 1);
+  const replicas = Math.max(0, Math.round(view.replication_factor) - 1);
   const overhead = size ? memory / size : 1;
   const use = storageUse(design, view, memoryLimitOf(view.component), overhead);
   return {

@@ -19,7 +19,7 @@ import type { RdsEngine } from './engine.js';
 import { engineOf } from './engines/index.js';
 import { managedSqlRoles, type Roles } from '../../../contracts/deployment/roles.js';
 import { exportedType } from '../../../aws-resources/exported-type.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 import { insertsOf } from '../../../contracts/metrics/storage-growth.js';
 import { capacityRangeOf } from '../../../contracts/deployment/capacity-range.js';
 
@@ -30,13 +30,13 @@ export const sqlDatabaseOnAws = cloudKind<'sql_database'>({
   opensNoConnections: 'A managed database',
   exported: [
     'in',
-    'replicas',
+    'replication_factor',
     'zones',
     'zone',
     'engine',
     'version',
     'holds',
-    'replication',
+    'acks',
     'follows',
     'promote',
     'shards',
@@ -117,7 +117,7 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
   noteZone(component, 'RDS', context);
   const multiAz = roles.standbys > 0;
   if (isAurora(facts) && isWritten(component, 'zones')) context.note(component, 'Aurora chooses the zones of its instances.');
-  if (view.replicas > 0 && !multiAz && !isAurora(facts))
+  if (view.replication_factor > 1 && !multiAz && !isAurora(facts))
     context.note(component, 'It runs in one zone, so it has no standby for the loss of that zone.');
   noteFixedSettings(view, context);
   const instances = view.shards * (1 + readers);
@@ -134,12 +134,12 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
     ? 'db.serverless'
     : exportedType(component, { what: 'an instance class of RDS for this engine', service: engine }, context);
   const first = firstOfChain(view, context);
-  if (source && view.replicas > 0)
+  if (source && view.replication_factor > 1)
     context.note(
       component,
       'Its `replication_factor` adds one standby in another zone. A database that follows another one has no read replicas.',
     );
-  if (source && commitModeOf(view) !== 'async')
+  if (source && acksOf(view) !== 1)
     context.note(component, 'RDS replicates between regions asynchronously, so no write waits for this replica.');
 
   const plan: DatabasePlan = {
@@ -222,7 +222,7 @@ function whyNotExported(view: Database, context: PlanContext): string {
 /** The number of read replicas, with notes on the roles that RDS gives to the `replicas`. */
 function readersOf(view: Database, { followers, standbys }: Roles, context: PlanContext): number {
   const { component } = view;
-  if (view.replicas === 0) return 0;
+  if (view.replication_factor === 1) return 0;
   if (engineOf(view).aws.enterprise && view.read_from === 'primary') {
     context.note(
       component,
@@ -234,13 +234,13 @@ function readersOf(view: Database, { followers, standbys }: Roles, context: Plan
   if (wanted < followers)
     context.note(component, `RDS supports at most ${MAX_REPLICAS} read replicas per instance: ${MAX_REPLICAS} instead of ${followers}.`);
   if (isAurora(engineOf(view).aws)) return wanted;
-  const isAsync = (view.replication ?? 'async') === 'async';
+  const isAsync = (view.acks ?? 1) === 1;
   // Up to version 0.2, only a synchronous replica became the standby.
-  const earlier = Math.min(MAX_REPLICAS, view.replicas) - (isAsync || view.read_from !== 'primary' ? 0 : 1);
+  const earlier = Math.min(MAX_REPLICAS, view.replication_factor - 1) - (isAsync || view.read_from !== 'primary' ? 0 : 1);
   const readers = earlier !== wanted && context.keeps(component, 'readers') ? earlier : wanted;
   if (standbys === 0) return readers;
   const rest = readers > 0 ? ` The ${readers === 1 ? 'read replica follows' : `${readers} read replicas follow`} asynchronously.` : '';
-  const standby = readers < view.replicas ? 'one of the replicas is' : 'each primary also has';
+  const standby = readers < view.replication_factor - 1 ? 'one of the replicas is' : 'each primary also has';
   context.note(
     component,
     isAsync

@@ -36,11 +36,11 @@ import { engineOf } from './engines/index.js';
 import { onClusterVolume, roomOf, volumeRequests } from './cluster-volume.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
 import { operationOf } from '../../../contracts/deployment/operation.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
 import { recordSize } from '../../../contracts/record-size.js';
 import { failoverOf } from '../../../contracts/promotion-times.js';
 import { INDEX_ENTRY, secondaryIndexesOf } from '../../../contracts/deployment/stored-size.js';
 import { capacitySlowdown } from '../../../contracts/deployment/capacity-range.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 
 type Database = View<'sql_database'>;
 
@@ -150,6 +150,7 @@ function patienceOf(view: Database): number {
 
 export function sqlLeader(view: Database): Leader {
   const followers = replicasOf(view);
+  const acks = acksOf(view);
   // Connections limit the number of requests in service.
   const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view), view.connections ?? Infinity)));
   return {
@@ -160,11 +161,11 @@ export function sqlLeader(view: Database): Leader {
     shards: sharesOf(view),
     servers,
     waiting: view.pooler ? (view.queue ?? null) : waitingPlaces(view.queue, view.connections, servers),
-    acknowledgements: { async: 0, semi_sync: Math.min(1, followers), sync: followers }[commitModeOf(view)],
+    acknowledgements: acks === 'all' ? followers : Math.min(acks - 1, followers),
     flush: FLUSH,
     lag: distributionOf(view.lag),
     failover: failoverOf(view),
-    vote: hasPeers(view) && commitModeOf(view) === 'sync' ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
+    vote: hasPeers(view) && acks === 'all' ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
     patience: hasPeers(view) ? view.failover.detect : patienceOf(view),
     readFrom: view.read_from,
     backup: view.backup,
@@ -205,5 +206,5 @@ export function sharesOf(view: Database): readonly number[] {
 }
 
 export function replicasOf(view: Database): number {
-  return Math.max(0, Math.round(view.replicas));
+  return Math.max(0, Math.round(view.replication_factor) - 1);
 }

@@ -13,7 +13,7 @@ import { engineOf } from './engines/index.js';
 import { followerRules } from './follower-checks.js';
 import { storageFactorOf } from '../../../contracts/deployment/stored-size.js';
 import { sizeOf } from '../../../contracts/declarations.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 import { changesOf } from '../../../contracts/data-calls.js';
 import { deploymentOf } from '../../../contracts/deployment/index.js';
 
@@ -48,7 +48,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
       found(
         database.component,
         `${database.name} has no replica to take over when its machine fails`,
-        setProperty(database.component, 'replicas', '1'),
+        setProperty(database.component, 'replication_factor', '2'),
       );
     },
   ),
@@ -65,14 +65,14 @@ export const sqlDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found, { architecture }) => {
-      if (replicasOf(database) === 0 || commitModeOf(database) !== 'async' || engineOf(database).sharedStorage) return;
-      if (database.replication !== undefined || database.follows !== undefined || changesOf(database.id, architecture).length === 0) return;
+      if (replicasOf(database) === 0 || acksOf(database) !== 1 || engineOf(database).sharedStorage) return;
+      if (database.acks !== undefined || database.follows !== undefined || changesOf(database.id, architecture).length === 0) return;
       // A managed service adds a standby to the read replicas.
       if (database.read_from !== 'primary' && deploymentOf(architecture, database.component).roles.standbys > 0) return;
       found(
-        at(database, 'replication'),
+        at(database, 'acks'),
         `${database.name} replicates asynchronously: a failover loses the commits that its replica lacks`,
-        setProperty(database.component, 'replication', 'semi_sync'),
+        setProperty(database.component, 'acks', '2'),
       );
     },
   ),
@@ -112,15 +112,15 @@ export const sqlDatabaseRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       const canWait = !engineOf(database).sharedStorage;
-      const mode = canWait ? commitModeOf(database) : 'async';
-      if (mode === 'sync' || (database.read_from === 'primary' && !hasPeers(database)) || replicasOf(database) === 0) return;
+      const acks = canWait ? acksOf(database) : 1;
+      if (acks === 'all' || (database.read_from === 'primary' && !hasPeers(database)) || replicasOf(database) === 0) return;
       const promise = expectationsOf(architecture, database.id).find(({ metric, limit }) => metric === 'stale_reads' && limit === 0);
       if (database.consistency !== 'strong' && !promise) return;
       found(
         at(database, database.consistency === 'strong' ? 'consistency' : 'read_from'),
-        `${database.name} promises ${database.consistency === 'strong' ? 'strong consistency' : 'that no read is stale'} and reads from ${mode} replicas, which show a commit ${formatQuantity(mean(distributionOf(database.lag)), 'duration')} later on average`,
+        `${database.name} promises ${database.consistency === 'strong' ? 'strong consistency' : 'that no read is stale'} and reads from ${acks === 1 ? 'async' : 'semi_sync'} replicas, which show a commit ${formatQuantity(mean(distributionOf(database.lag)), 'duration')} later on average`,
         ...(hasPeers(database) ? [] : [setProperty(database.component, 'read_from', 'primary')]),
-        ...(canWait ? [setProperty(database.component, 'replication', 'sync')] : []),
+        ...(canWait ? [setProperty(database.component, 'acks', 'all')] : []),
         ...(promise ? [see(promise.source, 'the expectation')] : []),
       );
     },
@@ -141,7 +141,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
       found(
         at(database, 'read_from'),
         `${database.name} reads from ${database.read_from} and has no replicas: the primary serves all reads`,
-        setProperty(database.component, 'replicas', '1'),
+        setProperty(database.component, 'replication_factor', '2'),
         setProperty(database.component, 'read_from', 'primary'),
       );
     },

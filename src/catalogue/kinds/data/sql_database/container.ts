@@ -5,7 +5,7 @@ export const sqlContainer: SoftwareOf<'sql_database'> = (view, key) => {
   const { compatibleWith } = engineOf(view);
   const notes = [
     ...(compatibleWith === undefined ? [] : [`Only AWS has \`${view.engine}\`, so it is \`${compatibleWith}\` here.`]),
-    ...(view.replicas > 0 || view.shards > 1 ? ['It is one server here, without replicas and shards.'] : []),
+    ...(view.replication_factor > 1 || view.shards > 1 ? ['It is one server here, without replicas and shards.'] : []),
     ...(view.follows === undefined ? [] : [`It is an independent database here, and does not replicate \`${view.follows}\`.`]),
   ];
   return { ...engineOf(view).container(view, key), notes };

@@ -5,7 +5,7 @@ import { at, removeProperty, rule, see, setProperty, type Rule } from '../../../
 import { viewAt } from '../../../contracts/view.js';
 import { acknowledgementOf } from './followers.js';
 import { promotionDelay } from '../../../contracts/promotion-times.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 
 const ON = 'sql_database';
 const REPLICAS = {
@@ -85,11 +85,11 @@ export const followerRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       const source = primaryOf(database, architecture);
-      if (!source || commitModeOf(database) === 'async' || roundTripBetween(database, source, architecture) === 0) return;
+      if (!source || acksOf(database) === 1 || roundTripBetween(database, source, architecture) === 0) return;
       found(
-        at(database, 'replication'),
+        at(database, 'acks'),
         `each write to ${source.name} waits ${formatQuantity(mean(acknowledgementOf(database, source, architecture)), 'duration')} for ${database.name} in another region`,
-        setProperty(database.component, 'replication', 'async'),
+        setProperty(database.component, 'acks', '1'),
         see(source.component, `${source.name} accepts the writes`),
       );
     },

@@ -3,7 +3,7 @@ import { distributionOf } from '../../../contracts/primitives/service-time.js';
 import { leaderProtocol, ledProtocol, type Replication } from '../../../contracts/replication.js';
 import type { Leaderless } from '../../../contracts/replication-protocol.js';
 import { hasPeers, sqlLeader } from './behaviour.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 import { operationOf } from '../../../contracts/deployment/operation.js';
 
 /**
@@ -14,7 +14,7 @@ export const sqlReplication: Replication<'sql_database'> = {
   protocol: (view) => {
     // A read replica in another region is never promoted. It keeps answering with the data that it has.
     if (view.follows !== undefined) {
-      const acknowledgements = commitModeOf(view) === 'async' ? 0 : 1;
+      const acknowledgements = acksOf(view) === 1 ? 0 : 1;
       return ledProtocol(2, { acknowledgements, reads: 'followers', election: 'none', failover: 0, lag: distributionOf(view.lag) });
     }
     const leader = sqlLeader(view);

@@ -8,7 +8,7 @@ import { sessionsRole } from '../../../contracts/primitives/guard-roles.js';
 import type { Leader } from '../../../contracts/primitives/leader-replication.js';
 import { choose, holding } from '../../../contracts/primitives/steps.js';
 import { transactionsOn } from '../../../contracts/transactions.js';
-import { commitModeOf } from '../../../contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../contracts/deployment/acks.js';
 
 type Database = View<'sql_database'>;
 
@@ -24,7 +24,7 @@ export function needsSessions(view: Database, leader: Leader, net: NetworkBuilde
       leader.sharesVolume === true ||
       net.callees(view.id).length > 0 ||
       transactionsOn(net.architecture, view.id).length > 0 ||
-      (followersOf(net.architecture).get(view.id) ?? []).some((follower) => commitModeOf(follower) !== 'async'))
+      (followersOf(net.architecture).get(view.id) ?? []).some((follower) => acksOf(follower) !== 1))
   );
 }
 

@@ -18,11 +18,11 @@ export const sqlSizing: SizingOf<'sql_database'> = (view, architecture) => {
   const instances = instanceRange(view);
   const isOffered = ({ settings }: Size): boolean =>
     !settings.some(({ value }) => typeof value === 'string' && lacksClass(view.component, value));
-  const most = view.replicas === 0 ? 0 : (limits?.followers ?? 0);
+  const most = view.replication_factor === 1 ? 1 : 1 + (limits?.followers ?? 0);
   return [
     sharedStorage
-      ? countRange({ name: 'replicas', written: view.replicas, least: 1, most, floor: 'a failover needs a replica' })
-      : followerRange(view.replicas),
+      ? countRange({ name: 'replication_factor', written: view.replication_factor, least: 2, most, floor: 'a failover needs a replica' })
+      : followerRange(view.replication_factor),
     dataRange(view, architecture, { name: 'shards', written: view.shards, least: 1, storage: roomOf(view), copies: view.key_skew }),
     range ? maximumRange(range) : instances && { ...instances, sizes: instances.sizes.filter(isOffered) },
   ];

@@ -1,4 +1,4 @@
-import { formatQuantity, isKind } from '../../../../model/index.js';
+import { countName, formatQuantity, isKind } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { clientLimitFor } from '../../../contracts/primitives/rate-limit.js';
 import { regionOf } from '../../../contracts/primitives/network-distance.js';
@@ -9,6 +9,7 @@ import { entries, viewOf } from '../../../contracts/view.js';
 import { engineOf } from './engines/index.js';
 import { healthCheckOf, layerOf, passiveCheckOf, retryOf } from './settings.js';
 import { NEW_CHECK_TEXT } from '../../../contracts/advised-values.js';
+import { countOf } from '../../../contracts/deployment/scaling.js';
 
 const ON = 'load_balancer';
 /** Room of a proposed rate limit above the offered load. */
@@ -61,9 +62,9 @@ export const loadBalancerRules: readonly Rule[] = [
     },
     (balancer, found, context) => {
       if (healthCheckOf(balancer)) return;
-      const backend = context.callees(balancer.id).find((callee) => isKind(callee, 'placed') && viewOf<'placed'>(callee).replicas > 1);
+      const backend = context.callees(balancer.id).find((callee) => isKind(callee, 'placed') && countOf(callee) > 1);
       if (!backend) return;
-      const { replicas } = viewOf<'placed'>(backend);
+      const replicas = countOf(backend);
       const passive = passiveCheckOf(balancer);
       const retry = retryOf(balancer, replicas);
       if ((passive?.maxEjected ?? 0) * replicas >= 1 - 1e-9 || (retry?.replica === 'next' && retry.on.includes('connect'))) return;
@@ -218,11 +219,11 @@ export const loadBalancerRules: readonly Rule[] = [
       // A function starts an instance for each request, so it has no replicas to choose from.
       if (backends.length !== 1 || !only || isKind(only, 'function')) return;
       const backend = viewOf<'placed'>(only);
-      if (backend.replicas > 1) return;
+      if (countOf(only) > 1) return;
       found(
         at(balancer, 'algorithm'),
         `${balancer.name} picks by ${balancer.algorithm} from the one replica of ${backend.name}`,
-        setProperty(only, 'replicas', '2'),
+        setProperty(only, countName(only), '2'),
       );
     },
   ),

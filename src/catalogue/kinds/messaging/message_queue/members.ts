@@ -6,7 +6,7 @@ import { entries, viewOf } from '../../../contracts/view.js';
 import { engineOf } from './engines/index.js';
 import { prefetchOf } from './redelivery.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
-import { replicaRange } from '../../../contracts/deployment/scaling.js';
+import { countOf, replicaRange } from '../../../contracts/deployment/scaling.js';
 
 type Queue = View<'message_queue'>;
 
@@ -37,7 +37,7 @@ export function groupSize(view: Queue, consumer: View<'placed'>): Pick<ConsumerG
     return { consumers: isShared(view) ? limit : Math.min(limit, Math.max(1, Math.round(view.partitions))) };
   }
   // The `replicas` of a database do not count its primary.
-  if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(consumer.replicas)) * slotsOf(consumer) };
+  if (!runsOnReplicas(consumer)) return { consumers: Math.max(1, Math.round(countOf(consumer.component))) * slotsOf(consumer) };
   const perReplica = Math.min(slotsOf(consumer), prefetchOf(view, component) ?? Infinity);
   return { consumers: replicaRange(consumer).initial * perReplica, perReplica };
 }

@@ -1,12 +1,12 @@
-import { formatQuantity, quantityLiteral, property, type Component } from '../../../../model/index.js';
+import { formatQuantity, quantityLiteral, type Component } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { regionOf } from '../../../contracts/primitives/network-distance.js';
 import { expectationsOf } from '../../../contracts/design-index.js';
 import { at, rule, see, setProperty, type Rule, type RuleContext, type Where } from '../../../contracts/rule.js';
 import { componentsOf, viewsOf } from '../../../contracts/view.js';
 import { backupSize, backupTransfers, durationOf } from '../backup-times.js';
-import { hasTrait } from '../../../contracts/traits.js';
 import { limitedByText } from '../../../contracts/deployment/batch-limits.js';
+import { countOf } from '../../../contracts/deployment/scaling.js';
 
 const DAY = 86_400;
 /** Shortest interval of a backup, in seconds: RDS saves the transaction log every five minutes (Amazon RDS User Guide, “Restoring a DB instance to a specified time”). */
@@ -183,10 +183,9 @@ function clock(seconds: number): string {
   return `${String(Math.floor(minutes / 60)).padStart(2, '0')}:${String(minutes % 60).padStart(2, '0')}`;
 }
 
-/** True when a store has a replica. Databases with a leader do not count it in `replicas`. */
+/** True when a store has a replica. */
 function hasReplica(component: Component | null): boolean {
-  if (!component) return false;
-  return Number(property(component, 'replicas') ?? 0) > (hasTrait(component, 'counts_followers') ? 0 : 1);
+  return component !== null && countOf(component) > 1;
 }
 
 /** The strictest RPO that a backup has to meet. Recovery strategies with a replica meet theirs without the backup. */

@@ -17,7 +17,7 @@ export const searchEngineOnAws = cloudKind<'search_engine'>({
     'zones',
     'zone',
     'nodes',
-    'replicas',
+    'replication_factor',
     'holds',
     'master_eligible',
     'storage',
@@ -61,7 +61,7 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
   if (substitute) context.note(component, substitute);
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
-  if (isWritten(component, 'replicas'))
+  if (isWritten(component, 'replication_factor'))
     context.note(component, '`replication_factor` is set by the application when it creates an index. The number of nodes is `nodes`.');
   const instance = instanceOf(view, context);
   const limits = searchLimits(plainType(instance));

@@ -123,7 +123,7 @@ export function shardsFor(heap: number): number {
 
 /** Number of replicas of each shard, including the primary. There are at most as many as nodes. */
 export function copiesOf(view: Engine): number {
-  return Math.min(nodesOf(view), 1 + Math.max(0, Math.round(view.replicas)));
+  return Math.min(nodesOf(view), Math.max(1, Math.round(view.replication_factor)));
 }
 
 function fanOut(view: Engine): number {

@@ -1,4 +1,4 @@
-import { formatQuantity, replicationFactorOf } from '../../../../model/index.js';
+import { formatQuantity } from '../../../../model/index.js';
 import { sizeOf } from '../../../contracts/declarations.js';
 import { at, repair, rule, setProperty, type Rule } from '../../../contracts/rule.js';
 import { holdersOf } from '../../../contracts/view.js';
@@ -30,11 +30,11 @@ export const searchEngineRules: readonly Rule[] = [
       safe: false,
     },
     (search, found) => {
-      if (search.replicas > 0) return;
+      if (search.replication_factor > 1) return;
       found(
-        at(search, 'replicas'),
+        at(search, 'replication_factor'),
         `${search.name} has no replicas: searches miss the documents of a node that fails`,
-        setProperty(search.component, 'replicas', '1'),
+        setProperty(search.component, 'replication_factor', '2'),
       );
     },
   ),
@@ -55,7 +55,7 @@ export const searchEngineRules: readonly Rule[] = [
       safe: false,
     },
     (search, found) => {
-      const copies = replicationFactorOf(search.component);
+      const copies = search.replication_factor;
       if (copies <= search.nodes) return;
       found(
         at(search, 'nodes'),
@@ -131,7 +131,7 @@ export const searchEngineRules: readonly Rule[] = [
       ],
     },
     (search, found) => {
-      const each = (search.shards * replicationFactorOf(search.component)) / search.nodes;
+      const each = (search.shards * search.replication_factor) / search.nodes;
       const most = shardsFor(search.heap);
       if (each <= most) return;
       found(

@@ -1,4 +1,3 @@
-import { replicationFactorOf } from '../../../../model/index.js';
 import { dataRange } from '../../../contracts/sizing.js';
 import { searchEngineOnAws } from './aws.js';
 import { searchEngine } from './behaviour.js';
@@ -17,9 +16,9 @@ export const searchEngineKind = defineKind('search_engine', {
     dataRange(view, architecture, {
       name: 'nodes',
       written: view.nodes,
-      least: Math.max(3, replicationFactorOf(view.component)),
+      least: Math.max(3, view.replication_factor),
       storage: view.storage,
-      copies: replicationFactorOf(view.component),
+      copies: view.replication_factor,
     }),
   ],
   partition: searchReplication,

@@ -33,7 +33,7 @@ type Store = View<'key_value_store'>;
 export function etcd(view: Store, { image }: Software, context: Context): OperatedStore {
   const { named, note } = context;
   const size = storeSize(view.component, context);
-  const replicas = Math.max(1, view.replicas);
+  const replicas = Math.max(1, view.replication_factor);
   const pods = selector(named);
   const peers = `${named.name}--peers`;
   const login = { ADDRESS: `${named.name}:${PORTS.client}`, USER: 'root', PASSWORD: { secret: variableName(named.name, 'PASSWORD') } };

@@ -1,10 +1,9 @@
-import { replicationFactorOf } from '../../../../model/index.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.js';
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
 import { noteShards, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
 import { classField } from '../storage-class.js';
-import { commitModeOf } from '../../../../catalogue/contracts/deployment/commit-mode.js';
+import { acksOf } from '../../../../catalogue/contracts/deployment/acks.js';
 import type { Values } from '../../../../catalogue/plan/deployed-design.js';
 import { keptBytes, keptNumber } from '../kept-fields.js';
 
@@ -30,7 +29,7 @@ export function postgres(view: Database, context: Context): OperatedStore {
   const { name } = named;
   const pods = { 'cnpg.io/cluster': name };
   const size = storeSize(view.component, context);
-  const replicas = replicationFactorOf(view.component);
+  const replicas = view.replication_factor;
   noteDifferences(view, context);
   const version = keptNumber(context, 'Cluster', 'version', Number(majorVersion(view, context)));
   const cluster: KubernetesObject = {
@@ -67,7 +66,8 @@ export function postgres(view: Database, context: Context): OperatedStore {
     logFolder: `${name}-[0-9]*/postgres`,
     account: variablesOf(named, {
       ADDRESS: `${name}-rw:5432`,
-      ...(view.replicas > 0 && view.read_from !== 'primary' && { READ_ADDRESS: `${name}-${view.read_from === 'any' ? 'r' : 'ro'}:5432` }),
+      ...(view.replication_factor > 1 &&
+        view.read_from !== 'primary' && { READ_ADDRESS: `${name}-${view.read_from === 'any' ? 'r' : 'ro'}:5432` }),
       USER: 'app',
       PASSWORD: { secret: 'password', of: `${name}-app` },
       DATABASE: 'app',
@@ -83,14 +83,13 @@ function deployedValues({ connections = DEFAULT_CONNECTIONS }: Database): Values
 }
 
 function settings(view: Database): object {
-  const { component, connections, replicas } = view;
-  const replication = commitModeOf(view);
+  const { component, connections, replication_factor: copies } = view;
+  const acks = acksOf(view);
   // Commits go on without a lost standby, as they do in the simulation of a managed database.
-  const durability = view.replication === undefined && { dataDurability: 'preferred' };
+  const durability = view.acks === undefined && { dataDurability: 'preferred' };
   return {
     ...(connections !== undefined && { parameters: { max_connections: String(connections) } }),
-    ...(replicas > 0 &&
-      replication !== 'async' && { synchronous: { method: 'any', number: replication === 'sync' ? replicas : 1, ...durability } }),
+    ...(copies > 1 && acks !== 1 && { synchronous: { method: 'any', number: (acks === 'all' ? copies : acks) - 1, ...durability } }),
     ...(wantsTls(component) && { pg_hba: ['hostnossl all all all reject'] }),
   };
 }

@@ -1,4 +1,3 @@
-import { replicationFactorOf } from '../../../../model/index.js';
 import { kebab, shorten } from '../../../../catalogue/plan-parts/names.js';
 import type { View } from '../../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../../software.js';
@@ -86,7 +85,11 @@ export function solr(view: Search, context: Context): OperatedStore {
     metricsPortName: 'solr-metrics',
     logFolder: `${name}-solrcloud-*/solrcloud-node`,
     account: variablesOf(named, login),
-    deployed: () => ({ backup: false, replicas: Math.min(view.nodes - 1, view.replicas), heap: Math.min(view.heap, heap * MIB) }),
+    deployed: () => ({
+      backup: false,
+      replication_factor: Math.min(view.nodes, view.replication_factor),
+      heap: Math.min(view.heap, heap * MIB),
+    }),
     objects: () => objects,
   };
 }
@@ -107,9 +110,9 @@ function ensemble(view: Search, pods: Labels, { note, encrypts }: Context): obje
 
 /** Creates the collection unless it exists. It waits for all nodes, because Solr places replicas only on those that run. */
 function collectionJob(view: Search, labels: Labels, login: Variables, { named, note }: Context): KubernetesObject {
-  const copies = Math.min(view.nodes, replicationFactorOf(view.component));
-  if (copies <= view.replicas)
-    note(`Its \`replication_factor\` is ${copies} instead of ${replicationFactorOf(view.component)}, because there are no more nodes.`);
+  const copies = Math.min(view.nodes, view.replication_factor);
+  if (copies < view.replication_factor)
+    note(`Its \`replication_factor\` is ${copies} instead of ${view.replication_factor}, because there are no more nodes.`);
   note(`A Job creates its collection \`${COLLECTION}\`. A later change of \`shards\` or \`replication_factor\` needs the Collections API.`);
   const script = [
     'api() { curl -fsS -u "$USER:$PASSWORD" "http://$ADDRESS/solr/admin/collections?action=$1"; }',
