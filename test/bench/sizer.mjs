@@ -21,6 +21,7 @@ const { values: options } = parseArgs({
 });
 const program = await bundled(`
   export { withEditable } from './src/api/editable.js';
+  export { countName } from './src/model/index.js';
   export { solve } from './src/api/solve.js';
   export { verdictsOfRuns } from './src/api/verdicts-of-runs.js';
   export { sized, isEditableIn } from './src/features/edits/sized.js';
@@ -32,17 +33,19 @@ const program = await bundled(`
 `);
 
 const SIZES = new Set(
-  'replicas nodes shards partitions instance concurrency threads workers connection_pool scaling storage iops capacity executors'.split(
-    ' ',
-  ),
+  'nodes shards partitions instance concurrency threads workers connection_pool scaling storage iops capacity executors'.split(' '),
 );
 const LIMITS = { seconds: 5, bill: 1.3 };
 const disk = { read: () => undefined, list: () => [] };
 
 /** A size stays when the text has an error without it, as when a scenario names a replica. */
 async function withoutSizes(text) {
-  const all = text.architecture.components.flatMap(({ id, written, standby, parent }) =>
-    standby || parent ? [] : written.flatMap(({ name }) => (SIZES.has(name) ? { change: 'remove', component: id, property: name } : [])),
+  const all = text.architecture.components.flatMap(({ id, lineage, written, standby, parent }) =>
+    standby || parent
+      ? []
+      : written.flatMap(({ name }) =>
+          SIZES.has(name) || name === program.countName({ lineage }) ? { change: 'remove', component: id, property: name } : [],
+        ),
   );
   const isValid = async (changes) => text.canEdit(changes) && (await text.load(changes)).architecture !== null;
   if (await isValid(all)) return text.edited(all);

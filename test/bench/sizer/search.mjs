@@ -47,7 +47,7 @@ function sizesOf({ deploymentOf, guessedTimes }, component, design, bare) {
     iops: [3000, 256_000, 1, '/s'],
     ...(isServer && machine.type === null && { concurrency: [isGuessed ? before.concurrency : 1, 16] }),
   };
-  if (lineage.includes('cache') || properties.nodes !== undefined) delete ranges.replicas;
+  if (lineage.includes('cache') || properties.nodes !== undefined) delete ranges[count];
   return Object.entries(ranges).flatMap(([name, [least, most, unit = 1, suffix = '']]) => {
     const value = properties[name] ?? (name === 'threads' && lineage.includes('worker') ? machine.slots : undefined);
     const times = (factor) => set(id, name, `${Math.max(least, Math.min(most, Math.round((factor * value) / unit)))}${suffix}`);
