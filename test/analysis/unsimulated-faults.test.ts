@@ -40,6 +40,12 @@ describe('a fault that is not simulated', () => {
     expect(results.confirmation?.replications).toBe(3);
   });
 
+  test('is named by a verdict that fails without it', async () => {
+    const text = scenario(`at 10s: deploy db\nat 10s: fail api\n${AVAILABLE}`);
+    const { expectations } = verdictsOf(await design(text), { simulate: 'all', scenario: 'x' });
+    expect(expectations).toMatchObject([{ passed: false, reason: expect.stringContaining('has no effect') }]);
+  });
+
   test('reaches flows that share a server, and no others', async () => {
     const results = await run('at 5s: slow db by 2x  at 10s: fill db to 90%  expect p99(look) < 1s  expect p99(news) < 1s');
     expect(verdicts(results)).toEqual([null, true]);

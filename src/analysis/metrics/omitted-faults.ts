@@ -12,7 +12,8 @@ export function withOmittedFaults(result: ExpectationResult, expectation: Expect
   const reasons = omissionsFor(subject, results, period?.until ?? Infinity);
   if (reasons.length === 0) return result;
   const isTooHigh = comparison === '==' ? (result.value ?? Infinity) > limit : comparison.startsWith('<');
-  if (result.passed === false && isTooHigh !== LOWERED.test(metric)) return result;
+  if (result.passed === false && isTooHigh !== LOWERED.test(metric))
+    return { ...result, reason: [result.reason ?? [], reasons].flat().join('; ') };
   // No longer run can decide it.
   const { uncertain: _, needsSimulation: __, provisional: ___, ...rest } = result;
   const own = result.ignored || result.value === null ? (result.reason ?? []) : [];

@@ -54,7 +54,10 @@ type Case = Pick<ExpectationResult, 'text' | 'file' | 'line' | 'passed'> & { rea
 
 function caseOf(expectation: ExpectationResult): Case {
   if (expectation.passed) return { ...expectation, message: caveatsOf(expectation).join('; ') };
-  return { ...expectation, message: expectation.reason ?? `was ${outcomeText(expectation)}` };
+  const { passed, value, reason } = expectation;
+  const was = `was ${outcomeText(expectation)}`;
+  if (reason === null) return { ...expectation, message: was };
+  return { ...expectation, message: passed === false && value !== null ? `${reason}; the value ${was}` : reason };
 }
 
 function count(expectations: readonly Case[], passed: boolean | null): number {
