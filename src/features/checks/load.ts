@@ -225,6 +225,7 @@ function stationsAbove(least: number, context: RuleContext): (Loaded & { readonl
 
 export function stationName({ component, station }: Loaded): string {
   if (station.role === 'primary') return `${Number(property(component, 'shards') ?? 1) > 1 ? 'a' : 'the'} primary of ${component.name}`;
+  if (station.role === 'replicas') return `the replica set of ${component.name}`;
   return station.role === '' ? component.name : `the ${station.role} of ${component.name}`;
 }
 

@@ -79,7 +79,7 @@ export const searchEngine: Behaviour<'search_engine'> = {
       fan_out: known(fanOut(view), 'shards of a query'),
       documents_held: documents === undefined ? unknown('the number of documents is unknown') : known(documents, 'number of documents'),
       shard_size: size === null ? unknown('its size is unknown without a dataset') : known(size / shards, 'size / shards'),
-      shards_per_node: known((shards * copies) / nodesOf(view), 'shards × replicas / nodes'),
+      shards_per_node: known((shards * copies) / nodesOf(view), 'shards × copies / nodes'),
       heap_used: known((shards * copies) / nodesOf(view) / shardsFor(view.heap), 'shards of a node / 20 for each GiB of heap'),
       tolerated_losses: known(tolerated(view), 'minimum of the additional replicas and the minority of the master-eligible nodes'),
       ...health(view, measured, size ?? 0),
