@@ -476,13 +476,13 @@ class Planner {
     };
   }
 
-  private readonly note: PlanContext['note'] = (component, message, warning) => {
-    this.noteAbout(component.id, message, warning);
+  private readonly note: PlanContext['note'] = (component, message, warning, harm) => {
+    this.noteAbout(component.id, message, warning, harm);
   };
 
-  private readonly noteAbout = (component: string, message: string, warning?: PlanNote['warning']): void => {
+  private readonly noteAbout = (component: string, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void => {
     if (!this.notes.some((note) => note.component === component && note.message === message))
-      this.notes.push({ component, message, ...(warning && { warning }) });
+      this.notes.push({ component, message, ...(warning && { warning }), ...(harm && { harm }) });
   };
 
   /** The notes in the order of the design, so that the same design gives the same export. */

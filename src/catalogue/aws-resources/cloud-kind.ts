@@ -95,7 +95,7 @@ export interface PlanContext {
   /** Creates a unique key for a part of a component. */
   newKey(name: string): string;
   /** Adds a note on a difference between the design and AWS. */
-  note(component: Component, message: string, warning?: PlanNote['warning']): void;
+  note(component: Component, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void;
   readonly find: (id: string | undefined) => Component | null;
   /** Connections to a component, and from it. */
   callsTo(id: string): readonly Edge[];

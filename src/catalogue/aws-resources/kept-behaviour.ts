@@ -1,9 +1,11 @@
 import type { Component } from '../../model/index.js';
-import type { PlanNote } from '../plan-parts/note.js';
+import type { Harm, PlanNote } from '../plan-parts/note.js';
 import type { PreviousExport } from '../plan-parts/previous-export.js';
 
 /** The settings that a folder keeps while the design does not write them, with the values that a manifest may have. */
 const VALUES = {
+  sign_up: /^open$/,
+  usernames: /^case_sensitive$/,
   visibility_timeout: /^[1-9]\d{0,4}$/,
   queue_batch: /^(?:[1-9]|10)$/,
   stream_batch: /^[1-9]\d{0,3}$/,
@@ -37,7 +39,7 @@ export class KeptBehaviour {
   constructor(
     private readonly previous: readonly string[],
     private readonly keyOf: (component: Component) => string,
-    private readonly note: (component: Component, message: string, warning?: PlanNote['warning']) => void,
+    private readonly note: (component: Component, message: string, warning?: PlanNote['warning'], harm?: Harm) => void,
   ) {}
 
   /** The value in the earlier export. */
@@ -47,11 +49,12 @@ export class KeptBehaviour {
     return value !== undefined && VALUES[setting].test(value) ? value : undefined;
   }
 
-  /** Names a kept value in a note, and lists it for the next manifest. `what` is the object of "It keeps". */
-  keep(component: Component, setting: KeptSetting, value: string | number, what: string): void {
+  /** Names a kept value in a note, and lists it for the next manifest. `what` is the object of "It keeps". With a harm, the note is a warning at the top. */
+  keep(component: Component, setting: KeptSetting, value: string | number, what: string, harm?: Harm): void {
     const entry = behaviourEntry(this.keyOf(component), setting, value);
     this.kept.add(entry);
-    this.note(component, `From an earlier export, it keeps ${what}. To follow the design, delete \`${entry}\` from .spandrel.json.`);
+    const message = `From an earlier export, it keeps ${what}. To follow the design, delete \`${entry}\` from .spandrel.json.`;
+    this.note(component, message, harm && 'inherited', harm);
   }
 
   /** True if an earlier version left a connection to the owner, whose own resources would conflict with those of the export. */

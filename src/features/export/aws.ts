@@ -54,7 +54,7 @@ function awsExport(
   { previous: manifest, decisions, system, standInFiles }: ExportRequest,
 ): AwsExport {
   refuseOtherProviders(architecture);
-  const last = { ...lastExportIn(manifest, decisions), ...(system !== undefined && { system }) };
+  const last = { ...lastExportIn(manifest, tool, decisions), ...(system !== undefined && { system }) };
   const {
     plan: assessed,
     earlier,
@@ -126,7 +126,7 @@ function isCdkCode({ path }: ExportFile): boolean {
 
 /** `planOf` of an export into an empty folder. */
 function firstPlanOf(tool: Tool, system: string | undefined): (design: Architecture) => object {
-  const earlier = { ...lastExportIn(null, {}), ...(system !== undefined && { system }) };
+  const earlier = { ...lastExportIn(null, tool, {}), ...(system !== undefined && { system }) };
   return (design) => printedPart(plan(design, earlier), tool);
 }
 

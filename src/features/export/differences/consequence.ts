@@ -2,12 +2,12 @@ import type { Harm } from '../../../catalogue/plan-parts/note.js';
 
 /** A difference between the design and its deployment that the user must see first. */
 export interface Consequence {
-  /** `protection` is one that the design states and the export lacks. `unknown` is an expectation without a verdict as deployed. */
-  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'alarm' | 'cost';
+  /** `protection` is one that the design states and the export lacks. `unknown` is an expectation without a verdict as deployed. `inherited` is a harmful default that the folder keeps. */
+  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'alarm' | 'cost' | 'inherited';
   readonly harm: Harm;
   /** Whole sentences. */
   readonly message: string;
-  /** False for a manual step, for an alarm that fires without a fault, and for a cost that is small, or that an expectation allows. */
+  /** False for a manual step, for an inherited default, for an alarm that fires without a fault, and for a cost that is small, or that an expectation allows. */
   readonly isBlocking: boolean;
 }
 

@@ -51,6 +51,14 @@ export function withDifferences(
   const broken = exported.warnings.filter(({ warning }) => warning === 'broken' || warning === 'unjudged');
   const consequences = byHarm([
     ...refusalsOf(protections),
+    ...exported.warnings
+      .filter(({ warning }) => warning === 'inherited')
+      .map(({ component, message, harm = 'outage' }): Consequence => ({
+        about: 'inherited',
+        harm,
+        message: `\`${component}\`: ${message}`,
+        isBlocking: false,
+      })),
     ...requiredSteps(design, exported.warnings),
     ...broken.map(({ component, message, warning, harm = 'outage' }): Consequence => ({
       about: warning === 'broken' ? 'flow' : 'unknown',
@@ -101,7 +109,9 @@ function verdictText({ verdicts }: AsDeployed, consequences: readonly Consequenc
 }
 
 function firstSection(design: Architecture, consequences: readonly Consequence[], judged: AsDeployed | null): string[] {
-  const items = consequences.map(({ message, isBlocking }) => `- ${isBlocking ? '**Warning.** ' : ''}${markdownSentence(message)}`);
+  const items = consequences.map(
+    ({ about, message, isBlocking }) => `- ${isBlocking || about === 'inherited' ? '**Warning.** ' : ''}${markdownSentence(message)}`,
+  );
   if (judged) {
     if (judged.verdicts.length > 0) items.push(`- ${verdictText(judged, consequences, 'above')}`);
     else if (design.scenarios.every(({ expectations }) => expectations.length === 0))

@@ -10,16 +10,18 @@ import { recoverBase } from '../merge.js';
 import { keysOf } from './history.js';
 import { unquoted } from './settings/brackets.js';
 import { changesBetween, isShared, type Change } from './settings/changes.js';
+import { correctedDefaultsIn } from './settings/corrected-defaults.js';
 import { behaviourIn } from './settings/earlier-behaviour.js';
 import { withCurrentProps } from './settings/earlier-constructs.js';
 import { hasResources, PRESENT, resourcesOf, type Resource } from './settings/resources.js';
 import { isOnlyEdited, stampOf } from './written-values.js';
 import type { Decisions } from './decisions.js';
+import type { Tool } from './stores.js';
 
 /** The last export with its behaviour. A component that was never deployed has none to keep. */
-export function lastExportIn(manifest: string | null, { notDeployed = [] }: Decisions): PreviousExport {
+export function lastExportIn(manifest: string | null, tool: Tool, { notDeployed = [] }: Decisions): PreviousExport {
   const last = keptIn(manifest);
-  const behaviour = last.behaviour ?? behaviourIn(earlierResources(manifest, last), last);
+  const behaviour = [...(last.behaviour ?? behaviourIn(earlierResources(manifest, last), last)), ...correctedDefaultsIn(last, tool)];
   const dropped = notDeployed.flatMap((component) => [...keysOf(component, [last])]);
   return { ...last, behaviour: behaviour.filter((entry) => !dropped.some((key) => entry.startsWith(`${key}.`))) };
 }
