@@ -40,6 +40,10 @@ export const BASELINE = {
    * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/using-managed-origin-request-policies.html).
    */
   viewerRequest: 'b689b0a8-53d0-40ab-baf2-68738e2966ac',
+  /** The managed origin request policy AllViewer. */
+  viewerRequestWithHost: '216adef6-5c7f-47e4-b989-5492eafa07d3',
+  /** The managed cache policy CachingDisabled. */
+  cachingDisabled: '4135ea2d-6df8-44a3-9df3-4b5a84be39ad',
   /**
    * The managed response headers policy SecurityHeadersPolicy
    * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/using-managed-response-headers-policies.html; CKV2_AWS_32).

@@ -17,6 +17,9 @@ const VALUES = {
   large_bodies: /^blocked$/,
   paths: /^[a-z0-9-]+(?:,[a-z0-9-]+)*$/,
   default_target: /^\w+$/,
+  default_by: /^flow_order$/,
+  cached_paths: /^all$/,
+  host: /^origin$/,
   wiring: /^manual$/,
 };
 

@@ -418,6 +418,10 @@ export interface CdnOriginPlan {
   /** The domain name under which CloudFront calls a load balancer, as on its certificate: from a domain in the design, or from a variable. */
   readonly name: { readonly from: 'domain'; readonly domain: string; readonly subdomain?: string } | { readonly from: 'given' } | null;
   readonly matches: readonly RequestMatch[];
+  /** The routes whose responses are cached; null for all paths. */
+  readonly cachedPaths: readonly RequestMatch[] | null;
+  /** True if it gets the `Host` header of the viewer, which is then part of the cache key. */
+  readonly getsViewerHost: boolean;
   /** Seconds that CloudFront waits for an answer; null for a bucket. */
   readonly timeout: number | null;
   readonly grpc: boolean;

@@ -187,3 +187,8 @@ const ADDRESS = String.raw` [a-z]\w*(?:\.[a-z][\w-]*|\[(?:\d+|"[\w-]+")\])+`;
 const CALL_ENTRY = new RegExp(
   String.raw`^(?:(?:roles|expose|sources|store)(?: [\w*]+)+|(?:labels|variants|guarded|retired) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
 );
+
+/** True if a version up to 0.3.0 wrote a folder last. */
+export function hasUncorrectedDefaults(written: PreviousExport['written']): boolean {
+  return written === undefined || /^0\.(?:[12]\.\d+|3\.0) /.test(written);
+}

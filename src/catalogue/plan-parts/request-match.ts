@@ -61,3 +61,23 @@ export function rulesOf<T extends { readonly matches: readonly RequestMatch[] }>
 ): { readonly target: T; readonly match: RequestMatch }[] {
   return targets.flatMap((target) => target.matches.map((match) => ({ target, match }))).sort((a, b) => rankOf(a.match) - rankOf(b.match));
 }
+
+/** The conditions of a proxy. A wildcard also matches slashes. */
+export type Matching = 'wildcards' | 'wildcards and methods' | 'segments and methods';
+
+export interface SampleRequest {
+  readonly method: string | null;
+  readonly path: string;
+}
+
+/** Requests of a route, with a short and a long rest. No rule has `*` as a literal. */
+export function samplesOf(match: RequestMatch): SampleRequest[] {
+  const path = wildcardPath(match);
+  return [path, ...(match.hasRest ? [path + '/*'.repeat(6)] : [])].map((each) => ({ method: match.method, path: each }));
+}
+
+export function selects(match: RequestMatch, { method, path }: SampleRequest, matching: Matching): boolean {
+  const expression = matching === 'segments and methods' ? pathExpression(match) : pathExpression(match, '.*');
+  // Longer paths than any rule has would only make the expression slow.
+  return (match.method ?? method) === method && new RegExp(expression).test(path.split('/', 24).join('/'));
+}

@@ -1,6 +1,18 @@
 // The target of each request at a proxy, for all exports.
+import { isKind, type Component } from '../../model/index.js';
 import type { PlanNote } from './note.js';
-import { isPortable, matchOf, pathExpression, rankOf, wildcardPath, type RequestMatch } from './request-match.js';
+import {
+  isPortable,
+  matchOf,
+  pathExpression,
+  rankOf,
+  samplesOf,
+  selects,
+  wildcardPath,
+  type Matching,
+  type RequestMatch,
+  type SampleRequest,
+} from './request-match.js';
 import type { EdgeCall } from './traffic-edge.js';
 
 /** Adds a note on the proxy. */
@@ -20,14 +32,13 @@ export interface Destination {
   readonly keptPath?: string | undefined;
   /** True if it got the requests without a rule in an earlier export. */
   readonly isKeptDefault?: boolean;
+  /** True if the proxy names it as the target of the flows that name none. */
+  readonly isStatedDefault?: boolean;
   /** Its own targets, if it is a proxy too. */
   readonly onward?: readonly { readonly matches: readonly RequestMatch[] }[];
 }
 
 export type Routed<D> = D & { readonly matches: readonly RequestMatch[] };
-
-/** The conditions of a proxy. A wildcard also matches slashes. */
-export type Matching = 'connections' | 'wildcards' | 'wildcards and methods' | 'segments and methods';
 
 interface Rule {
   readonly to: string;
@@ -35,14 +46,20 @@ interface Rule {
 }
 
 /** The destinations that get requests, with their rules. The first one also gets the requests that no rule selects. */
-export function routed<D extends Destination>(all: readonly D[], matching: Matching, note: Note): Routed<D>[] {
-  if (matching === 'connections') return onlyFirst(all, note);
+export function routed<D extends Destination>(
+  all: readonly D[],
+  matching: Matching,
+  components: readonly Component[],
+  note: Note,
+): Routed<D>[] {
   const split = all.filter(({ weight }) => weight !== undefined);
-  const destinations = all.flatMap((each): Destination | [] => {
-    if (each === split[0]) return { ...each, calls: split.flatMap(({ calls }) => calls) };
-    return split.includes(each) ? [] : each;
+  const destinations = withJoinedSplit(all);
+  const declared = components.flatMap((component): Candidate | [] => {
+    const id = split.some((each) => each.id === component.id) ? split[0]?.id : component.id;
+    const destination = destinations.find((each) => each.id === id);
+    return destination ? { destination, component } : [];
   });
-  const fallback = defaultOf(destinations);
+  const fallback = defaultOf(declared);
   if (!fallback) return [];
   const written = (destination: Destination): Rule[] =>
     pathsOf(destination)
@@ -56,7 +73,7 @@ export function routed<D extends Destination>(all: readonly D[], matching: Match
     ({ match }) =>
       (needsRules && (!match.hasRest || hasParameters(match))) ||
       others.some((rule) =>
-        samplesOf(match).some((each) => selects(rule, { ...each, method: each.method ?? rule.match.method }, matching)),
+        samplesOf(match).some((each) => selects(rule.match, { ...each, method: each.method ?? rule.match.method }, matching)),
       ),
   );
   const distinct = new Map<string, Rule>();
@@ -68,7 +85,12 @@ export function routed<D extends Destination>(all: readonly D[], matching: Match
   }
   const rules = [...distinct.values()].sort((a, b) => rankOf(a.match) - rankOf(b.match));
   for (const destination of destinations)
-    noteMisrouted(destination, (request) => rules.find((rule) => selects(rule, request, matching))?.to ?? fallback.id, matching, note);
+    noteMisrouted(
+      destination,
+      (request) => rules.find((rule) => selects(rule.match, request, matching))?.to ?? fallback.id,
+      matching,
+      note,
+    );
   const isReached = ({ id }: D): boolean => id === fallback.id || rules.some(({ to }) => to === id);
   return all
     .filter((each) => (split.includes(each) ? split.some(isReached) : isReached(each)))
@@ -76,7 +98,16 @@ export function routed<D extends Destination>(all: readonly D[], matching: Match
     .sort((a, b) => Number(b.id === fallback.id) - Number(a.id === fallback.id));
 }
 
-function onlyFirst<D extends Destination>([first, ...others]: readonly D[], note: Note): Routed<D>[] {
+function withJoinedSplit(all: readonly Destination[]): Destination[] {
+  const split = all.filter(({ weight }) => weight !== undefined);
+  return all.flatMap((each): Destination | [] => {
+    if (each === split[0]) return { ...each, calls: split.flatMap(({ calls }) => calls) };
+    return split.includes(each) ? [] : each;
+  });
+}
+
+/** The one destination of a layer 4 proxy. */
+export function routedByConnection<D extends Destination>([first, ...others]: readonly D[], note: Note): Routed<D>[] {
   if (!first) return [];
   if (others.length > 0)
     note(
@@ -99,15 +130,52 @@ function lacksPath(destination: Destination): boolean {
   return destination.calls.length === 0 || pathsOf(destination).length < destination.calls.length;
 }
 
-function defaultOf(all: readonly Destination[]): Destination | undefined {
-  const having = (test: (match: RequestMatch) => boolean): Destination | undefined => all.find((each) => pathsOf(each).some(test));
+interface Candidate {
+  readonly destination: Destination;
+  readonly component: Component;
+}
+
+/** These kinds answer fewer paths than a server does, and the last one answers the fewest. */
+const NARROW_KINDS = ['api_gateway', 'function', 'identity_provider', 'object_storage'];
+
+/** Zero for a server, or its load balancer. */
+export function narrownessOf(component: Component): number {
+  return NARROW_KINDS.findIndex((kind) => isKind(component, kind)) + 1;
+}
+
+function having(all: readonly Destination[], test: (match: RequestMatch) => boolean): Destination | undefined {
+  return all.find((each) => pathsOf(each).some(test));
+}
+
+function isEveryPage({ segments, method }: RequestMatch): boolean {
+  return segments.length === 0 && (method ?? 'GET') === 'GET';
+}
+
+function isRoot(match: RequestMatch): boolean {
+  return wildcardPath(match) === '/';
+}
+
+/** Flows are samples of an application, so its server gets the paths that they do not name. Among equals, the first declared one does. */
+function defaultOf(declared: readonly Candidate[]): Destination | undefined {
+  const ranked = declared.toSorted((a, b) => narrownessOf(a.component) - narrownessOf(b.component));
+  const all = ranked.map(({ destination }) => destination);
+  const buckets = ranked.flatMap(({ destination, component }) => (isKind(component, 'object_storage') ? destination : []));
   return (
-    having(({ segments, method }) => segments.length === 0 && (method ?? 'GET') === 'GET') ??
+    having(all, isEveryPage) ??
     all.find(({ isKeptDefault }) => isKeptDefault) ??
-    all.find(lacksPath) ??
-    having((match) => !isPortable(match) || wildcardPath(match) === '/') ??
+    // A bucket has an index page only as the default.
+    having(buckets, isRoot) ??
+    all.find((each) => lacksPath(each) && (!buckets.includes(each) || each.isStatedDefault === true || buckets.length === all.length)) ??
+    having(all, (match) => !isPortable(match)) ??
+    having(all, isRoot) ??
     all[0]
   );
+}
+
+/** The ID of the default of versions up to 0.3.0, in which the order of the flows decided. */
+export function defaultByFlowOrder(destinations: readonly Destination[]): string | undefined {
+  const all = withJoinedSplit(destinations);
+  return (having(all, isEveryPage) ?? all.find(lacksPath) ?? having(all, (match) => !isPortable(match) || isRoot(match)) ?? all[0])?.id;
 }
 
 /** The rules for the flows of a destination that have no path. */
@@ -121,24 +189,7 @@ function byName(destination: Destination, note: Note): Rule[] {
   return [own, ...behind.map((match): Rule => ({ to, match: { ...match, source: 'name behind' } }))];
 }
 
-interface Request {
-  readonly method: string | null;
-  readonly path: string;
-}
-
-/** Requests of a route, with a short and a long rest. No rule has `*` as a literal. */
-function samplesOf(match: RequestMatch): Request[] {
-  const path = wildcardPath(match);
-  return [path, ...(match.hasRest ? [path + '/*'.repeat(6)] : [])].map((each) => ({ method: match.method, path: each }));
-}
-
-function selects({ match }: Rule, { method, path }: Request, matching: Matching): boolean {
-  const expression = matching === 'segments and methods' ? pathExpression(match) : pathExpression(match, '.*');
-  // Longer paths than any rule has would only make the expression slow.
-  return (match.method ?? method) === method && new RegExp(expression).test(path.split('/', 24).join('/'));
-}
-
-function noteMisrouted({ id, calls }: Destination, targetOf: (request: Request) => string, matching: Matching, note: Note): void {
+function noteMisrouted({ id, calls }: Destination, targetOf: (request: SampleRequest) => string, matching: Matching, note: Note): void {
   for (const { flow, route } of calls) {
     const match = matchOf(route);
     if (!match) continue;

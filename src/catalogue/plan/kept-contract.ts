@@ -1,5 +1,5 @@
 import { slug } from '../plan-parts/names.js';
-import type { PreviousExport } from '../plan-parts/previous-export.js';
+import { hasUncorrectedDefaults, type PreviousExport } from '../plan-parts/previous-export.js';
 import type { Part } from './types.js';
 
 /** The terms of the contract in which earlier releases differ, each with the effect of today's. */
@@ -8,6 +8,7 @@ const TERMS = {
   port: ['It keeps the probes and the Service', 'run it without a port'],
   schedule: ['It stays the permanent service', 'let its schedules start it, as in the other targets'],
   header: ['It keeps the requests', 'add the header `X-Schedule`'],
+  default: ['It stays the target of requests without a rule, by the routing', 'send them to the first declared server'],
 } as const;
 
 /** The contract that a program had in the folder of an earlier release. Its image may depend on it, so it stays. */
@@ -15,7 +16,7 @@ export class KeptContract {
   private readonly kept = new Set<string>();
 
   constructor(
-    private readonly previous: PreviousExport['contract'],
+    private readonly previous: Pick<PreviousExport, 'contract' | 'written'>,
     private readonly wasExported: (program: Part) => boolean,
     private readonly note: (component: string, message: string) => void,
   ) {}
@@ -24,7 +25,9 @@ export class KeptContract {
   keeps(program: Part, term: keyof typeof TERMS): boolean {
     const entry = `${slug(program.name)}=${term}`;
     if (this.kept.has(entry)) return true;
-    if (this.previous?.includes(entry) === false || !this.wasExported(program)) return false;
+    const { contract, written } = this.previous;
+    const isEarlier = contract?.includes(entry) !== false || (term === 'default' && hasUncorrectedDefaults(written));
+    if (!isEarlier || !this.wasExported(program)) return false;
     const [kept, change] = TERMS[term];
     this.kept.add(entry);
     this.note(program.id, `${kept} of an earlier export. To ${change}, delete \`${entry}\` from .spandrel.json and export again.`);

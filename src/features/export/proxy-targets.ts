@@ -7,7 +7,16 @@ import {
   type HttpVersion,
   type OwnTimeouts,
 } from '../../catalogue/plan-parts/proxy-calls.js';
-import { routed, type Destination, type Note, type Routed } from '../../catalogue/plan-parts/routing.js';
+import type { KeptContract } from '../../catalogue/plan/kept-contract.js';
+import type { NeutralPlan } from '../../catalogue/plan/types.js';
+import {
+  defaultByFlowOrder,
+  routed,
+  routedByConnection,
+  type Destination,
+  type Note,
+  type Routed,
+} from '../../catalogue/plan-parts/routing.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
 import { engineOf } from '../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { layerOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
@@ -22,20 +31,36 @@ export interface ProxyTarget extends Routed<Destination> {
   readonly hasSockets: boolean;
 }
 
+export interface ProxyContext {
+  readonly plan: NeutralPlan;
+  readonly contract: KeptContract;
+}
+
 /** The targets of the proxy that runs a load balancer or an API gateway. The first one gets the requests that no rule selects. */
 export function proxyTargets<D extends Destination & Pick<ProxyTarget, 'port'>>(
   component: Component,
   behind: readonly D[],
+  context: ProxyContext,
   note: Note,
 ): (D & ProxyTarget)[] {
   const balancer = isKind(component, 'load_balancer') ? viewOf<'load_balancer'>(component) : null;
   const isHttp = !balancer || layerOf(balancer) === 'l7';
-  const targets = isHttp ? routed(withWeights(behind, balancer?.split), 'segments and methods', note) : routed(behind, 'connections', note);
+  const targets = isHttp ? routedByRequest(withWeights(behind, balancer?.split), context, note) : routedByConnection(behind, note);
   return targets.map((target) => {
     const timeout = timeoutOf(target.calls, ownTimeouts(component));
     noteShorterTimeouts(target, timeout, note);
     return { ...target, timeout, version: isHttp ? versionOf(target, note) : 'HTTP1', hasSockets: hasSockets(target.calls) };
   });
+}
+
+/** The folder of an earlier version keeps its default target. */
+function routedByRequest<D extends Destination>(all: readonly D[], { plan, contract }: ProxyContext, note: Note): Routed<D>[] {
+  const { components } = plan.architecture;
+  const [usual] = routed(all, 'segments and methods', components, () => undefined);
+  const earlier = plan.parts.get(defaultByFlowOrder(all) ?? '');
+  const kept = earlier && earlier.id !== usual?.id && contract.keeps(earlier, 'default') ? earlier.id : null;
+  const marked = all.map((each) => ({ ...each, isKeptDefault: each.id === kept }));
+  return routed(marked, 'segments and methods', components, note);
 }
 
 function ownTimeouts(component: Component): OwnTimeouts {

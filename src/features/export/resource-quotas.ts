@@ -12,6 +12,7 @@ import { groupBy } from '../../base/index.js';
 import type { UsePlan } from '../../catalogue/aws-resources/managed-services.js';
 import { RULES_PER_GROUP, type Plan, type RegionPlan } from '../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
+import { cacheBehaviours } from '../../catalogue/aws-resources/cache-behaviours.js';
 import type { Tool } from './edits/stores.js';
 import { securityGroupMembers } from './security-group-members.js';
 
@@ -54,6 +55,12 @@ const QUOTAS: readonly Quota[] = [
       managed
         .filter((each) => each.is === 'gateway')
         .map(({ origin, routes }) => [origin.component, 1 + routes.flatMap(({ matches }) => matches).length]),
+  },
+  {
+    name: 'CloudFront: Cache behaviors per distribution',
+    limit: 75,
+    needs: ({ managed }) =>
+      managed.filter((each) => each.is === 'cdn').map((cdn) => [cdn.origin.component, 1 + cacheBehaviours(cdn).length]),
   },
   {
     name: 'ELB: Rules per Application Load Balancer',

@@ -102,6 +102,7 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
       'letters.queue_batch=10',
       'prints.visibility_timeout=180',
       'site.default_target=covers',
+      'site.host=origin',
       'site.paths=front',
     ]);
     for (const entry of behaviour!) expect(notes).toContain(`delete \`${entry}\``);

@@ -27,21 +27,21 @@ export function cdnFacts(all: All, componentOf: ComponentOf, cdn: Loose): object
     return { first: (group.Members.Items as Loose[]).map((member) => origin(member.OriginId as string)), after: sorted(codes) };
   };
   const behaviour = (each: Loose): object => {
-    const policy = of('AWS::CloudFront::CachePolicy', each.CachePolicyId).CachePolicyConfig as Loose;
-    const key = policy.ParametersInCacheKeyAndForwardedToOrigin as Loose;
+    const policy = of('AWS::CloudFront::CachePolicy', each.CachePolicyId).CachePolicyConfig as Loose | undefined;
+    const key = policy?.ParametersInCacheKeyAndForwardedToOrigin as Loose | undefined;
     return {
       path: each.PathPattern ?? null,
       origin: target(each.TargetOriginId as string),
       grpc: each.GrpcConfig?.Enabled === true,
       viewers: each.ViewerProtocolPolicy,
       methods: sorted(each.AllowedMethods as string[]),
-      compress: [each.Compress, key.EnableAcceptEncodingGzip, key.EnableAcceptEncodingBrotli],
-      ttl: [policy.MinTTL, policy.DefaultTTL, policy.MaxTTL],
+      compress: [each.Compress, key?.EnableAcceptEncodingGzip, key?.EnableAcceptEncodingBrotli],
+      ttl: policy ? [policy.MinTTL, policy.DefaultTTL, policy.MaxTTL] : each.CachePolicyId,
       key: [
-        key.CookiesConfig.CookieBehavior,
-        key.HeadersConfig.HeaderBehavior,
-        key.HeadersConfig.Headers ?? [],
-        key.QueryStringsConfig.QueryStringBehavior,
+        key?.CookiesConfig.CookieBehavior,
+        key?.HeadersConfig.HeaderBehavior,
+        key?.HeadersConfig.Headers ?? [],
+        key?.QueryStringsConfig.QueryStringBehavior,
       ],
       sent: each.OriginRequestPolicyId ?? null,
       headers: each.ResponseHeadersPolicyId,

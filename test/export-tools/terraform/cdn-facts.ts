@@ -20,8 +20,8 @@ export function cdnFacts(all: All, componentOf: ComponentOf, cdn: Loose): object
     return { first: (group.member as Loose[]).map((member) => origin(member.origin_id as string)), after: sorted(codes) };
   };
   const behaviour = (each: Loose): object => {
-    const policy = all('aws_cloudfront_cache_policy').find(({ id }) => id === each.cache_policy_id) ?? {};
-    const [key] = policy.parameters_in_cache_key_and_forwarded_to_origin as Loose[];
+    const policy = all('aws_cloudfront_cache_policy').find(({ id }) => id === each.cache_policy_id);
+    const [key] = (policy?.parameters_in_cache_key_and_forwarded_to_origin ?? []) as Loose[];
     return {
       path: each.path_pattern ?? null,
       origin: target(each.target_origin_id as string),
@@ -29,7 +29,7 @@ export function cdnFacts(all: All, componentOf: ComponentOf, cdn: Loose): object
       viewers: each.viewer_protocol_policy,
       methods: sorted(each.allowed_methods as string[]),
       compress: [each.compress, key?.enable_accept_encoding_gzip, key?.enable_accept_encoding_brotli],
-      ttl: [policy.min_ttl, policy.default_ttl, policy.max_ttl],
+      ttl: policy ? [policy.min_ttl, policy.default_ttl, policy.max_ttl] : each.cache_policy_id,
       key: [
         key?.cookies_config[0].cookie_behavior,
         key?.headers_config[0].header_behavior,

@@ -309,12 +309,12 @@ describe('A CloudFront distribution', () => {
       ${more}
       flow f { ${flow} }`);
 
-  test('has buckets and load balancers as origins, the first one as default', async () => {
+  test('has buckets and load balancers as origins, the server as default', async () => {
     const of = await served('', 'u -> c -> files: read  c -> lb -> web');
     expect(managed(of, 'c')).toMatchObject({
       origins: [
-        { to: 'files', on: 'bucket', matches: [], name: null },
-        { to: 'lb', on: 'balancer', matches: [{ segments: ['lb'], hasRest: true }], name: { from: 'given' } },
+        { to: 'lb', on: 'balancer', matches: [], name: { from: 'given' } },
+        { to: 'files', on: 'bucket', matches: [{ segments: ['files'], hasRest: true }], name: null },
       ],
       ttl: 3600,
       firewall: null,

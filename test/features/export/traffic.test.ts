@@ -53,14 +53,14 @@ describe('Routes', () => {
   });
 
   test('a gateway and its added load balancer both route', async () => {
-    const plan = await of(`api_gateway door  function f ${flows('door', ['/x', 'f'], ['PUT /a/:id', 'a'], ['/b/*', 'b'])}`);
+    const plan = await of(`api_gateway door  function f ${flows('door', ['/*', 'f'], ['PUT /a/:id', 'a'], ['/b/*', 'b'])}`);
     const keys = gateway(plan).routes.map((route) => gatewayRoutes(gateway(plan), route).map(([, key]) => key));
     expect(keys).toEqual([['$default'], ['PUT /a/{p2}', 'ANY /b/{proxy+}']]);
     expect(rules(plan)).toEqual(['ANY /b/* b']);
   });
 
   test('a gateway forwards the paths that its load balancer derives from names', async () => {
-    const plan = await of(`api_gateway door  function f ${flows('door', ['One', 'f'], ['Two', 'a'], ['Three', 'b'])}`);
+    const plan = await of(`api_gateway door  function f ${flows('door', ['/*', 'f'], ['Two', 'a'], ['Three', 'b'])}`);
     expect(gateway(plan).routes[1]!.matches.map(wildcardPath)).toEqual(['/door-entry/*', '/b/*']);
   });
 

@@ -28,7 +28,7 @@ export function withLinkVariables(
   const notes: PlanNote[] = [];
   const exported = new Set(earlier.components.map(({ key }) => kebab(key)));
   const contract = new KeptContract(
-    earlier.contract,
+    earlier,
     ({ id, name, component }) => exported.has(name) && !notDeployed.includes(id) && !(standIns && isStandIn(component)),
     (component, message) => notes.push({ component, message }),
   );

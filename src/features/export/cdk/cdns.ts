@@ -1,7 +1,7 @@
 import type { CdnOriginPlan, CdnPlan } from '../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { needsAdditionalMetrics } from '../../../catalogue/aws-resources/edge-alarms.js';
-import { rulesOf, wildcardPath } from '../../../catalogue/plan-parts/request-match.js';
+import { cacheBehaviours } from '../../../catalogue/aws-resources/cache-behaviours.js';
 import { constant, inline, create, object, path, sum, type Code, type Statement } from './code.js';
 import { cdnsOf, gatewaysOf, managedName } from './managed.js';
 import { replicaName } from './recovery.js';
@@ -32,7 +32,9 @@ export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
   const { origin } = plan;
   const name = camel(origin.key);
   scope.recordConstruct(origin, pascal(origin.key));
-  const paths = rulesOf(plan.origins).map(({ target, match }) => [wildcardPath(match), plan.origins.indexOf(target)] as const);
+  const behaviours = cacheBehaviours(plan);
+  const paths = behaviours.map((each) => [each.path, plan.origins.indexOf(each.target)] as const);
+  const cachedPaths = (of: CdnOriginPlan): string[] => behaviours.flatMap((each) => (each.target === of && each.isCached ? each.path : []));
   const props = object([
     [
       'origins',
@@ -46,6 +48,8 @@ export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
           ['replicaDomain', replicaDomain(scope, each)],
           ['timeout', each.timeout ?? undefined],
           ['grpc', each.grpc || undefined],
+          ['viewerHost', each.getsViewerHost || undefined],
+          ['cachedPaths', each.cachedPaths ? cachedPaths(each) : undefined],
         ]),
       ),
     ],

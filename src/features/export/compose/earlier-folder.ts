@@ -49,5 +49,5 @@ export function contractIn(manifest: string | null, note: Project['note']): Kept
   const text = textsIn(manifest).get(PROJECT_FILE);
   const hadProject = pathsIn(manifest).includes(PROJECT_FILE);
   const lines = new Set(text?.replaceAll('"', '').split(/\r?\n/));
-  return new KeptContract(keptIn(manifest).contract, ({ name }) => (text === undefined ? hadProject : lines.has(`  ${name}:`)), note);
+  return new KeptContract(keptIn(manifest), ({ name }) => (text === undefined ? hadProject : lines.has(`  ${name}:`)), note);
 }

@@ -97,7 +97,7 @@ function backendsOf(component: Component, project: Project, note: Note, before: 
     const calls = each.calls.filter(({ flow }) => !served.has(flow));
     return calls.length > 0 ? { ...each, calls } : [];
   });
-  return proxyTargets(component, targets, note);
+  return proxyTargets(component, targets, project, note);
 }
 
 function readsHttp(component: Component): boolean {

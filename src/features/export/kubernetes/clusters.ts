@@ -37,7 +37,7 @@ export class Clusters extends Notes {
     super();
     const hadImage = (part: Part): boolean => earlier.wasDeployed(part) && !this.isStandIn(part);
     this.sizes = new KeptSizes(earlier.kept.sizes, (key) => earlier.hasFile(kebab(key)), this.note);
-    this.contract = new KeptContract(earlier.kept.contract, hadImage, this.note);
+    this.contract = new KeptContract(earlier.kept, hadImage, this.note);
   }
 
   isStandIn({ component }: Part): boolean {

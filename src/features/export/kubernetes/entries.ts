@@ -47,6 +47,8 @@ function entryOf(clusters: Clusters, { id, component, incoming }: Part, behind: 
       if (component.written.some((each) => each.name === name))
         note(`\`${name}\` is not exported: set it in your Gateway implementation or cloud load balancer.`);
   const design = {
+    plan: clusters.plan,
+    contract: clusters.contract,
     edges: traffic.edges,
     regionOf: (of: string) => clusters.regionOf(of),
     forwards: (of: string) => !clusters.calleeAt(of),

@@ -3,7 +3,7 @@ import type { Component } from '../../../model/index.js';
 import { pathExpression, rulesOf, wildcardPath, type RequestMatch } from '../../../catalogue/plan-parts/request-match.js';
 import type { Note } from '../../../catalogue/plan-parts/routing.js';
 import type { Edge } from '../../../catalogue/plan-parts/traffic-edge.js';
-import { proxyTargets, sharing, type ProxyTarget } from '../proxy-targets.js';
+import { proxyTargets, sharing, type ProxyContext, type ProxyTarget } from '../proxy-targets.js';
 import { metadata, selector, type KubernetesObject, type Named } from './objects.js';
 import { securityPolicies, type Authentication } from './authentication.js';
 
@@ -25,7 +25,7 @@ export interface Entry extends Named {
 export function entryTargets(
   component: Component,
   workloads: readonly Pick<ProxyTarget, 'id' | 'name' | 'port'>[],
-  design: {
+  design: ProxyContext & {
     readonly edges: readonly Edge[];
     readonly regionOf: (id: string) => Component | null;
     readonly forwards: (id: string) => boolean;
@@ -38,7 +38,9 @@ export function entryTargets(
     const calls = design.edges.flatMap((edge) => (edge.to === id ? edge.calls.filter(({ way }) => isForwarded(way)) : []));
     return { id, name, port, calls };
   });
-  const targets = [...groupBy(behind, ({ id }) => design.regionOf(id)).values()].flatMap((here) => proxyTargets(component, here, note));
+  const targets = [...groupBy(behind, ({ id }) => design.regionOf(id)).values()].flatMap((here) =>
+    proxyTargets(component, here, design, note),
+  );
   if (rulesOf(targets).some(({ match }) => match.segments.includes(null)))
     note('Its routes with parameters are regular expressions. Your Gateway must test them before prefixes, as Envoy Gateway does.');
   return targets;

@@ -8,6 +8,7 @@ import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { keyHeadersOf, loginsAt, privateFlowsOf } from './aws-cache-key.js';
+import { cachedPathsOf } from './aws-cached-paths.js';
 import { isChange } from '../../../contracts/data-calls.js';
 
 type Cdn = View<'cdn'>;
@@ -25,7 +26,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
   const note: Note = (message, warning) => {
     context.note(view.component, message, warning);
   };
-  // Gateways come last, so that the files of a site keep the region and the default path when it gets an API.
+  // Gateways come last, so that the files of a site keep the region when it gets an API.
   const all = sourcesOf(view, context, note).sort((a, b) => Number(a.on === 'gateway') - Number(b.on === 'gateway'));
   const [home] = all;
   if (!home) return null;
@@ -35,7 +36,13 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
     note(`\`${id}\` is not an origin of CloudFront, because the export needs a gateway in the region of \`${home.id}\`.`, brokenFor(calls));
   const sources = all.filter((each) => !remote.includes(each));
   const logins = sources.flatMap(({ id, calls }) => loginsAt(id, calls, view.id, context));
-  const origins = routedOnAws(sources, 'wildcards', view.component, context).map((source): CdnOriginPlan => {
+  const targets = routedOnAws(sources, 'wildcards', view.component, context);
+  const service = targets.find(({ on }) => on !== 'bucket');
+  if (service && targets[0]?.on === 'bucket')
+    note(
+      `Paths that no flow names go to \`${targets[0].id}\`. To send more of them to \`${service.id}\`, end the \`route\` of a flow with \`/*\`.`,
+    );
+  const origins = targets.map((source): CdnOriginPlan => {
     const { id, component, on, matches, calls } = source;
     const { key } = context.originOf(component);
     const [domain] = context.domainsOf(id);
@@ -47,6 +54,8 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       ...(on === 'bucket' && isRemote(source) && { region: context.placeOf(component).key }),
       name: on !== 'balancer' ? null : domain === undefined ? { from: 'given' } : { from: 'domain', domain },
       matches,
+      cachedPaths: on === 'bucket' || calls.length === 0 || view.ttl === 0 ? null : cachedPathsOf(view.component, id, cached, context),
+      getsViewerHost: on === 'balancer' && forwardsHost(view, context),
       timeout: on === 'bucket' ? null : readTimeout(source, note),
       grpc: on === 'balancer' && calls.some(({ protocol }) => protocol === 'grpc'),
       privateFlows: privateFlowsOf(id, cached, logins, note),
@@ -54,6 +63,17 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
     };
   });
   return { home: context.originOf(home.component).key, origins, keyHeaders: keyHeadersOf(logins, note) };
+}
+
+/**
+ * The certificate of a load balancer needs no change for this: CloudFront accepts the name of the origin or the forwarded host
+ * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/http-502-bad-gateway.html).
+ */
+function forwardsHost({ component }: Cdn, { behaviour }: PlanContext): boolean {
+  if (behaviour.earlier(component, 'host') === undefined) return true;
+  const what = 'the name of the load balancer in the `Host` header, so an application can reject forms and build links that bypass the CDN';
+  behaviour.keep(component, 'host', 'origin', what, 'outage');
+  return false;
 }
 
 function incoming({ id }: Cdn, context: PlanContext): EdgeCall[] {
@@ -74,7 +94,7 @@ function sourcesOf(view: Cdn, context: PlanContext, note: Note): Source[] {
     const component = context.find(id);
     if (!component) return [];
     const calls = [...fetches(id), ...(id === view.origin ? implied : [])];
-    const source = { id, name: kebab(slug(component.name)), calls, component };
+    const source = { id, name: kebab(slug(component.name)), calls, component, isStatedDefault: id === view.origin };
     const refuse = (reason: string): [] => {
       note(`\`${id}\` is not an origin of CloudFront, because ${reason}.`, brokenFor(calls) ?? 'action');
       return [];

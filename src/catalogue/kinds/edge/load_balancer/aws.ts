@@ -7,7 +7,7 @@ import { healthPath } from '../../../plan-parts/health-path.js';
 import { kebab, slug } from '../../../plan-parts/names.js';
 import { isService } from '../../../aws-resources/container-service.js';
 import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../aws-resources/plan.js';
-import { brokenFor, routed, type Destination, type Note, type Routed } from '../../../plan-parts/routing.js';
+import { brokenFor, routedByConnection, type Destination, type Note, type Routed } from '../../../plan-parts/routing.js';
 import { idleTimeoutOf, needsHttp2, noteClientProtocols, targetVersion, type Front } from './aws-connections.js';
 import { withWeights } from './split.js';
 import { hasMutualTls, signInOf } from './aws-sign-in.js';
@@ -108,7 +108,7 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
   const domains = context.domainsOf(view.id);
   const targets = application
     ? routedOnAws(withSplit(view, behind, note), 'wildcards and methods', component, context)
-    : routed(behind, 'connections', note);
+    : routedByConnection(behind, note);
   const front: Front = {
     listener,
     signIn: signInOf(view, listener, context),

@@ -2,13 +2,15 @@
 # include: component context names
 
 variable "origins" {
-  description = "Its origins by name, of the kind bucket, balancer or gateway. spare names the origin that answers when this one fails."
+  description = "Its origins by name, of the kind bucket, balancer or gateway. spare names the origin that answers when this one fails. viewer_host forwards the Host header. A dynamic origin is cached only on the routes with cached."
   type = map(object({
-    kind    = string
-    host    = string
-    timeout = optional(number)
-    grpc    = optional(bool, false)
-    spare   = optional(string)
+    kind        = string
+    host        = string
+    timeout     = optional(number)
+    grpc        = optional(bool, false)
+    viewer_host = optional(bool, false)
+    dynamic     = optional(bool, false)
+    spare       = optional(string)
   }))
 }
 
@@ -22,6 +24,7 @@ variable "routes" {
   type = list(object({
     path   = string
     origin = string
+    cached = optional(bool, false)
   }))
   default = []
 }
@@ -74,9 +77,12 @@ variable "log_region" {
 
 locals {
   kinds      = toset([for origin in var.origins : origin.kind])
+  host_kinds = toset([for origin in var.origins : origin.kind if origin.viewer_host])
   log_region = coalesce(var.log_region, var.context.region)
 
-  # The managed policies AllViewerExceptHostHeader and SecurityHeadersPolicy.
+  # The managed policies CachingDisabled, AllViewer, AllViewerExceptHostHeader and SecurityHeadersPolicy.
+  no_cache_policy         = "4135ea2d-6df8-44a3-9df3-4b5a84be39ad"
+  viewer_host_policy      = "216adef6-5c7f-47e4-b989-5492eafa07d3"
   viewer_request_policy   = "b689b0a8-53d0-40ab-baf2-68738e2966ac"
   security_headers_policy = "67f7725c-6f97-4210-82d7-5512b31e9d03"
 
@@ -84,8 +90,8 @@ locals {
     for name, origin in var.origins : name => {
       target         = origin.spare == null ? name : "${name}-or-${origin.spare}"
       methods        = concat(["GET", "HEAD", "OPTIONS"], origin.kind == "bucket" ? [] : ["DELETE", "PATCH", "POST", "PUT"])
-      cache_policy   = aws_cloudfront_cache_policy.this[origin.kind].id
-      request_policy = origin.kind == "bucket" ? null : local.viewer_request_policy
+      cache_policy   = origin.dynamic ? local.no_cache_policy : aws_cloudfront_cache_policy.this[origin.kind].id
+      request_policy = origin.kind == "bucket" ? null : (origin.viewer_host ? local.viewer_host_policy : local.viewer_request_policy)
     }
   }
 }
@@ -123,7 +129,7 @@ resource "aws_cloudfront_cache_policy" "this" {
         for_each = each.key == "bucket" ? [] : [1]
 
         content {
-          items = var.key_headers
+          items = concat(var.key_headers, contains(local.host_kinds, each.key) ? ["Host"] : [])
         }
       }
     }
@@ -213,7 +219,7 @@ resource "aws_cloudfront_distribution" "this" {
       path_pattern               = route.value.path
       target_origin_id           = local.behaviours[route.value.origin].target
       allowed_methods            = local.behaviours[route.value.origin].methods
-      cache_policy_id            = local.behaviours[route.value.origin].cache_policy
+      cache_policy_id            = route.value.cached ? aws_cloudfront_cache_policy.this[var.origins[route.value.origin].kind].id : local.behaviours[route.value.origin].cache_policy
       origin_request_policy_id   = local.behaviours[route.value.origin].request_policy
       response_headers_policy_id = local.security_headers_policy
       viewer_protocol_policy     = "redirect-to-https"

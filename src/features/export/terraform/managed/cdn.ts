@@ -2,7 +2,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import { EDGE_REGION, type CdnOriginPlan, type CdnPlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { needsAdditionalMetrics } from '../../../../catalogue/aws-resources/edge-alarms.js';
-import { rulesOf, wildcardPath } from '../../../../catalogue/plan-parts/request-match.js';
+import { cacheBehaviours } from '../../../../catalogue/aws-resources/cache-behaviours.js';
 import { printCertificate } from '../certificate.js';
 import { printAcl } from '../firewall.js';
 import { call, comment, list, nested, ref, template, type Body, type Expression, type Item } from '../hcl.js';
@@ -71,9 +71,9 @@ export function printCdn(scope: Scope, region: RegionPlan, plan: CdnPlan): void 
       null,
       ['tags', scope.tags(origin)],
       ...plan.origins.flatMap((each) => printOrigin(plan, each)),
-      ...(first ? [nested('default_cache_behavior', behaviour(plan, first))] : []),
-      ...rulesOf(plan.origins).map(({ target, match }) =>
-        nested('ordered_cache_behavior', [['path_pattern', wildcardPath(match)], ...behaviour(plan, target)]),
+      ...(first ? [nested('default_cache_behavior', behaviour(plan, first, first.cachedPaths === null))] : []),
+      ...cacheBehaviours(plan).map(({ path, target, isCached }) =>
+        nested('ordered_cache_behavior', [['path_pattern', path], ...behaviour(plan, target, isCached)]),
       ),
       nested('restrictions', [nested('geo_restriction', [['restriction_type', 'none']])]),
       nested(
@@ -131,6 +131,7 @@ function edgeKey(scope: Scope, region: RegionPlan, { origin }: CdnPlan, regionAr
  */
 function printCachePolicy(scope: Scope, region: RegionPlan, plan: CdnPlan, on: CdnOriginPlan['on']): void {
   const isDynamic = on !== 'bucket';
+  const hasHost = plan.origins.some((each) => each.on === on && each.getsViewerHost);
   const label = `${plan.origin.key}_${on}`;
   scope.resource(
     FILE,
@@ -147,7 +148,7 @@ function printCachePolicy(scope: Scope, region: RegionPlan, plan: CdnPlan, on: C
         nested('cookies_config', [['cookie_behavior', isDynamic ? 'all' : 'none']]),
         nested('headers_config', [
           ['header_behavior', isDynamic ? 'whitelist' : 'none'],
-          isDynamic && nested('headers', [['items', list(plan.keyHeaders)]]),
+          isDynamic && nested('headers', [['items', list([...plan.keyHeaders, ...(hasHost ? ['Host'] : [])])]]),
         ]),
         nested('query_strings_config', [['query_string_behavior', isDynamic ? 'all' : 'none']]),
       ]),
@@ -205,7 +206,8 @@ function customOrigin(each: CdnOriginPlan): Item {
 
 const READ = ['GET', 'HEAD', 'OPTIONS'];
 
-function behaviour({ origin, compress }: CdnPlan, each: CdnOriginPlan): Body {
+function behaviour({ origin, compress }: CdnPlan, each: CdnOriginPlan, isCached: boolean): Body {
+  const requestPolicy = each.getsViewerHost ? BASELINE.viewerRequestWithHost : BASELINE.viewerRequest;
   const files = each.on === 'bucket';
   return [
     ['target_origin_id', targetId(each)],
@@ -213,8 +215,8 @@ function behaviour({ origin, compress }: CdnPlan, each: CdnOriginPlan): Body {
     ['allowed_methods', list(files ? READ : [...READ, 'DELETE', 'PATCH', 'POST', 'PUT'])],
     ['cached_methods', list(['GET', 'HEAD'])],
     ['compress', compress],
-    ['cache_policy_id', ref(`aws_cloudfront_cache_policy.${origin.key}_${each.on}.id`)],
-    ['origin_request_policy_id', files ? undefined : BASELINE.viewerRequest],
+    ['cache_policy_id', isCached ? ref(`aws_cloudfront_cache_policy.${origin.key}_${each.on}.id`) : BASELINE.cachingDisabled],
+    ['origin_request_policy_id', files ? undefined : requestPolicy],
     ['response_headers_policy_id', BASELINE.securityHeaders],
     each.grpc && nested('grpc_config', [['enabled', true]]),
   ];

@@ -1,4 +1,4 @@
-import { rulesOf, wildcardPath } from '../../../../catalogue/plan-parts/request-match.js';
+import { cacheBehaviours } from '../../../../catalogue/aws-resources/cache-behaviours.js';
 import type { CdnPlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { Call, type Calls } from './call.js';
@@ -22,7 +22,7 @@ export function callCdn(calls: Calls, region: RegionPlan, plan: CdnPlan): void {
     cdn.name(`${kind}_policy`, at(cdn.take(`aws_cloudfront_cache_policy.${key}_${kind}`, `this["${kind}"]`), 'name'), `${key}-${kind}`);
   const origins = blocksAt(printed, 'origin').map((each) => {
     const name = plain(at(each, 'origin_id'));
-    const { on = 'bucket', grpc, spare } = plan.origins.find(({ to }) => to === name) ?? {};
+    const { on = 'bucket', grpc, spare, getsViewerHost, cachedPaths } = plan.origins.find(({ to }) => to === name) ?? {};
     return [
       name,
       record({
@@ -30,6 +30,8 @@ export function callCdn(calls: Calls, region: RegionPlan, plan: CdnPlan): void {
         host: at(each, 'domain_name'),
         timeout: at(each, 'custom_origin_config.origin_read_timeout'),
         grpc,
+        viewer_host: getsViewerHost ? true : undefined,
+        dynamic: cachedPaths ? true : undefined,
         spare: spare?.key,
       }),
     ] as const;
@@ -45,6 +47,8 @@ export function callCdn(calls: Calls, region: RegionPlan, plan: CdnPlan): void {
     log_region: at(logs, 'region'),
     default_origin: plan.origins[0]?.to,
     origins: mapOf([...new Map(origins)]),
-    routes: rulesOf(plan.origins).map(({ target, match }) => record({ path: wildcardPath(match), origin: target.to })),
+    routes: cacheBehaviours(plan).map(({ path, target, isCached }) =>
+      record({ path, origin: target.to, cached: isCached && target.cachedPaths ? true : undefined }),
+    ),
   });
 }

@@ -19,6 +19,10 @@ export interface CdnOrigin {
   /** Seconds to wait for an answer. */
   readonly timeout?: number;
   readonly grpc?: boolean;
+  /** Forwards the `Host` header. An API gateway accepts only its own name there. */
+  readonly viewerHost?: boolean;
+  /** The patterns among `paths` whose responses are cached. Default: all requests. */
+  readonly cachedPaths?: string[];
 }
 
 export interface CdnProps {
@@ -67,10 +71,15 @@ export class Cdn extends Managed implements CdnRole {
     const behaviourOf = (origin: CdnOrigin): cloudfront.BehaviorOptions =>
       origin.bucket ? this.files(origin.bucket, origin.replicaDomain, props) : this.service(origin, props);
     const [first, ...others] = props.origins;
-    const defaultBehavior = behaviourOf(first);
-    const behaviours = [defaultBehavior, ...others.map(behaviourOf)];
+    const fallback = behaviourOf(first);
+    const behaviours = [fallback, ...others.map(behaviourOf)];
+    const behaviourAt = (path: string, index: number): cloudfront.BehaviorOptions => ({
+      ...(behaviours[index] ?? fallback),
+      ...(props.origins[index]?.cachedPaths?.includes(path) === false && { cachePolicy: cloudfront.CachePolicy.CACHING_DISABLED }),
+    });
+    const defaultBehavior = behaviourAt('*', 0);
     const additionalBehaviors = Object.fromEntries(
-      Object.entries(props.paths ?? {}).map(([path, index]) => [path, behaviours[index] ?? defaultBehavior]),
+      Object.entries(props.paths ?? {}).map(([path, index]) => [path, behaviourAt(path, index)]),
     );
     const logBucket = props.logBucketName
       ? s3.Bucket.fromBucketAttributes(this, 'EdgeLogs', { bucketName: props.logBucketName, region: 'us-east-1' })
@@ -134,7 +143,7 @@ export class Cdn extends Managed implements CdnRole {
   }
 
   /** Forwards requests to a service. The cache key includes credentials, so no caller receives the response of another. */
-  private service({ domainName = '', timeout, grpc }: CdnOrigin, props: CdnProps): cloudfront.BehaviorOptions {
+  private service({ domainName = '', timeout, grpc, viewerHost }: CdnOrigin, props: CdnProps): cloudfront.BehaviorOptions {
     const { ttl, compress, keyHeaders = ['Authorization'] } = props;
     return {
       origin: new origins.HttpOrigin(domainName, {
@@ -143,14 +152,16 @@ export class Cdn extends Managed implements CdnRole {
         readTimeout: timeout === undefined ? undefined : Duration.seconds(timeout),
       }),
       enableGrpc: grpc,
-      cachePolicy: this.getOrCreate('ServicesPolicy', (name) =>
+      cachePolicy: this.getOrCreate(viewerHost ? 'HostsPolicy' : 'ServicesPolicy', (name) =>
         this.policy(name, ttl, compress, {
           cookieBehavior: cloudfront.CacheCookieBehavior.all(),
-          headerBehavior: cloudfront.CacheHeaderBehavior.allowList(...keyHeaders),
+          headerBehavior: cloudfront.CacheHeaderBehavior.allowList(...keyHeaders, ...(viewerHost ? ['Host'] : [])),
           queryStringBehavior: cloudfront.CacheQueryStringBehavior.all(),
         }),
       ),
-      originRequestPolicy: cloudfront.OriginRequestPolicy.ALL_VIEWER_EXCEPT_HOST_HEADER,
+      originRequestPolicy: viewerHost
+        ? cloudfront.OriginRequestPolicy.ALL_VIEWER
+        : cloudfront.OriginRequestPolicy.ALL_VIEWER_EXCEPT_HOST_HEADER,
       allowedMethods: cloudfront.AllowedMethods.ALLOW_ALL,
       ...this.common(compress),
     };
