@@ -42,7 +42,7 @@ export async function exportDesign(design: Design, options: ExportOptions, runti
 /** The files of an export, without a simulation. A target that cannot take the design throws `ExportRefused`. */
 export async function startExport(design: Design, options: ExportOptions): Promise<StartedExport> {
   const { architecture } = design;
-  const { target, previous, decisions, flow, sequence, system } = options;
+  const { target, previous, decisions = {}, flow, sequence, system } = options;
   if (system !== undefined) {
     if (target !== 'terraform' && target !== 'cdk') throw new Refusal('only terraform and cdk can export one system');
     const known = architecture.systems?.map(({ id }) => id) ?? [];
@@ -53,11 +53,10 @@ export async function startExport(design: Design, options: ExportOptions): Promi
   if (flow !== undefined && !isNotation(target))
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
   if (!isNotation(target)) {
-    const given = { ...decisions, terraform: decisions?.terraform ?? {} };
-    const standInFiles = choicesFor(target, given, choicesIn(previous))?.standIns
+    const standInFiles = choicesFor(target, decisions, choicesIn(previous))?.standIns
       ? (await import('../features/export/stand-in/index.js')).standInFiles
       : undefined;
-    const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions: given, system, standInFiles });
+    const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions, system, standInFiles });
     const draft = withDifferences(architecture, built);
     if (draft.files.length === 0) return finished(draft);
     return {
@@ -77,7 +76,7 @@ export async function startExport(design: Design, options: ExportOptions): Promi
   });
 }
 
-function requireChoices(target: string, { standIns, shrink }: Choices = {}): void {
+function requireChoices(target: string, { standIns, shrink }: Choices): void {
   if (standIns !== undefined && !STAND_IN_TARGETS.includes(target))
     throw new Refusal('stand-ins are an option of kubernetes, terraform and cdk; compose runs one for each program without an `image`');
   if (shrink === undefined) return;

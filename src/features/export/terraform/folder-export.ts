@@ -37,7 +37,7 @@ export function terraformExport(
   const { retained = [], places = [], providers = [], components, hasGivenVpc } = earlier;
   const paths = pathsIn(manifest);
   const isNew = earlier.project === null && paths.length === 0;
-  const folder = modularFolder(decisions.terraform, earlier, isNew);
+  const folder = modularFolder(decisions.terraform ?? {}, earlier, isNew);
   const previous = {
     retained: folder?.hasUnknownState ? searchAdministrators(plan) : retained,
     places,

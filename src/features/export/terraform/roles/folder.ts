@@ -49,14 +49,14 @@ export class ModularFolder {
   }
 }
 
-/** Null for the flat layout, which a new folder also gets from a caller without settings. */
-export function modularFolder(settings: TerraformSettings | undefined, last: PreviousExport, isNew: boolean): ModularFolder | null {
-  if (last.calls && settings?.layout === 'flat')
+/** Chooses the layout of a folder. Returns null for the flat one, which a folder has from an earlier version or by its setting. */
+export function modularFolder(settings: TerraformSettings, last: PreviousExport, isNew: boolean): ModularFolder | null {
+  if (last.calls && settings.layout === 'flat')
     throw new ExportRefused(
       'the folder has module calls, and cannot become flat; remove `terraform.layout` from .archrc.json, or choose another folder',
     );
-  if (last.calls || settings?.layout === 'modules' || (isNew && settings && settings.layout !== 'flat'))
-    return new ModularFolder(settings ?? {}, last, isNew);
+  if (last.calls || settings.layout === 'modules' || (isNew && settings.layout !== 'flat'))
+    return new ModularFolder(settings, last, isNew);
   return null;
 }
 
