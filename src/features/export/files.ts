@@ -5,6 +5,8 @@ export const README = 'README.md';
 export interface ExportFile {
   readonly path: string;
   readonly text: string;
+  /** Set for a module, a construct or a program that is the same for every design. The manifest has no copy of it. */
+  readonly isLibrary?: true;
 }
 
 /** The target folder of an export, as the host reads and writes it. Paths are relative, with `/`. */

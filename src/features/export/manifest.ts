@@ -6,7 +6,7 @@ import { isSafePath } from './paths.js';
 import { sha256 } from './sha256.js';
 
 /**
- * The manifest in an export folder. It lists the generated files with their texts, which tells them from files that a user wrote, and is the base
+ * The manifest in an export folder. It lists the generated files with their texts or line digests, which tells them from files that a user wrote, and is the base
  * of a merge with files that a user edited.
  */
 export const MANIFEST = '.spandrel.json';
@@ -17,8 +17,9 @@ const VERSION = 1;
 /** An exported file in a manifest. */
 export interface WrittenFile {
   readonly sha256: string;
-  /** The exported text. Version 0.1 did not store it. */
+  /** The exported text. Version 0.1 did not store it, and a file of the library has `lineDigests` instead. */
   readonly text: string | null;
+  readonly lineDigests?: string;
   /** The digest of the file with the edits of a user. It is stored only while the export is being written. */
   readonly merged?: string;
 }
@@ -51,11 +52,12 @@ function valueOf({ source, design, environment, choices, kept, files }: Written,
     environment,
     choices,
     ...(kept ? { kept } : {}),
-    files: entries.map(([path, { sha256: hash, text, merged }]) => ({
+    files: entries.map(([path, { sha256: hash, text, lineDigests, merged }]) => ({
       path,
       sha256: hash,
       merged: isNext ? merged : undefined,
       lines: text?.split('\n'),
+      lineDigests,
     })),
   };
 }
@@ -135,14 +137,15 @@ export function textsIn(manifest: string | null): Map<string, string> {
   return new Map([...filesIn(parsed(manifest))].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
 }
 
-/** Version 0.1 stored only digests. This adds the texts of the folder, which can have edits of a user. */
+/** Gives each file without a stored text that of the folder, which can have edits of a user. */
 export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
   const value = parsed(manifest);
   const entries = [...filesIn(value)];
   if (entries.every(([, { text }]) => text !== null)) return manifest;
-  const files = entries.map(([path, { sha256: hash, text }]) => ({
+  const files = entries.map(([path, { sha256: hash, text, lineDigests }]) => ({
     path,
     sha256: hash,
+    lineDigests,
     lines: (text ?? current.get(path))?.split(/\r?\n/),
   }));
   return JSON.stringify({ ...(value as object), files });
@@ -211,10 +214,15 @@ function filesIn(value: unknown): Map<string, WrittenFile> {
   const files = field(value, 'files');
   if (!Array.isArray(files)) return found;
   for (const entry of files as unknown[]) {
-    const [path, hash, merged, lines] = ['path', 'sha256', 'merged', 'lines'].map((name) => field(entry, name));
+    const [path, hash, merged, lines, lineDigests] = ['path', 'sha256', 'merged', 'lines', 'lineDigests'].map((name) => field(entry, name));
     if (typeof path !== 'string' || typeof hash !== 'string' || !isSafePath(path) || path === MANIFEST) continue;
     const text = Array.isArray(lines) && lines.every((line) => typeof line === 'string') ? lines.join('\n') : null;
-    found.set(path, { sha256: hash, text, ...(typeof merged === 'string' && { merged }) });
+    found.set(path, {
+      sha256: hash,
+      text,
+      ...(typeof lineDigests === 'string' && { lineDigests }),
+      ...(typeof merged === 'string' && { merged }),
+    });
   }
   return found;
 }

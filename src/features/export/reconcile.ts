@@ -1,7 +1,8 @@
 import type { PreviousExport } from '../../catalogue/plan-parts/previous-export.js';
 import type { ExportFile } from './files.js';
 import { digest, isDamaged, MANIFEST, manifestText, pathsIn, writtenBy, type Written, type WrittenFile } from './manifest.js';
-import { hasMarkers, merge, recoverBase, type Overlap } from './merge.js';
+import { hasMarkers, merge, type Overlap } from './merge.js';
+import { entryOf, unstoredBase } from './merge-base.js';
 import { isSafePath } from './paths.js';
 
 /** A file that the export cannot update by itself. */
@@ -89,7 +90,7 @@ export function reconcile(
       continue;
     }
     const hasEdits = text !== file.text;
-    entries.set(path, { sha256: digest(file.text), text: file.text, ...(hasEdits && { merged: digest(text) }) });
+    entries.set(path, { ...entryOf(file), ...(hasEdits && { merged: digest(text) }) });
     if (present !== undefined && digest(present) === digest(text)) unchanged.push(path);
     else {
       write.push({ path, text });
@@ -135,7 +136,7 @@ function update(
   if (!last) return text.startsWith(present) ? { text } : refused(stranger);
   if (hasMarkers(present)) return refused('markers');
   if (last.sha256 === digest(text)) return { text: present };
-  const base = last.text ?? recoverBase(present, text, (each) => digest(each) === last.sha256);
+  const base = last.text ?? unstoredBase(last, present, text);
   const { text: combined, overlaps } = merge(base, present, text);
   if (overlaps.length === 0) return { text: combined };
   return { text: combined, conflict: { path, cause: base === null ? 'no base' : 'overlap', base, overlaps } };

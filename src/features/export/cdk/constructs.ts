@@ -8,11 +8,13 @@ const STACK_IMPORT = /^(?:import|\}) .*from '\.\.?\/constructs\/([\w-]+)';$/gm;
 /** `import { Managed } from './managed';` in a construct. */
 const CONSTRUCT_IMPORT = /^(?:import|\}) .*from '\.\/([\w-]+)';$/gm;
 
+const LIBRARY: ReadonlyMap<string, string> = new Map(Object.entries(CONSTRUCTS));
+
 const importsIn = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, name = '']) => name);
 
 /** The library files that stacks import, directly or through other library files. */
 export function constructFiles(stacks: readonly ExportFile[], replacements: readonly Replacement[]): ExportFile[] {
-  const texts = new Map<string, string>(Object.entries(CONSTRUCTS));
+  const texts = new Map(LIBRARY);
   const all = [...stacks, ...importedFiles(stacks, texts)];
   for (const each of replacements) {
     const pattern = new RegExp(`\\{([^{}]*)\\} from '[^']*/${each.file}';`, 'g');
@@ -29,6 +31,6 @@ function importedFiles(stacks: readonly ExportFile[], texts: ReadonlyMap<string,
   return [...names].sort().map((name) => {
     const text = texts.get(name);
     if (text === undefined) throw new Error(`src/features/export/cdk/library/constructs has no file ${name}.ts`);
-    return { path: constructPath(name), text };
+    return { path: constructPath(name), text, ...(text === LIBRARY.get(name) && { isLibrary: true }) };
   });
 }

@@ -6,7 +6,7 @@ import type { Architecture } from '../../../model/index.js';
 import type { ExportFile } from '../files.js';
 import { digest, keptIn, MANIFEST, writtenFilesIn } from '../manifest.js';
 import { markdownSentence } from '../markdown.js';
-import { recoverBase } from '../merge.js';
+import { unstoredBase } from '../merge-base.js';
 import { keysOf } from './history.js';
 import { unquoted } from './settings/brackets.js';
 import { changesBetween, isShared, type Change } from './settings/changes.js';
@@ -28,11 +28,12 @@ export function lastExportIn(manifest: string | null, tool: Tool, { notDeployed 
 
 /** The resources of the last export. With the new `files`, only those of files that change, and without the edits of a user where that is possible. */
 function earlierResources(manifest: string | null, last: PreviousExport, files?: readonly ExportFile[]): Resource[] {
-  const resources = [...writtenFilesIn(manifest)].flatMap(([path, { text, sha256 }]) => {
+  const resources = [...writtenFilesIn(manifest)].flatMap(([path, entry]) => {
+    const { text, sha256 } = entry;
     if (text === null || !hasResources(path)) return [];
     const next = files?.find((each) => each.path === path)?.text;
     if (files && (next === undefined || digest(next) === sha256)) return [];
-    const base = next === undefined || digest(text) === sha256 ? null : recoverBase(text, next, (each) => digest(each) === sha256);
+    const base = next === undefined || digest(text) === sha256 ? null : unstoredBase(entry, text, next);
     return resourcesOf({ path, text: base ?? text }, last.components);
   });
   return last.networks === undefined ? resources.map(withCurrentProps) : resources;
@@ -66,10 +67,9 @@ export function withChanges(
     changes.map((line) => `- ${markdownSentence(line)}`).join('\n'),
   ].join('\n\n');
   return {
-    files: exported.files.map(({ path, text }) => ({
-      path,
-      text: path === 'README.md' ? text.replace(/^(?=## )/m, () => `${section}\n\n`) : text,
-    })),
+    files: exported.files.map((file) =>
+      file.path === 'README.md' ? { ...file, text: file.text.replace(/^(?=## )/m, () => `${section}\n\n`) } : file,
+    ),
     kept: { ...exported.kept, written, changes },
     notes: [
       ...[...groupBy(found, ({ component }) => component)].map(([component, own]): PlanNote => ({

@@ -47,7 +47,7 @@ export function addLocalProcesses(project: Project, proxies: ReadonlyMap<string,
     folders: parts.flatMap(({ name }) => site.places.get(`/mnt/${name}`) ?? []),
     entries: started.filter(({ hasUsers }) => hasUsers).map(({ id, name }) => ({ component: id, port: site.ports.of(name) })),
   };
-  project.files.push({ path: 'local/processes.json', text: json(system) }, { path: 'local/run.mjs', text: SCRIPT });
+  project.files.push({ path: 'local/processes.json', text: json(system) }, { path: 'local/run.mjs', text: SCRIPT, isLibrary: true });
   return site.remarks;
 }
 

@@ -48,7 +48,12 @@ export function standInFiles(architecture: Architecture, target: StandInTarget):
     '.gitignore': 'node_modules\n',
     ...Object.fromEntries(Object.entries(PROGRAM).flatMap(([name, { text }]) => (needed.has(name) ? [[name, text]] : []))),
   };
-  return { files: Object.entries(texts).map(([name, text]) => ({ path: `${STAND_IN.folder}/${name}`, text })), notes: [...notes] };
+  const files = Object.entries(texts).map(([name, text]): ExportFile => ({
+    path: `${STAND_IN.folder}/${name}`,
+    text,
+    ...(name in PROGRAM && { isLibrary: true }),
+  }));
+  return { files, notes: [...notes] };
 }
 
 function dockerfile(trustsRds: boolean): string {

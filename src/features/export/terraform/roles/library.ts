@@ -21,7 +21,7 @@ export function moduleFiles(roles: readonly TerraformRole[]): ExportFile[] {
       'terraform.tf': printFile(terraformFile()),
       [`${ALLOW_DESTROY}.example`]: overrides(main),
     };
-    return Object.entries(texts).flatMap(([file, text]) => (text === '' ? [] : { path: `modules/${name}/${file}`, text }));
+    return Object.entries(texts).flatMap(([file, text]) => (text === '' ? [] : { path: `modules/${name}/${file}`, text, isLibrary: true }));
   });
 }
 

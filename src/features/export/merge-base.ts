@@ -1,0 +1,16 @@
+import type { ExportFile } from './files.js';
+import { lineDigestsOf, restoreLines } from './line-digests.js';
+import { digest, type WrittenFile } from './manifest.js';
+import { recoverBase } from './merge.js';
+
+/** Returns the entry of the manifest from which a later export gets the base of its merge. */
+export function entryOf({ text, isLibrary }: ExportFile): WrittenFile {
+  const sha256 = digest(text);
+  return isLibrary ? { sha256, text: null, lineDigests: lineDigestsOf(text, sha256) } : { sha256, text };
+}
+
+/** Returns the last exported text of a file whose entry has no copy of it. Null if the edited and the new text do not lead to it. */
+export function unstoredBase({ sha256, lineDigests }: WrittenFile, edited: string, exported: string): string | null {
+  if (lineDigests !== undefined) return restoreLines(lineDigests, sha256, [edited, exported]);
+  return recoverBase(edited, exported, (each) => digest(each) === sha256);
+}
