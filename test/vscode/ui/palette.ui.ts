@@ -90,10 +90,11 @@ test('every expectation is a test in the Testing view, with its result at its li
 test('an export writes a separate folder next to the architecture', async () => {
   await code.open('first.arch');
   await code.command('Spandrel: Export to Terraform…');
-  await code.entry('infra/terraform').filter({ hasText: 'a separate folder' }).click();
+  await code.entry('infra/terraform').filter({ hasText: 'a separate folder for a new deployment' }).click();
   await code.page.locator('.tab', { hasText: 'README.md' }).waitFor();
   await code.pageWith('.markdown-body h1');
   expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).toContain('main.tf');
+  expect(readdirSync(path.join(code.folder, 'infra', 'terraform'))).not.toContain('moved_from_0.2.tf');
 });
 
 test('a second export offers the last folder, and merges an edit during its confirmation', async () => {

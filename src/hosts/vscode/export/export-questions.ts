@@ -25,7 +25,7 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
   // No edit clears a manual step, so a dialog would return with each export. The README opens with the steps.
   if (losses.length === 0 && warnings.every(({ warning }) => warning === 'step') && !differs) return 'continue';
   const lost = componentsOf(losses);
-  const affected = componentsOf([...losses, ...warnings.filter(({ warning }) => warning === 'kept')]);
+  const affected = componentsOf([...losses, ...warnings.filter(({ warning }) => warning === 'kept' || warning === 'inherited')]);
   const headlines = [
     ...(blocking.some(({ about }) => about === 'protection') ? ['This export lacks protections that the design states.'] : []),
     ...(lost.length > 0 ? [`A deployment of this export loses the data of ${lost.join(', ')}.`] : []),

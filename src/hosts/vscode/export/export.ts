@@ -7,9 +7,10 @@ import type { Comparison, Unfinished } from '../../../features/export/folder.js'
 import { EXPORT } from '../../../protocol/designs.js';
 import { fileName } from '../documents/documents.js';
 import { configuredChoices } from './export-choices.js';
-import { browse, pickFolder, rememberFolder, type Destination } from './export-destination.js';
+import { browse, pickFolder, rememberFolder, type ChosenFolder, type Destination } from './export-destination.js';
 import { designFile, exportFolder } from './export-folder.js';
 import { judgeExport, warnAboutJudgement } from './export-judgement.js';
+import { chooseLayout } from './export-layout.js';
 import { askAboutDeployment, askAboutFiles, lossText } from './export-questions.js';
 import { platform } from '../platform.js';
 import type { Proposals } from '../documents/proposals.js';
@@ -83,9 +84,14 @@ export async function exportArchitecture(
   if (!part) return undefined;
   const { system } = part;
   const name = [target, system, first.environment].filter((each) => each !== undefined).join('-');
-  const destination: Destination = { design: document.uri, name, title: TITLES[target] };
-  const folder = parsedArgument.success ? parsedArgument.output.folder : await pickFolder(destination);
-  if (!folder) return undefined;
+  const destination: Destination = {
+    design: document.uri,
+    name,
+    title: TITLES[target],
+    needsLayout: target === 'terraform' && !first.hasLayout,
+  };
+  const chosen = parsedArgument.success ? parsedArgument.output : await pickFolder(destination);
+  if (!chosen) return undefined;
   const run: Run = async (into, { decisions, isDraft, onDraft, ...options }) => {
     const title = TITLES[target];
     const make = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
@@ -110,8 +116,8 @@ export async function exportArchitecture(
     return written;
   };
   try {
-    if (parsedArgument.success) return await exportSilently(run, folder);
-    const outcome = await exportWithQuestions(run, folder, destination, proposals);
+    if (parsedArgument.success) return await exportSilently(run, chosen.folder);
+    const outcome = await exportToChosen(run, chosen, destination, proposals);
     if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
     return outcome;
   } catch (error) {
@@ -142,12 +148,22 @@ async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutco
   return outcomeOf(folder, comparison, isWritten);
 }
 
+async function exportToChosen(
+  run: Run,
+  chosen: ChosenFolder,
+  destination: Destination,
+  proposals: Proposals,
+): Promise<ExportOutcome | undefined> {
+  const decisions = await chooseLayout(chosen, destination);
+  return decisions && exportWithQuestions(run, chosen.folder, destination, proposals, decisions);
+}
+
 async function exportWithQuestions(
   run: Run,
   folder: vscode.Uri,
   destination: Destination,
   proposals: Proposals,
-  decisions: Decisions = {},
+  decisions: Decisions,
 ): Promise<ExportOutcome | undefined> {
   const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
     exportWithQuestions(run, into, destination, proposals, decided);
@@ -156,6 +172,7 @@ async function exportWithQuestions(
   if (decided === undefined) return outcomeOf(folder, draft.comparison, false);
   if (decided !== 'continue')
     return again(folder, {
+      ...decisions,
       acceptLoss: [...(decisions.acceptLoss ?? []), ...(decided.acceptLoss ?? [])],
       notDeployed: [...(decisions.notDeployed ?? []), ...(decided.notDeployed ?? [])],
     });
@@ -171,7 +188,7 @@ async function exportWithQuestions(
   if (answer === undefined) return outcomeOf(folder, preview.comparison, false);
   if (answer === 'another folder') {
     const other = await browse(folder, destination);
-    return other && again(other, {});
+    return other && exportToChosen(run, other, destination, proposals);
   }
   // The design and the files can change while a question is open. The answers do not cover new losses and conflicts.
   const allowedLosses = draft.exported.losses;
