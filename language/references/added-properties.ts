@@ -16,6 +16,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
   loki: ['compression', 'ingestion_per_core'],
   tempo: ['ingestion_limit', 'ingestion_per_core'],
   jaeger: ['span_time'],
+  identity_provider: ['sign_up', 'case_sensitive', 'sender'],
   api_gateway: ['api_type'],
   app_server: [
     'spot',
@@ -74,6 +75,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'replication_factor',
     'acks',
     'acu',
+    'logins',
     'retention',
     'workload',
     'secondary_indexes',

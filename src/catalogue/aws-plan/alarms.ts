@@ -5,6 +5,8 @@ import { viewsOf } from '../contracts/view.js';
 import { BASELINE } from './security-defaults.js';
 import { isBudget } from './budget.js';
 import type { PlannedResource } from '../aws-resources/cloud-kind.js';
+import type { KeptBehaviour } from '../aws-resources/kept-behaviour.js';
+import type { PlanNote } from '../plan-parts/note.js';
 import { alarmText } from '../aws-resources/texts.js';
 import { shorten, slug } from '../plan-parts/names.js';
 import { CDN_NAMESPACE, HIT_RATE } from '../aws-resources/edge-alarms.js';
@@ -32,6 +34,14 @@ interface Condition {
   readonly alert: Component | null;
 }
 
+/** The alarms that fire without a fault, by their keys, each with its cause. Only the solution of a first plan shows them. */
+export type FalseAlarms = ReadonlyMap<string, string>;
+
+/** An alarm with the notes that apply if it is exported. */
+interface DesignedAlarm extends AlarmPlan {
+  readonly notes: readonly PlanNote[];
+}
+
 /** The state of the planner that alarms need. */
 export interface AlarmContext {
   readonly built: (id: string) => PlannedResource;
@@ -40,25 +50,54 @@ export interface AlarmContext {
   readonly take: (name: string) => string;
   /** Adds a note on a condition without an alarm. */
   readonly note: (about: string, message: string, warning?: 'action') => void;
+  readonly falseAlarms: FalseAlarms;
+  readonly behaviour: KeptBehaviour;
 }
 
 /** The alarms of a design, each with the key of its component. */
 export function alarmsOf(architecture: Architecture, context: AlarmContext): AlarmPlan[] {
-  const alarms = new Map<string, AlarmPlan>();
+  const alarms = new Map<string, DesignedAlarm>();
   // An alert has no other resource, so its alarm uses its key.
   const keyOf = ({ key, origin }: AlarmPlan): string => (key === origin.key ? key : context.take(key));
   for (const alarm of designedAlarms(architecture, context)) {
     const condition = conditionKey(alarm);
     const duplicate = alarms.get(condition);
-    alarms.set(
-      condition,
-      duplicate
-        ? { ...duplicate, description: alarmText(`${duplicate.description}; ${alarm.description}`) }
-        : { ...alarm, key: keyOf(alarm) },
-    );
+    alarms.set(condition, duplicate ? merged(duplicate, alarm) : { ...alarm, key: keyOf(alarm) });
   }
-  const designed = [...alarms.values()];
+  const designed = [...alarms.values()].flatMap(({ notes, ...alarm }) => {
+    if (isLeftOut(alarm, context)) return [];
+    for (const { component, message } of notes) context.note(component, message);
+    return alarm;
+  });
   return [...designed, ...defaultAlarmsOf(architecture, context, designed)];
+}
+
+function merged(first: DesignedAlarm, second: DesignedAlarm): DesignedAlarm {
+  return {
+    ...first,
+    description: alarmText(`${first.description}; ${second.description}`),
+    ofSharedEntry: first.ofSharedEntry && second.ofSharedEntry && [...first.ofSharedEntry, ...second.ofSharedEntry],
+    notes: [...first.notes, ...second.notes],
+  };
+}
+
+/** True for a false alarm, which gets a note. An earlier folder keeps it, because its owner was told to edit the threshold. */
+function isLeftOut(
+  { key, origin, severity, ofSharedEntry = [] }: AlarmPlan,
+  { falseAlarms, behaviour, find, note }: AlarmContext,
+): boolean {
+  const cause = falseAlarms.get(key);
+  const owner = find(origin.component);
+  if (cause === undefined || !owner) return false;
+  if (behaviour.earlier(owner, 'false_alarms') !== undefined) {
+    behaviour.keep(owner, 'false_alarms', 'on', 'alarms that fire without a fault');
+    return false;
+  }
+  for (const { text, metric, entry } of ofSharedEntry) {
+    const message = `There is no alarm for \`${text}\`, because it would fire without a fault: ${cause}. Write an \`alert\` on \`${metric}(${entry})\` for one.`;
+    note(owner.id, message, severity === 'page' ? 'action' : undefined);
+  }
+  return true;
 }
 
 /** The default alarms, except for metrics with an alarm in the design. */
@@ -101,7 +140,7 @@ function conditionKey({ origin, watches, part, reading, comparison, threshold, p
 }
 
 /** The alarms for each alert and expectation, with the name for its key. */
-function designedAlarms(architecture: Architecture, context: AlarmContext): AlarmPlan[] {
+function designedAlarms(architecture: Architecture, context: AlarmContext): DesignedAlarm[] {
   const conditions = conditionsOf(architecture, context).map((condition) => ({
     condition,
     subject: subjectOf(condition, architecture, context),
@@ -132,18 +171,21 @@ function designedAlarms(architecture: Architecture, context: AlarmContext): Alar
     const isLowerLimit = comparison === '<' || comparison === '<=';
     if (isLowerLimit && roles.some(({ parts }) => parts !== null))
       context.note(component, `\`${text}\` has an alarm for each instance, so one idle instance raises it.`);
-    const difference = differenceOf(condition, reading);
-    if (difference !== null) context.note(component, difference);
     const flow = condition.subjectKind === 'flow' && flowsThrough(architecture, subject.id) > 1 ? condition.subject : null;
-    if (flow !== null)
-      context.note(component, `\`${text}\` is measured at \`${subject.id}\`, where AWS counts the requests of all flows together.`);
-    if (condition.subjectKind !== 'component' && isBehindCdn(architecture, subject, context))
-      context.note(component, `\`${text}\` is measured at \`${subject.id}\`, without the requests that a CDN answers.`);
+    const limits = [
+      ...(flow === null ? [] : ['where AWS counts the requests of all flows together']),
+      ...(condition.subjectKind !== 'component' && isBehindCdn(architecture, subject, context)
+        ? ['without the requests that a CDN answers']
+        : []),
+    ];
+    const notes = [differenceOf(condition, reading) ?? []].flat().map((message) => ({ component, message }));
+    if (limits.length > 0) notes.push({ component: subject.id, message: `Alarms of flows are measured here, ${limits.join(', ')}.` });
     if (reading.is === 'metric' && reading.name === HIT_RATE)
       context.note(component, `\`${text}\` turns on the additional metrics of CloudFront. CloudWatch bills them as custom metrics.`);
     const name = condition.alert ? context.origin(condition.alert).key : shorten(slug(condition.name), 36);
     const key = isStandby ? `${name}_standby` : name;
-    return roles.map((role, index): AlarmPlan => ({
+    return roles.map((role, index): DesignedAlarm => ({
+      notes,
       key: index === 0 ? key : `${key}_replicas`,
       origin: context.origin(condition.alert ?? subject),
       watches: context.origin(subject).key,
@@ -156,14 +198,9 @@ function designedAlarms(architecture: Architecture, context: AlarmContext): Alar
       periods: Math.max(1, Math.min(60, Math.round(condition.seconds / PERIOD))),
       ...(isRate && isLowerLimit && { firesWithoutData: true }),
       ...(flow !== null && {
-        ofSharedEntry: {
-          text,
-          metric: condition.metric,
-          comparison: condition.comparison,
-          limit: condition.limit,
-          flow,
-          entry: subject.id,
-        },
+        ofSharedEntry: [
+          { text, metric: condition.metric, comparison: condition.comparison, limit: condition.limit, flow, entry: subject.id },
+        ],
       }),
       severity: condition.severity,
     }));

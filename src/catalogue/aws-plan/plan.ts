@@ -14,7 +14,7 @@ import {
 import type { PlanNote } from '../plan-parts/note.js';
 import { viewOf, viewsOf } from '../contracts/view.js';
 import { accessRules } from './access-rules.js';
-import { alarmsOf } from './alarms.js';
+import { alarmsOf, type FalseAlarms } from './alarms.js';
 import { awsPart } from './aws-part.js';
 import { budgetOf } from './budget.js';
 import { connected, crossRegionCalls, peeringsOf, type CrossRegionCall } from './cross-region-calls.js';
@@ -61,8 +61,8 @@ import { placementOf } from './placement.js';
 /**
  * Plans the AWS resources of a design. Every design has a plan, with notes on unsupported parts. Resources of the previous export keep their names.
  */
-export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVIOUS_EXPORT): Plan {
-  const planner = new Planner(architecture, kept);
+export function plan(architecture: Architecture, kept: PreviousExport = NO_PREVIOUS_EXPORT, falseAlarms: FalseAlarms = new Map()): Plan {
+  const planner = new Planner(architecture, kept, falseAlarms);
   return kept.system === undefined && !kept.hasGivenVpc ? planner.plan() : inGivenNetwork(planner.plan());
 }
 
@@ -94,6 +94,7 @@ class Planner {
   constructor(
     private readonly whole: Architecture,
     private readonly kept: PreviousExport,
+    private readonly falseAlarms: FalseAlarms,
   ) {
     this.design = withoutStandbys(whole);
     const part = awsPart(this.design);
@@ -129,6 +130,8 @@ class Planner {
       find: (id) => this.byId.get(id) ?? null,
       take: (name) => this.keys.take(name),
       note: this.noteAbout,
+      falseAlarms: this.falseAlarms,
+      behaviour: this.context.behaviour,
     });
     const calls = crossRegionCalls(this.traffic.edges, {
       find: (id) => this.byId.get(id) ?? null,
@@ -255,7 +258,7 @@ class Planner {
   private overriddenRegions(): readonly RegionPlan[] {
     const copies = overriddenCopies(this.whole);
     if (copies.size === 0) return [];
-    const other = new Planner(withOverridesInPrimary(this.whole), this.kept);
+    const other = new Planner(withOverridesInPrimary(this.whole), this.kept, this.falseAlarms);
     const { planned } = other.writtenRegions();
     for (const { component, message, warning } of other.notes) {
       const copy = copies.get(component);

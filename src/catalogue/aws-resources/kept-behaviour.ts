@@ -4,8 +4,8 @@ import type { PreviousExport } from '../plan-parts/previous-export.js';
 
 /** The settings that a folder keeps while the design does not write them, with the values that a manifest may have. */
 const VALUES = {
+  false_alarms: /^on$/,
   sign_up: /^open$/,
-  usernames: /^case_sensitive$/,
   visibility_timeout: /^[1-9]\d{0,4}$/,
   queue_batch: /^(?:[1-9]|10)$/,
   stream_batch: /^[1-9]\d{0,3}$/,

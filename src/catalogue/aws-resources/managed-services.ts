@@ -342,6 +342,12 @@ export interface UsersPlan extends Managed {
   readonly threatProtection: boolean;
   /** True if sign-in, sign-up and password resets need IAM credentials. */
   readonly signed: boolean;
+  /** `unset` is for an earlier Terraform folder. Its pool is open, unless the owner has closed it. */
+  readonly signUp: 'open' | 'closed' | 'unset';
+  /** True if an email address is one user in any letter case. */
+  readonly ignoresCase: boolean;
+  /** The sender in Amazon SES; null for that of Cognito. */
+  readonly sender: { readonly address: string; readonly domain: string } | null;
 }
 
 /** An EventBridge schedule that invokes a function, sends a message or starts tasks of ECS. */

@@ -29,6 +29,8 @@ export interface Tag {
 export interface Dependency {
   readonly on: 'service' | 'balancer' | 'cache' | 'database';
   readonly key: string;
+  /** Set if the caller does not get the secret of the callee. */
+  readonly hasOwnLogin?: boolean;
 }
 
 /** A service of another company that a service or a function calls. */

@@ -190,11 +190,13 @@ export interface AlarmPlan {
   readonly periods: number;
   /** Set if a period without data raises it. AWS reports no count while there are no requests. */
   readonly firesWithoutData?: true;
-  /** The condition that should raise it, when it is about one flow of an entry with several. */
-  readonly ofSharedEntry?: Pick<Expectation, 'text' | 'metric' | 'comparison' | 'limit'> & {
-    readonly flow: string;
-    readonly entry: string;
-  };
+  /** The conditions that should raise it, when each is about one flow of an entry with several. */
+  readonly ofSharedEntry?:
+    | readonly (Pick<Expectation, 'text' | 'metric' | 'comparison' | 'limit'> & {
+        readonly flow: string;
+        readonly entry: string;
+      })[]
+    | undefined;
   readonly severity: Severity;
 }
 
@@ -425,6 +427,8 @@ export interface DatabasePlan {
   readonly parameters: readonly Parameter[];
   readonly logs: readonly string[];
   readonly iamAuthentication: boolean;
+  /** True if each caller has its own user, and does not get the secret of the master user. */
+  readonly hasOwnLogins: boolean;
   readonly insights: boolean;
   /** The database in another region that it replicates, until its own region takes over. */
   readonly follows: RemoteResource | null;

@@ -66,6 +66,8 @@ export interface StoreSettings {
   readonly endpoint?: boolean;
   /** True for a search domain without fine-grained access control. */
   readonly iamOnly?: boolean;
+  /** True for a user pool whose email addresses are not case-sensitive. */
+  readonly ignoresCase?: boolean;
   /** True if it has a replica in another region. */
   readonly replicated?: boolean;
 }
@@ -121,6 +123,7 @@ const VALIDATORS: Readonly<Record<keyof StoreSettings, (value: unknown) => boole
   fanOut: (value) => value === 'new' || value === 'added',
   endpoint: isFlag,
   iamOnly: isFlag,
+  ignoresCase: isFlag,
   replicated: isFlag,
 };
 

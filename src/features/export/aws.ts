@@ -11,6 +11,7 @@ import { sourceOrder } from './cdk/source-order.js';
 import { costSection } from './cost.js';
 import { documentationSection } from './documentation.js';
 import { withFittedPrograms } from './application/aws-programs.js';
+import { withDatabaseLogins } from './application/database-logins.js';
 import { assess } from './edits/assessment.js';
 import type { Tool } from './edits/stores.js';
 import { ExportRefused } from './export-lock.js';
@@ -80,17 +81,19 @@ function awsExport(
   const division = tool === 'cdk' ? divide(resources, earlier) : null;
   const toolNotes = division ? [...divisionNotes(resources, division), ...cdkNotes(resources), ...vpcLinkNotes(resources)] : [];
   const sources = division ? sourceOrder(resources, earlier.sources ?? []) : [];
-  const fitted = withFittedPrograms({
-    ...resources,
-    kept: { ...resources.kept, sources },
-    notes: [
-      ...resources.notes,
-      ...callLimitNotes(withoutStandbys(architecture), resources),
-      ...quotaNotes(resources, tool),
-      ...zoneNotes(resources, tool),
-      ...toolNotes,
-    ],
-  });
+  const fitted = withFittedPrograms(
+    withDatabaseLogins({
+      ...resources,
+      kept: { ...resources.kept, sources },
+      notes: [
+        ...resources.notes,
+        ...callLimitNotes(withoutStandbys(architecture), resources),
+        ...quotaNotes(resources, tool),
+        ...zoneNotes(resources, tool),
+        ...toolNotes,
+      ],
+    }),
+  );
   const planned = withLinkVariables(fitted, withoutStandbys(architecture), earlier, decisions);
   const sections = [costSection(planned, architecture), ...documentationSection(withoutStandbys(architecture))].join('\n\n');
   const plans = { plan: planned, planOf: (other: Architecture): object => printedPart(plan(other, earlier), tool) };

@@ -238,6 +238,7 @@ const LEFT_OUT = '';
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   tags: ['{ a: "1" }', '{ b: "2" }'],
   image: ['"a:1"', '"a:2"'],
+  sender: ['"a@example.com"', '"b@example.com"'],
   startup_calls: ['[]', '[s]'],
   liveness: ['{}', '{ interval: 100ms, calls: [s] }'],
   restart_backoff: ['{}', '{ first: 1s }'],

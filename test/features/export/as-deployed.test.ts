@@ -98,7 +98,13 @@ test.each([
 ])('with %s percent of slow requests, `%s` is a false alarm: %s', async (share, line, isFalse) => {
   const text = `${SERVICE}  external_service bank { time: 1s }
     flow fast { share: ${100 - share}%  u -> lb -> api }  flow slow { share: ${share}%  u -> lb -> api -> bank }  ${line}`;
-  expect(await said(text, 'alarm')).toEqual(isFalse ? [expect.stringMatching(/`p99\(lb\)` is [\d.]+s\.|`throughput\(lb\)` is 60\/s/)] : []);
+  const { files, notes, consequences } = await exported(text);
+  const condition = /\w+\(\w+\) . \S+/.exec(line)![0];
+  expect(files.find(({ path }) => path === 'main.tf')!.text.includes(condition)).toBe(!isFalse);
+  expect(consequences!.filter(({ about }) => about === 'alarm')).toEqual([]);
+  expect(notes.filter((note) => note.includes('would fire without a fault'))).toEqual(
+    isFalse ? [expect.stringMatching(/`p99\(lb\)` is [\d.]+s\.|`throughput\(lb\)` is 60\/s/)] : [],
+  );
 });
 
 test('the summary counts an expectation that fails as designed too', async () => {
@@ -112,4 +118,21 @@ test('a budget that the known bill exceeds fails, although stored files are not 
   expect(await said(`${text}  expect cost() < $${Math.round(bill + 50)}/mo`, 'verdict')).toEqual([
     expect.stringMatching(/is not known as designed, and fails as deployed/),
   ]);
+});
+
+const withFailingFlow = `${SERVICE}  external_service bank
+  flow a { u -> lb -> api }  flow b { u -> lb -> api }  flow pay { share: 10%  u -> lb -> api  api -> bank { errors: 20% } }
+  expect errors(a) < 1%  expect errors(b) < 1%`;
+
+test('the default alarm takes the place of a false one that two flows share', async () => {
+  const { files, notes } = await exported(withFailingFlow);
+  expect(files.find(({ path }) => path === 'main.tf')!.text).not.toMatch(/expected: errors|enabled = false/);
+  expect(notes.filter((note) => note.includes('would fire without a fault'))).toHaveLength(2);
+});
+
+test('a folder of version 0.3.0 keeps a false alarm, whose threshold its owner may have edited', async () => {
+  const previous = JSON.stringify({ kept: { ...(await exported(withFailingFlow)).kept, written: '0.3.0 0' } });
+  const { files, consequences } = await exportDesign({ architecture: await design(withFailingFlow) }, { target: 'terraform', previous });
+  expect(files.find(({ path }) => path === 'main.tf')!.text).toContain('expected: errors(a)');
+  expect(consequences!.filter(({ about }) => about === 'alarm')).toHaveLength(2);
 });

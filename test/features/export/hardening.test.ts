@@ -229,7 +229,7 @@ test('An export can be destroyed although its log bucket is never empty', async 
 
 test('Notes in a README format only code as code', async () => {
   const readme = (await files('terraform')).get('README.md') ?? '';
-  expect(readme).toContain('| `buy` | `p99(buy) < 250ms` is measured at `front`, where AWS counts the requests of all flows together. |');
+  expect(readme).toContain('| `front` | Alarms of flows are measured here, where AWS counts the requests of all flows together. |');
   const compose = exportArchitecture(
     await design('users u { rate: 1/s } load_balancer lb {} web_server w {} hadoop_cluster s {} u -> lb -> w'),
     'compose',

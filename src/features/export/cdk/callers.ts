@@ -109,7 +109,8 @@ export function environmentOf(region: RegionPlan, caller: Caller): Variable[] {
 }
 
 export function secretsOf(region: RegionPlan, caller: Caller): Variable[] {
-  const called = caller.calls.flatMap(({ on, key }): Variable[] => {
+  const calls = caller.calls.filter(({ hasOwnLogin }) => !hasOwnLogin);
+  const called = calls.flatMap(({ on, key }): Variable[] => {
     if (on === 'cache') {
       const cache = region.caches.find(({ origin }) => origin.key === key);
       return cache?.engine === 'valkey'

@@ -2,9 +2,9 @@
 import { connectedAt, crossesBorder, keysIn } from '../../../catalogue/aws-resources/connected.js';
 import { programsOf } from '../application/aws-endpoints.js';
 import { descriptionText } from '../../../catalogue/aws-resources/texts.js';
-import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../application/contract.js';
-import { connectedCallees, connectionsOf, leftOutCalls } from '../connections/inputs.js';
+import { connectedCallees, getsSecretOf, connectionsOf, leftOutCalls } from '../connections/inputs.js';
 import { filled, GROUP, KEY, secretField, targetField, targetsOf, wayTo, keyUse } from '../connections/ways.js';
 import type { ExportFile } from '../files.js';
 import { call, constant, create, GAP, method, object, path, perform, sum, type Code, type Given, type Statement } from './code.js';
@@ -13,6 +13,7 @@ import { camel, pascal, sourceComment } from './scope.js';
 
 interface Caller {
   readonly origin?: Origin;
+  readonly calls?: readonly Dependency[];
 }
 
 /** The input for a component, or one of its fields. */
@@ -138,7 +139,7 @@ export function connectedVariables(region: RegionPlan, caller: Caller): (readonl
 
 export function connectedSecrets(region: RegionPlan, caller: Caller): { readonly spread: Code }[] {
   return unmanaged(region, caller)
-    .filter((callee) => wayTo(callee).secrets.length > 0)
+    .filter((callee) => wayTo(callee).secrets.length > 0 && getsSecretOf(caller, callee))
     .map(({ origin }) => ({ spread: method(path(connectedName(origin)), 'secretsAs', origin.variablePrefix.toUpperCase()) }));
 }
 

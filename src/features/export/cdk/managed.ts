@@ -367,6 +367,9 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
         ['threatProtection', store.threatProtection || undefined],
         ['tokenValidity', call('Duration.minutes', store.tokenMinutes)],
         ['signed', store.signed || undefined],
+        ['signUp', store.signUp === 'open' || undefined],
+        ['ignoreCase', store.ignoresCase || undefined],
+        ['sender', store.sender?.address],
         ['signInPages', hasSignInPages(region, key) || undefined],
         PROTECTION,
       ];

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/index.js';
 import { reasonText } from '../../../catalogue/aws-plan/border.js';
 import { kebab } from '../../../catalogue/plan-parts/names.js';
-import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
 import { securityGroupMembers } from '../security-group-members.js';
 import { fieldsOf, GROUP, KEY, targetField, targetsOf, wayTo } from './ways.js';
@@ -37,6 +37,11 @@ export function connectionsOf({ regions }: Pick<Plan, 'regions'>): Connection[] 
 /** The components beyond the border that a service or a function calls. */
 export function connectedCallees({ connected = [] }: RegionPlan, { origin }: { readonly origin?: Origin }): ConnectedPlan[] {
   return connected.filter(({ callers }) => callers.includes(origin?.key ?? ''));
+}
+
+/** False for a database in which the caller has its own user. */
+export function getsSecretOf({ calls = [] }: { readonly calls?: readonly Dependency[] }, { origin }: ConnectedPlan): boolean {
+  return !calls.some(({ key, hasOwnLogin }) => hasOwnLogin && key === origin.key);
 }
 
 /** The calls that need a rule for a CIDR block: from a security group to a component without a counterpart on AWS. */

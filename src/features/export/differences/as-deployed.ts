@@ -1,5 +1,4 @@
 // Judges the design that a plan builds, and compares it with the written one.
-import { solveArchitecture } from '../../../analysis/solve.js';
 import { isTotalCost } from '../../../analysis/verdict/remarks.js';
 import { wantsSimulation } from '../../../analysis/verdict/wanted.js';
 import { isDeepEqual, listed, shortList } from '../../../base/index.js';
@@ -17,6 +16,7 @@ import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
 import type { DeployedChange, Deployment } from '../../../catalogue/plan/deployed-design.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
+import { solvedAsDeployed } from './solved-as-deployed.js';
 import { falseAlarms } from './false-alarms.js';
 import { judgedTarget, type JudgedTarget } from './judged-target.js';
 
@@ -60,7 +60,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const { deployed } = target;
   const isSame = isDeepEqual(design, deployed.architecture);
   const before = solvedOnce(design);
-  const after = isSame ? before : solveArchitecture(deployed.architecture);
+  const after = solvedAsDeployed(design, deployed.architecture);
   const pair: Pair = { ...target, design, before, after };
   const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0 && !deployed.isForLoadTest);
   // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.

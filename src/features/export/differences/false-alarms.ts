@@ -1,22 +1,57 @@
 // Alarms of one flow that the other flows of its entry raise.
-import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import { Entry } from '../../../base/store.js';
+import { deployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
+import type { AlarmPlan, Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { metricText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { holds } from '../../../catalogue/contracts/scenarios/expectations.js';
+import type { Architecture } from '../../../model/index.js';
 import type { Consequence } from './consequence.js';
+import { solvedAsDeployed } from './solved-as-deployed.js';
 
-export function falseAlarms({ regions }: Plan, results: Results): Consequence[] {
-  const { components, flows } = results.peak ?? results;
-  const messages = regions
-    .flatMap(({ alarms }) => alarms)
-    .flatMap(({ ofSharedEntry }) => {
-      if (!ofSharedEntry) return [];
-      const { text, metric, flow, entry, comparison, limit } = ofSharedEntry;
-      const [own, all] = [flows[flow]?.[metric]?.value ?? null, components[entry]?.metrics[metric]];
-      if (own === null || !all || all.value === null) return [];
-      if (holds(own, comparison, limit) || !holds(all.value, comparison, limit)) return [];
-      const value = metricText(all.value, all.unit);
-      return `The alarm for \`${text}\` fires without a fault: AWS measures all flows of \`${entry}\` together, and \`${metric}(${entry})\` is ${value}. Change its threshold in the exported files.`;
-    });
+/** Returns the cause of each alarm that fires although its flows meet their limits, by the key of the alarm. */
+export function falseAlarmsOf(design: Architecture, plan: Plan): Map<string, string> {
+  const alarms = sharedAlarmsOf(plan);
+  if (alarms.length === 0) return new Map();
+  const { architecture } = deployedDesign(design, plan);
+  const ownKinds = architecture.catalogue.kinds.filter(({ builtin }) => !builtin);
+  const entry = Entry.of<[string, string][]>('false alarms', () => ({ ...architecture, catalogue: ownKinds, alarms }));
+  const stored = entry?.read();
+  if (stored) return new Map(stored);
+  const results = solvedAsDeployed(design, architecture);
+  const causes = alarms.flatMap((alarm): [string, string][] => {
+    const cause = causeOf(alarm, results);
+    return cause === null ? [] : [[alarm.key, cause]];
+  });
+  entry?.write(causes);
+  return new Map(causes);
+}
+
+/** Warns of the false alarms that an earlier folder keeps. */
+export function falseAlarms(plan: Plan, results: Results): Consequence[] {
+  const messages = sharedAlarmsOf(plan).flatMap((alarm) => {
+    const cause = causeOf(alarm, results);
+    const conditions = cause === null ? [] : (alarm.ofSharedEntry ?? []);
+    return conditions.map(
+      ({ text }) => `The alarm for \`${text}\` fires without a fault: ${cause}. Change its threshold in the exported files.`,
+    );
+  });
   return [...new Set(messages)].map((message) => ({ about: 'alarm', harm: 'outage', message, isBlocking: false }));
+}
+
+function sharedAlarmsOf({ regions }: Plan): AlarmPlan[] {
+  return regions.flatMap(({ alarms }) => alarms).filter(({ ofSharedEntry }) => ofSharedEntry);
+}
+
+/** Null for a silent alarm, and for one whose own flow breaks the limit. */
+function causeOf({ ofSharedEntry = [] }: AlarmPlan, results: Results): string | null {
+  const { components, flows } = results.peak ?? results;
+  const causes = ofSharedEntry.map(({ metric, flow, entry, comparison, limit }) => {
+    const own = flows[flow]?.[metric]?.value ?? null;
+    const all = components[entry]?.metrics[metric];
+    if (own === null || !all || all.value === null) return null;
+    if (holds(own, comparison, limit) || !holds(all.value, comparison, limit)) return null;
+    return `AWS measures all flows of \`${entry}\` together, and \`${metric}(${entry})\` is ${metricText(all.value, all.unit)}`;
+  });
+  return causes.includes(null) ? null : (causes[0] ?? null);
 }

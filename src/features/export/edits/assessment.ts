@@ -5,6 +5,7 @@ import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { plan } from '../../../catalogue/aws-plan/plan.js';
+import { falseAlarmsOf } from '../differences/false-alarms.js';
 import { versionWarnings } from '../engine-version.js';
 import { ExportRefused } from '../export-lock.js';
 import { fixedSettings } from './fixed-settings.js';
@@ -71,8 +72,9 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
   const history = historyAfter(earlier, { ...current.plan.kept, stores }, (before) => lossesOf(before, false).length > 0);
   const { fixed, notes } = fixedSettings(current.plan, tool, earlier);
   const deployable = deployableStores(earlier);
+  const falseAlarms = falseAlarmsOf(architecture, current.plan);
   return {
-    plan: current.plan,
+    plan: falseAlarms.size > 0 ? plan(architecture, earlier, falseAlarms) : current.plan,
     earlier,
     notes: [
       ...versionWarnings(current.plan, tool),

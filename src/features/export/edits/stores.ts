@@ -102,9 +102,10 @@ function managedStores(plan: ManagedPlan, region: string): ExportedStore[] {
       return [store(origin, plan.is, region, { endpoint: plan.endpoint })];
     case 'search':
       return [store(origin, plan.is, region, plan.mapsRoles ? {} : { iamOnly: true })];
+    case 'users':
+      return [store(origin, plan.is, region, plan.ignoresCase ? { ignoresCase: true } : {})];
     case 'documents':
     case 'graph':
-    case 'users':
     case 'metrics':
     case 'boards':
       return [store(origin, plan.is, region)];

@@ -50,7 +50,7 @@ function inResource(protection: Protection, resource: Resource, plan: Plan): Fin
   // All other resources are always encrypted, and need the network or credentials of the account.
   if (name === 'private' || name === 'in_transit' || name === 'at_rest') return true;
   if (name === 'tls') return protection.component.properties.tls === 'terminate';
-  if (resource.is === 'users') return name === 'mfa' && resource.mfa;
+  if (resource.is === 'users') return (name === 'mfa' && resource.mfa) || (name === 'sign_up' && resource.signUp === 'closed');
   if (resource.is === 'function') return name === 'concurrency_limit' && resource.reserved !== null;
   if (resource.is === 'bucket') return name === 'versioning' || (name === 'immutable' && resource.lockDays !== null);
   return resource.is === 'backup' && name === 'immutable' && resource.lock;

@@ -22,6 +22,7 @@ const DEFINITIONS = {
   authentication: { isInProgram: true },
   authorization: { isInProgram: true },
   mfa: {},
+  sign_up: { values: ['closed'] },
   tls: { isInProgram: true },
   in_transit: { property: 'encryption', values: ['in_transit', 'both'] },
   at_rest: { property: 'encryption', values: ['at_rest', 'both'] },

@@ -1,9 +1,9 @@
 // The inputs for the components that the module only connects to, and the values that callers take from them.
 import { connectedAt } from '../../../catalogue/aws-resources/connected.js';
 import { descriptionText } from '../../../catalogue/aws-resources/texts.js';
-import type { ConnectedPlan, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
+import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../application/contract.js';
-import { connectedCallees, connectionsOf, leftOutCalls } from '../connections/inputs.js';
+import { connectedCallees, getsSecretOf, connectionsOf, leftOutCalls } from '../connections/inputs.js';
 import { filled, KEY, secretField, wayTo, keyUse } from '../connections/ways.js';
 import { binary, call, choice, object, ref, template, type Expression } from './hcl.js';
 import { matches, type Input } from './input.js';
@@ -11,6 +11,7 @@ import type { Scope } from './scope.js';
 
 interface Caller {
   readonly origin?: Origin;
+  readonly calls?: readonly Dependency[];
 }
 
 /** The name of an input, and of the output that fits it. */
@@ -73,12 +74,14 @@ export function connectedVariables(region: RegionPlan, caller: Caller): { name: 
 }
 
 export function connectedSecrets(region: RegionPlan, caller: Caller): { name: string; arn: Expression }[] {
-  return connectedCallees(region, caller).flatMap((callee) =>
-    wayTo(callee).secrets.map((end) => ({
-      name: variableName(callee.origin.variablePrefix, end),
-      arn: given(callee.origin.key, secretField(end)),
-    })),
-  );
+  return connectedCallees(region, caller)
+    .filter((callee) => getsSecretOf(caller, callee))
+    .flatMap((callee) =>
+      wayTo(callee).secrets.map((end) => ({
+        name: variableName(callee.origin.variablePrefix, end),
+        arn: given(callee.origin.key, secretField(end)),
+      })),
+    );
 }
 
 /** The ARNs for permissions; undefined for a resource of the module. */

@@ -129,7 +129,8 @@ export function secretsOf(scope: Pick<Scope, 'plan'>, region: RegionPlan, caller
     const arn = ref(`aws_secretsmanager_secret.${used.follows?.key ?? key}.arn`);
     return [{ name: variableName(used.origin.variablePrefix, 'credentials'), arn: home ? arnIn(arn, home, region) : arn }];
   });
-  const others = caller.calls.flatMap(({ on, key }): SecretLink[] => {
+  const calls = caller.calls.filter(({ hasOwnLogin }) => !hasOwnLogin);
+  const others = calls.flatMap(({ on, key }): SecretLink[] => {
     if (on === 'cache') {
       const cache = region.caches.find(({ origin }) => origin.key === key);
       return cache && hasToken(cache)

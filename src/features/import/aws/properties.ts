@@ -145,7 +145,14 @@ function gateway({ component, resource, resources, attached }: Reading): void {
   if (limit !== undefined) set(component, 'rate_limit', `${limit}/s`);
 }
 
-function userPool({ component, resource }: Reading): void {
+function userPool({ component, resource, isOn }: Reading): void {
+  // Cognito allows sign-up unless the pool forbids it.
+  const closing = 'allowadmincreateuseronly';
+  // A value that is not known must not open the pool in a later export.
+  if (!isOn(closing) && absence(resource, closing) === ABSENT) set(component, 'sign_up', 'open');
+  const sender = textOf(resource, 'fromemailaddress from');
+  if (sender !== '') set(component, 'sender', quoted(/<(.+)>/.exec(sender)?.[1] ?? sender));
+  if (valuesOf(resource, 'casesensitive').length === 0 || isOn('casesensitive')) set(component, 'case_sensitive', 'on');
   if (textOf(resource, 'mfaconfiguration') === 'ON') set(component, 'mfa', 'on');
 }
 

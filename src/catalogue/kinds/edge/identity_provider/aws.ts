@@ -1,10 +1,11 @@
 import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { accountsOf } from './aws-accounts.js';
 
 export const identityProviderOnAws = cloudKind<'identity_provider'>({
   kind: 'identity_provider',
   opensNoConnections: 'An identity provider',
-  exported: ['in', 'protocol', 'token_lifetime', 'mfa', 'public', 'encryption', 'owner', 'tags'],
+  exported: ['in', 'protocol', 'token_lifetime', 'mfa', 'sign_up', 'case_sensitive', 'sender', 'public', 'encryption', 'owner', 'tags'],
   unsupported: {
     rate_limit: 'is up to Cognito, which has a request quota per account and category of operations',
     burst: 'is up to Cognito',
@@ -42,6 +43,15 @@ function planUsers(view: View<'identity_provider'>, context: PlanContext): Plann
   const threatProtection = context.keeps(component, 'threat_protection');
   return {
     as: 'managed',
-    plan: { is: 'users', origin: context.originOf(component), port: null, mfa: view.mfa, tokenMinutes, threatProtection, signed },
+    plan: {
+      is: 'users',
+      origin: context.originOf(component),
+      port: null,
+      mfa: view.mfa,
+      tokenMinutes,
+      threatProtection,
+      signed,
+      ...accountsOf(view, context),
+    },
   };
 }

@@ -4,8 +4,8 @@ import type { Tool } from '../stores.js';
 
 /** The defaults of all versions up to 0.3.0 that a new folder no longer gets. One without a tool was the default of both. */
 const CORRECTED: readonly (readonly [setting: KeptSetting, value: string, tool?: Tool])[] = [
+  ['false_alarms', 'on'],
   ['sign_up', 'open', 'terraform'],
-  ['usernames', 'case_sensitive'],
 ];
 
 /** Returns these defaults for each component of a folder that such a version wrote last. The plan lists again only those that it keeps. */

@@ -13,7 +13,7 @@ async function start(): Promise<Player> {
   const service = selectedService(process.env);
   const prefixes = service.links.flatMap(({ prefix }) => prefix ?? []);
   const secrets = Object.keys(process.env).filter((name) =>
-    prefixes.some((prefix) => new RegExp(`^${prefix}(_\\d+)?_(CREDENTIALS|AUTH_TOKEN)_ARN$`).test(name)),
+    prefixes.some((prefix) => new RegExp(`^${prefix}(_\\d+)?_(CREDENTIALS|AUTH_TOKEN|PASSWORD)_ARN$`).test(name)),
   );
   const logins =
     secrets.length > 0 && (await (await loadClient<{ loginsOf: (names: string[]) => Promise<Variables> }>('secrets')).loginsOf(secrets));

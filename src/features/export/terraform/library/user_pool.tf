@@ -25,6 +25,24 @@ variable "admin_only" {
   default     = false
 }
 
+variable "sign_up" {
+  description = "Lets anyone create an account. Null keeps the setting of the pool, and a new pool is then open."
+  type        = bool
+  default     = null
+}
+
+variable "ignore_case" {
+  description = "Treats an email address as one user in any letter case. It applies only to a new pool."
+  type        = bool
+  default     = false
+}
+
+variable "sender" {
+  description = "Email address in a domain that Amazon SES has verified. With null, Cognito sends at most 50 messages a day."
+  type        = string
+  default     = null
+}
+
 variable "sign_in_pages" {
   description = "Adds a domain with the sign-in pages of Cognito."
   type        = bool
@@ -59,11 +77,34 @@ resource "aws_cognito_user_pool" "this" {
   }
 
   dynamic "admin_create_user_config" {
-    for_each = var.admin_only ? [1] : []
+    for_each = var.admin_only || var.sign_up != null ? [1] : []
 
     content {
-      allow_admin_create_user_only = true
+      allow_admin_create_user_only = var.admin_only || var.sign_up == false
     }
+  }
+
+  dynamic "username_configuration" {
+    for_each = var.ignore_case ? [1] : []
+
+    content {
+      case_sensitive = false
+    }
+  }
+
+  dynamic "email_configuration" {
+    for_each = var.sender[*]
+
+    content {
+      email_sending_account = "DEVELOPER"
+      from_email_address    = var.sender
+      source_arn            = "arn:aws:ses:${var.context.region}:${var.context.account_id}:identity/${split("@", var.sender)[1]}"
+    }
+  }
+
+  # A change would replace the pool, with all its users.
+  lifecycle {
+    ignore_changes = [username_configuration]
   }
 
   password_policy {

@@ -25,7 +25,17 @@ export function printUsers(scope: Scope, region: RegionPlan, plan: UsersPlan): v
       ['tags', scope.tags(origin)],
       nested('software_token_mfa_configuration', [['enabled', true]]),
       plan.threatProtection && nested('user_pool_add_ons', [['advanced_security_mode', 'ENFORCED']]),
-      plan.signed && nested('admin_create_user_config', [['allow_admin_create_user_only', true]]),
+      plan.signUp !== 'unset' && nested('admin_create_user_config', [['allow_admin_create_user_only', plan.signUp === 'closed']]),
+      plan.ignoresCase && nested('username_configuration', [['case_sensitive', false]]),
+      plan.sender !== null &&
+        nested('email_configuration', [
+          ['email_sending_account', 'DEVELOPER'],
+          ['from_email_address', plan.sender.address],
+          [
+            'source_arn',
+            template(`arn:aws:ses:${region.code}:`, ref('data.aws_caller_identity.current.account_id'), `:identity/${plan.sender.domain}`),
+          ],
+        ]),
       nested('password_policy', [
         ['minimum_length', 12],
         ['require_lowercase', true],
@@ -39,6 +49,8 @@ export function printUsers(scope: Scope, region: RegionPlan, plan: UsersPlan): v
           ['priority', 1],
         ]),
       ]),
+      // A pipeline can apply a new folder to an earlier pool, which this setting would replace.
+      plan.ignoresCase && nested('lifecycle', [['ignore_changes', [ref('username_configuration')]]]),
     ],
     region,
   );

@@ -1,4 +1,4 @@
-import { Duration, RemovalPolicy, Validations } from 'aws-cdk-lib';
+import { Duration, RemovalPolicy, Stack, Validations } from 'aws-cdk-lib';
 import * as cognito from 'aws-cdk-lib/aws-cognito';
 import type { Construct } from 'constructs';
 import { Managed } from './managed';
@@ -10,6 +10,12 @@ export interface UserPoolProps {
   readonly tokenValidity: Duration;
   /** True if sign-in and password resets need IAM credentials. */
   readonly signed?: boolean;
+  /** Lets anyone create an account. */
+  readonly signUp?: boolean;
+  /** Treats an email address as one user in any letter case. Cognito cannot change this in an existing pool. */
+  readonly ignoreCase?: boolean;
+  /** Email address in a domain that Amazon SES has verified. Without it, Cognito sends at most 50 messages a day. */
+  readonly sender?: string;
   /** Creates a domain with sign-in pages, for load balancers. */
   readonly signInPages?: boolean;
   readonly deletionProtection: boolean;
@@ -31,6 +37,15 @@ export class UserPool extends Managed {
       mfaSecondFactor: { otp: true, sms: false },
       signInAliases: { email: true },
       autoVerify: { email: true },
+      ...(props.signUp && { selfSignUpEnabled: true }),
+      ...(props.ignoreCase && { signInCaseSensitive: false }),
+      ...(props.sender && {
+        email: cognito.UserPoolEmail.withSES({
+          fromEmail: props.sender,
+          sesVerifiedDomain: props.sender.split('@')[1],
+          sesRegion: Stack.of(this).region,
+        }),
+      }),
       accountRecovery: props.signed ? cognito.AccountRecovery.NONE : cognito.AccountRecovery.EMAIL_ONLY,
       passwordPolicy: {
         minLength: 12,

@@ -8,7 +8,7 @@ export async function loginsOf(names: readonly string[]): Promise<Variables> {
   for (const name of names) {
     const { SecretString = '' } = await manager.getSecretValue({ SecretId: process.env[name] });
     const { username, password } = name.endsWith('_CREDENTIALS_ARN') ? JSON.parse(SecretString) : { username: '', password: SecretString };
-    const prefix = name.replace(/_(?:CREDENTIALS|AUTH_TOKEN)_ARN$/, '');
+    const prefix = name.replace(/_(?:CREDENTIALS|AUTH_TOKEN|PASSWORD)_ARN$/, '');
     if (username) logins[`${prefix}_USER`] = username;
     logins[`${prefix}_PASSWORD`] = password;
   }

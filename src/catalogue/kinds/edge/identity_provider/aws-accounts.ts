@@ -1,0 +1,56 @@
+// The settings of a user pool for its accounts. Terraform and the CDK have different defaults, so the plan states each one.
+import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { noteKept } from '../../../aws-resources/kept-settings.js';
+import type { UsersPlan } from '../../../aws-resources/managed-services.js';
+import type { View } from '../../../contracts/behaviour.js';
+import { isSet } from '../../../contracts/stated.js';
+
+type Provider = View<'identity_provider'>;
+
+/** The daily quota of Cognito's own sender, for a whole account (docs.aws.amazon.com/cognito/latest/developerguide/quotas.html). */
+const MESSAGES_PER_DAY = 50;
+
+export function accountsOf(view: Provider, context: PlanContext): Pick<UsersPlan, 'signUp' | 'ignoresCase' | 'sender'> {
+  return { signUp: signUpOf(view, context), ignoresCase: ignoresCase(view, context), sender: senderOf(view, context) };
+}
+
+function signUpOf({ id, component, sign_up: signUp }: Provider, context: PlanContext): UsersPlan['signUp'] {
+  if (context.isPrivate(id)) {
+    if (signUp === 'open') context.note(component, '`sign_up: open` is not exported, because the provider is private.', 'action');
+    return 'closed';
+  }
+  if (isSet(component, 'sign_up')) return signUp;
+  if (context.behaviour.earlier(component, 'sign_up') === undefined) {
+    context.note(component, 'Only administrators create users. With `sign_up: open`, anyone can register.');
+    return 'closed';
+  }
+  const what = 'open sign-up: anyone can register and get a token, until the design has `sign_up: closed`';
+  context.behaviour.keep(component, 'sign_up', 'open', what, 'exposure');
+  return 'unset';
+}
+
+function ignoresCase({ component, case_sensitive: isSensitive }: Provider, context: PlanContext): boolean {
+  if (!context.hadStore(component, 'users')) return !isSensitive;
+  const wasSensitive = context.previous(component, 'users').ignoresCase !== true;
+  if (wasSensitive !== isSensitive)
+    noteKept(
+      component,
+      `\`case_sensitive: ${wasSensitive ? 'on' : 'off'}\` for email addresses, because Cognito cannot change that`,
+      context,
+    );
+  return !wasSensitive;
+}
+
+function senderOf({ component, sender, sign_up: signUp }: Provider, context: PlanContext): UsersPlan['sender'] {
+  const domain = /^[\w.+-]+@([a-z\d-]+(?:\.[a-z\d-]+)+)$/i.exec(sender ?? '')?.[1];
+  if (sender !== undefined && domain !== undefined) {
+    const { code } = context.placeOf(component);
+    context.note(component, `Verify the domain ${domain} in Amazon SES in ${code}, and leave the sandbox of SES.`, 'step');
+    return { address: sender, domain };
+  }
+  const quota = `Cognito sends at most ${MESSAGES_PER_DAY} invitations and codes a day`;
+  if (sender === undefined)
+    context.note(component, `${quota}. Write a \`sender\` to use Amazon SES.`, signUp === 'open' ? 'action' : undefined);
+  else context.note(component, `\`sender\` is not an address such as "accounts@example.com", so ${quota}.`, 'action');
+  return null;
+}

@@ -1,0 +1,86 @@
+// The accounts of users in Cognito, and of programs in databases.
+import { describe, expect, test } from 'vitest';
+import { exportDesign } from '../../../src/api/export.js';
+import { rankedDifferences } from '../../../src/features/export/differences/ranking.js';
+import { reconcile, type Exported } from '../../../src/features/export/index.js';
+import { design } from './design.js';
+
+const staff = (properties = '') => `users staff { rate: 5/s }
+  identity_provider accounts { mfa: on  ${properties} }
+  api_gateway api { authentication: oidc  identity_provider: accounts }
+  function payroll { time: 20ms }
+  flow login { share: 5%  staff -> accounts: login }
+  flow salaries { route: "GET /salaries"  staff -> api -> payroll }`;
+
+const exported = async (text: string, target: 'terraform' | 'cdk', previous: string | null = null, more = {}) =>
+  exportDesign({ architecture: await design(text) }, { target, previous, simulate: false, ...more });
+const codeOf = ({ files }: Exported) => files.flatMap(({ path, text }) => (/^main\.tf$|^lib\/[\w-]+\.ts$/.test(path) ? text : [])).join('');
+const manifestOf = ({ files, kept }: Exported) => reconcile(files, null, new Map(), { kept }).manifest.text;
+const asReleased = (each: Exported) => manifestOf(each).replace(/(?<="written": ")\S+/, '0.3.0');
+
+test.each([
+  ['', /sign_up += false\s+ignore_case += true/, /minutes\(60\),\s+ignoreCase: true/],
+  ['sign_up: open', /sign_up += true/, /signUp: true/],
+  ['sign_up: open  public: off', /admin_only += true\s+ignore_case/, /signed: true,\s+ignoreCase/],
+  ['sender: "id@example.com"', /sender += "id@example.com"/, /sender: 'id@example.com'/],
+])('both targets build a user pool with `%s`', async (properties, terraform, cdk) => {
+  expect(codeOf(await exported(staff(properties), 'terraform'))).toMatch(terraform);
+  expect(codeOf(await exported(staff(properties), 'cdk'))).toMatch(cdk);
+});
+
+test.each(['sign_up: open', 'sender: "nobody"'])('`%s` warns of the quota of messages', async (properties) => {
+  const { warnings } = await exported(staff(properties), 'terraform');
+  expect(warnings).toContainEqual(expect.objectContaining({ component: 'accounts', message: expect.stringContaining('at most 50') }));
+});
+
+describe('a folder of version 0.3.0', () => {
+  const earlier = async (target: 'terraform' | 'cdk') => asReleased(await exported(staff('case_sensitive: on'), target));
+
+  test('keeps its open pool in each later export, and warns first', async () => {
+    const first = await exported(staff(), 'terraform', await earlier('terraform'));
+    for (const each of [first, await exported(staff(), 'terraform', manifestOf(first))]) {
+      expect(codeOf(each)).not.toMatch(/sign_up|ignore_case/);
+      expect(rankedDifferences(each)[0]).toMatchObject({ harm: 'exposure', message: expect.stringContaining('anyone can register') });
+      expect(each.files.find(({ path }) => path === 'README.md')!.text.split('\n')[6]).toMatch(/\*\*Warning.*anyone can register/);
+    }
+  });
+
+  test('follows a written value, but never changes the letter case', async () => {
+    const closed = await exported(staff('sign_up: closed  case_sensitive: off'), 'terraform', await earlier('terraform'));
+    expect(codeOf(closed)).toMatch(/sign_up += false\n\}/);
+    expect(closed.kept!.behaviour).toEqual([]);
+    expect(closed.notes).toContainEqual(expect.stringContaining('It keeps `case_sensitive: on`'));
+  });
+
+  test('gets both corrections if it was never deployed', async () => {
+    const again = await exported(staff(), 'terraform', await earlier('terraform'), { decisions: { notDeployed: ['accounts'] } });
+    expect(codeOf(again)).toMatch(/sign_up += false\s+ignore_case += true/);
+  });
+
+  test('stays closed in the CDK', async () => {
+    const again = await exported(staff(), 'cdk', await earlier('cdk'));
+    expect(codeOf(again)).not.toMatch(/signUp|ignoreCase/);
+    expect(again.kept!.behaviour).toEqual([]);
+  });
+});
+
+describe.each(['terraform', 'cdk'] as const)('database users in %s', (target) => {
+  const shop = (properties: string) => `users u { rate: 5/s }  load_balancer lb  app_server web
+    function report { env: { DB_USER: "reader" } }  sql_database db { ${properties} }
+    flow f { u -> lb -> web -> db: write  web -> report -> db: read }`;
+  const MASTER = /DB_(?:\d_)?CREDENTIALS|secretsAs/;
+
+  test('a note names the programs with the master password', async () => {
+    const built = await exported(shop(''), target);
+    expect(codeOf(built)).toMatch(MASTER);
+    expect(built.notes).toContainEqual(expect.stringMatching(/^db: Its master user is the login of `web`.* `report`/));
+  });
+
+  test.each(['', 'shards: 2', 'engine: sqlserver', 'existing: on'])('`logins: own %s` gives it to none', async (properties) => {
+    const built = await exported(shop(`logins: own  ${properties}`), target);
+    expect(codeOf(built)).not.toMatch(MASTER);
+    const all = built.files.flatMap(({ path, text, isLibrary }) => (isLibrary || path === 'README.md' ? [] : text)).join('');
+    for (const pattern of [/DB_USER\W+web\b/, /DB_USER\W+reader/, /DB_PASSWORD/]) expect(all).toMatch(pattern);
+    expect(built.consequences).toContainEqual(expect.objectContaining({ message: expect.stringMatching(/manual step.*`web`, `reader`/) }));
+  });
+});
