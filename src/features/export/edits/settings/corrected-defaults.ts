@@ -7,8 +7,8 @@ const CORRECTED: readonly (readonly [setting: KeptSetting, value: string, tool?:
   ['default_by', 'flow_order'],
   ['cached_paths', 'all'],
   ['host', 'origin'],
+  ['false_alarms', 'on'],
   ['sign_up', 'open', 'terraform'],
-  ['usernames', 'case_sensitive'],
 ];
 
 /** Returns these defaults for each component of a folder that such a version wrote last. The plan lists again only those that it keeps. */
