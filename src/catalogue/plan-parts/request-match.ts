@@ -26,6 +26,11 @@ export function matchOf(route: Route | null): RequestMatch | null {
   return { method: route.method, segments, hasRest: rest >= 0, source: 'route' };
 }
 
+/** A route key of API Gateway has no empty part. */
+export function withoutFinalSlash(route: Route | null): Route | null {
+  return route && { ...route, path: route.path.replace(/(?<=.)\/(?=\?|$)/, '') };
+}
+
 /** The path with `*` for parameters and for the rest. */
 export function wildcardPath({ segments, hasRest }: RequestMatch): string {
   return `/${[...segments, ...(hasRest ? [null] : [])].map((part) => part ?? '*').join('/')}`;

@@ -112,14 +112,14 @@ export function routedByConnection<D extends Destination>([first, ...others]: re
   if (others.length > 0)
     note(
       `A layer 4 balancer has one target, so all requests go to \`${first.id}\`, and none to ${others.map(({ id }) => `\`${id}\``).join(', ')}.`,
-      brokenFor(others.flatMap(({ calls }) => calls)),
+      others.some(({ calls }) => calls.length > 0) ? 'broken' : undefined,
     );
   return [{ ...first, matches: [] }];
 }
 
-/** The warning for a connection that the export lacks. A connection outside flows breaks none. */
-export function brokenFor(calls: readonly EdgeCall[]): PlanNote['warning'] {
-  return calls.length > 0 ? 'broken' : undefined;
+/** The warning for the reason why a proxy on AWS lacks a target. The tracing of calls decides which flows that breaks. */
+export function warningFor(calls: readonly EdgeCall[]): PlanNote['warning'] {
+  return calls.length > 0 ? 'action' : undefined;
 }
 
 function pathsOf({ calls }: Destination): RequestMatch[] {

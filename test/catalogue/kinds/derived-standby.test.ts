@@ -5,7 +5,7 @@ import { designMaker, variablesOf } from '../../../src/features/edits/variables.
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { PRIMARY, withPlan } from '../../support/standby-design.js';
 import { design, findings, simulated, solved, value } from './design.js';
-import { brokenFlows } from '../../../src/features/export/differences/broken-flows.js';
+import { allGapsOf, brokenFlows } from '../../../src/features/export/differences/broken-flows.js';
 
 const WRITTEN = withPlan(
   undefined,
@@ -88,7 +88,7 @@ describe('a derived standby', () => {
   test('breaks its flows in an export that cannot replicate its database', async () => {
     const gaps = async (text: string): Promise<string[]> => {
       const architecture = await design(text);
-      return brokenFlows(architecture, plan(architecture)).map(({ message }) => message);
+      return brokenFlows(allGapsOf(architecture, plan(architecture))).map(({ message }) => message);
     };
     expect(await gaps(withPlan('strategy: active_active'))).toEqual([]);
     expect(await gaps(withPlan().replace('orders {', 'orders { engine: sqlserver'))).toEqual([

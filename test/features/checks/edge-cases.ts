@@ -97,6 +97,18 @@ export const EDGE_CASES: readonly Case[] = [
     `${ENTRY} dataset d { classification: pii } cdn c { mode: pull } web_server w flow f { u -> w }`,
   ),
   fixed(
+    'cdn/miss-by-caller',
+    'continue the chain',
+    `${ENTRY} cdn c object_storage o flow f { u -> c on miss -> o: read }`,
+    `${ENTRY} cdn c object_storage o flow f { u -> c -> o: read }`,
+  ),
+  fixed(
+    'cdn/miss-by-caller',
+    'continue the chain after a comment',
+    `${ENTRY} dns d cdn c object_storage o flow f {\n  u -> d -> c // images\n  on miss -> o: read\n}`,
+    `${ENTRY} dns d cdn c object_storage o flow f {\n  u -> d -> c // images\n  -> o: read\n}`,
+  ),
+  fixed(
     'cdn/writes',
     'send writes to the origin',
     `${ENTRY} cdn c app_server s sql_database d flow f { route: "GET /go"  u -> c -> s -> d: write }`,

@@ -115,15 +115,15 @@ describe('a CDN beside a load balancer', () => {
   const feed = (name: string): string => `users u { rate: 40/s }  dns names  dns assets  cdn edge  object_storage media
     load_balancer lb { tls: terminate }  app_server web  flow page { u -> names -> lb -> web }  flow pictures { u -> ${name} -> edge -> media }`;
 
-  test('is broken under the same name', async () => {
-    expect((await planned(feed('names'))).notes.filter(({ warning }) => warning === 'broken')).toMatchObject([
+  test('has no record under the same name', async () => {
+    expect((await planned(feed('names'))).notes.filter(({ warning }) => warning === 'action')).toMatchObject([
       { message: expect.stringMatching(/^No record points to `edge`, so the requests of `pictures` .* a `dns` of its own/) },
     ]);
   });
 
   test('has a record under a name of its own', async () => {
     const { notes, domains } = await planned(feed('assets'));
-    expect(notes.filter(({ warning }) => warning === 'broken')).toEqual([]);
+    expect(notes.filter(({ warning }) => warning === 'action')).toEqual([]);
     expect(domains).toMatchObject([{ records: [{ on: 'balancer' }] }, { records: [{ on: 'cdn' }] }]);
   });
 });

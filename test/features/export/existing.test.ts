@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/solve.js';
-import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
+import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { programsOf } from '../../../src/features/export/application/aws-endpoints.js';
 import { wayTo } from '../../../src/features/export/connections/ways.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
+import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { aliasesOf } from '../../../src/features/export/application/aliases.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design } from './design.js';
@@ -76,7 +76,9 @@ describe('A caller of a CDN', () => {
 
   test('in another region than the origin breaks its flow', async () => {
     const text = calling('api -> c: purge');
-    expect(gapsOf(await design(text), await planned(text)).map(({ cause }) => cause)).toContain('`api` has no way to `c`');
+    expect(gapsOf(await design(text), await planned(text)).map(({ cause }) => cause)).toContain(
+      '`api` has no way to `c`, because it gets no permission',
+    );
   });
 });
 

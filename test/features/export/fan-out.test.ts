@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
+import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { scalingPolicies } from '../../../src/catalogue/aws-resources/scaling-policies.js';

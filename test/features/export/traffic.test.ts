@@ -98,7 +98,6 @@ describe('Options of calls', () => {
     ['need HTTP/1.1', `${ENTRY} flow f { u -> entry -> a { protocol: "grpc" } }  flow g { u -> entry -> a }`],
     ['MQTT', `${ENTRY} flow f { u -> entry -> a { protocol: "mqtt" } }`],
     ['an HTTP API carries no', 'api_gateway door  flow f { u -> door { protocol: "wss" }  door -> a }'],
-    ['does not forward to `f`', `${ENTRY} function f ${flows('entry', ['/a', 'a'], ['/f', 'f'])}`],
     ['has one target', `load_balancer entry { layer: l4 } ${flows('entry', ['/a', 'a'], ['/b', 'b'])}`],
     ['only reads `files`', 'cdn edge  object_storage files  u -> edge -> files: write'],
     ['apart by their path', `${ENTRY} cdn edge  object_storage files ${flows('edge', ['GET /x', 'files'], ['PUT /x', 'entry -> a'])}`],

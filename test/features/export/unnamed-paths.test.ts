@@ -17,7 +17,7 @@ function behavioursOf(plan: Plan): string[] {
 }
 
 async function exportOf(text: string, target: ExportTarget, previous: string | null = null) {
-  const { exported, plan } = draftOf(await design(text), target, previous, previous === FLAT ? {} : { terraform: {} });
+  const { exported, plan } = draftOf(await design(text), target, previous);
   const manifest = reconcile(exported.files, null, new Map(), { kept: exported.kept }).manifest.text;
   const code = exported.files.map((file) => file.text.replace(/\s+/g, ' ')).join('\n');
   return { ...exported, plan: plan!, manifest, code };

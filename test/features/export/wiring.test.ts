@@ -1,6 +1,6 @@
 /** Connections that must work after the first deployment, and that the folder of an earlier version leaves to its owner. */
 import { describe, expect, test } from 'vitest';
-import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
+import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { ManagedPlan } from '../../../src/catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';

@@ -11,6 +11,7 @@ import { outcomeText } from '../../../catalogue/contracts/scenarios/expectation-
 import { holds } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../../model/index.js';
 import { solvedOnce } from '../cost.js';
+import { gapBehind, verdictWithGaps } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
@@ -32,6 +33,8 @@ export interface AsDeployed {
   readonly changes: readonly DeployedChange[];
   /** The verdicts of the design and of its scenarios. */
   readonly verdicts: readonly ExpectationResult[];
+  /** The expectations on flows that the plan stops, as code. */
+  readonly onBrokenFlows: readonly string[];
   /** A sentence for each expectation that does not hold as deployed, and that already fails as designed. */
   readonly failedBefore: readonly string[];
   /** Sentences with the results that a load test should have. */
@@ -64,7 +67,9 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const pair: Pair = { ...target, design, before, after };
   const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0 && !deployed.isForLoadTest);
   // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.
-  const unaffected = isSame ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each))) : [];
+  const unaffected = isSame
+    ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each) || gapBehind(target.lacking, each)))
+    : [];
   const isAffected = (scenario: Scenario | null): boolean => scenario === null || !unaffected.includes(scenario);
   const runs = [null, ...scenarios].filter((each) => judge.isStrict || isAffected(each));
   const measured = await verdictsOfEach(deployed.architecture, after, runs, judge);
@@ -74,7 +79,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const former = isSame ? measured : await verdictsOfEach(design, before, doubted, judge);
   const judged = present.map((run) => ({ ...run, ...compared(pair, run.scenario, run.verdicts, former.get(run.scenario) ?? []) }));
   const affected = judged.filter(({ scenario }) => isAffected(scenario));
-  const verdicts = affected.flatMap((each) => each.verdicts);
+  const verdicts = affected.flatMap((each) => each.verdicts).map((each) => verdictWithGaps(target.lacking, each));
   return {
     consequences: [
       ...target.gaps,
@@ -85,6 +90,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
     ],
     changes: deployed.changes,
     verdicts,
+    onBrokenFlows: [...new Set(verdicts.flatMap((each) => (gapBehind(target.lacking, each) ? `\`${each.text}\`` : [])))],
     failedBefore: affected.flatMap((each) => each.failedBefore),
     predictions: deployed.isForLoadTest ? predictionsOf(pair, verdicts) : [],
     unaffected: unaffected.map(({ name }) => name),

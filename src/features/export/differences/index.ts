@@ -1,4 +1,4 @@
-import { counted, groupBy, listed } from '../../../base/index.js';
+import { counted, groupBy, listed, shortList } from '../../../base/index.js';
 import { expectationCountText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { withoutStandbys, type Architecture } from '../../../model/index.js';
 import { README } from '../files.js';
@@ -7,7 +7,7 @@ import { markdownSentence, table } from '../markdown.js';
 import { protectionSection, refusalsOf, uncheckedNotes } from '../protections/report.js';
 import { protectionsOf } from '../protections/stated.js';
 import type { AsDeployed } from './as-deployed.js';
-import { brokenFlows } from './broken-flows.js';
+import { allGapsOf, brokenFlows } from './broken-flows.js';
 import { changeTexts } from './change-text.js';
 import type { Consequence } from './consequence.js';
 import { byHarm } from './ranking.js';
@@ -66,7 +66,7 @@ export function withDifferences(
       message: `\`${component}\`: ${message}`,
       isBlocking: true,
     })),
-    ...(judged?.consequences ?? (plan ? brokenFlows(design, plan) : [])),
+    ...(judged?.consequences ?? (plan ? brokenFlows(allGapsOf(design, plan)) : [])),
     ...skipped,
   ]);
   const remarks = [
@@ -103,7 +103,9 @@ export function withDifferences(
   };
 }
 
-function verdictText({ verdicts }: AsDeployed, consequences: readonly Consequence[], place: string): string {
+function verdictText({ verdicts, onBrokenFlows }: AsDeployed, consequences: readonly Consequence[], place: string): string {
+  if (onBrokenFlows.length > 0)
+    return `As deployed, ${expectationCountText(verdicts)}. ${shortList(onBrokenFlows)} cannot hold until the flows ${place} are fixed.`;
   const condition = consequences.some(({ about }) => about === 'flow') ? `, once the flows ${place} are fixed` : '';
   return `As deployed, ${expectationCountText(verdicts)}${condition}.`;
 }

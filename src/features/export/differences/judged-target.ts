@@ -2,11 +2,12 @@
 import { shortList } from '../../../base/index.js';
 import { deployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
 import { addedCostOf, costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
+import type { Gap } from '../../../catalogue/aws-plan/tracing/gaps.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { AddedCost } from '../../../catalogue/contracts/metrics/results.js';
 import type { DeployedDesign, Deployment } from '../../../catalogue/plan/deployed-design.js';
 import type { Architecture } from '../../../model/index.js';
-import { brokenFlows } from './broken-flows.js';
+import { allGapsOf, brokenFlows } from './broken-flows.js';
 import type { Consequence } from './consequence.js';
 
 export interface JudgedTarget {
@@ -15,6 +16,8 @@ export interface JudgedTarget {
   readonly deployed: Deployment;
   /** The consequences that need no verdict. */
   readonly gaps: readonly Consequence[];
+  /** The components and calls that the plan lacks. Empty outside AWS. */
+  readonly lacking: readonly Gap[];
   /** Null for a target without prices. */
   readonly added: AddedCost | null;
   /** The reason why the deployed bill is not known. */
@@ -27,15 +30,18 @@ export function judgedTarget(design: Architecture, built: Plan | Deployment): Ju
       plan: null,
       deployed: built,
       gaps: built.isForLoadTest ? unplayedScenarios(design) : [],
+      lacking: [],
       added: null,
       lacksPrice: 'the export does not choose the machines',
     };
   const deployed = deployedDesign(design, built);
+  const lacking = allGapsOf(design, built);
   const { unpriced } = costOf(built, design);
   return {
     plan: built,
     deployed: { ...deployed, place: 'On AWS', leftOut: [] },
-    gaps: [...brokenFlows(design, built), ...manualFailovers(deployed)],
+    lacking,
+    gaps: [...brokenFlows(lacking), ...manualFailovers(deployed)],
     added: addedCostOf(built, design),
     lacksPrice: unpriced.length > 0 ? `the price list lacks ${shortList(unpriced)}` : null,
   };

@@ -5,8 +5,8 @@ import { kebab, slug } from '../../../plan-parts/names.js';
 import type { RoutePlan } from '../../../aws-resources/managed-services.js';
 import { GATEWAY_CLIENT_HEADER } from '../../../aws-resources/firewall.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
-import { brokenFor, type Destination, type Note } from '../../../plan-parts/routing.js';
-import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
+import { warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import { withoutFinalSlash } from '../../../plan-parts/request-match.js';
 import { isSocket } from '../../../contracts/protocol.js';
 import { answersPreflights, authorizationOf } from './aws-authorization.js';
 import { withParameterNames } from './aws-parameters.js';
@@ -101,20 +101,20 @@ function targetsOf({ id, component }: Gateway, context: PlanContext, note: Note)
     if (!callee || isKind(callee, 'identity_provider') || isKind(callee, 'waf')) return [];
     const balancer = context.balancer(callee);
     if ((!balancer && context.managed(callee)?.is !== 'function') || context.placeOf(callee).key !== context.placeOf(component).key) {
-      note(`It has no route to \`${to}\`, because that is not an exported load balancer or function in its region.`, brokenFor(calls));
+      note(`It has no route to \`${to}\`, because that is not an exported load balancer or function in its region.`, warningFor(calls));
       return [];
     }
     if (balancer?.certificate) {
       note(
         `It has no route to \`${to}\`, because it cannot verify the certificate there. Write \`tls: none\` in \`${to}\`.`,
-        brokenFor(calls),
+        warningFor(calls),
       );
       return [];
     }
     return {
       id: to,
       name: kebab(slug(callee.name)),
-      calls: calls.map(withoutFinalSlash),
+      calls: calls.map((call) => ({ ...call, route: withoutFinalSlash(call.route) })),
       readsParameters: !balancer,
       onward: balancer?.targets ?? [],
       to: context.originOf(callee).key,
@@ -122,11 +122,6 @@ function targetsOf({ id, component }: Gateway, context: PlanContext, note: Note)
       clientHeader: balancer?.firewall?.rate?.header === GATEWAY_CLIENT_HEADER ? GATEWAY_CLIENT_HEADER : null,
     };
   });
-}
-
-/** A route key has no empty part. */
-function withoutFinalSlash(call: EdgeCall): EdgeCall {
-  return { ...call, route: call.route && { ...call.route, path: call.route.path.replace(/(?<=.)\/(?=\?|$)/, '') } };
 }
 
 function timeoutMsOf({ timeout }: Gateway, target: Target, note: Note): number {

@@ -3,7 +3,7 @@ import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnOriginPlan, CdnPlan } from '../../../aws-resources/managed-services.js';
 import { kebab, slug } from '../../../plan-parts/names.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
-import { brokenFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import { warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
@@ -33,7 +33,10 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
   const isRemote = ({ component }: Source): boolean => context.placeOf(component).key !== context.placeOf(home.component).key;
   const remote = all.filter((each) => each.on === 'gateway' && isRemote(each));
   for (const { id, calls } of remote)
-    note(`\`${id}\` is not an origin of CloudFront, because the export needs a gateway in the region of \`${home.id}\`.`, brokenFor(calls));
+    note(
+      `\`${id}\` is not an origin of CloudFront, because the export needs a gateway in the region of \`${home.id}\`.`,
+      warningFor(calls),
+    );
   const sources = all.filter((each) => !remote.includes(each));
   const logins = sources.flatMap(({ id, calls }) => loginsAt(id, calls, view.id, context));
   const targets = routedOnAws(sources, 'wildcards', view.component, context);
@@ -96,7 +99,7 @@ function sourcesOf(view: Cdn, context: PlanContext, note: Note): Source[] {
     const calls = [...fetches(id), ...(id === view.origin ? implied : [])];
     const source = { id, name: kebab(slug(component.name)), calls, component, isStatedDefault: id === view.origin };
     const refuse = (reason: string): [] => {
-      note(`\`${id}\` is not an origin of CloudFront, because ${reason}.`, brokenFor(calls) ?? 'action');
+      note(`\`${id}\` is not an origin of CloudFront, because ${reason}.`, 'action');
       return [];
     };
     const balancer = context.balancer(component);

@@ -80,6 +80,31 @@ export const cdnRules: readonly Rule[] = [
     },
   ),
   rule(
+    'cdn/miss-by-caller',
+    {
+      on: ON,
+      severity: 'warning',
+      title: 'The caller of the CDN fetches on a miss',
+      doc: 'The caller of a cache makes the call after `on miss`. Before a CDN, that is a DNS name, a WAF or the users, and none of them learns of a miss. The CDN fetches from its origin itself, so continue the chain: `edge -> files: read`. Otherwise this call gives an exported CDN no origin.',
+      sources: [{ text: 'Definition of `cdn`', url: 'kinds/edge.md#cdn' }],
+      fixable: true,
+    },
+    (cdn, found, context) => {
+      for (const { call } of context.callsOf(cdn.id)) {
+        const [fetch] = call.onMiss ?? [];
+        const caller = context.component(call.from);
+        if (fetch?.step !== 'call' || !caller || !['dns', 'waf', 'users'].some((kind) => isKind(caller, kind))) continue;
+        const origin = context.component(fetch.to)?.name ?? fetch.to;
+        found(
+          fetch.source,
+          `\`on miss\` makes ${caller.name} call ${origin}, but only ${cdn.name} learns of a miss`,
+          // In a longer chain, `on failure` would belong to another call.
+          ...(call.onFailure ? [] : [repair(`Let \`${cdn.name}\` fetch from \`${origin}\``, withoutOnMiss(call, fetch))]),
+        );
+      }
+    },
+  ),
+  rule(
     'cdn/wrong-origin',
     {
       on: ON,
@@ -204,6 +229,14 @@ export const cdnRules: readonly Rule[] = [
     },
   ),
 ];
+
+/** Makes the call after `on miss` the next one of the chain. On a line of its own it stays there, so that no comment is lost. */
+function withoutOnMiss({ source }: CallStep, fetch: CallStep): Change {
+  const end = fetch.source.start;
+  if (end.line === source.end.line) return { change: 'replace', source: { ...source, start: source.end, end }, text: ' ' };
+  const text = ' '.repeat(Math.max(0, end.character - 'on miss '.length));
+  return { change: 'replace', source: { ...source, start: { ...end, character: 0 }, end }, text };
+}
 
 /** Users whose flows read from a bucket without a CDN: directly, or public data through servers. */
 function usersWithoutCdn(store: Component, context: RuleContext): Component[] {

@@ -75,7 +75,7 @@ function planDomain(view: Dns, context: PlanContext): PlannedResource {
   return { as: 'domain', plan: { origin, name, records } };
 }
 
-/** A name has the same answers for all flows, so a flow is broken when its target has no record. */
+/** A name has the same answers for all flows, so a target can lack a record. The note has the repair. */
 function noteUnreached({ id, component, routing }: Dns, answers: readonly Answer[], context: PlanContext): void {
   const isWaf = (each: string): boolean => context.targetsOfWaf(each).length > 0;
   const callsTo = (to: string): EdgeCall[] =>
@@ -89,7 +89,7 @@ function noteUnreached({ id, component, routing }: Dns, answers: readonly Answer
     const repair = isAlternative
       ? 'Use `routing: weighted` for several targets.'
       : `Give \`${to}\` a \`dns\` of its own, with another name.`;
-    context.note(component, `No record points to \`${to}\`, so the requests of ${flowsOf(calls)} do not reach it. ${repair}`, 'broken');
+    context.note(component, `No record points to \`${to}\`, so the requests of ${flowsOf(calls)} do not reach it. ${repair}`, 'action');
   }
 }
 

@@ -7,7 +7,7 @@ import { healthPath } from '../../../plan-parts/health-path.js';
 import { kebab, slug } from '../../../plan-parts/names.js';
 import { isService } from '../../../aws-resources/container-service.js';
 import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../aws-resources/plan.js';
-import { brokenFor, routedByConnection, type Destination, type Note, type Routed } from '../../../plan-parts/routing.js';
+import { warningFor, routedByConnection, type Destination, type Note, type Routed } from '../../../plan-parts/routing.js';
 import { idleTimeoutOf, needsHttp2, noteClientProtocols, targetVersion, type Front } from './aws-connections.js';
 import { withWeights } from './split.js';
 import { hasMutualTls, signInOf } from './aws-sign-in.js';
@@ -164,7 +164,7 @@ function servicesBehind({ id, component }: Balancer, context: PlanContext, note:
     if (!service || isKind(service, 'identity_provider') || isKind(service, 'waf')) return [];
     if (isService(service) && context.placeOf(service).key === context.placeOf(component).key)
       return { id: to, name: kebab(slug(service.name)), calls, service };
-    note(`It does not forward to \`${to}\`, because that is not a web or application server in its region.`, brokenFor(calls));
+    note(`It does not forward to \`${to}\`, because that is not a web or application server in its region.`, warningFor(calls));
     return [];
   });
 }

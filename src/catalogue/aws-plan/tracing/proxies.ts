@@ -1,0 +1,71 @@
+// The ways of requests through CloudFront, API Gateway and load balancers.
+import { isKind, type Route } from '../../../model/index.js';
+import { componentAt } from '../../contracts/view.js';
+import {
+  matchOf,
+  rulesOf,
+  samplesOf,
+  selects,
+  withoutFinalSlash,
+  type Matching,
+  type RequestMatch,
+} from '../../plan-parts/request-match.js';
+import { resourcesIn } from '../deployed/resources.js';
+import { calleeOf, regionsByKey, type Hop, type Lack, type ResourceOf } from './hop.js';
+import { admitsClients, canConnect } from './network.js';
+
+/** The targets that get requests of a route. A flow without a path can use that of any rule. */
+function selected<T extends { readonly matches: readonly RequestMatch[] }>(
+  targets: readonly T[],
+  route: Route | null,
+  matching: Matching,
+): T[] {
+  const written = matchOf(route);
+  if (!written) return targets.filter(({ matches }, index) => index === 0 || matches.length > 0);
+  const rules = rulesOf(targets);
+  return samplesOf(written).flatMap((request) => rules.find(({ match }) => selects(match, request, matching))?.target ?? targets[0] ?? []);
+}
+
+export function fromCdn({ origins }: ResourceOf<'cdn'>, hop: Hop): Lack | null {
+  const callee = calleeOf(hop);
+  const origin = selected(origins, hop.route, 'wildcards').find(({ to }) => to === callee?.origin.key);
+  if (!origin) return 'origin';
+  if (callee?.is !== 'balancer') return null;
+  const { name } = origin;
+  if (name?.from === 'domain') {
+    const records = hop.plan.domains.find((domain) => domain.origin.key === name.domain)?.records ?? [];
+    if (!records.some(({ to, subdomain }) => to === origin.to && subdomain === name.subdomain)) return 'record';
+  }
+  return callee.public && admitsClients(hop.plan, callee) ? null : 'network';
+}
+
+export function fromBalancer({ origin, targets, signIn }: ResourceOf<'balancer'>, hop: Hop): Lack | null {
+  const { plan, to } = hop;
+  if (isKind(to, 'identity_provider')) return signIn ? null : 'listener rule';
+  const callee = calleeOf(hop);
+  if (!callee) {
+    // A service beyond the border registers with a target group among the outputs.
+    const offer = regionsByKey(plan)
+      .get(origin.key)
+      ?.offered?.find(({ resource }) => resource.plan.origin.key === origin.key);
+    return offer?.users.some(({ component }) => component === to.id) ? null : 'listener rule';
+  }
+  const target = selected(targets, hop.route, 'wildcards and methods')
+    .flatMap((each) => (each.weight === null ? each : targets.filter(({ weight }) => weight !== null)))
+    .find(({ service }) => service === callee.origin.key);
+  if (!target) return 'listener rule';
+  return canConnect(plan, origin.key, target.service, target.port) ? null : 'network';
+}
+
+export function fromGateway({ origin, routes, authorization }: ResourceOf<'gateway'>, hop: Hop): Lack | null {
+  const { plan, design } = hop;
+  if (isKind(hop.to, 'identity_provider')) return authorization ? null : 'route';
+  const keys = selected(routes, withoutFinalSlash(hop.route), 'segments and methods').map(({ to }) => to);
+  const targets = [...resourcesIn(plan).values()].filter((each) => keys.includes(each.origin.key));
+  const direct = targets.find((each) => each === calleeOf(hop));
+  // The export adds a load balancer between a gateway and its containers.
+  const target = direct ?? targets.find((each) => !componentAt(design, each.origin.component));
+  if (target?.is !== 'balancer') return target?.is === 'function' ? null : 'route';
+  if (!canConnect(plan, origin.key, target.origin.key, target.listener.port)) return 'network';
+  return direct ? null : fromBalancer(target, hop);
+}
