@@ -400,7 +400,7 @@ export interface RoutePlan {
 /** A CloudFront distribution. */
 export interface CdnPlan extends Managed {
   readonly is: 'cdn';
-  /** Key of its first origin. Its logs are stored in the region of that origin. */
+  /** Key of the origin in whose region its logs are stored. */
   readonly home: string;
   /** The first entry gets the requests that no path selects. */
   readonly origins: readonly CdnOriginPlan[];
@@ -419,7 +419,7 @@ export interface CdnOriginPlan {
   readonly key: string;
   readonly to: string;
   readonly on: 'bucket' | 'balancer' | 'gateway';
-  /** The key of the region of a bucket, if it is not that of the first origin. */
+  /** The key of the region of a bucket, if it is not that of `home`. */
   readonly region?: string;
   /** The domain name under which CloudFront calls a load balancer, as on its certificate: from a domain in the design, or from a variable. */
   readonly name: { readonly from: 'domain'; readonly domain: string; readonly subdomain?: string } | { readonly from: 'given' } | null;

@@ -155,7 +155,7 @@ export class Cdn extends Managed implements CdnRole {
       cachePolicy: this.getOrCreate(viewerHost ? 'HostsPolicy' : 'ServicesPolicy', (name) =>
         this.policy(name, ttl, compress, {
           cookieBehavior: cloudfront.CacheCookieBehavior.all(),
-          headerBehavior: cloudfront.CacheHeaderBehavior.allowList(...keyHeaders, ...(viewerHost ? ['Host'] : [])),
+          headerBehavior: cloudfront.CacheHeaderBehavior.allowList(...(viewerHost ? [...keyHeaders, 'Host'].sort() : keyHeaders)),
           queryStringBehavior: cloudfront.CacheQueryStringBehavior.all(),
         }),
       ),
