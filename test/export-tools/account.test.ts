@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
-import { design } from '../features/export/design.js';
+import { design, FLAT_LAYOUT } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { ACCOUNT } from './account-design.js';
 import { synthesise, writeProject, type Synthesis } from './cdk/check.js';
@@ -80,6 +80,7 @@ if (has(TERRAFORM)) {
           ),
           'terraform',
           kept && JSON.stringify({ version: 1, kept, files: [] }),
+          FLAT_LAYOUT,
         );
       const before = await exported('europe', { ...(await exported('west', null)).kept, networks: undefined });
       const after = await exported('europe', { ...before.kept, networks: [] });

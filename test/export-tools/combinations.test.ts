@@ -22,9 +22,11 @@ if (has(TERRAFORM)) {
   test('Terraform authenticates each route, isolates failing records, shares the Keyspaces endpoint and logs to us-east-1', async () => {
     const { plan: applied, resources } = await checkTerraform(exportArchitecture(architecture, 'terraform').files, 'build');
     expect(applied).toMatchObject({ code: 0, stderr: '' });
-    const all = (start: string): any[] => resources.filter(({ address }) => address.startsWith(start)).map(({ values }) => values);
+    const all = (part: string): any[] => resources.filter(({ address }) => address.includes(part)).map(({ values }) => values);
     expect(forwarding(all('aws_lb_listener').map((each) => (each.default_action ?? each.action).map(({ type }) => type)))).toEqual(ACTIONS);
-    expect(all('aws_cognito_user_pool_client.office')).toMatchObject([{ callback_urls: ['https://app.example.com/oauth2/idpresponse'] }]);
+    expect(all('aws_cognito_user_pool_client.sign_in["office"]')).toMatchObject([
+      { callback_urls: ['https://app.example.com/oauth2/idpresponse'] },
+    ]);
     const [{ arn }] = all('aws_sqs_queue.');
     expect(all('aws_lambda_event_source_mapping')).toMatchObject(
       ['kafka://dead_letters', arn].map((destination) => ({
@@ -33,13 +35,13 @@ if (has(TERRAFORM)) {
         destination_config: [{ on_failure: [{ destination_arn: destination }] }],
       })),
     );
-    expect(all('module.bill.aws_iam_role_policy')[0].policy).toContain(all('aws_msk_topic.orders__dead_letters')[0].arn);
-    expect(all('aws_s3_bucket_policy.films')[0].policy).toContain(all('aws_cloudfront_distribution')[0].arn);
-    expect(all('aws_kms_key.away_data')[0].policy).toContain('cloudfront.amazonaws.com');
+    expect(all('module.bill.aws_iam_role_policy')[0].policy).toContain(all('module.orders.aws_msk_topic.this["dead_letters"]')[0].arn);
+    expect(all('module.films.aws_s3_bucket_policy')[0].policy).toContain(all('aws_cloudfront_distribution')[0].arn);
+    expect(all('module.shared-in-away.aws_kms_key.data')[0].policy).toContain('cloudfront.amazonaws.com');
     expect(all('module.tally.aws_iam_role_policy')[0].policy).toContain(arn);
     expect(all('aws_vpc_endpoint').filter((each) => each.service_name.endsWith('cassandra'))).toHaveLength(1);
     expect(all('aws_vpc_security_group_ingress_rule').filter((each) => each.to_port === 9142)).toHaveLength(1);
-    expect(all('aws_s3_bucket.near_logs')).toMatchObject([{ region: 'us-east-1' }]);
+    expect(all('module.near.aws_s3_bucket.logs')).toMatchObject([{ region: 'us-east-1' }]);
   });
 }
 

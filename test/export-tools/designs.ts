@@ -112,6 +112,9 @@ export interface Design {
   readonly cdk: readonly ExportFile[];
 }
 
+/** The layout of a new design, with the variable that `filledIn` sets. The proofs of the examples have no settings. */
+const NEW_DESIGN = { terraform: { layout: 'modules', expose: ['tags'] } } as const;
+
 /** A design with lazy exports, because many tests need only the architecture. */
 class Exports implements Design {
   private planned: Plan | undefined;
@@ -135,7 +138,7 @@ class Exports implements Design {
   }
 
   private filesFor(target: ExportTarget): readonly ExportFile[] {
-    const files = this.files.get(target) ?? exportArchitecture(this.architecture, target).files;
+    const files = this.files.get(target) ?? exportArchitecture(this.architecture, target, null, NEW_DESIGN).files;
     this.files.set(target, files);
     return files;
   }

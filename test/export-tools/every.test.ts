@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { toProve } from './proven.js';
 import { awsSchema } from './terraform/schema.js';
-import { staticProblems } from './terraform/static-check.js';
+import { builtProblems, staticProblems } from './terraform/static-check.js';
 import { exportArchitecture, type ExportFile } from '../../src/features/export/index.js';
 import { design, example } from '../features/export/design.js';
 import { everything, turns } from '../features/export/every.js';
@@ -16,5 +16,6 @@ const names = toProve('every', modules, ['1']);
 describe('Every kind with every property', () => {
   test.each(names)('matches the provider schema with value %s of each property', async (turn) => {
     expect(await staticProblems(modules.get(turn)!, awsSchema())).toEqual([]);
+    expect(builtProblems(modules.get(turn)!, awsSchema())).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { checkFormat, checkTerraform } from './terraform/check.js';
 import { policyFindings } from './terraform/policy.js';
 import { TERRAFORM } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
-import { staticProblems } from './terraform/static-check.js';
+import { builtProblems, staticProblems } from './terraform/static-check.js';
 import { example } from '../features/export/design.js';
 import { runs } from '../support/campaign.js';
 import { exportArchitecture } from '../../src/features/export/index.js';
@@ -39,6 +39,7 @@ test.concurrent.each(toProve('examples', files, deployed))('%s', async (name) =>
   const module = files.get(name)!;
   expect(module.length).toBeGreaterThan(0);
   expect(await staticProblems(module, awsSchema())).toEqual([]);
+  expect(builtProblems(module, awsSchema())).toEqual([]);
   if (!TERRAFORM.isMet || !deployed.includes(name)) return;
   const { validate, plan, again, test: own, resources } = await checkTerraform(module);
   expect(validate).toMatchObject({ valid: true, diagnostics: [] });

@@ -5,6 +5,7 @@ import { cloudFormationFacts } from './cdk/facts.js';
 import { designs, type Design } from './designs.js';
 import type { Facts } from './facts.js';
 import { toProve } from './proven.js';
+import { builtDifferences } from './terraform/built-differences.js';
 import { checkFormat, checkTerraform, type TerraformResult } from './terraform/check.js';
 import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
@@ -138,6 +139,10 @@ if (has(TERRAFORM)) {
       expect(terraform(name).plan.stderr).toBe('');
       expect(terraform(name).plan.code).toBe(0);
       expect(terraform(name).again.code, terraform(name).again.stdout).toBe(0);
+    });
+
+    test('Terraform: builds the resources that the unit tests read', () => {
+      expect(builtDifferences(proof(name).design.terraform, terraform(name).resources)).toEqual([]);
     });
 
     test('Terraform: passes its own tests', () => {

@@ -1,9 +1,11 @@
-/** Local modules change addresses and nothing else: Terraform plans them against the state of the flat layout. */
+/** The flat layout. Its local modules change addresses and nothing else: Terraform plans them against the state of the flat layout. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
-import { design, FLAT } from '../features/export/design.js';
+import { design, FLAT, FLAT_LAYOUT } from '../features/export/design.js';
 import { manifestOf, VARIED } from '../features/export/layout.js';
 import { has } from '../support/platform.js';
+import { designs } from './designs.js';
+import { toProve } from './proven.js';
 import { checkFormat, filledIn } from './terraform/check.js';
 import { TERRAFORM, terraformRun, writeFiles, type TerraformRun } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
@@ -19,8 +21,15 @@ const architecture = await design(VARIED);
 const flat = exportArchitecture(architecture, 'terraform', FLAT);
 const modular = exportArchitecture(architecture, 'terraform', manifestOf({ ...flat, kept: { ...flat.kept!, modules: [] } }));
 
-test('modules match the provider schema', async () => {
-  expect(await staticProblems(exportArchitecture(architecture, 'terraform').files, awsSchema())).toEqual([]);
+const flatExports = new Map(
+  [{ name: 'varied', architecture }, ...(await designs())].map((each) => [
+    each.name,
+    exportArchitecture(each.architecture, 'terraform', null, FLAT_LAYOUT).files,
+  ]),
+);
+
+test.each(toProve('layout', flatExports, ['varied']))('the flat export of %s matches the provider schema', async (name) => {
+  expect(await staticProblems(flatExports.get(name)!, awsSchema())).toEqual([]);
 });
 
 /** The provider sorts the variables and secrets of a container, and reads null or an empty list as an absent field. */
@@ -66,7 +75,7 @@ if (has(TERRAFORM)) {
   });
 
   test('modules are formatted, and pass the exported tests', async () => {
-    expect(await checkFormat(new Map([['varied', modular.files]]))).toMatchObject({ code: 0, stdout: '' });
+    expect(await checkFormat(new Map([...flatExports, ['moved', modular.files]]))).toMatchObject({ code: 0, stdout: '' });
     writeFiles(run.folder, modular.files);
     await terraform('get');
     expect(await terraform('test')).toContain('1 passed');

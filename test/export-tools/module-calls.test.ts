@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import type { TerraformSettings } from '../../src/model/terraform-settings.js';
-import { design } from '../features/export/design.js';
+import { design, FLAT_LAYOUT } from '../features/export/design.js';
 import { manifestOf } from '../features/export/layout.js';
 import { has } from '../support/platform.js';
 import { designs } from './designs.js';
@@ -71,7 +71,10 @@ if (has(TERRAFORM)) {
   const changed = toProve(
     'module-calls',
     new Map([
-      ...all.map(({ name, terraform }) => [name, [...terraform, ...modular.get(name)!]] as const),
+      ...all.map(
+        ({ name, architecture }) =>
+          [name, [...exportArchitecture(architecture, 'terraform', null, FLAT_LAYOUT).files, ...modular.get(name)!]] as const,
+      ),
       ['engines', [...engines.files, ...otherEngines.files]],
       ...[...histories].map(([layout, exports]) => [layout, exports.flatMap(({ files }) => files)] as const),
       ['pipeline', [...fromEmptyFolders, renamed].flatMap(({ files }) => files)],

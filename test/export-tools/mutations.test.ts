@@ -10,15 +10,18 @@ import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
 import { TERRAFORM, type Ran } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
-import { staticProblems } from './terraform/static-check.js';
+import { builtProblems, staticProblems } from './terraform/static-check.js';
 import { has } from '../support/platform.js';
 
 const runsTerraform = has(TERRAFORM);
 const all = new Map((await designs()).map((design) => [design.name, design]));
 const shop = all.get('shop')!;
 
+const moduleOf = (name: string): string => `modules/${name}/main.tf`;
+
 /** Replaces a text in one file. The text must exist. */
 function mutated(files: readonly ExportFile[], path: string, from: string | RegExp, to: string): ExportFile[] {
+  if (!files.some((file) => file.path === path)) throw new Error(`the export has no ${path}`);
   return files.map((file) => {
     if (file.path !== path) return file;
     const text = file.text.replace(from, to);
@@ -29,50 +32,57 @@ function mutated(files: readonly ExportFile[], path: string, from: string | RegE
 
 describe('The parser and the schema detect', () => {
   test.each([
-    ['invalid HCL syntax', 'edge.tf', 'resource "aws_lb" "balancer" {', 'resource "aws_lb" "balancer" {{'],
-    ['an unknown resource type', 'edge.tf', 'resource "aws_lb" "balancer"', 'resource "aws_load_balancer" "balancer"'],
-    ['an unknown argument', 'edge.tf', 'drop_invalid_header_fields =', 'drop_invalid_headers ='],
-    ['a missing argument', 'data.tf', /^ *instance_class .*\n/m, ''],
-    ['an invalid number', 'data.tf', /allocated_storage += \d+/, 'allocated_storage = "much"'],
-    ['a read-only argument', 'edge.tf', 'load_balancer_type ', 'arn = "x"\n  load_balancer_type '],
-    ['a reference to an undeclared resource', 'compute.tf', 'aws_ecs_cluster.main[0].id', 'aws_ecs_cluster.other.id'],
-    ['an undeclared variable', 'compute.tf', 'var.web_image', 'var.wed_image'],
-    ['a missing block', 'edge.tf', /default_action \{[^{}]*\}/, ''],
+    ['invalid HCL syntax', moduleOf('load_balancer'), 'resource "aws_lb" "this" {', 'resource "aws_lb" "this" {{'],
+    ['an unknown resource type', moduleOf('load_balancer'), 'resource "aws_lb" "this"', 'resource "aws_load_balancer" "this"'],
+    ['an unknown argument', moduleOf('load_balancer'), 'drop_invalid_header_fields =', 'drop_invalid_headers ='],
+    ['a missing argument', moduleOf('sql_database'), /^ *instance_class .*\n/m, ''],
+    ['an invalid number', moduleOf('sql_database'), /allocated_storage += .*/, 'allocated_storage = "much"'],
+    ['a read-only argument', moduleOf('load_balancer'), 'load_balancer_type ', 'arn = "x"\n  load_balancer_type '],
+    ['a reference to an undeclared resource', moduleOf('service'), 'aws_iam_role.task.arn', 'aws_iam_role.other.arn'],
+    ['an undeclared variable', 'main.tf', 'var.web_image', 'var.wed_image'],
+    ['a missing block', moduleOf('load_balancer'), /default_action \{\s+type = "redirect"[\s\S]*?\n {2}\}/, ''],
   ])('%s', async (_, path, from, to) => {
     expect(await staticProblems(mutated(shop.terraform, path, from, to), awsSchema())).not.toEqual([]);
+  });
+
+  test('a wrong input of a module', () => {
+    const problems = (to: string): string[] => builtProblems(mutated(shop.terraform, 'main.tf', /memory_mib += \d+/, to), awsSchema());
+    expect(problems('memory_mib = [1]')).toEqual([expect.stringContaining('aws_ecs_task_definition.this.memory is no')]);
+    expect(() => problems('memory = 1')).toThrow('has no input memory');
+    expect(() => problems('')).toThrow('var.memory_mib has no value');
   });
 });
 
 /** One change that violates each rule of the policy. All changes are applied at once, because an apply takes seconds. */
 const VIOLATIONS: readonly (readonly [rule: string, path: string, from: string | RegExp, to: string])[] = [
-  ['databases are encrypted', 'data.tf', /storage_encrypted( +)= true/, 'storage_encrypted$1= false'],
-  ['databases are private', 'data.tf', /publicly_accessible( +)= false/, 'publicly_accessible$1= true'],
-  ['primaries are backed up', 'data.tf', /backup_retention_period( +)= \d+/, 'backup_retention_period$1= 0'],
-  ['caches are encrypted in transit', 'data.tf', /transit_encryption_enabled( +)= true/, 'transit_encryption_enabled$1= false'],
-  ['caches are encrypted at rest', 'data.tf', /at_rest_encryption_enabled( +)= true/, 'at_rest_encryption_enabled$1= false'],
+  ['databases are encrypted', moduleOf('sql_database'), /storage_encrypted( +)= true/, 'storage_encrypted$1= false'],
+  ['databases are private', moduleOf('sql_database'), /publicly_accessible( +)= false/, 'publicly_accessible$1= true'],
+  ['primaries are backed up', moduleOf('sql_database'), /backup_retention_period( +)= .*/, 'backup_retention_period$1= 0'],
+  ['caches are encrypted in transit', moduleOf('cache'), /transit_encryption_enabled( +)= true/g, 'transit_encryption_enabled$1= false'],
+  ['caches are encrypted at rest', moduleOf('cache'), /at_rest_encryption_enabled( +)= true/g, 'at_rest_encryption_enabled$1= false'],
   [
     'only public load balancers are reachable from the internet',
-    'security.tf',
-    /("api_from_web"[\s\S]*?)referenced_security_group_id = aws_security_group\.web\.id/,
-    '$1cidr_ipv4 = "0.0.0.0/0"',
+    moduleOf('security_group'),
+    'referenced_security_group_id = aws_security_group.this.id',
+    'cidr_ipv4 = "0.0.0.0/0"',
   ],
-  ['public listeners are encrypted', 'edge.tf', /port( +)= 443\n( +)protocol( +)= "HTTPS"/, 'port = 8080\n  protocol = "HTTP"'],
-  ['regional web ACLs protect a load balancer', 'edge.tf', /resource "aws_wafv2_web_acl_association"[^}]*\}/, ''],
-  ['Application Load Balancers have access logs', 'edge.tf', /access_logs \{[^}]*\}/, ''],
-  ['networks have flow logs', 'network.tf', /resource "aws_flow_log" "main" \{[\s\S]*?\n\}/, ''],
-  ['the default security group is closed', 'network.tf', /resource "aws_default_security_group" "main" \{[\s\S]*?\n\}/, ''],
-  ['logs are retained for a year', 'variables.tf', /default( +)= 365/, 'default = 30'],
-  ['keys rotate', 'security.tf', /enable_key_rotation( +)= true/, 'enable_key_rotation = false'],
   [
-    'containers have a read-only file system',
-    'modules/service/main.tf',
-    /readonlyRootFilesystem( +)= true/,
-    'readonlyRootFilesystem = false',
+    'public listeners are encrypted',
+    moduleOf('load_balancer'),
+    /port += var\.port\n +protocol += var\.protocol/,
+    'port = 8080\n  protocol = "HTTP"',
   ],
-  ['tasks have no public address', 'compute.tf', /assign_public_ip( +)= false/, 'assign_public_ip = true'],
-  ['no policy allows everything', 'modules/service/main.tf', '["ecr:GetAuthorizationToken"]', '["*"]'],
-  ['buckets are private', 'edge.tf', /block_public_policy( +)= true/, 'block_public_policy = false'],
-  ['no password in the state', 'data.tf', 'secret_string_wo ', 'secret_string = "correcthorse"\n  secret_string_wo '],
+  ['regional web ACLs protect a load balancer', moduleOf('firewall'), /resource "aws_wafv2_web_acl_association"[^}]*\}/, ''],
+  ['Application Load Balancers have access logs', moduleOf('load_balancer'), /dynamic "access_logs" \{[\s\S]*?\n {2}\}/, ''],
+  ['networks have flow logs', moduleOf('network'), /resource "aws_flow_log" "this" \{[\s\S]*?\n\}/, ''],
+  ['the default security group is closed', moduleOf('network'), /resource "aws_default_security_group" "this" \{[\s\S]*?\n\}/, ''],
+  ['logs are retained for a year', 'modules/shared/variables.tf', /default( +)= 365/, 'default = 30'],
+  ['keys rotate', moduleOf('shared'), /enable_key_rotation( +)= true/, 'enable_key_rotation = false'],
+  ['containers have a read-only file system', moduleOf('service'), /readonlyRootFilesystem += .*/, 'readonlyRootFilesystem = false'],
+  ['tasks have no public address', moduleOf('service'), /assign_public_ip( +)= false/, 'assign_public_ip = true'],
+  ['no policy allows everything', moduleOf('service'), '["ecr:GetAuthorizationToken"]', '["*"]'],
+  ['buckets are private', moduleOf('access_logs'), /block_public_policy( +)= true/, 'block_public_policy = false'],
+  ['no password in the state', moduleOf('sql_database'), 'secret_string_wo ', 'secret_string = "correcthorse"\n  secret_string_wo '],
 ];
 
 /** A CloudFront distribution with a bucket and a load balancer as origins, and its own domain. */
@@ -88,18 +98,18 @@ const CDN_DESIGN = `
   flow f { people -> names -> guard -> near -> files: read  near -> entry -> web }`;
 
 const CDN_VIOLATIONS: typeof VIOLATIONS = [
-  ['distributions redirect to HTTPS', 'edge.tf', '"redirect-to-https"', '"allow-all"'],
-  ['global web ACLs protect a distribution', 'edge.tf', /web_acl_id .*\n/, ''],
-  ['distributions have access logs', 'edge.tf', /logging_config \{[^}]*\}/, ''],
-  ['distributions send security headers', 'edge.tf', /response_headers_policy_id .*\n/, ''],
-  ['custom domains need TLS 1.2', 'edge.tf', '"TLSv1.2_2021"', '"TLSv1"'],
-  ['distributions sign requests to buckets', 'edge.tf', /signing_behavior( +)= "always"/, 'signing_behavior$1= "never"'],
-  ['connections to origins need TLS 1.2', 'edge.tf', '"https-only"', '"match-viewer"'],
+  ['distributions redirect to HTTPS', moduleOf('cdn'), '"redirect-to-https"', '"allow-all"'],
+  ['global web ACLs protect a distribution', moduleOf('cdn'), /web_acl_id .*\n/, ''],
+  ['distributions have access logs', moduleOf('cdn'), /logging_config \{[^}]*\}/, ''],
+  ['distributions send security headers', moduleOf('cdn'), /response_headers_policy_id .*\n/, ''],
+  ['custom domains need TLS 1.2', moduleOf('cdn'), '"TLSv1.2_2021"', '"TLSv1"'],
+  ['distributions sign requests to buckets', moduleOf('cdn'), /signing_behavior( +)= "always"/, 'signing_behavior$1= "never"'],
+  ['connections to origins need TLS 1.2', moduleOf('cdn'), '"https-only"', '"match-viewer"'],
 ];
 
 if (runsTerraform) {
   describe('Terraform detects', () => {
-    const { terraform } = all.get('first')!;
+    const terraform = exportArchitecture(all.get('first')!.architecture, 'terraform').files;
     const check = (path: string, from: string | RegExp, to: string): ReturnType<typeof checkTerraform> =>
       checkTerraform(mutated(terraform, path, from, to), 'plan');
 
@@ -110,23 +120,26 @@ if (runsTerraform) {
     });
 
     test.concurrent.each([
-      ['invalid HCL syntax', 'edge.tf', 'resource "aws_lb" "entry" {', 'resource "aws_lb" "entry" {{'],
-      ['an unknown argument', 'data.tf', 'publicly_accessible', 'public_access'],
-      ['an unknown block', 'edge.tf', 'access_logs {', 'access_log {'],
-      ['a value of another type', 'compute.tf', 'assign_public_ip = false', 'assign_public_ip = "never"'],
-      ['an unknown attribute', 'compute.tf', 'aws_ecs_cluster.main[0].id', 'aws_ecs_cluster.main[0].number'],
-      ['a reference to an undeclared resource', 'security.tf', 'aws_security_group.web.id', 'aws_security_group.wed.id'],
-      ['an unknown function', 'network.tf', 'cidrsubnet(', 'cidr_subnet('],
-      ['a dependency cycle', 'network.tf', /cidr_block( +)= var\.vpc_cidr/, 'cidr_block = aws_subnet.public["us-east-1a"].cidr_block'],
-      ['a missing index', 'network.tf', 'aws_eip.nat[each.key].id', 'aws_eip.nat.id'],
+      ['invalid HCL syntax', moduleOf('load_balancer'), 'resource "aws_lb" "this" {', 'resource "aws_lb" "this" {{'],
+      ['an unknown argument', moduleOf('sql_database'), 'publicly_accessible', 'public_access'],
+      ['an unknown block', moduleOf('load_balancer'), 'dynamic "access_logs"', 'dynamic "access_log"'],
+      ['a value of another type', moduleOf('service'), 'assign_public_ip = false', 'assign_public_ip = "never"'],
+      ['an unknown attribute', moduleOf('service'), 'aws_iam_role.task.arn', 'aws_iam_role.task.number'],
+      ['a reference to an undeclared resource', moduleOf('service'), 'aws_iam_role.task.arn', 'aws_iam_role.other.arn'],
+      ['an unknown output', 'main.tf', 'module.db.endpoint', 'module.db.end_point'],
+      ['an unknown function', moduleOf('network'), 'cidrsubnet(', 'cidr_subnet('],
+      ['a dependency cycle', moduleOf('network'), /cidr_block( +)= var\.cidr/, 'cidr_block = aws_subnet.public["us-east-1a"].cidr_block'],
+      ['a missing index', moduleOf('network'), 'aws_subnet.public[each.key].id', 'aws_subnet.public.id'],
     ])('%s', async (_, path, from, to) => {
       const { validate, plan } = await check(path, from, to);
       expect(validate.valid && plan.code === 0).toBe(false);
     });
 
     test.concurrent('a module that differs from the design, and one with permanent changes', async () => {
-      const fewer = mutated(terraform, 'compute.tf', /desired_count( +)= .*/, 'desired_count$1= 7');
-      const { test: own, again } = await checkTerraform(mutated(fewer, 'security.tf', '"Data at rest of ${local.name}"', 'timestamp()'));
+      const fewer = mutated(terraform, moduleOf('service'), /desired_count( +)= .*/, 'desired_count$1= 7');
+      const { test: own, again } = await checkTerraform(
+        mutated(fewer, moduleOf('shared'), '"Data at rest of ${var.prefix}"', 'timestamp()'),
+      );
       expect(own.stdout).toMatch(/0 passed, 1 failed/);
       expect(own.stderr).toContain('must start with');
       expect(again.code).toBe(2);
@@ -174,16 +187,16 @@ const STANDBY_ERRORS: readonly (readonly [
   from: RegExp,
   to: string,
 ])[] = [
-  ['the number of tasks before a failover', 'services', 'web@west', 'compute.tf', /west_takes_over \? 5 : 2/, 'west_takes_over ? 5 : 1'],
+  ['the number of tasks before a failover', 'services', 'web@west', 'main.tf', /west_takes_over \? 5 : 2/, 'west_takes_over ? 5 : 1'],
   [
     'a database replica',
     'databases',
     'stock@west',
-    'data.tf',
-    /(resource "aws_db_instance" "stock_west_primary" \{[\s\S]*?publicly_accessible +)= false/,
-    '$1= true',
+    moduleOf('sql_database'),
+    /publicly_accessible += false/,
+    'publicly_accessible = !local.is_source',
   ],
-  ['a table replica', 'managed', 'carts', 'data.tf', /\n {2}replica \{\s*region_name[\s\S]*?\n {2}\}\n/, '\n'],
+  ['a table replica', 'managed', 'carts', moduleOf('table'), /\n {2}dynamic "replica" \{[\s\S]*?\n {2}\}\n/, '\n'],
   [
     'the replication of deletions',
     'managed',
@@ -192,10 +205,17 @@ const STANDBY_ERRORS: readonly (readonly [
     /(delete_marker_replication \{\s*status = )"Enabled"/,
     '$1"Disabled"',
   ],
-  ['the retention of metrics', 'managed', 'metrics', 'observability.tf', /retention_period_in_days = 90/, 'retention_period_in_days = 9'],
-  ['the permissions of Grafana', 'managed', 'boards', 'observability.tf', /"aps:QueryMetrics"/, '"aps:*"'],
-  ['the permission to write metrics', 'permissions', 'web', 'compute.tf', /"aps:RemoteWrite"/, '"aps:QueryMetrics"'],
-  ['a DNS record for the standby region', 'domains', 'names', 'edge.tf', /type = "SECONDARY"/, 'type = "PRIMARY"'],
+  [
+    'the retention of metrics',
+    'managed',
+    'metrics',
+    moduleOf('prometheus'),
+    /retention_period_in_days += .*/,
+    'retention_period_in_days = 9',
+  ],
+  ['the permissions of Grafana', 'managed', 'boards', moduleOf('grafana'), /"aps:QueryMetrics"/, '"aps:*"'],
+  ['the permission to write metrics', 'permissions', 'web', 'main.tf', /"aps:RemoteWrite"/, '"aps:QueryMetrics"'],
+  ['a DNS record for the standby region', 'domains', 'names', 'main.tf', /"SECONDARY"/, '"PRIMARY"'],
 ];
 
 if (runsTerraform) {

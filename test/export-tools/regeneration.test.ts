@@ -1,12 +1,12 @@
 /** A changed design keeps its existing resources: Terraform plans the new export with the state of the old one. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { exportArchitecture, reconcile } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { releasedManifest, sharded } from '../features/export/sharded.js';
 import { checkTerraform, filledIn } from './terraform/check.js';
-import { TERRAFORM, terraformRun } from './terraform/run.js';
+import { TERRAFORM, terraformRun, writeFiles } from './terraform/run.js';
 import { has } from '../support/platform.js';
 
 const BEFORE = `
@@ -33,8 +33,8 @@ async function changes(after: string, from: string | null): Promise<ReadonlyMap<
     const applied = await run.terraform('apply', '-auto-approve', '-input=false', '-no-color');
     expect(applied.stderr).toBe('');
     for (const file of first.files) if (file.path.endsWith('.tf')) rmSync(path.join(run.folder, file.path));
-    for (const file of filledIn(second.files).filter((each) => /\.tf(?:vars)?$/.test(each.path)))
-      writeFileSync(path.join(run.folder, file.path), file.text);
+    writeFiles(run.folder, filledIn(second.files));
+    await run.terraform('get');
     const planned = await run.terraform('plan', '-input=false', '-no-color', '-out=next');
     expect(planned.stderr).toBe('');
     const { resource_changes: all } = JSON.parse((await run.terraform('show', '-json', 'next')).stdout) as {
@@ -60,7 +60,11 @@ if (has(TERRAFORM)) {
     const done = await changes(MORE, 'manifest');
     expect([...done].filter(([, action]) => action.includes('delete'))).toEqual([]);
     expect([...done].filter(([, action]) => action === 'create').map(([address]) => address)).toEqual(
-      expect.arrayContaining(['aws_vpc.west[0]', 'aws_subnet.private["us-east-1c"]', 'aws_db_instance.copies_primary']),
+      expect.arrayContaining([
+        'module.network-in-west[0].aws_vpc.this',
+        'module.network[0].aws_subnet.private["us-east-1c"]',
+        'module.copies.aws_db_instance.primary["1"]',
+      ]),
     );
   });
 
@@ -88,7 +92,7 @@ if (has(TERRAFORM)) {
 
   test('without the manifest, renamed components would be replaced', async () => {
     const done = await changes(RENAMED, null);
-    expect(done.get('aws_db_instance.orders_primary')).toBe('delete');
-    expect(done.get('aws_db_instance.purchases_primary')).toBe('create');
+    expect(done.get('module.orders.aws_db_instance.primary["1"]')).toBe('delete');
+    expect(done.get('module.purchases.aws_db_instance.primary["1"]')).toBe('create');
   });
 }

@@ -3,6 +3,7 @@ import { partitions } from '../../../src/analysis/partition/index.js';
 import { SECONDS_PER_MONTH } from '../../../src/model/index.js';
 import { defaultConnectionLimit } from '../../../src/catalogue/kinds/engine-limits.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { built } from '../../features/export/built/index.js';
 import { design, findings, simulated, solved, value } from './design.js';
 
 const cluster = (properties: string, engine = 'aurora_postgres'): string => `sql_database db { engine: ${engine}  ${properties} }`;
@@ -95,10 +96,9 @@ test.each([
 
 test('callers get the endpoints of the cluster, and alarms its metrics', async () => {
   const architecture = await design(`app_server api ${cluster('replicas: 1')} api -> db`);
-  const text = exportArchitecture(architecture, 'terraform')
-    .files.map((file) => file.text)
-    .join('\n');
-  for (const attribute of ['endpoint', 'reader_endpoint', 'cluster_resource_id']) expect(text).toContain(`aws_rds_cluster.db.${attribute}`);
+  const text = built(exportArchitecture(architecture, 'terraform')).text();
+  for (const attribute of ['endpoint', 'reader_endpoint', 'cluster_resource_id'])
+    expect(text).toContain(`module.db.aws_rds_cluster.this["1"].${attribute}`);
   expect(text).toContain('AuroraReplicaLag');
   expect(text).not.toMatch(/aws_db_instance|FreeStorageSpace/);
 });

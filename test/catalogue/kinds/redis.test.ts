@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { JOBS } from '../../export-tools/managed-designs.js';
+import { builtText } from '../../features/export/built/index.js';
 import { design, figure, findings, repaired, simulated, solved, value } from './design.js';
 
 const GIB = 2 ** 30;
@@ -172,7 +173,7 @@ test.each(['message_queue', 'key_value_store'])('a %s costs as much as a cache o
 test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)('the %s export has two servers that evict nothing', async (target) => {
   const { files } = exportArchitecture(await design(JOBS), target);
   const local = files.find(({ path }) => path === 'local/processes.json');
-  const text = files.flatMap((file) => (file === local ? [] : file.text)).join('\n');
+  const text = builtText({ files: files.filter((file) => file !== local) });
   expect(text.match(/noeviction/g)).toHaveLength(2);
   expect(local?.text.match(/noeviction/g) ?? []).toHaveLength(target === 'compose' ? 2 : 0);
   expect(text).not.toContain('up to DynamoDB');

@@ -5,7 +5,16 @@ import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { design } from '../../features/export/design.js';
-import { BEFORE, exportsOf, fingerprintOf, ROUNDS, TOOLS, type Exports, type Round } from '../../features/export/edits/rounds.js';
+import {
+  BEFORE,
+  exportsOf,
+  fingerprintOf,
+  recordedExports,
+  ROUNDS,
+  TOOLS,
+  type Exports,
+  type Round,
+} from '../../features/export/edits/rounds.js';
 import { ANSWERS, PAGE, pageOf, readAnswers, type Answer } from '../../features/export/edits/table.js';
 import { synthesise, writeProject } from '../cdk/check.js';
 import { changesBetween, readSchemas } from './cloudformation-changes.js';
@@ -21,7 +30,7 @@ if (!binary || !provider || !schemaFolder) {
 
 const recorded = existsSync(ANSWERS) ? readAnswers() : null;
 const rounds = Object.fromEntries(ROUNDS.map(({ name }) => [name, { ...(recorded?.provider === provider && recorded.rounds[name]) }]));
-const first = await exportsOf(BEFORE);
+const first = await recordedExports();
 const firstPlan = plan(await design(BEFORE));
 const schemas = readSchemas(schemaFolder);
 const relay = await startRelay(binary);

@@ -5,17 +5,36 @@
 import { parse } from '@cdktn/hcl2json';
 import { groupBy } from '../../../src/base/index.js';
 import type { ExportFile } from '../../../src/features/export/files.js';
+import { isUnknown } from '../../../src/features/import/aws/references.js';
+import { built } from '../../features/export/built/index.js';
 import { MODES, type Block, type CtyType, type ProviderSchema } from './schema.js';
 
 type Loose = Record<string, unknown>;
 
 const META = new Set(['count', 'for_each', 'provider', 'depends_on', 'lifecycle']);
 
-/** The problems of a module and of its local modules. */
+/** Most exports have the same modules. */
+const checkedFolders = new Map<string, string[]>();
+
+/** The problems of a module and of its local modules. Moves name resources that are not declared, so only Terraform checks them. */
 export async function staticProblems(files: readonly ExportFile[], schema: ProviderSchema): Promise<string[]> {
   const problems: string[] = [];
-  for (const own of groupBy(files, ({ path }) => path.replace(/[^/]*$/, '')).values()) problems.push(...(await problemsIn(own, schema)));
+  for (const own of groupBy(files, ({ path }) => path.replace(/[^/]*$/, '')).values()) {
+    const key = JSON.stringify(own);
+    if (!checkedFolders.has(key)) checkedFolders.set(key, await problemsIn(own, schema));
+    problems.push(...checkedFolders.get(key)!);
+  }
   return problems;
+}
+
+/** The problems of the resources that the modules build with the inputs of their calls. */
+export function builtProblems(files: readonly ExportFile[], schema: ProviderSchema): string[] {
+  const present = (_: string, value: unknown): unknown => value ?? undefined;
+  return built({ files })
+    .resources()
+    .flatMap(({ address, type, values }) =>
+      problemsOf(schema.blockOf('resource', type)!, JSON.parse(JSON.stringify(values, present)) as Loose, address),
+    );
 }
 
 async function problemsIn(files: readonly ExportFile[], schema: ProviderSchema): Promise<string[]> {
@@ -30,7 +49,7 @@ async function problemsIn(files: readonly ExportFile[], schema: ProviderSchema):
       problems.push(`${file.path}: ${String(error)}`);
       continue;
     }
-    text.push(JSON.stringify(body));
+    text.push(JSON.stringify({ ...body, moved: null, removed: null }));
     for (const name of Object.keys((body.variable ?? {}) as Loose)) declared.add(`var.${name}`);
     for (const how of MODES) {
       for (const [type, byName] of Object.entries((body[how] ?? {}) as Record<string, Record<string, Loose[]>>)) {
@@ -78,7 +97,7 @@ function problemsOf(block: Block, { dynamic = {}, ...body }: Loose, where: strin
 
 /** Expressions are accepted for every type. */
 function fits(type: CtyType, value: unknown): boolean {
-  if (typeof value === 'string' && value.includes('${')) return true;
+  if (isUnknown(value) || (typeof value === 'string' && value.includes('${'))) return true;
   const kind = Array.isArray(type) ? type[0] : type;
   if (kind === 'number') return !Array.isArray(value) && !Number.isNaN(Number(value));
   if (kind === 'bool') return ['true', 'false'].includes(String(value));

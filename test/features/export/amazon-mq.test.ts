@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { exportsOf } from './edits/rounds.js';
+import { built } from './built/index.js';
 import { only, planned } from './planned.js';
 
 const broker = (properties: string): string => `region r "us-east-1" { zones: 3 } message_queue q { in: r engine: rabbitmq ${properties} }`;
@@ -27,7 +28,8 @@ test('Lambda polls each queue of a function from the network of the broker', asy
 
 test('A deployed broker keeps its subnets, and is protected and announced when an edit replaces it', async () => {
   const first = await exportsOf(broker(''));
-  expect(first.terraform.kept!.retained).toContain('aws_mq_broker.q');
+  expect(first.terraform.kept!.retained).toContain('module.q.aws_mq_broker.this');
+  expect(built(first.terraform).text('aws_mq_broker')).toContain('prevent_destroy = true');
   const { terraform } = await exportsOf(broker('').replace('zones: 3', 'zones: 2'), first);
   const code = ({ files }: typeof terraform): unknown => files.filter(({ path }) => path.endsWith('.tf'));
   expect(code(terraform)).toEqual(code(first.terraform));

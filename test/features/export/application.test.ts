@@ -2,12 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { exportArchitecture, reconcile, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
 import { composeService, kubernetesVariables } from './containers.js';
+import { builtText } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, only, planned, shop } from './planned.js';
 
 async function output(text: string, target: ExportTarget): Promise<{ text: string; notes: string }> {
   const { files, notes } = exportArchitecture(await design(text), target);
-  return { text: files.map((file) => file.text).join('\n'), notes: notes.join('\n') };
+  return { text: builtText({ files }), notes: notes.join('\n') };
 }
 
 describe('A program', () => {

@@ -3,14 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { ManagedPlan } from '../../../src/catalogue/aws-resources/managed-services.js';
+import { builtText } from './built/index.js';
 import { design } from './design.js';
 
 const HOME = 'region home "eu-west-1" {} users u { rate: 10/s }';
 
-/** The text of all files of an export. */
 async function written(target: 'terraform' | 'cdk', text: string): Promise<string> {
-  const { files } = exportArchitecture(await design(text), target);
-  return files.map((file) => file.text).join('\n');
+  return builtText(exportArchitecture(await design(text), target));
 }
 
 async function managed(text: string, component: string): Promise<ManagedPlan | undefined> {
@@ -20,7 +19,7 @@ async function managed(text: string, component: string): Promise<ManagedPlan | u
 
 test('the address of Memcached has its port only once', async () => {
   const terraform = await written('terraform', `${HOME} app_server a { in: home } cache c { in: home engine: memcached } a -> c`);
-  expect(terraform).toContain('"${aws_elasticache_cluster.c.cluster_address}:11211"');
+  expect(terraform).toContain('"${module.c.aws_elasticache_cluster.this[0].cluster_address}:11211"');
   expect(terraform).not.toContain('configuration_endpoint');
 });
 
@@ -53,9 +52,7 @@ describe('Kafka messages invoke a function', () => {
     });
     expect(await managed(text, 'g')).toMatchObject({ sources: [] });
     const terraform = await written('terraform', text);
-    expect(terraform).toMatch(
-      /"aws_lambda_event_source_mapping" "f_from_late" \{\s+event_source_arn += aws_msk_cluster\.q\.arn[\s\S]+?topics += \[aws_msk_topic\.late\.name\]/,
-    );
+    expect(terraform).toMatch(/event_source_arn += module\.q\.aws_msk_cluster\.this\.arn[^}]+?topics += \["late"\]/);
     expect(terraform).toMatch(/provisioned_poller_config \{\s+minimum_pollers = 1\s+maximum_pollers = 6/);
     expect(await written('cdk', text)).toContain("topic: { name: 'late', partitions: 2 }");
   });
@@ -77,7 +74,7 @@ test('a WAF allows large bodies only where a flow writes files', async () => {
     waf guard waf other flow upload { u -> guard -> lb -> w -> files: write } flow look { u -> other -> plain -> v -> files: read }`;
   const terraform = await written('terraform', text);
   expect(terraform).toMatch(
-    /"aws_wafv2_web_acl" "lb" [\s\S]+?rule_action_override \{\s+name = "SizeRestrictions_BODY"\s+action_to_use \{\s+count \{\}/,
+    /"aws_wafv2_web_acl" "module\.lb\b(?:.*\n+ )+? *rule_action_override \{\s+name = "SizeRestrictions_BODY"\s+action_to_use \{\s+count \{\}/,
   );
   expect(terraform.match(/rule_action_override/g)).toHaveLength(1);
   const cdk = await written('cdk', text);
@@ -120,8 +117,10 @@ describe('A domain of an API gateway', () => {
       { warning: 'step', message: expect.stringContaining('registrar') },
     ]);
     const terraform = await written('terraform', door(''));
-    expect(terraform).toMatch(/"aws_apigatewayv2_domain_name" "door" \{\s+for_each = toset\(\[var\.site_domain\]\)/);
-    expect(terraform).toContain('aws_apigatewayv2_domain_name.door[var.site_domain].domain_name_configuration[0].target_domain_name');
+    expect(terraform).toMatch(/"aws_apigatewayv2_domain_name" "module\.door\..*\{[^}]*domain_name += "shop\.example"/);
+    expect(terraform).toContain(
+      'module.door.aws_apigatewayv2_domain_name.this["shop.example"].domain_name_configuration[0].target_domain_name',
+    );
     expect(await written('cdk', door(''))).toContain("doorGateway.addDomain('OnSite', config.domains.site, doorCertificate)");
   });
 
@@ -157,8 +156,8 @@ describe('Messages that cannot be processed', () => {
   test('go to the dead-letter queue of the design', async () => {
     expect(await managed(queues(''), 'jobs')).toMatchObject({ deadLetterQueue: 'failed' });
     const terraform = await written('terraform', queues(''));
-    expect(terraform).toMatch(/deadLetterTargetArn = aws_sqs_queue\.failed\.arn/);
-    expect(terraform).not.toContain('jobs_dead_letters');
+    expect(terraform).toMatch(/deadLetterTargetArn = module\.failed\.aws_sqs_queue\.this\.arn/);
+    expect(terraform).not.toContain('module.jobs.aws_sqs_queue.dead_letters');
     const cdk = await written('cdk', queues(''));
     expect(cdk).toContain('deadLetterQueue: failedQueue');
     expect(cdk.indexOf('const failedQueue =')).toBeLessThan(cdk.indexOf('const jobsQueue ='));
@@ -178,6 +177,6 @@ describe('Messages that cannot be processed', () => {
       component: 'jobs',
       message: expect.stringContaining('has a dead-letter queue of its own instead of `failed`') as string,
     });
-    expect(await written('terraform', text)).toContain('aws_sqs_queue.jobs_dead_letters.arn');
+    expect(await written('terraform', text)).toContain('deadLetterTargetArn = module.jobs.aws_sqs_queue.dead_letters[0].arn');
   });
 });

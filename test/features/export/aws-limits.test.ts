@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { exportArchitecture, reconcile } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { RegionPlan } from '../../../src/catalogue/aws-resources/plan.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 
 /** The planned region of a design. */
@@ -75,14 +76,17 @@ describe('The plan avoids settings that AWS rejects', () => {
         web_server first { in: home } web_server second { in: home } flow f { u -> l -> first -> s: read } flow g { u -> l -> second }`),
       'terraform',
     );
-    const compute = files.find(({ path }) => path === 'compute.tf')?.text ?? '';
-    const waits = (service: string): string =>
-      new RegExp(`resource "aws_ecs_service" "${service}" \\{[\\s\\S]*?depends_on = \\[([^\\]]*)`).exec(compute)?.[1] ?? '';
-    expect(waits('first')).toContain('aws_lb_listener.l_main');
-    expect(waits('second')).toContain('aws_lb_listener_rule.l_second');
+    const fileOf = (name: string): string => files.find(({ path }) => path === name)!.text;
+    // A resource waits for the dependencies of each output that it reads.
+    const waitsOf = (module: string, output: string): string | undefined =>
+      new RegExp(`output "${output}" (?:.*\\n+ )+? *depends_on = (.*)`).exec(fileOf(`modules/${module}/outputs.tf`))?.[1];
+    for (const service of ['first', 'second']) expect(fileOf('main.tf')).toMatch(new RegExp(`behind += \\[module.l.targets.${service}\\]`));
+    expect(waitsOf('load_balancer', 'targets')).toMatch(/aws_lb_listener\.main.*aws_lb_listener_rule\.this/);
     // Tasks that start too early cannot pull their image and fail the deployment, and nothing starts another.
-    for (const way of ['aws_route.private', 'aws_efs_mount_target.s', 'aws_vpc_security_group_egress_rule.first_to_internet_443'])
-      expect(waits('first')).toContain(way);
+    const first = built({ files }).text('module.first.aws_ecs_service');
+    expect(first).toContain('aws_subnet.private');
+    expect(waitsOf('network', 'private_subnets')).toContain('aws_route.private');
+    expect(first).toMatch(/depends_on = \[\n(?: +module\.s\.aws_efs_mount_target.*\n)+ +module\.first\.module\.security_group,/);
   });
 
   test('functions need images from ECR in their own region', async () => {
@@ -165,23 +169,14 @@ test.each(['shop', 'three_regions', 'a_recommendation_engine_for_everybody'])(
       flow f { u -> ${long('entry')} -> ${long('web')} -> ${long('store')} } flow g { ${long('often')} -> ${long('tidy')} }`),
       'terraform',
     );
-    const text = files.flatMap((file) => (file.path.endsWith('.tf') ? [file.text] : [])).join('\n');
-    const locals = new Map(
-      [...text.matchAll(/^ {2}(\w+) += "\$\{coalesce\(var\.name_prefix, "([\w-]+)"\)\}-\$\{var\.environment\}"$/gm)].map(
-        ([, name, start]) => [name, start],
-      ),
-    );
-    const written = (value: string): string =>
-      value.replace(/\$\{local\.(\w+)\}/g, (_, name: string) => `${locals.get(name) ?? '?'}-12345678`).replaceAll('${each.key}', '12-2');
-    const seen = new Set<string>();
-    const names = [...text.matchAll(/^resource "(\w+)" "\w+" \{\n([\s\S]*?)^\}/gm)].flatMap(([, type = '', body = '']) => {
-      const [attribute, length] = LIMITS[type] ?? [];
-      const [, value] = new RegExp(`^ {2}${attribute ?? '-'} += (?:replace\\()?"([^"]+)"`, 'm').exec(body) ?? [];
-      if (attribute === undefined || length === undefined || value === undefined) return [];
-      seen.add(type);
-      return [{ type, name: written(value), length }];
-    });
-    expect(names.filter(({ name, length }) => name.length > length || name.includes('$') || name.includes('?'))).toEqual([]);
-    expect([...seen].sort()).toEqual(Object.keys(LIMITS).sort());
+    const resources = built({ files }, { environment: '12345678' });
+    for (const [type, [attribute, length]] of Object.entries(LIMITS)) {
+      const names = resources.values<Record<string, string>>(type).map((values) => values[attribute]!);
+      expect(names, type).not.toEqual([]);
+      expect(
+        names.filter((name) => name.length > length || name.includes('$')),
+        type,
+      ).toEqual([]);
+    }
   },
 );

@@ -5,13 +5,16 @@ import type { ComposeService } from '../../../src/features/export/compose/servic
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
 import { composeService, composeVariables, kubernetesVariables } from './containers.js';
-import { design, FLAT } from './design.js';
+import { built } from './built/index.js';
+import { design } from './design.js';
 import { STORES } from './stores.js';
 
 const IMAGE = 'image: "shop/app:1"';
 const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes'] as const;
-const textOf = ({ files }: Exported, paths = /\.(?:tf|ts|ya?ml)$/): string =>
-  files.flatMap(({ path, text }) => (paths.test(path) ? text : [])).join('\n');
+const textOf = ({ files }: Exported, paths = /\.(?:ts|ya?ml)$/): string =>
+  files.some(({ path }) => path === 'terraform.tf')
+    ? built({ files }).text()
+    : files.flatMap(({ path, text }) => (paths.test(path) ? text : [])).join('\n');
 
 async function variablesIn(text: string, target: ExportTarget): Promise<string[]> {
   if (target === 'compose') return Object.keys(await composeVariables(text, 'api'));
@@ -60,10 +63,10 @@ const withApi = (properties: string): string => SHOP.replace('api {', `api { ${p
 const CONTAINER = 'spec.template.spec.containers.0';
 
 test.each(TARGETS)('In %s, `env` replaces the name of a topic', async (target) => {
-  expect(textOf(exportArchitecture(await design(SHOP), target))).toMatch(/ORDER_EVENTS_TOPIC\W+order-events/);
+  expect(textOf(exportArchitecture(await design(SHOP), target))).toMatch(/ORDER_EVENTS_TOPIC\W+(?:value\W+)?order-events/);
   const own = exportArchitecture(await design(withApi('env: { ORDER_EVENTS_TOPIC: "mine" }')), target);
-  expect(textOf(own)).toMatch(/ORDER_EVENTS_TOPIC\W+mine/);
-  expect(textOf(own)).not.toMatch(/ORDER_EVENTS_TOPIC\W+order-events/);
+  expect(textOf(own)).toMatch(/ORDER_EVENTS_TOPIC\W+(?:value\W+)?mine/);
+  expect(textOf(own)).not.toMatch(/ORDER_EVENTS_TOPIC\W+(?:value\W+)?order-events/);
 });
 
 test('Compose creates the resources of its variables before the programs start', async () => {
@@ -113,8 +116,8 @@ describe('The file system', () => {
     });
     const { read_only: readOnly = false, tmpfs = [] } = await composeService(text, 'api');
     expect([readOnly, tmpfs.map((each) => each.split(':')[0])]).toEqual([isReadOnly, isReadOnly ? ['/tmp', '/var/run'] : []]);
-    expect(textOf(exportArchitecture(await design(text), 'terraform', FLAT))).toMatch(
-      new RegExp(`readonlyRootFilesystem += ${isReadOnly}.*"/var/run"`, 's'),
+    expect(textOf(exportArchitecture(await design(text), 'terraform'))).toMatch(
+      new RegExp(`"/var/run".*readonlyRootFilesystem += ${isReadOnly}`, 's'),
     );
     for (const target of ['terraform', 'cdk'] as const)
       expect(textOf(exportArchitecture(await design(text), target)), target).toContain('/var/run');

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/solve.js';
 import { verdictsOf } from '../../../src/analysis/verdict/index.js';
+import { builtText } from './built/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { judgeDeployed } from '../../../src/api/export-judgement.js';
@@ -81,7 +82,7 @@ describe('the cache key of a CDN', () => {
 
   test.each(['terraform', 'cdk'] as const)('has an API key in %s', async (target) => {
     const { files } = exportArchitecture(await design(site('api_key')), target);
-    expect(files.some(({ text }) => /\[.Authorization., .X-Api-Key.\]/.test(text))).toBe(true);
+    expect(builtText({ files })).toMatch(/\[.Authorization., .X-Api-Key.\]/);
   });
 });
 

@@ -5,7 +5,10 @@ import { exampleText } from '../../support/examples.js';
 
 const services = createArchServices({ library: LIBRARY });
 
-/** A manifest with which Terraform has no modules, so that each value is in the block of its resource. */
+/** The setting for the flat layout. Only a test of that layout or of an earlier folder uses it. */
+export const FLAT_LAYOUT = { terraform: { layout: 'flat' } } as const;
+
+/** The manifest of an earlier flat folder, without local modules. */
 export const FLAT = '{"files":[{"path":"compute.tf","sha256":""}]}';
 
 /** Parses a design. Throws if the text has an error, so that no test passes with part of a design. */

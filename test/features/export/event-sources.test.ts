@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 import { exportsOf } from './edits/rounds.js';
@@ -80,7 +81,7 @@ describe('A container that a schedule calls', () => {
   test('warns before it replaces a deployed service', async () => {
     const { terraform } = await exportsOf(NIGHTLY, await exportsOf('worker w {}'));
     expect(JSON.stringify(terraform.warnings)).toContain('must exit after one run');
-    expect(terraform.files.map(({ text }) => text).join()).not.toContain('aws_ecs_service');
+    expect(built(terraform).addresses('aws_ecs_service')).toEqual([]);
   });
 
   test.each([

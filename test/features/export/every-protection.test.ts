@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { draftOf } from '../../../src/features/export/index.js';
 import { refusalsOf } from '../../../src/features/export/protections/report.js';
 import { protectionsOf } from '../../../src/features/export/protections/stated.js';
-import { design, FLAT } from './design.js';
+import { design } from './design.js';
 import { EVIDENCE, ownText, type Target } from './protection-evidence.js';
 
 const { kinds } = (await design('users u')).catalogue;
@@ -49,7 +49,7 @@ test.each(SUBJECTS)('%s { %s }', async (kind, variant, lines) => {
     const architecture = await design(around(kind, `${variant}  ${line}`));
     const property = line.replace(/:.*/, '');
     for (const target of Object.keys(EVIDENCE) as Target[]) {
-      const { exported, protects } = draftOf(architecture, target, target === 'terraform' ? FLAT : null);
+      const { exported, protects } = draftOf(architecture, target, null);
       const found = protectionsOf(architecture, protects!).filter((each) => each.property === property);
       const text = ownText(exported.files, target, kind === 'waf' && (target === 'terraform' || target === 'cdk') ? 'entry' : 'x');
       const isRight = (): boolean => {

@@ -4,6 +4,7 @@ import { memoise } from '../../../src/base/index.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { CLOUD_KINDS } from './cloud-kinds.js';
+import { builtText } from './built/index.js';
 import { design, example } from './design.js';
 import { everything, propertiesOf, turns } from './every.js';
 
@@ -47,7 +48,7 @@ describe('Every kind with every property', () => {
 describe('An instance type that AWS does not have', () => {
   const instances = async (text: string): Promise<string> => {
     const { files, notes } = exportArchitecture(await design(`region home "us-east-1" { zones: 2 }\n${text}`), 'terraform');
-    return `${files.map((file) => file.text).join('\n')}\n${notes.join('\n')}`;
+    return `${builtText({ files })}\n${notes.join('\n')}`;
   };
 
   test.each([

@@ -8,6 +8,7 @@ import { exportArchitecture, type Exported } from '../../../src/features/export/
 import { arnsOf } from '../../../src/features/export/terraform/managed-links.js';
 import { takenNames } from '../../../src/features/export/terraform/program.js';
 import { copyTable, isKind, type Architecture } from '../../../src/model/index.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { twoSystems } from './parts.js';
 
@@ -63,7 +64,10 @@ describe('An existing component', () => {
   });
 
   test('authorises the requests of a gateway, if it is a user pool', () => {
-    expect(textOf(exportArchitecture(existing, 'terraform'), '.tf')).toContain('audience = [var.login_connection.client_id]');
+    const login = { id: 'pool', arn: 'arn', issuer: 'https://login.example.com', client_id: 'shop' };
+    expect(built(exportArchitecture(existing, 'terraform'), { login_connection: login }).text('aws_apigatewayv2_authorizer')).toContain(
+      'audience = ["shop"]',
+    );
   });
 
   test('breaks the flow of a CDN that has it as an origin', async () => {
@@ -93,9 +97,12 @@ describe('An existing component', () => {
       const components = all.components.map((each) =>
         each === marked ? { ...each, properties: copyTable({ ...each.properties, existing: true }) } : each,
       );
-      const text = textOf(exportArchitecture({ ...all, components }, 'terraform'), '.tf');
-      const missing = [...text.matchAll(/\b(aws_\w+|var)\.(\w+)/g)].filter(
-        ([, type, label]) => !text.includes(`${type === 'var' ? 'variable' : `"${type}"`} "${label}"`),
+      const text = textOf(
+        exportArchitecture({ ...all, components }, 'terraform', null, { terraform: { layout: 'modules', expose: ['*'] } }),
+        '.tf',
+      );
+      const missing = [...text.matchAll(/\b(aws_\w+|var|module)\.([\w-]+)/g)].filter(
+        ([, type, label]) => !text.includes(`${{ var: 'variable', module: 'module' }[type!] ?? `"${type}"`} "${label}"`),
       );
       expect(
         missing.map(([address]) => address),
@@ -114,8 +121,9 @@ test('Callers get an optional address of each component that AWS leaves out', as
     'terraform',
   );
   for (const key of ['locks', 'far', 'books']) {
-    expect(textOf(exported, 'compute.tf')).toContain(`var.${key}_connection.address`);
-    expect(textOf(exported, 'security.tf')).toContain(`var.${key}_connection.cidr`);
+    const resources = built(exported, { [`${key}_connection`]: { address: 'there.internal:2379', cidr: '10.9.0.0/24' } });
+    expect(resources.text('aws_ecs_task_definition')).toContain('there.internal:2379');
+    expect(resources.text('aws_vpc_security_group_egress_rule')).toContain('10.9.0.0/24');
   }
   expect(textOf(exported, 'tfvars.example')).not.toContain('_connection');
 });

@@ -3,6 +3,7 @@ import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { collisions } from '../../../src/features/export/paths.js';
 import { EXPORT_TARGETS, exportArchitecture, isSafePath, type ExportTarget } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 import { design, example } from './design.js';
 import { archString, HOSTILE } from './hostile.js';
 
@@ -11,30 +12,42 @@ const exported = async (name: string, target: ExportTarget): Promise<Map<string,
 
 describe('The shop', () => {
   test('is exported as a Terraform root module', async () => {
-    expect([...(await exported('shop.arch', 'terraform')).keys()]).toMatchInlineSnapshot(`
-      [
-        "terraform.tf",
-        "providers.tf",
-        "locals.tf",
-        "variables.tf",
-        "network.tf",
-        "security.tf",
-        "edge.tf",
-        "compute.tf",
-        "data.tf",
-        "observability.tf",
-        "outputs.tf",
-        "terraform.tfvars.example",
-        "tests/design.tftest.hcl",
-        "backend.tf.example",
-        "modules/service/main.tf",
-        "modules/service/variables.tf",
-        "modules/service/outputs.tf",
-        "modules/service/terraform.tf",
-        ".gitignore",
-        "README.md",
-      ]
-    `);
+    const paths = [...(await exported('shop.arch', 'terraform')).keys()];
+    expect(paths.filter((path) => !path.startsWith('modules/'))).toEqual([
+      'terraform.tf',
+      'providers.tf',
+      'locals.tf',
+      'variables.tf',
+      'main.tf',
+      'security.tf',
+      'edge.tf',
+      'data.tf',
+      'observability.tf',
+      'moved.tf',
+      'moved_from_0.2.tf',
+      'outputs.tf',
+      'terraform.tfvars.example',
+      'tests/design.tftest.hcl',
+      'backend.tf.example',
+      '.gitignore',
+      'README.md',
+    ]);
+    expect(paths.flatMap((path) => /^modules\/(\w+)\/main/.exec(path)?.[1] ?? []).sort()).toEqual([
+      'access_logs',
+      'alarms',
+      'cache',
+      'cluster',
+      'database_group',
+      'dns',
+      'existing_network',
+      'firewall',
+      'load_balancer',
+      'network',
+      'security_group',
+      'service',
+      'shared',
+      'sql_database',
+    ]);
   });
 
   test('is exported as a CDK project', async () => {
@@ -93,12 +106,12 @@ describe('The shop', () => {
   test('has a README with the resources and the source file of each component', async () => {
     const readme = (await exported('shop.arch', 'terraform')).get('README.md') ?? '';
     expect(readme).toMatch(/\| `orders` Orders \| `sql_database` \| shop\.arch \| RDS for PostgreSQL: 4 shards, each .* \|/);
-    expect(readme).toMatch(/^- `orders`: `aws_security_group\.orders`, /m);
+    expect(readme).toMatch(/^- `orders`: `module\.orders`/m);
     for (const component of (await example('shop.arch')).components) expect(readme).toContain(`| \`${component.id}\``);
   });
 
   test.each([
-    ['terraform', /^# .*: api \(app_server\), shop\.arch$/m],
+    ['terraform', /^# api \(app_server\), shop\.arch$/m],
     ['cdk', /^ +\/\/ api \(app_server\), shop\.arch$/m],
   ] as const)('has a comment with the component above its resources: %s', async (target, comment) => {
     expect([...(await exported('shop.arch', target)).values()].join('\n')).toMatch(comment);
@@ -160,9 +173,7 @@ describe('A design with hostile text', () => {
   });
 
   test('is exported with all its components', async () => {
-    const terraform = exportArchitecture(await design(hostileDesign('${x}')), 'terraform')
-      .files.map(({ text }) => text)
-      .join('\n');
+    const terraform = built(exportArchitecture(await design(hostileDesign('${x}')), 'terraform')).text();
     for (const type of [
       'aws_vpc',
       'aws_lb',
@@ -174,8 +185,6 @@ describe('A design with hostile text', () => {
       expect(terraform).toContain(`resource "${type}"`);
     }
     expect(terraform.match(/^resource "aws_ecs_service"/gm)).toHaveLength(3);
-    const resources = terraform.match(/^resource "\w+" "\w+"/gm) ?? [];
-    expect(new Set(resources).size).toBe(resources.length);
   });
 });
 

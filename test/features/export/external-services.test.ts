@@ -3,7 +3,8 @@ import { parse } from 'yaml';
 import type { ComposeService } from '../../../src/features/export/compose/services.js';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
-import { design, FLAT } from './design.js';
+import { built } from './built/index.js';
+import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 
 const shop = (url = 'https://api.psp.example/v1'): string => `
@@ -20,7 +21,7 @@ const shop = (url = 'https://api.psp.example/v1'): string => `
   flow pay { people -> entry -> api -> psp  api -> model  api -> other  api -> notify -> mail }`;
 
 async function filesOf(text: string, target: ExportTarget): Promise<(path: string) => string> {
-  const { files } = exportArchitecture(await design(text), target, target === 'terraform' ? FLAT : null);
+  const { files } = exportArchitecture(await design(text), target);
   return (path) => files.find((file) => file.path === path)?.text ?? '';
 }
 
@@ -35,9 +36,10 @@ test('the plan has no resource for a provider, and one rule for each port that a
 
 test('Terraform gives only the callers an address and a secret', async () => {
   const file = await filesOf(shop(), 'terraform');
-  expect(file('compute.tf').match(/name\s+= "PSP_URL"\s+value = var\.psp_url/g)).toHaveLength(1);
-  expect(file('compute.tf').match(/name\s+= "PSP_API_KEY"\s+valueFrom = var\.psp_secret_arn/g)).toHaveLength(1);
-  expect(file('compute.tf')).toMatch(/MAIL_API_KEY_ARN\s+= var\.mail_secret_arn/);
+  const resources = built(exportArchitecture(await design(shop()), 'terraform'), { psp_url: 'https://given' }).text();
+  expect(resources.match(/name\s+= "PSP_URL"\s+value = "https:\/\/given"/g)).toHaveLength(1);
+  expect(resources.match(/name\s+= "PSP_API_KEY"\s+valueFrom = var\.psp_secret_arn/g)).toHaveLength(1);
+  expect(resources).toMatch(/MAIL_API_KEY_ARN\s+= var\.mail_secret_arn/);
   expect(file('variables.tf')).toMatch(/default\s+= "https:\/\/api\.psp\.example\/v1"/);
   expect(file('terraform.tfvars.example').match(/^\w+_(?:url|secret_arn)/gm)).toEqual([
     'model_url',

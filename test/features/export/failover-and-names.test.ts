@@ -2,13 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
 import { aliasesOf } from '../../../src/features/export/application/aliases.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { builtText } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, planned } from './planned.js';
 
 const BASE = 'users u { rate: 5/s }  region eu "eu-west-1"  app_server api { in: eu }\n';
 const exported = async (text: string, target: Parameters<typeof exportArchitecture>[1]) => {
   const { files, warnings } = exportArchitecture(await design(text), target);
-  return { text: files.map((file) => file.text).join('\n'), warnings: JSON.stringify(warnings) };
+  return { text: builtText({ files }), warnings: JSON.stringify(warnings) };
 };
 
 describe('DNS', () => {
@@ -70,7 +71,7 @@ describe('A caller of a CDN', () => {
 
   test('gets the ID of the distribution', async () => {
     expect((await exported(calling('near -> c: purge'), 'terraform')).text).toMatch(
-      /C_DISTRIBUTION_ID += aws_cloudfront_distribution.c.id/,
+      /C_DISTRIBUTION_ID"\s+value = module.c.aws_cloudfront_distribution.this.id/,
     );
   });
 

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
+import { built, builtText, type Built } from './built/index.js';
 import { design } from './design.js';
 
 const DESIGN = `
@@ -22,49 +23,57 @@ const DESIGN = `
 const files = async (target: 'terraform' | 'cdk', text = DESIGN): Promise<Map<string, string>> =>
   new Map(exportArchitecture(await design(text), target).files.map((file) => [file.path, file.text]));
 
-describe('Terraform', () => {
-  test('retains access logs for the same configurable time as all other logs', async () => {
-    expect((await files('terraform')).get('edge.tf')).toMatch(/expiration \{\s+days = var\.log_retention_days\s+\}/);
+const resources = async (text = DESIGN, variables = {}): Promise<Built> =>
+  built(exportArchitecture(await design(text), 'terraform'), variables);
+
+/** A statement of the policy of a resource, as JSON. */
+function statementOf(all: Built, address: string, sid: string): string {
+  return JSON.stringify(
+    all.values<{ policy: { Statement: { Sid: string }[] } }>(address)[0]!.policy.Statement.find(({ Sid }) => Sid === sid),
+  );
+}
+
+describe('Terraform', async () => {
+  const all = await resources(DESIGN, { log_retention_days: 400, web_image: '123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/pages:1' });
+  const OWN_ACCOUNT = '"aws:SourceAccount":"${module.shared.data.aws_caller_identity.current.account_id}"';
+
+  test('retains access logs for the same configurable time as all other logs', () => {
+    expect(all.text('module.access_logs')).toMatch(/ expiration \{\s+days = 400\s+\}/);
+    expect(new Set(all.values('aws_cloudwatch_log_group').map((group) => group.retention_in_days))).toEqual(new Set([400]));
   });
 
   test('lets each type of load balancer write its logs with its own service principal, for this account only', async () => {
-    const edge = (await files('terraform')).get('edge.tf') ?? '';
-    const statement = (sid: string): string => new RegExp(`Sid += "${sid}"[\\s\\S]*?\\n      \\}`).exec(edge)?.[0] ?? '';
+    const statement = (sid: string): string => statementOf(all, 'module.access_logs.aws_s3_bucket_policy', sid);
     expect(statement('ApplicationLogs')).toContain('logdelivery.elasticloadbalancing.amazonaws.com');
     expect(statement('ApplicationLogs')).toMatch(/\/front\/AWSLogs\//);
     expect(statement('ApplicationLogs')).not.toMatch(/\/wire\/AWSLogs\//);
     for (const sid of ['NetworkLogs', 'NetworkLogsCheck']) {
       expect(statement(sid)).toContain('delivery.logs.amazonaws.com');
-      expect(statement(sid)).toContain('"aws:SourceAccount" = data.aws_caller_identity.current.account_id');
+      expect(statement(sid)).toContain(OWN_ACCOUNT);
     }
-    const alone = await files('terraform', DESIGN.replace(/load_balancer wire.*\n/, '').replace(/flow feed.*\n/, ''));
-    expect(alone.get('edge.tf')).not.toContain('delivery.logs.amazonaws.com');
+    const alone = await resources(DESIGN.replace(/load_balancer wire.*\n/, '').replace(/flow feed.*\n/, ''));
+    expect(alone.text('module.access_logs')).not.toContain('delivery.logs.amazonaws.com');
   });
 
-  test('redacts headers with credentials from WAF logs', async () => {
-    const edge = (await files('terraform')).get('edge.tf') ?? '';
-    for (const name of ['authorization', 'cookie'])
-      expect(edge).toMatch(new RegExp(`redacted_fields \\{\\s+single_header \\{\\s+name = "${name}"\\s+\\}\\s+\\}`));
+  test('redacts headers with credentials from WAF logs', () => {
+    expect(all.values('aws_wafv2_web_acl_logging_configuration')).toMatchObject([
+      { redacted_fields: ['authorization', 'cookie'].map((name) => ({ single_header: [{ name }] })) },
+    ]);
   });
 
-  test('lets only alarms of this account use the KMS key', async () => {
-    const security = (await files('terraform')).get('security.tf') ?? '';
-    expect(/Sid += "Alarms"[\s\S]*?\n {6}\}/.exec(security)?.[0]).toContain('"aws:SourceAccount"');
+  test('lets only alarms of this account use the KMS key', () => {
+    expect(statementOf(all, 'aws_kms_key.data', 'Alarms')).toContain(OWN_ACCOUNT);
   });
 
-  test('creates a new target group before it deletes the old one', async () => {
-    const [group = ''] =
-      /resource "aws_lb_target_group" "front_web" \{[\s\S]*?\n\}/.exec((await files('terraform')).get('edge.tf') ?? '') ?? [];
+  test('creates a new target group before it deletes the old one', () => {
+    const group = all.text('module.front.aws_lb_target_group');
     expect(group).toMatch(/name_prefix += "web-"/);
     expect(group).not.toMatch(/^ *name +=/m);
     expect(group).toMatch(/lifecycle \{\s+create_before_destroy = true\s+\}/);
   });
 
-  test('lets a service pull only its own image', async () => {
-    const compute = (await files('terraform')).get('compute.tf') ?? '';
-    expect(compute).not.toContain('repository/*');
-    expect(compute).toMatch(/images = \{\s+web = var\.web_image\s+api = var\.api_image\s+\}/);
-    expect(compute).toContain('coalescelist(local.repositories.web, ');
+  test('lets a service pull only its own image', () => {
+    expect(all.text('module.web').match(/arn:aws:ecr:[^"]*/g)).toEqual(['arn:aws:ecr:eu-west-1:123456789012:repository/shop/pages']);
   });
 
   test('prints an empty block on one line', async () => {
@@ -88,9 +97,10 @@ test('The alarm email and common tags are configurable', async () => {
   expect(terraform.get('variables.tf')).toMatch(/variable "alert_email" \{[\s\S]*?default += null[\s\S]*?validation \{/);
   expect(terraform.get('variables.tf')).toMatch(/variable "tags" \{[^}]*type += map\(string\)\s+default += \{\}/);
   expect(terraform.get('locals.tf')).toContain('default_tags = merge(var.tags, {');
-  expect(terraform.get('observability.tf')).toMatch(
-    /resource "aws_sns_topic_subscription" "alerts_page" \{\s+count = var\.alert_email == null \? 0 : 1/,
-  );
+  expect((await resources()).addresses('aws_sns_topic_subscription')).toEqual([]);
+  expect((await resources(DESIGN, { alert_email: 'a@example.com' })).values('aws_sns_topic_subscription.alerts["page"]')).toMatchObject([
+    { endpoint: 'a@example.com' },
+  ]);
   const cdk = await files('cdk');
   expect(cdk.get('cdk.json')).toContain('"alertEmail": ""');
   expect(cdk.get('lib/app-stack.ts')).toContain('{ key: network.dataKey, email: config.alertEmail }');
@@ -129,10 +139,11 @@ test('An existing hosted zone can be used instead of a new one', async () => {
     web_server web { in: home } flow f { u -> names -> lb -> web }`;
   const terraform = await files('terraform', named);
   expect(terraform.get('variables.tf')).toMatch(/variable "names_zone_id" \{[^}]*default += null/);
-  const edge = terraform.get('edge.tf') ?? '';
-  expect(edge).toMatch(/resource "aws_route53_zone" "names" \{\s+count = var\.names_zone_id == null \? 1 : 0/);
+  expect((await resources(named)).addresses('aws_route53_zone')).toHaveLength(1);
+  const given = await resources(named, { names_zone_id: 'Z1' });
+  expect(given.addresses('aws_route53_zone')).toEqual([]);
   // The validation of the certificate, and the record.
-  expect(edge.match(/zone_id += local\.names_zone_id\n/g)).toHaveLength(2);
+  expect(given.values('aws_route53_record')).toMatchObject([{ zone_id: 'Z1' }, { zone_id: 'Z1' }]);
   const cdk = await files('cdk', named);
   expect(JSON.parse(cdk.get('cdk.json') ?? '')).toMatchObject({ context: { hostedZones: { names: '' } } });
   expect(cdk.get('lib/names-stack.ts')).toContain('existing: props.config.hostedZones.names');
@@ -161,7 +172,8 @@ test('The README lists the required quotas and settings of the account', async (
 /** Settings whose AWS default does not match the design, although the deployment succeeds. */
 describe('Unsuitable defaults of AWS are overridden', () => {
   const of = async (text: string): Promise<{ terraform: string; cdk: string }> => {
-    const all = async (target: 'terraform' | 'cdk'): Promise<string> => [...(await files(target, text)).values()].join('\n');
+    const all = async (target: 'terraform' | 'cdk'): Promise<string> =>
+      builtText(exportArchitecture(await design(text), target), { secrets_version: 7 });
     return { terraform: await all('terraform'), cdk: await all('cdk') };
   };
 
@@ -186,7 +198,7 @@ describe('Unsuitable defaults of AWS are overridden', () => {
     expect(cdk).not.toContain('manageMasterUserPassword');
     expect(terraform.match(/ master_password_wo | password_wo /g)).toHaveLength(2);
     // One of the two services has secrets.
-    expect(terraform.match(/triggers = \{\s+secrets_version = var\.secrets_version/g)).toHaveLength(1);
+    expect(terraform.match(/triggers = \{\s+secrets_version = 7/g)).toHaveLength(1);
   });
 
   test('Service Connect has no request timeout', async () => {
@@ -200,31 +212,36 @@ describe('Unsuitable defaults of AWS are overridden', () => {
     const { terraform } = await of(
       `region home "eu-west-1" {} sql_database d { in: home shards: 2 replicas: 2 } graph_database g { in: home }`,
     );
-    expect(terraform).toContain('name              = "/aws/rds/instance/${each.key}"');
-    expect(terraform).toContain('name              = "/aws/neptune/${local.name}-g/${each.key}"');
-    expect(terraform.match(/depends_on = \[aws_cloudwatch_log_group\.d_database\]/g)).toHaveLength(2);
+    const databases = terraform.match(/^resource "aws_(?:db_instance|neptune_cluster)"[^]*?^\}/gm)!;
+    // Each shard has a primary and a read replica.
+    expect(databases).toHaveLength(5);
+    for (const database of databases) {
+      const [, identifier] = / (?:cluster_)?identifier += "(.*)"/.exec(database)!;
+      expect(terraform).toMatch(new RegExp(`name += "/aws/(?:rds/instance|neptune)/${identifier!}/`));
+      expect(database).toMatch(/depends_on = \[\s*module\.\w\.aws_cloudwatch_log_group\.database/);
+    }
   });
 
   test('callers of a file system can write to it, and no other role can mount it', async () => {
     const { terraform, cdk } = await of(`region home "eu-west-1" {} app_server a { in: home } file_storage s { in: home } a -> s: write`);
-    expect(terraform).toContain('access_point_id = aws_efs_access_point.s.id');
-    expect(terraform).toMatch(/resource "aws_efs_file_system_policy" "s" \{[^}]+Deny/);
+    expect(terraform).toContain('access_point_id = module.s.aws_efs_access_point.this.id');
+    expect(terraform).toMatch(/resource "aws_efs_file_system_policy" (?:.*\n )+.*"Deny"/);
     expect(cdk).toContain('accessPointId: files.accessPointId');
   });
 
   test('a function mounts the file system that it calls', async () => {
     const { terraform, cdk } = await of(`region home "eu-west-1" {} function f { in: home } file_storage s { in: home } f -> s: write`);
-    expect(terraform).toMatch(/file_system_config \{\s+arn += aws_efs_access_point\.s\.arn\s+local_mount_path = "\/mnt\/s"/);
-    expect(terraform).toContain('depends_on = [aws_iam_role_policy.f_function, aws_iam_role_policy.f_own_secrets, aws_efs_mount_target.s]');
+    expect(terraform).toMatch(/file_system_config \{\s+arn += module\.s\.aws_efs_access_point\.this\.arn\s+local_mount_path = "\/mnt\/s"/);
+    expect(terraform).toMatch(/depends_on = \[\n(?: +module\.s\.aws_efs_mount_target.*\n){3} +module\.f\.aws_iam_role_policy\.this/);
     expect(cdk).toContain("mount: { files: props.data.managed.s, path: '/mnt/s' }");
   });
 });
 
 test('An export can be destroyed although its log bucket is never empty', async () => {
-  const edge = (await files('terraform')).get('edge.tf') ?? '';
-  expect(edge).toMatch(
-    /resource "aws_s3_bucket" "logs" \{\s+bucket_prefix [^\n]*\n\s+force_destroy += var\.deletion_protection == false\n/,
-  );
+  for (const isProtected of [true, false])
+    expect((await resources(DESIGN, { deletion_protection: isProtected })).values('module.access_logs.aws_s3_bucket')).toMatchObject([
+      { force_destroy: !isProtected },
+    ]);
 });
 
 test('Notes in a README format only code as code', async () => {

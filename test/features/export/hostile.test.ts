@@ -54,7 +54,7 @@ describe(`Five thousand random texts (seed ${SEED})`, () => {
       object_storage files ${title(7)} { in: home }
       flow f { u -> lb -> web -> c: read  web -> db: read  web -> files: read }`;
     const plain = await design(text((index) => `"plain ${index}"`));
-    const resources = (file: string): string[] => file.match(/^(?:resource|data|ephemeral|variable|output) .*$/gm) ?? [];
+    const resources = (file: string): string[] => file.match(/^(?:resource|module|data|ephemeral|variable|output) .*$/gm) ?? [];
     const plainFiles = new Map(EXPORT_TARGETS.map((target) => [target, exportArchitecture(plain, target).files]));
     for (let at = 0; at + 8 <= 200; at += 8) {
       const hostile = await design(text((index) => archString(texts[(at + index) * 25] ?? '')));

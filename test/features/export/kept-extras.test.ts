@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, MANIFEST, type Exported } from '../../../src/features/export/index.js';
 import { RELEASES } from '../../compatibility/releases.js';
+import { builtText } from './built/index.js';
 import { design } from './design.js';
 
 const textOf = ({ files }: Exported): string => files.map(({ text }) => text).join('\n');
@@ -48,24 +49,24 @@ describe.each([
   ] as const)('only in a folder of version 0.1: %s', async (tool, resource) => {
     const architecture = await design(text);
     const fresh = exportArchitecture(architecture, tool);
-    expect(textOf(fresh)).not.toMatch(resource);
-    expect(textOf(exportArchitecture(architecture, tool, manifestOf(fresh.kept)))).toBe(textOf(fresh));
-    expect(textOf(exportArchitecture(architecture, tool, manifestOf({ ...fresh.kept, extras: undefined })))).toMatch(resource);
+    expect(builtText(fresh)).not.toMatch(resource);
+    expect(builtText(exportArchitecture(architecture, tool, manifestOf(fresh.kept)))).toBe(builtText(fresh));
+    expect(builtText(exportArchitecture(architecture, tool, manifestOf({ ...fresh.kept, extras: undefined })))).toMatch(resource);
   });
 });
 
 test('A component that is new in a folder of version 0.1 gets no firewall', async () => {
   const { kept } = exportArchitecture(await design(SERVICE), 'terraform');
   const edited = await design(`${SERVICE} load_balancer b  u -> b -> a`);
-  expect(textOf(exportArchitecture(edited, 'terraform', manifestOf({ ...kept, extras: undefined })))).not.toContain('aws_wafv2');
+  expect(builtText(exportArchitecture(edited, 'terraform', manifestOf({ ...kept, extras: undefined })))).not.toContain('aws_wafv2');
 });
 
 test('A rate limit gives a web ACL with one rule, and a `waf` adds the managed rules', async () => {
   const text = (front: string): string => `${SERVICE} load_balancer b { rate_limit: 50/s } ${front} -> b -> a`;
-  const limited = textOf(exportArchitecture(await design(text('u')), 'terraform'));
+  const limited = builtText(exportArchitecture(await design(text('u')), 'terraform'));
   expect(limited).toContain('rate_based_statement');
   expect(limited).not.toContain('managed_rule_group_statement');
-  expect(textOf(exportArchitecture(await design(text('waf w  u -> w')), 'terraform'))).toContain('managed_rule_group_statement');
+  expect(builtText(exportArchitecture(await design(text('waf w  u -> w')), 'terraform'))).toContain('managed_rule_group_statement');
 });
 
 test('The CDK stack of a static site declares no unused security groups', async () => {

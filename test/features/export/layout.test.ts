@@ -1,10 +1,11 @@
+/** The local modules of the flat layout. */
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../src/features/export/index.js';
 import { block, nested, ref, type Body } from '../../../src/features/export/terraform/hcl.js';
 import { LocalModule } from '../../../src/features/export/terraform/modules/local-module.js';
 import { printFile } from '../../../src/features/export/terraform/print.js';
 import { importFiles } from '../import/imported.js';
-import { design, FLAT } from './design.js';
+import { design, FLAT, FLAT_LAYOUT } from './design.js';
 import { manifestOf, VARIED } from './layout.js';
 
 const textOf = ({ files }: Pick<Exported, 'files'>, name: string): string =>
@@ -15,7 +16,7 @@ async function after(steps: readonly string[], first: string | null = null): Pro
   let last: Exported | undefined;
   for (const names of steps) {
     const text = names.split(' ').map((name, index) => `app_server ${name} { replicas: ${index + 2} }`);
-    last = exportArchitecture(await design(text.join('\n')), 'terraform', last ? manifestOf(last) : first);
+    last = exportArchitecture(await design(text.join('\n')), 'terraform', last ? manifestOf(last) : first, FLAT_LAYOUT);
   }
   const found = (file: string, pattern: RegExp): string[] =>
     textOf(last!, file).replaceAll('aws_ecs_task_definition', 'TASK').match(pattern) ?? [];
@@ -43,7 +44,7 @@ describe('The addresses of services', () => {
 });
 
 test('all services and functions call a module, with maps of their variables', async () => {
-  const compute = textOf(exportArchitecture(await design(VARIED), 'terraform'), 'compute.tf');
+  const compute = textOf(exportArchitecture(await design(VARIED), 'terraform', null, FLAT_LAYOUT), 'compute.tf');
   expect(compute).not.toMatch(/aws_ecs_task_definition|aws_lambda_function/);
   expect(compute).toContain('module "far" { source = "./modules/service" providers = { aws = aws.west }');
   expect(compute).toContain('ORDERS_PORT = "5432"');
@@ -53,7 +54,7 @@ test('all services and functions call a module, with maps of their variables', a
 test('both layouts are imported as the same design', async () => {
   const architecture = await design(VARIED);
   const [flat, modular] = [FLAT, null].map((previous) => {
-    const { files } = exportArchitecture(architecture, 'terraform', previous);
+    const { files } = exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT);
     const imported = importFiles(Object.fromEntries(files.map(({ path, text }) => [path, text])));
     return imported.text
       .replace(/ *\/\/.*/g, '')

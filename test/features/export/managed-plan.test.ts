@@ -3,6 +3,7 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { ManagedPlan } from '../../../src/catalogue/aws-resources/managed-services.js';
 import type { AlarmPlan, Plan, RegionPlan } from '../../../src/catalogue/aws-resources/plan.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 
 const planned = async (text: string): Promise<Plan> => plan(await design(text));
@@ -88,11 +89,17 @@ describe('Jobs of a Spark cluster', () => {
   });
 
   test('have a role that their caller can pass', async () => {
-    const file = async (target: 'terraform' | 'cdk', path: string): Promise<string> =>
+    const file = async (target: 'cdk', path: string): Promise<string> =>
       exportArchitecture(await design(text), target).files.find((each) => each.path === path)?.text ?? '';
-    const compute = await file('terraform', 'compute.tf');
-    expect(compute).toMatch(/Action += \["iam:PassRole"\]\s+Resource = \[aws_iam_role\.s_jobs\.arn\]/);
-    expect(compute).toContain('"iam:PassedToService" = "emr-serverless.amazonaws.com"');
+    const [role] = built(exportArchitecture(await design(text), 'terraform')).values<{ policy: { Statement: object[] } }>(
+      'aws_iam_role_policy.task',
+    );
+    expect(role!.policy.Statement).toContainEqual({
+      Effect: 'Allow',
+      Action: ['iam:PassRole'],
+      Resource: ['${module.s.aws_iam_role.jobs.arn}'],
+      Condition: { StringEquals: { 'iam:PassedToService': ['emr-serverless.amazonaws.com'] } },
+    });
     expect(await file('cdk', 'lib/data-stack.ts')).toContain("reads: [{ on: lakeBucket, actions: ['s3:GetObject', 's3:ListBucket'] }]");
   });
 });

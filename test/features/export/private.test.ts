@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { memoise } from '../../../src/base/index.js';
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { planned } from './planned.js';
 
@@ -14,7 +15,7 @@ const OPENINGS = {
     /resource "aws_(?:cloudfront_distribution|route53_zone|lambda_function_url|cognito_user_pool_domain)"/,
     /resource "aws_cognito_user_pool" (?![\s\S]*allow_admin_create_user_only = true)/,
     /resource "aws_opensearch_domain" (?![\s\S]*vpc_options)/,
-    /resource "aws_s3_bucket" "x" (?![\s\S]*"aws_s3_bucket_public_access_block" "x")/,
+    /resource "aws_s3_bucket" "module\.x\.(?![\s\S]*"aws_s3_bucket_public_access_block" "module\.x\.)/,
     /ALLOW_USER_\w+|verified_email/,
     /(?:publicly_accessible|assign_public_ip|map_public_ip_on_launch) += true/,
   ],
@@ -31,7 +32,9 @@ type Target = keyof typeof OPENINGS;
 const TARGETS = Object.keys(OPENINGS) as Target[];
 
 const textOf = ({ files }: Exported): string =>
-  files.flatMap(({ path, text }) => (/\.(?:md|example)$|^tests?\//.test(path) ? [] : [text])).join('\n');
+  files.some(({ path }) => path === 'terraform.tf')
+    ? built({ files }).text()
+    : files.flatMap(({ path, text }) => (/\.(?:md|example)$|^tests?\//.test(path) ? [] : [text])).join('\n');
 const exported = async (text: string, target: ExportTarget): Promise<Exported> => exportArchitecture(await design(text), target);
 
 /** The files of a design for each target, which are exported on demand. */
@@ -110,7 +113,7 @@ describe('The callers of a private component', () => {
     async (more) => {
       const terraform = textOf(await exported(refunds(more), 'terraform'));
       expect(terraform.match(/authorization_type += .*/g)).toEqual(['authorization_type = "AWS_IAM"']);
-      expect(terraform).toMatch(/execute-api:Invoke.*\n +Resource += .*aws_apigatewayv2_api\.inner\.execution_arn/);
+      expect(terraform).toMatch(/execute-api:Invoke[^}]*Resource += .*module\.inner\.aws_apigatewayv2_api\.this\.execution_arn/);
       expect(textOf(await exported(refunds(more), 'cdk'))).toMatch(
         /new Gateway\([\s\S]*new Service\([^;]*execute-api:Invoke[\s\S]*\.addRoutes/,
       );

@@ -1,17 +1,17 @@
-/** The text of an export that shows a protection of the component `x`. It reads the files, not the plan. */
+/** The text of an export that shows a protection of the component `x`. It reads the files and the resources that they build, not the plan. */
 import type { ExportFile } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 
 export type Target = 'terraform' | 'cdk' | 'kubernetes' | 'compose' | 'monitoring';
 
 /** The parts of the files that belong to a component. */
 export function ownText(files: readonly ExportFile[], target: Target, name: string): string {
   const texts = (pattern: RegExp): string[] => files.filter(({ path }) => pattern.test(path)).map(({ text }) => text);
-  if (target === 'terraform')
-    return (
-      texts(/^\w+\.tf$/)
-        .join('')
-        .match(new RegExp(`^resource "(?!aws_cloudwatch|aws_secrets|aws_vpc_security)\\w+" "${name}(_\\w+)?" \\{[^]*?^\\}`, 'gm')) ?? []
-    ).join('\n');
+  if (target === 'terraform') {
+    const own = new RegExp(`^module\\.${name}(?:-\\w+)?\\.(?:module\\.\\w+\\.)?aws_(?!cloudwatch|secrets|vpc_security)`);
+    const resources = built({ files });
+    return resources.addresses(own).length === 0 ? '' : resources.text(own);
+  }
   if (target !== 'cdk') return texts(new RegExp(`(^|/)${name}[./]|loki|tempo`)).join('\n');
   const statements = texts(/^lib\/[\w-]+\.ts$/)
     .flatMap((text) => text.split(';\n'))

@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
 import { furtherNotes, rankedDifferences } from '../../../src/features/export/differences/ranking.js';
 import { reconcile, type ExportTarget } from '../../../src/features/export/index.js';
-import { design, FLAT } from './design.js';
+import { built } from './built/index.js';
+import { design } from './design.js';
 
-async function exported(text: string, target: ExportTarget = 'terraform', previous = target === 'terraform' ? FLAT : null) {
+async function exported(text: string, target: ExportTarget = 'terraform', previous: string | null = null) {
   const result = await exportDesign({ architecture: await design(`users u { rate: 5/s }  app_server app\n${text}`) }, { target, previous });
   return {
     ...result,
@@ -17,10 +18,16 @@ describe('A gateway with OIDC and without an identity provider', () => {
   const text = 'api_gateway door { authentication: oidc  authorization: scopes  rate_limit: 500/s }  flow f { u -> door -> app }';
 
   test('has required variables in Terraform', async () => {
-    const { file, refusals } = await exported(text);
-    expect(file('edge.tf').match(/target += .*\n +authorization_type += .*/g)).toEqual([expect.stringContaining('"JWT"')]);
-    for (const name of ['door_token_issuer', 'door_token_audience', 'door_token_scopes']) {
-      expect(file('edge.tf')).toContain(`var.${name}`);
+    const { file, files, refusals } = await exported(text);
+    const given = { door_token_issuer: 'https://login', door_token_audience: 'shop', door_token_scopes: ['buy'] };
+    const resources = built({ files }, given);
+    expect(resources.values('aws_apigatewayv2_route').filter(({ target }) => target)).toMatchObject([
+      { authorization_type: 'JWT', authorization_scopes: ['buy'] },
+    ]);
+    expect(resources.values('aws_apigatewayv2_authorizer')).toMatchObject([
+      { jwt_configuration: [{ issuer: 'https://login', audience: ['shop'] }] },
+    ]);
+    for (const name of Object.keys(given)) {
       expect(new RegExp(`variable "${name}" \\{[^]*?\\n\\}`).exec(file('variables.tf'))![0]).not.toContain('default');
     }
     expect(refusals).toEqual([]);
@@ -88,9 +95,10 @@ test.each([
 test('the copies of an immutable backup are locked', async () => {
   const text =
     'region a "eu-west-1" { sql_database db }  region b "us-east-1"  backup x { of: [db]  keep: 35d  copy_to: b  immutable: on }';
-  expect((await exported(text)).files.map((each) => each.text).join()).toMatch(
-    /aws_backup_vault\.x_copies\.name\s+min_retention_days = 35/,
-  );
+  const resources = built(await exported(text));
+  expect(resources.values('aws_backup_vault_lock_configuration.copies')).toMatchObject([
+    { region: 'us-east-1', backup_vault_name: resources.values('aws_backup_vault.copies')[0]!.name, min_retention_days: 35 },
+  ]);
   expect((await exported(text, 'cdk')).file('lib/stacks.ts')).toContain('lockDays: [35]');
 });
 

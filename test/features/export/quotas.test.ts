@@ -4,6 +4,7 @@ import { exportArchitecture } from '../../../src/features/export/index.js';
 import { quotaNotes } from '../../../src/features/export/resource-quotas.js';
 import { groupsOf } from '../../../src/features/export/security-group-members.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 
 const times = (count: number, line: (name: string) => string): string =>
@@ -34,11 +35,13 @@ describe('A crowded security group', () => {
   });
 
   test.each([
-    ['terraform', /security_groups += \[aws_security_group\.n60\.id, aws_security_group\.s_callers\.id\]/],
+    ['terraform', /security_groups += \[\s*module\.n60\.\S+\.id,\s+aws_security_group\.s_callers\.id/],
     ['cdk', /securityGroups: \[groups\.n60, groups\.sCallers\]/],
   ] as const)('gives its callers the shared group (%s)', async (tool, attachment) => {
     const { files } = exportArchitecture(await design(`sql_database s {} ${times(61, (name) => `worker ${name} {} ${name} -> s`)}`), tool);
-    expect(files.map(({ text }) => text).join('')).toMatch(attachment);
+    expect(tool === 'terraform' ? built({ files }).text('module.n60.aws_ecs_service') : files.map(({ text }) => text).join('')).toMatch(
+      attachment,
+    );
   });
 });
 

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { READ_REPLICAS, type Plan, type RegionPlan } from '../../../src/catalogue/aws-resources/plan.js';
-import { design, FLAT } from './design.js';
+import { built } from './built/index.js';
+import { design } from './design.js';
 
 const BASE = `
   region east "us-east-1" { zones: 3 }
@@ -76,10 +77,13 @@ describe('A standby region', () => {
       await design(`${BASE} ${clusters} disaster_recovery r { primary: east secondary: west strategy: warm_standby }`),
       'terraform',
     );
-    expect(textOf(written, 'data.tf')).toContain(
-      'global_cluster_identifier       = var.west_takes_over ? null : aws_docdb_global_cluster.profiles.id',
-    );
-    expect(textOf(written, 'compute.tf')).not.toContain('PROFILES_WEST');
+    expect(
+      [false, true].flatMap((isOn) => built(written, { west_takes_over: isOn }).values('module.profiles_west.aws_docdb_cluster')),
+    ).toMatchObject([
+      { global_cluster_identifier: '${module.profiles.aws_docdb_global_cluster.this[0].id}' },
+      { global_cluster_identifier: null },
+    ]);
+    expect(built(written).text('aws_ecs_task_definition')).not.toContain('PROFILES_WEST');
     expect(textOf(written, 'README.md')).toContain('`GlobalClusterReplicationLag` or `GlobalDbProgressLag`');
   });
 
@@ -152,10 +156,12 @@ describe('A standby region', () => {
       expect.objectContaining({ from: { party: 'region', key: 'west' }, to: { party: 'component', key: 'orders' }, port: 5432 }),
     );
     const both = await design(`${BASE} disaster_recovery r { primary: east secondary: west strategy: active_active }`);
-    const terraform = exportArchitecture(both, 'terraform', FLAT);
-    expect(textOf(terraform, 'compute.tf')).toContain(
-      'value = var.west_takes_over ? aws_db_instance.orders_west_primary.address : aws_db_instance.orders_primary.address',
-    );
+    const terraform = exportArchitecture(both, 'terraform');
+    const hostOf = (isOn: boolean): string | undefined =>
+      /"ORDERS_HOSTS"\s+value = module\.(\w+)\.aws_db_instance\.primary/.exec(
+        built(terraform, { west_takes_over: isOn }).text('module.api_west'),
+      )?.[1];
+    expect([false, true].map(hostOf)).toEqual(['orders', 'orders_west']);
     const cdk = exportArchitecture(both, 'cdk');
     expect(textOf(cdk, 'lib/west/app-stack.ts')).toContain('config.takesOver.west');
     // Secrets Manager rejects a duplicate region.
@@ -176,7 +182,7 @@ describe('A standby region', () => {
       await design(`${BASE} disaster_recovery r { primary: east secondary: west strategy: warm_standby }`),
       'terraform',
     );
-    const text = textOf(compute, 'compute.tf');
+    const text = built(compute).text('aws_ecs_task_definition');
     expect(text).toContain('ORDERS_HOSTS');
     expect(text).not.toContain('ORDERS_WEST');
   });
@@ -277,10 +283,14 @@ test('a CloudFront distribution fails over to the bucket in the standby region',
   expect(cdn).toMatchObject({ origins: [{ to: 'files', spare: { region: 'west', key: 'files_west' } }] });
   expect(notes(plan(of))).not.toContain('`near` has no follower');
   const terraform = exportArchitecture(of, 'terraform');
-  expect(textOf(terraform, 'edge.tf')).toMatch(
+  expect(built(terraform).text('aws_cloudfront_distribution')).toMatch(
     /origin_group \{\s+origin_id = "files-or-files_west"\s+failover_criteria \{\s+status_codes = \[500, 502, 503, 504\]/,
   );
   // The bucket in the standby region also allows access from the distribution.
-  expect(textOf(terraform, 'storage.tf').match(/aws_cloudfront_distribution\.near\.arn/g)).toHaveLength(2);
+  expect(
+    built(terraform)
+      .text('aws_s3_bucket_policy')
+      .match(/module\.near\.aws_cloudfront_distribution\.this\.arn/g),
+  ).toHaveLength(2);
   expect(textOf(exportArchitecture(of, 'cdk'), 'lib/app-stack.ts')).toContain(".s3.eu-west-1.amazonaws.com'");
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, MANIFEST, reconcile, type Exported } from '../../../src/features/export/index.js';
-import { design } from './design.js';
+import { built } from './built/index.js';
+import { design, FLAT_LAYOUT } from './design.js';
 
 interface Design {
   readonly regions?: string;
@@ -29,12 +30,16 @@ function stores({ regions = 'region east "us-east-1" { zones: 2 }', names = {}, 
 const EXPORTED = ['terraform', 'cdk'] as const;
 type Target = (typeof EXPORTED)[number];
 
-/** Several exports into the same folder, one after the other. */
-async function regenerated(target: Target, ...texts: string[]): Promise<Exported & { manifest: string }> {
+/** Several exports into the same folder, one after the other. `flat` is Terraform in the flat layout, which has its own moves. */
+async function regenerated(target: Target | 'flat', ...texts: string[]): Promise<Exported & { manifest: string }> {
   let previous: string | null = null;
   let last: Exported | null = null;
   for (const text of texts) {
-    last = exportArchitecture(await design(text), target, previous);
+    const architecture = await design(text);
+    last =
+      target === 'flat'
+        ? exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT)
+        : exportArchitecture(architecture, target, previous);
     previous = reconcile(last.files, previous, new Map(), { kept: last.kept }).manifest.text;
   }
   if (!last || previous === null) throw new Error('nothing was exported');
@@ -42,14 +47,13 @@ async function regenerated(target: Target, ...texts: string[]): Promise<Exported
 }
 
 const textOf = ({ files }: Exported, path: string): string => files.find((file) => file.path === path)?.text ?? '';
-const modules = ({ files }: Exported): string => files.flatMap(({ path, text }) => (path.endsWith('.tf') ? [text] : [])).join('\n');
-const addresses = (exported: Exported): string[] =>
-  [...modules(exported).matchAll(/^resource "(\w+)" "(\w+)"/gm)].map(([, type, label]) => `${type}.${label}`);
-/** The attributes whose change makes AWS replace a resource. */
+
+const addresses = (exported: Exported): string[] => built(exported).addresses();
+/** The attributes whose change makes AWS replace a resource. Throws for a reference to an undeclared address. */
 const names = (exported: Exported): string[] =>
-  [...modules(exported).matchAll(/^ {2}(?:name|name_prefix|bucket_prefix|identifier|replication_group_id|cidr_block) += .*$/gm)].map(
-    ([line]) => line,
-  );
+  built(exported)
+    .text()
+    .match(/^ {2}(?:name|name_prefix|bucket_prefix|identifier|replication_group_id|cidr_block) += .*$/gm) ?? [];
 const moves = (exported: Exported): string[] =>
   [...textOf(exported, 'moved.tf').matchAll(/from = (\S+)\n {2}to {3}= (\S+)/g)].map(([, from, to]) => `${from} -> ${to}`);
 
@@ -75,10 +79,10 @@ describe.each([
   test('changes no address, name or network of the first in Terraform', async () => {
     const alone = await regenerated('terraform', stores());
     const both = await regenerated('terraform', stores(), stores({ regions }) + THERE);
-    expect(addresses(alone)).toContain('aws_vpc.main');
+    expect(addresses(alone)).toContain('module.network[0].aws_vpc.this');
     expect(addresses(both)).toEqual(expect.arrayContaining(addresses(alone)));
     expect(names(both)).toEqual(expect.arrayContaining(names(alone)));
-    expect(addresses(both)).toContain('aws_vpc.west');
+    expect(addresses(both)).toContain('module.network-in-west[0].aws_vpc.this');
     const networks = /variable "(\w*vpc_cidr)" \{[^}]*?default += "(.*?)"/g;
     expect(Object.fromEntries([...textOf(both, 'variables.tf').matchAll(networks)].map(([, name, cidr]) => [name, cidr]))).toEqual({
       vpc_cidr: '10.0.0.0/16',
@@ -101,8 +105,8 @@ describe.each([
     const two = stores({ regions }) + THERE;
     expect(addresses(await regenerated('terraform', one, two, one))).toEqual(addresses(await regenerated('terraform', one)));
     const last = await regenerated('terraform', one, two, `${WEST}${THERE}`);
-    expect(addresses(last)).toContain('aws_vpc.west');
-    expect(addresses(last)).not.toContain('aws_vpc.main');
+    expect(addresses(last)).toContain('module.network-in-west[0].aws_vpc.this');
+    expect(addresses(last)).not.toContain('module.network[0].aws_vpc.this');
   });
 });
 
@@ -114,7 +118,8 @@ test('A first region for a design without one changes no address', async () => {
 });
 
 test('Additional zones do not change the addresses of existing subnets', async () => {
-  const cidrs = (of: Exported): string[] => [...textOf(of, 'network.tf').matchAll(/cidrsubnet\(.*\)/g)].map(([call]) => call);
+  const cidrs = (of: Exported): string[] =>
+    (textOf(of, 'main.tf') + textOf(of, 'modules/network/main.tf')).match(/cidrsubnet\(.*\)|subnet_bits += .*/g) ?? [];
   const two = await regenerated('terraform', stores());
   const three = await regenerated('terraform', stores({ regions: 'region east "us-east-1" { zones: 3 }' }));
   expect(cidrs(two)).toHaveLength(3);
@@ -126,36 +131,34 @@ describe('A renamed component', () => {
   const before = stores();
   const after = stores({ names: NAMES });
 
-  test('has `moved` blocks for all its resources, and keeps its names on AWS', async () => {
-    const old = await regenerated('terraform', before);
-    const now = await regenerated('terraform', before, after);
+  /** The address that moves a database, in each layout. */
+  const LAYOUTS = [
+    ['terraform', (name: string): string => `module.${name}`],
+    ['flat', (name: string): string => `aws_db_instance.${name}_primary`],
+  ] as const;
+
+  test.each(LAYOUTS)('has `moved` blocks for all its resources, and keeps its names on AWS: %s', async (layout, database) => {
+    const old = await regenerated(layout, before);
+    const now = await regenerated(layout, before, after);
     expect(names(now)).toEqual(names(old));
     const moved = new Map(moves(now).map((move) => move.split(' -> ') as [string, string]));
-    expect(addresses(old).map((address) => moved.get(address) ?? address)).toEqual(addresses(now));
-    expect(moved.get('aws_db_instance.orders_primary')).toBe('aws_db_instance.purchases_primary');
-    expect(moved.get('aws_s3_bucket.files')).toBe('aws_s3_bucket.pictures');
-    // Every referenced address is declared.
-    const declared = new Set(addresses(now));
-    for (const [, address = ''] of modules(now).matchAll(/(?<![\w."-])(aws_\w+\.[a-z]\w*)/g))
-      if (!moved.has(address) && !modules(now).includes(`data "${address.replace('.', '" "')}"`)) expect(declared).toContain(address);
-    expect(textOf(now, 'README.md')).toContain('aws_db_instance.purchases_primary');
+    expect(addresses(old).map((address) => address.replace(/^\w+\.[\w-]+/, (start) => moved.get(start) ?? start))).toEqual(addresses(now));
+    expect(moved.get(database('orders'))).toBe(database('purchases'));
+    expect(textOf(now, 'README.md')).toContain(database('purchases'));
     expect(now.notes.join('\n')).toContain(
       'purchases: It was `orders` in the last export and keeps its names on AWS, so that its resources are not replaced',
     );
   });
 
-  test('keeps its earlier `moved` blocks, as a chain of all its names', async () => {
+  test.each(LAYOUTS)('keeps its earlier `moved` blocks, as a chain of all its names: %s', async (layout, database) => {
     const third = stores({ names: { ...NAMES, orders: 'sales' } });
-    expect(moves(await regenerated('terraform', before, after, after))).toEqual(moves(await regenerated('terraform', before, after)));
-    const chain = moves(await regenerated('terraform', before, after, third)).filter((move) => move.includes('_primary'));
-    expect(chain).toEqual([
-      'aws_db_instance.orders_primary -> aws_db_instance.purchases_primary',
-      'aws_db_instance.purchases_primary -> aws_db_instance.sales_primary',
-    ]);
-    const back = await regenerated('terraform', before, after, before);
-    expect(addresses(back)).toEqual(addresses(await regenerated('terraform', before)));
-    expect(moves(back).filter((move) => move.includes('_primary'))).toEqual([
-      'aws_db_instance.purchases_primary -> aws_db_instance.orders_primary',
+    expect(moves(await regenerated(layout, before, after, after))).toEqual(moves(await regenerated(layout, before, after)));
+    const chain = moves(await regenerated(layout, before, after, third)).filter((move) => move.includes(database('purchases')));
+    expect(chain).toEqual([`${database('orders')} -> ${database('purchases')}`, `${database('purchases')} -> ${database('sales')}`]);
+    const back = await regenerated(layout, before, after, before);
+    expect(addresses(back)).toEqual(addresses(await regenerated(layout, before)));
+    expect(moves(back).filter((move) => move.includes(database('purchases')))).toEqual([
+      `${database('purchases')} -> ${database('orders')}`,
     ]);
   });
 
@@ -169,15 +172,15 @@ describe('A renamed component', () => {
     expect(made(await regenerated('cdk', before, after))).toEqual(old);
   });
 
-  test('can give its old name to a new component', async () => {
+  test.each(LAYOUTS)('can give its old name to a new component: %s', async (layout, database) => {
     const renamed = stores({ names: { orders: 'purchases' } });
-    const now = await regenerated('terraform', before, renamed, `${renamed}\nsql_database orders { in: east storage: 20GiB }`);
-    expect(addresses(now)).toEqual(expect.arrayContaining(['aws_db_instance.purchases_primary', 'aws_db_instance.orders_2_primary']));
+    const now = await regenerated(layout, before, renamed, `${renamed}\nsql_database orders { in: east storage: 20GiB }`);
+    for (const name of ['purchases', 'orders_2']) expect(built(now).addresses(database(name))).not.toEqual([]);
     const identifiers = names(now).filter((line) => line.includes('identifier'));
     expect(new Set(identifiers).size).toBe(identifiers.length);
   });
 
-  test('is recognised by the last part of its ID if only its parent was renamed', async () => {
+  test.each(LAYOUTS)('is recognised by the last part of its ID if only its parent was renamed: %s', async (layout, database) => {
     const parts = (outer: string): string => `
       ${EAST}
       kind pair extends placed {
@@ -189,9 +192,9 @@ describe('A renamed component', () => {
         b -> two
       }
       pair ${outer} { in: east }`;
-    const now = await regenerated('terraform', parts('left'), parts('right'));
-    expect(moves(now)).toContain('aws_db_instance.left_one_primary -> aws_db_instance.right_one_primary');
-    expect(moves(now)).toContain('aws_db_instance.left_two_primary -> aws_db_instance.right_two_primary');
+    const now = await regenerated(layout, parts('left'), parts('right'));
+    expect(moves(now)).toContain(`${database('left_one')} -> ${database('right_one')}`);
+    expect(moves(now)).toContain(`${database('left_two')} -> ${database('right_two')}`);
   });
 
   test('with changed properties gets a warning on its deletion, with a way to keep it', async () => {
@@ -205,7 +208,7 @@ describe('A renamed component', () => {
   test('is not matched if the match is ambiguous', async () => {
     const now = await regenerated('terraform', 'sql_database a { } sql_database b { }', 'sql_database c { } sql_database d { }');
     expect(moves(now)).toEqual([]);
-    expect(addresses(now)).toContain('aws_db_instance.c_primary');
+    expect(addresses(now)).toContain('module.c.aws_db_instance.primary["1"]');
   });
 });
 
@@ -235,7 +238,7 @@ describe('The names in a manifest are untrusted', () => {
     for (const target of EXPORTED) {
       const exported = exportArchitecture(await design(stores()), target, keeping(kept));
       expect(exported.files.length).toBeGreaterThan(10);
-      expect(new Set(addresses(exported)).size).toBe(addresses(exported).length);
+      if (target === 'terraform') expect(() => addresses(exported)).not.toThrow();
       expect(exported.files.map(({ path }) => path)).not.toContain(MANIFEST);
     }
   });

@@ -1,19 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { built, builtText } from './built/index.js';
 import { design } from './design.js';
 
 const BASE = 'region home "us-east-1" { zones: 3 } users u { rate: 1/s } load_balancer lb { in: home } app_server api { in: home }';
 
-/** All files of an export as one text, with the spaces of aligned arguments reduced to one. */
+/** An export as one text, with the spaces of aligned arguments reduced to one. */
 const exported = async (target, store) => {
   const { files } = exportArchitecture(await design(`${BASE} ${store}`), target);
-  return files.map(({ text }) => text.replace(/ +/g, ' ')).join('\n');
+  return builtText({ files }).replace(/ +/g, ' ');
 };
 
 describe('An edit of a stored component changes it in place', () => {
   test('object lock is enabled by a resource of its own, because the argument of the bucket replaces it', async () => {
     const text = await exported('terraform', 'object_storage files { in: home immutable: on } flow f { u -> lb -> api -> files: write }');
-    expect(text).toContain('resource "aws_s3_bucket_object_lock_configuration" "files"');
+    expect(text).toContain('resource "aws_s3_bucket_object_lock_configuration" "module.files.');
     expect(text).not.toContain('object_lock_enabled');
   });
 
@@ -32,8 +33,8 @@ test.each([
   ['graph_database', 'aws_neptune_cluster'],
 ])('the final snapshot of a %s has another name after each creation', async (kind, type) => {
   const text = await exported('terraform', `${kind} d { in: home } flow f { u -> lb -> api -> d: write }`);
-  const resource = text.slice(text.indexOf(`resource "${type}" "d`)).split(/^\}/m)[0] ?? '';
-  expect(resource).toMatch(/final_snapshot_identifier = ".*-final-\$\{formatdate\("YYYYMMDDhhmmss", timestamp\(\)\)\}"/);
+  const resource = text.slice(text.indexOf(`resource "${type}" "module.d.`)).split(/^\}/m)[0] ?? '';
+  expect(resource).toMatch(/final_snapshot_identifier = ".*-final-\$\{timestamp\(\)\}"/);
   expect(resource).toContain('ignore_changes = [final_snapshot_identifier]');
 });
 
@@ -43,8 +44,7 @@ describe('An export has the capacity of the design', () => {
     ['graph_database', 'aws_neptune_cluster_instance'],
   ])('a %s with 2 replicas has 3 instances', async (kind, type) => {
     const text = await exported('terraform', `${kind} d { in: home replicas: 2 } flow f { u -> lb -> api -> d: write }`);
-    const resource = text.slice(text.indexOf(`resource "${type}"`));
-    expect(resource.slice(0, 200)).toContain('toset(["1", "2", "3"])');
+    expect(text.match(new RegExp(`resource "${type}"`, 'g'))).toHaveLength(3);
   });
 
   test('an ordered queue has high throughput: more than 300 calls a second', async () => {
@@ -77,14 +77,13 @@ describe('Another zone for the region of a Kafka cluster', () => {
     users u { rate: 1/s } load_balancer lb { in: home } app_server api { in: home }
     message_queue log { in: home engine: kafka replicas: 6 } worker w { in: home } flow f { u -> lb -> api ~> log ~> w }`;
   const manifest = ({ kept }) => JSON.stringify({ version: 1, source: 'd.arch', kept, files: [] });
-  const cluster = ({ files }) =>
-    /resource "aws_msk_cluster"[\s\S]*?client_subnets[^\n]*/.exec(files.map((file) => file.text).join('\n'))?.[0] ?? '';
+  const cluster = (of) => built(of).text('aws_msk_cluster');
 
   test.each(['terraform', 'cdk'])('leaves the cluster in its zones, because AWS would replace it (%s)', async (target) => {
     const before = exportArchitecture(await design(text(2)), target);
     const after = exportArchitecture(await design(text(3)), target, manifest(before));
     expect(after.notes.join('\n')).toContain('It keeps 2 zones');
-    if (target === 'terraform') expect(cluster(after)).toContain('for zone in ["us-east-1a", "us-east-1b"]');
+    if (target === 'terraform') expect(cluster(after).match(/us-east-1[a-z]/g)).toEqual(['us-east-1a', 'us-east-1b']);
     expect(exportArchitecture(await design(text(3)), target, manifest(after)).notes.join('\n')).toContain('It keeps 2 zones');
   });
 
@@ -92,6 +91,6 @@ describe('Another zone for the region of a Kafka cluster', () => {
     const before = exportArchitecture(await design(text(3)), 'terraform');
     const after = exportArchitecture(await design(text(2)), 'terraform', manifest(before));
     expect(cluster(after)).toBe(cluster(before));
-    expect(after.files.find(({ path }) => path === 'locals.tf')?.text).toContain('us-east-1c');
+    expect(built(after).text('aws_subnet')).toContain('us-east-1c');
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 
 const text = (engine: string): string => `region home "eu-west-1" users u { rate: 10/s } load_balancer entry { in: home }
@@ -10,16 +11,17 @@ const text = (engine: string): string => `region home "eu-west-1" users u { rate
 
 async function fileOf(target: ExportTarget, engine: string, name: string): Promise<{ text: string; notes: string }> {
   const { files, notes } = exportArchitecture(await design(text(engine)), target);
-  return { text: files.find(({ path }) => path.endsWith(name))?.text.replace(/\s+/g, ' ') ?? '', notes: notes.join('\n') };
+  const found = target === 'terraform' ? built({ files }).text(name) : files.find(({ path }) => path.endsWith(name))?.text;
+  return { text: found?.replace(/\s+/g, ' ') ?? '', notes: notes.join('\n') };
 }
 
 describe('autoscaling on requests and on the lag', () => {
   test('Terraform has a policy for each signal', async () => {
-    const { text: compute, notes } = await fileOf('terraform', 'sqs', 'compute.tf');
-    const policies = [...compute.matchAll(/"aws_appautoscaling_policy" "(\w+)".*?target_value = (\d+)/g)].map(
+    const { text: compute, notes } = await fileOf('terraform', 'sqs', 'aws_appautoscaling_policy');
+    const policies = [...compute.matchAll(/"aws_appautoscaling_policy".*? name = "([\w-]+)".*?target_value = (\d+)/g)].map(
       ([, name, value]) => `${name} ${value}`,
     );
-    expect(policies).toEqual(['api 70', 'api__requests 150', 'packer__backlog 200']);
+    expect(policies).toEqual(['api-cpu 70', 'api-requests 150', 'packer-backlog 200']);
     expect(compute).toContain('expression = "(m0 + m1) / tasks"');
     expect(notes).not.toContain('`scaling.');
   });
@@ -32,7 +34,7 @@ describe('autoscaling on requests and on the lag', () => {
   });
 
   test('a lag that AWS does not track falls back to the CPU, with a note', async () => {
-    const { text: compute, notes } = await fileOf('terraform', 'kafka', 'compute.tf');
+    const { text: compute, notes } = await fileOf('terraform', 'kafka', 'aws_appautoscaling_policy');
     expect(compute).toContain('"packer-cpu"');
     expect(notes).toContain(
       '`scaling.lag` is exported only for SQS queues of the same region and export. It scales on a CPU utilisation of 60%.',

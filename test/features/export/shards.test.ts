@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture, type Decisions, type Exported } from '../../../src/features/export/index.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { manifestOf, releasedManifest, sharded } from './sharded.js';
 
@@ -12,13 +13,13 @@ const warningsOf = ({ warnings }: Exported): string => warnings.map(({ message }
 
 /** The shards by position. Fails unless the hosts and the passwords of all callers have that order. */
 function orderOf({ files }: Exported): string {
-  const text = files.map((file) => file.text).join('\n');
+  const callers = built({ files }).text(/aws_(?:ecs_task_definition|lambda_function)\./);
   const passwords: string[] = [];
-  for (const [, position, shard = ''] of text.matchAll(/_(\d+)_CREDENTIALS[\s\S]*?secret\.orders\["(\d+)"\]/g))
+  for (const [, position, shard = ''] of callers.matchAll(/_(\d+)_CREDENTIALS[\s\S]*?secret\.\w+\["(\d+)"\]/g))
     expect((passwords[Number(position) - 1] ??= shard)).toBe(shard);
-  const loops = [...text.matchAll(/for shard in \[([^\]]*)\]|for instance in aws_db_instance\.\w+_primary :\s+instance\.address/g)];
-  expect(loops).not.toEqual([]);
-  for (const [, listed] of loops) expect([...(listed?.match(/\d+/g) ?? [...passwords].sort())]).toEqual(passwords);
+  const lists = [...callers.matchAll(/(?<!READER)_HOSTS(?:"\s+value)? += (.*)/g)];
+  expect(lists).not.toEqual([]);
+  for (const [, hosts = ''] of lists) expect(hosts.match(/(?<=primary\[")\d+/g)).toEqual(passwords);
   return passwords.join(' ');
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { builtText } from './built/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { lifecycleOf } from '../../../src/catalogue/aws-resources/task-lifecycle.js';
@@ -23,17 +24,16 @@ async function onEcs(text: string) {
 }
 
 test.each([
-  [
-    'terraform',
-    ['grace_period_seconds = 440', 'retries = 10 startPeriod = 300', 'percent = var.small ? 200 : 113', 'api_health_command = ""'],
-  ],
+  ['terraform', ['grace_period_seconds = 440', 'retries = 10 startPeriod = 300', 'percent = 113', 'api_health_command = ""']],
   ['cdk', ['grace: Duration.seconds(440)', 'retries: 10, startPeriod: 300', 'Percent: config.small ? 200 : 113', '"api": null']],
 ] as const)('%s has the start, the probe and the batch, and guesses no command', async (target, parts) => {
   const { files } = exportArchitecture(await design(SLOW), target);
-  const text = files.map((file) => file.text.replace(/\s+/g, ' ')).join();
+  const text = builtText({ files }).replace(/\s+/g, ' ');
   expect(parts.filter((part) => !text.includes(part))).toEqual([]);
   expect(text.includes('wget')).toBe(false);
-  if (target === 'terraform') expect(Number(/update = "(\d+)m"/.exec(text)?.[1])).toBeGreaterThan(8 * 6);
+  if (target === 'cdk') return;
+  expect(builtText({ files }, { small: true })).toMatch(/maximum_percent += 200/);
+  expect(Number(/update = "(\d+)m"/.exec(text)?.[1])).toBeGreaterThan(8 * 6);
 });
 
 test('unwritten values keep their settings', async () => {

@@ -4,6 +4,7 @@ import { rulesOf, wildcardPath } from '../../../src/catalogue/plan-parts/request
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { gatewayRoutes, listenerRules } from '../../../src/features/export/listener-rules.js';
 import { exported, find } from './cluster.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 
@@ -162,11 +163,9 @@ describe('A CDN before a gateway and a bucket', () => {
       { origin: { component: 'edge' }, reading: { name: '5xxErrorRate' }, comparison: 'GreaterThanThreshold', threshold: 0.1 },
       { origin: { component: 'edge' }, reading: { name: 'CacheHitRate' }, comparison: 'LessThanOrEqualToThreshold', threshold: 80 },
     ]);
-    const all = exportArchitecture(await design(text), 'terraform')
-      .files.map((file) => file.text)
-      .join('');
-    expect(all).toMatch(/"edge_hit_ratio" \{\s+region += "us-east-1"/);
-    expect(all).toContain('resource "aws_cloudfront_monitoring_subscription"');
+    const resources = built(exportArchitecture(await design(text), 'terraform'));
+    expect(resources.values(/edge_hit_ratio/)).toMatchObject([{ region: 'us-east-1' }]);
+    expect(resources.addresses('aws_cloudfront_monitoring_subscription')).toHaveLength(1);
   });
 
   test('has both as origins', async () => {

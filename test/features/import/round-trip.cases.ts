@@ -9,9 +9,7 @@ import { EXAMPLES, unexplained } from './round-trip.js';
 describe.each(isCampaign ? EXAMPLES : ['shop.arch', 'messaging.arch', 'payments.arch', 'serverless.arch'])('%s comes back', (name) => {
   test.each(['compose', 'kubernetes', 'terraform'] as const)('from %s', async (target) => {
     const design = await example(name);
-    const files = Object.fromEntries(
-      exportArchitecture(design, target, null, { terraform: {} }).files.map(({ path, text }) => [path, text]),
-    );
+    const files = Object.fromEntries(exportArchitecture(design, target).files.map(({ path, text }) => [path, text]));
     expect(await unexplained(design, target, importFiles(files).text)).toEqual([]);
   });
 });

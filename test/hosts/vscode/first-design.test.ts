@@ -31,7 +31,7 @@ test('each step in the comments of a new architecture has the effect that it ann
   const final = await outcomeOf(enlarged.replace('interval: 10s', 'interval: 5s'));
   expect(final.problems).toEqual([]);
   expect(final.survives()).toBe(true);
-  expect(exportArchitecture(final.architecture, 'terraform', null).files.map(({ path }) => path)).toContain('compute.tf');
+  expect(exportArchitecture(final.architecture, 'terraform', null).files.map(({ path }) => path)).toContain('modules/service/main.tf');
 });
 
 test('the pictures of the walkthrough have the prices of the design', async () => {

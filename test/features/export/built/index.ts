@@ -16,12 +16,13 @@ type Values = Readonly<Record<string, unknown>>;
 type Selection = string | RegExp;
 
 export interface Built {
+  /** The arguments as the evaluator has them: JSON is a string, and `isUnknown` finds the values of AWS and of the user. */
+  resources(): { address: string; type: string; values: Values }[];
   addresses(of?: Selection): string[];
   /** The arguments of each resource. Blocks are lists, JSON is decoded, and a value of AWS or of the user is `${its address}`. */
   values<T = Values>(of?: Selection): T[];
   /** The resources in HCL, with their addresses as labels. Throws if there is none. */
   text(of?: Selection): string;
-  output(name: string): unknown;
 }
 
 /** A variable without a value in `variables` has its default. Without one, a string stays a reference, and any other has its example. */
@@ -36,13 +37,14 @@ export function built({ files }: { readonly files: readonly ExportFile[] }, vari
   const all = root.resources();
   const selected = (of: Selection = /./): Instance[] => all.filter(({ address }) => isSelected(address, of));
   return {
+    resources: () =>
+      all.map(({ address, block, scope }) => ({ address, type: block.labels[0]!, values: checked(evaluateBody(block, scope)) })),
     addresses: (of) => selected(of).map(({ address }) => address),
     values: <T>(of?: Selection) => selected(of).map(({ block, scope }) => readable(checked(evaluateBody(block, scope))) as T),
     text: (of) => {
       if (selected(of).length === 0) throw new Error(`no ${String(of)} among ${all.map(({ address }) => address).join(', ')}`);
       return selected(of).map(textOf).join('\n');
     },
-    output: (name) => readable(checked(root.output(name))),
   };
 }
 
@@ -66,7 +68,8 @@ function textOf({ address, block, scope }: Instance): string {
 
 function readable(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(readable);
-  if (typeof value === 'object' && value !== null) return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, readable(each)]));
+  if (typeof value === 'object' && value !== null)
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, readable(each)]));
   if (typeof value !== 'string') return value;
   return readable(decoded(value)) ?? value.replace(/⟦(.*?)⟧/g, (_, mark: string) => `\${${pathOf(mark)}}`);
 }

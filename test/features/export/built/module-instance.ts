@@ -44,7 +44,11 @@ export class ModuleInstance {
   ) {
     const own = files.filter(({ path }) => path.endsWith('.tf') && !path.startsWith('moved') && posix.dirname(path) === folder);
     if (own.length === 0) throw new Error(`the export has no Terraform files in ${folder}`);
-    for (const block of own.flatMap((file) => parsed(file).blocks)) for (const address of addressesOf(block)) this.blocks.set(address, block);
+    for (const block of own.flatMap((file) => parsed(file).blocks))
+      for (const address of addressesOf(block)) {
+        if (this.blocks.has(address)) throw new Error(`${prefix}${address} is declared twice`);
+        this.blocks.set(address, block);
+      }
     this.scope = {
       names: {},
       budget: new Budget(),
@@ -62,7 +66,7 @@ export class ModuleInstance {
     });
   }
 
-  output(name: string): unknown {
+  private output(name: string): unknown {
     return evaluate(this.blocks.get(`output.${name}`)?.attributes.get('value'), this.scope);
   }
 
@@ -93,7 +97,9 @@ export class ModuleInstance {
     const { address, block, scope } = instance;
     const mark = reference(address);
     this.members.set(mark, (name) =>
-      block.type === 'module' ? this.moduleOf(instance).output(name) : (evaluate(block.attributes.get(name), scope) ?? attributeOf(mark, name)),
+      block.type === 'module'
+        ? this.moduleOf(instance).output(name)
+        : (evaluate(block.attributes.get(name), scope) ?? attributeOf(mark, name)),
     );
     return mark;
   }
@@ -125,6 +131,7 @@ export class ModuleInstance {
 
 function addressesOf({ type, labels, attributes }: HclBlock): string[] {
   if (type === 'locals') return [...attributes.keys()].map((name) => `local.${name}`);
+  if (labels.length === 0 || type === 'provider') return [];
   if (type === 'resource') return [labels.join('.')];
   return [[type === 'variable' ? 'var' : type, ...labels].join('.')];
 }

@@ -12,8 +12,9 @@ export function checked<T>(value: T): T {
   return value;
 }
 
+/** The address in a mark, or the call of a function that the evaluator lacks. */
 export function pathOf(mark: string): string {
-  return mark.startsWith('?') ? 'unknown' : mark.replaceAll("'", '"');
+  return mark.startsWith('?') ? `${/`(\w+)`/.exec(mark)![1]!}()` : mark.replaceAll("'", '"');
 }
 
 export function evaluatedItems({ attributes, blocks }: Body, scope: Scope): Item[] {
@@ -32,7 +33,9 @@ function nestedItems(block: HclBlock, scope: Scope): Item[] {
   const iterator = dotted(block.attributes.get('iterator')) || type;
   const all = evaluate(block.attributes.get('for_each'), scope);
   if (isUnknown(all)) throw new Error(`${block.place()}: the blocks depend on ${String(all)}`);
-  return itemsOf(all).flatMap(([key, value]) => nestedItems({ ...block.blocks[0]!, type }, withNames(scope, { [iterator]: { key, value } })));
+  return itemsOf(all).flatMap(([key, value]) =>
+    nestedItems({ ...block.blocks[0]!, type }, withNames(scope, { [iterator]: { key, value } })),
+  );
 }
 
 function leavesOf(value: unknown): unknown[] {
@@ -47,7 +50,10 @@ export function decoded(text: string): unknown {
 function expressionOf(value: unknown): Expression {
   if (Array.isArray(value)) return { is: 'list', items: value.map(expressionOf), wide: false };
   if (typeof value === 'object' && value !== null)
-    return { is: 'object', entries: Object.entries(value).flatMap(([key, each]) => (each === null ? [] : { key, value: expressionOf(each) })) };
+    return {
+      is: 'object',
+      entries: Object.entries(value).flatMap(([key, each]) => (each === null ? [] : { key, value: expressionOf(each) })),
+    };
   if (typeof value !== 'string') return { is: 'literal', value: value as number | boolean | null };
   const json = decoded(value);
   if (json !== undefined) return { is: 'call', name: 'jsonencode', arguments: [expressionOf(json)] };

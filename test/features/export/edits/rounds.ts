@@ -1,9 +1,9 @@
 /** One design has all stores of the edit table. A round edits each store once, so that one plan answers many edits. */
 import { createHash } from 'node:crypto';
 import { inModelSpelling, modelName } from '../../../../src/model/index.js';
-import { exportArchitecture, reconcile, type Exported } from '../../../../src/features/export/index.js';
+import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../../src/features/export/index.js';
 import type { Tool } from '../../../../src/features/export/edits/stores.js';
-import { design } from '../design.js';
+import { design, FLAT_LAYOUT } from '../design.js';
 import { componentText, SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
 
 export const TOOLS = ['terraform', 'cdk'] as const;
@@ -70,10 +70,17 @@ export function manifestOf(exported: Exported): string {
 }
 
 /** Exports a design with both tools, into the folders of earlier exports. */
-export async function exportsOf(text: string, earlier?: Exports): Promise<Exports> {
+export async function exportsOf(text: string, earlier?: Exports, decisions: Decisions = {}): Promise<Exports> {
   const architecture = await design(text);
-  const [terraform, cdk] = TOOLS.map((tool) => exportArchitecture(architecture, tool, earlier ? manifestOf(earlier[tool]) : null));
+  const [terraform, cdk] = TOOLS.map((tool) =>
+    exportArchitecture(architecture, tool, earlier ? manifestOf(earlier[tool]) : null, decisions),
+  );
   return { terraform: terraform!, cdk: cdk! };
+}
+
+/** The export before all rounds. The answers of the real provider are recorded for the flat layout. */
+export function recordedExports(): Promise<Exports> {
+  return exportsOf(BEFORE, undefined, FLAT_LAYOUT);
 }
 
 /** The lines of an export that define its resources, without comments and layout. */

@@ -1,6 +1,7 @@
 /** Limits that AWS enforces only during a deployment, so that no plan shows them, and several edits in a row. */
 import { expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
+import { built, builtText } from '../built/index.js';
 import { design } from '../design.js';
 import { manifestOf } from './rounds.js';
 
@@ -10,8 +11,8 @@ const HOME = 'region home "us-east-1" { zones: 3 }';
 async function after(...texts: string[]) {
   let last: Exported | null = null;
   for (const text of texts) last = exportArchitecture(await design(`${HOME} ${text}`), 'terraform', last && manifestOf(last));
-  const code = last!.files.filter(({ path }) => path.endsWith('.tf')).map(({ text }) => text.replace(/\s+/g, ' '));
-  return { ...last!, code: code.join(' '), said: last!.notes.join('\n') };
+  const code = builtText({ files: last!.files.filter(({ path }) => !path.endsWith('.md')) }).replace(/\s+/g, ' ');
+  return { ...last!, code, said: last!.notes.join('\n') };
 }
 
 test.each([
@@ -31,17 +32,17 @@ test.each([
   expect((await after(one, two, two)).files).toEqual(edited.files);
 });
 
-test('the first shard moves back when a database has one shard again', async () => {
+test('the first shard keeps its address when a database has one shard again', async () => {
   const { code, losses } = await after(...[1, 2, 1].map((shards) => `sql_database s { shards: ${shards} }`));
-  expect(code).toContain('from = aws_db_instance.s_primary["1"] to = aws_db_instance.s_primary }');
-  expect(code).toContain('identifier = "${local.name}-s" ');
+  expect(code).toContain('"module.s.aws_db_instance.primary[1]"');
+  expect(code).toContain('identifier = "design-prod-s" ');
   expect(losses).toMatchObject([{ message: expect.stringContaining('would lose shard 2') }]);
 });
 
 test('a removed store stays in the account, is announced until the edit is undone, and has its settings then', async () => {
   const [small, large, none] = ['block_storage s { disk_size: 50GiB }', 'block_storage s { disk_size: 100GiB }', 'cache c {}'];
   const removed = await after(large, none, none);
-  expect(removed.code).toContain('removed { from = aws_ebs_volume.s lifecycle { destroy = false } }');
+  expect(removed.code).toContain('removed { from = module.s.aws_ebs_volume.this lifecycle { destroy = false } }');
   expect(removed.losses).toMatchObject([{ component: 's' }]);
   const undone = await after(large, none, small);
   expect(undone.files.find(({ path }) => path === 'removed.tf')?.text).not.toContain('removed {');
@@ -58,7 +59,7 @@ test('the validation record of a removed certificate stays for the other certifi
 test('a removed region keeps its provider and the key of its data', async () => {
   const { code } = await after('cache c { in: home } region west "eu-west-1" {} file_storage f { in: west }', 'cache c { in: home }');
   expect(code).toContain('alias = "west" region = "eu-west-1"');
-  expect(code).toContain('removed { from = aws_kms_key.west_data ');
+  expect(code).toContain('removed { from = module.shared-in-west.aws_kms_key.data ');
 });
 
 test('a stream that more than doubles gets a note on the steps', async () => {
@@ -72,7 +73,7 @@ test.each([
   ['sql_database s { engine: sqlserver instance: "m5.large" replicas: 1 read_from: any }', '"db.m6i.xlarge"'],
   ['sql_database s { instance: "c7g.large" }', '"db.m7g.large"'],
   ['cache s { instance: "t4g.large" }', '"cache.m7g.large"'],
-  ['cache s { instance: "r6gd.xlarge" }', 'data_tiering_enabled = !var.small'],
+  ['cache s { instance: "r6gd.xlarge" }', 'data_tiering_enabled = true'],
 ])('%s has %s', async (text, expected) => {
   expect((await after(text)).code).toContain(expected);
 });
@@ -81,14 +82,20 @@ test('a cache with a replica is migrated to cluster mode in steps, and keeps its
   const cache = (shards: number): string => `cache s { replicas: 2 capacity: 16GiB shards: ${shards} } worker w {} w -> s`;
   const migrated = await after(cache(1), cache(4));
   expect(migrated.warnings).toMatchObject([{ message: expect.stringContaining('`s_cluster_step` at 1, 2, 3 and 4') }]);
-  for (const line of [
-    'cluster_mode = var.s_cluster_step >= 3 ? "enabled" : "compatible"',
-    'num_node_groups = var.s_cluster_step >= 4 ? 4 : 1',
-    'var.s_cluster_step >= 4 ? "cache.m7g.large" : "cache.r7g.xlarge"',
-    'var.s_cluster_step >= 2 ? aws_elasticache_replication_group.s.configuration_endpoint_address : aws_elasticache_replication_group.s.primary_',
-    '-valkey8-cluster"',
-  ])
-    expect(migrated.code).toContain(line);
+  const steps = [1, 2, 3, 4].map((step) => built(migrated, { s_cluster_step: step }));
+  expect(steps.flatMap((each) => each.values('aws_elasticache_replication_group'))).toMatchObject([
+    { cluster_mode: 'compatible', num_node_groups: 1, node_type: 'cache.r7g.xlarge' },
+    { cluster_mode: 'compatible', num_node_groups: 1, node_type: 'cache.r7g.xlarge' },
+    { cluster_mode: 'enabled', num_node_groups: 1, node_type: 'cache.r7g.xlarge' },
+    { cluster_mode: 'enabled', num_node_groups: 4, node_type: 'cache.m7g.large' },
+  ]);
+  expect(steps.map((each) => /(\w+)_endpoint_address/.exec(each.text('module.w'))?.[1])).toEqual([
+    'primary',
+    'configuration',
+    'configuration',
+    'configuration',
+  ]);
+  expect(migrated.code).toContain('-valkey8-cluster"');
   expect(await after(cache(1), cache(4), cache(4))).toMatchObject({ files: migrated.files, warnings: [] });
 });
 
@@ -106,7 +113,7 @@ test('a bucket that gets a replica has a warning and a command for its existing 
 test('the dead-letter topic of a cluster stays when its last function is removed', async () => {
   const cluster = 'message_queue s {} message_queue t { in: s } worker w {} w ~> t';
   const { code } = await after(`${cluster} function f {} t ~> f`, cluster);
-  expect(code).toContain('resource "aws_msk_topic" "s__dead_letters"');
+  expect(code).toContain('resource "aws_msk_topic" "module.s.aws_msk_topic.this[dead_letters]"');
 });
 
 test('invalid stores and addresses in a manifest are ignored', async () => {

@@ -1,13 +1,13 @@
 /** Edits of resources without data. `test/export-tools/edits/stateless.ts` plans the same design with the real provider. */
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../src/features/export/index.js';
-import { design } from '../design.js';
+import { built, builtText } from '../built/index.js';
+import { design, FLAT_LAYOUT } from '../design.js';
 import { exportsOf, manifestOf, TOOLS } from './rounds.js';
 import { STATELESS, STATELESS_EDITS } from './stateless.js';
 
 const first = await exportsOf(STATELESS);
-const matches = ({ files }: Exported, pattern: RegExp): string[] =>
-  files.filter(({ path }) => !path.endsWith('.example')).flatMap(({ text }) => text.replace(/\s+/g, ' ').match(pattern) ?? []);
+const matches = ({ files }: Exported, pattern: RegExp): string[] => builtText({ files }).replace(/\s+/g, ' ').match(pattern) ?? [];
 
 test('a second export of the same design has the same files', async () => {
   const second = await exportsOf(STATELESS, first);
@@ -20,7 +20,8 @@ describe('a route and an event source before the existing ones', async () => {
   test.each(TOOLS)('leave the priorities of the listener rules as they are (%s)', (tool) => {
     const rules = /priority(?: =|:) \d+\b[^/]*\/\w+\/\*/g;
     expect(matches(first[tool], rules)).toHaveLength(2);
-    expect(matches(second[tool], rules).slice(1)).toEqual(matches(first[tool], rules));
+    expect(matches(second[tool], rules)).toHaveLength(3);
+    expect(matches(second[tool], rules)).toEqual(expect.arrayContaining(matches(first[tool], rules)));
   });
 
   test('leave the construct IDs of the event sources as they are', () => {
@@ -75,11 +76,15 @@ test('a removed load balancer has a warning on its deletion protection', async (
 });
 
 test.each([
-  ['aws_sqs_queue', 'message_queue q { engine: sqs }', 'message_queue q_dead_letters { engine: sqs }', 'q_dead_letters'],
-  ['aws_s3_bucket', 'cdn c { origin: b } object_storage b {}', 'object_storage c_logs {}', 'c_logs'],
-])('a component with the name of an existing %s leaves it at its address', async (type, text, added, label) => {
-  const block = new RegExp(`resource "${type}" "${label}" [^}]*\\}[^}]*`, 'g');
-  const [before, both] = [exportArchitecture(await design(text), 'terraform'), await design(`${text} ${added}`)];
-  expect(matches(exportArchitecture(both, 'terraform', manifestOf(before)), block)).toEqual(matches(before, block));
-  expect(matches(exportArchitecture(both, 'terraform'), block)).toHaveLength(1);
+  ['aws_sqs_queue', 'message_queue q { engine: sqs }', 'message_queue q_dead_letters { engine: sqs }'],
+  ['aws_s3_bucket', 'cdn c { origin: b } object_storage b {}', 'object_storage c_logs {}'],
+])('a component with the name of an existing %s leaves it at its address', async (type, text, added) => {
+  const both = await design(`${text} ${added}`);
+  for (const layout of [{}, FLAT_LAYOUT]) {
+    const before = exportArchitecture(await design(text), 'terraform', null, layout);
+    const after = built(exportArchitecture(both, 'terraform', manifestOf(before)));
+    for (const address of built(before).addresses(type)) expect(after.text(address)).toBe(built(before).text(address));
+    const fresh = built(exportArchitecture(both, 'terraform', null, layout)).values(type);
+    expect(new Set(fresh.map((each) => each.name ?? each.bucket_prefix)).size).toBe(after.addresses(type).length);
+  }
 });

@@ -5,7 +5,7 @@ import { storesIn } from '../../../../src/features/export/edits/stores.js';
 import { plan } from '../../../../src/catalogue/aws-plan/plan.js';
 import { design } from '../design.js';
 import { AROUND, everything, valuesFor } from '../every.js';
-import { BEFORE, designWith, exportsOf, fingerprintOf, ROUNDS, TOOLS, type Exports, type Round } from './rounds.js';
+import { BEFORE, designWith, exportsOf, fingerprintOf, recordedExports, ROUNDS, TOOLS, type Exports, type Round } from './rounds.js';
 import { SUBJECTS } from './subjects.js';
 import { PAGE, pageOf, protectionsIn, readAnswers, UNPROTECTED } from './table.js';
 import { modelName } from '../../../../src/model/index.js';
@@ -15,7 +15,7 @@ const exported = new Map<Round, Exports>();
 let first: Exports;
 
 beforeAll(async () => {
-  first = await exportsOf(BEFORE);
+  first = await recordedExports();
   for (const round of ROUNDS) exported.set(round, await exportsOf(round.text, first));
 }, 300_000);
 
