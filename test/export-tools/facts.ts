@@ -1,3 +1,5 @@
+import { groupBy } from '../../src/base/index.js';
+
 /** The facts of an export, independent of the tool. They are read from a Terraform state and from CloudFormation templates, and compared. */
 export interface Facts {
   /** Connections such as `api -> orders:5432`. `internet` is any address, and `10.1.0.0/16` another network. Both sides of each rule must exist. */
@@ -71,10 +73,10 @@ export function joinAccess(into: readonly string[], outOf: readonly string[]): s
     .sort();
 }
 
-/** Alarms with the same description, such as those of several shards, are counted, because the tools have no common name for them. */
-export function timesEach(all: readonly (readonly [string, object])[]): Record<string, object> {
-  const times = (wanted: string): number => all.filter(([name]) => name === wanted).length;
-  return Object.fromEntries(all.map(([name, facts]) => [name, { ...facts, times: times(name) }]));
+/** Groups alarms by their description without its subject. A module names that by its key, and the CDK by its name and region. */
+export function byCondition(alarms: readonly (readonly [description: string, facts: object])[]): Record<string, object> {
+  const groups = groupBy(alarms, ([description]) => description.replace(/^[\w.@]+ | \(in [\w-]+\)$/g, ''));
+  return Object.fromEntries([...groups].map(([condition, own]) => [condition, sorted(own.map(([, facts]) => facts))]));
 }
 
 export function sorted<T>(items: readonly T[]): T[] {

@@ -1,4 +1,4 @@
-import { sorted, timesEach, type Facts, withoutClusterName } from '../facts.js';
+import { sorted, byCondition, type Facts, withoutClusterName } from '../facts.js';
 import type { All, ComponentOf, Loose } from './facts.js';
 
 /** The permissions of component roles. Roles for starting tasks, replication and monitoring are left out. */
@@ -36,7 +36,7 @@ export function alarms(all: All): Facts['alarms'] {
     of.Period,
     (metric.Dimensions as Loose[]).map(({ Name }) => Name as string),
   ];
-  return timesEach(
+  return byCondition(
     all('AWS::CloudWatch::Alarm').map(({ properties: alarm }) => [
       alarm.AlarmDescription as string,
       {

@@ -1,4 +1,4 @@
-import { sorted, timesEach, type Facts, withoutClusterName } from '../facts.js';
+import { sorted, byCondition, type Facts, withoutClusterName } from '../facts.js';
 import type { All, ComponentOf, Loose } from './facts.js';
 
 /** The permissions of component roles. Roles for starting tasks, replication and monitoring are left out. */
@@ -28,7 +28,7 @@ export function alarms(all: All): Facts['alarms'] {
     metric.period,
     Object.keys(metric.dimensions as object),
   ];
-  return timesEach(
+  return byCondition(
     all('aws_cloudwatch_metric_alarm').map((alarm) => {
       const queries = alarm.metric_query as Loose[];
       return [

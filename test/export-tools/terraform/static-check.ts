@@ -95,9 +95,9 @@ function problemsOf(block: Block, { dynamic = {}, ...body }: Loose, where: strin
   return problems;
 }
 
-/** Expressions are accepted for every type. */
+/** Null and expressions are accepted for every type. */
 function fits(type: CtyType, value: unknown): boolean {
-  if (isUnknown(value) || (typeof value === 'string' && value.includes('${'))) return true;
+  if (value === null || isUnknown(value) || (typeof value === 'string' && value.includes('${'))) return true;
   const kind = Array.isArray(type) ? type[0] : type;
   if (kind === 'number') return !Array.isArray(value) && !Number.isNaN(Number(value));
   if (kind === 'bool') return ['true', 'false'].includes(String(value));

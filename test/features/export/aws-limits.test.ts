@@ -6,13 +6,14 @@ import { built } from './built/index.js';
 import { design } from './design.js';
 
 /** The planned region of a design. */
-async function built(text: string): Promise<RegionPlan> {
+async function regionOf(text: string): Promise<RegionPlan> {
   const [region] = plan(await design(`region home "eu-west-1" { zones: 2 }\n${text}`)).regions;
   if (!region) throw new Error('no region');
   return region;
 }
 
-const managed = async (text: string, key: string): Promise<unknown> => (await built(text)).managed.find(({ origin }) => origin.key === key);
+const managed = async (text: string, key: string): Promise<unknown> =>
+  (await regionOf(text)).managed.find(({ origin }) => origin.key === key);
 
 /** Combinations that Terraform and the CDK accept, but AWS rejects during the deployment. */
 describe('The plan avoids settings that AWS rejects', () => {
@@ -52,7 +53,7 @@ describe('The plan avoids settings that AWS rejects', () => {
   test('a TCP listener forwards to TCP targets, and TLS targets have no stickiness', async () => {
     const target = async (balancer: string, web = ''): Promise<unknown> =>
       (
-        await built(
+        await regionOf(
           `users u { rate: 1/s } load_balancer l { in: home layer: l4 ${balancer} } web_server w { in: home ${web} } flow f { u -> l -> w }`,
         )
       ).balancers[0]?.targets[0];
@@ -126,7 +127,8 @@ describe('The plan avoids settings that AWS rejects', () => {
   });
 
   test('the smallest classes of MySQL have no performance insights', async () => {
-    const insights = async (text: string): Promise<unknown> => (await built(`sql_database d { in: home ${text} }`)).databases[0]?.insights;
+    const insights = async (text: string): Promise<unknown> =>
+      (await regionOf(`sql_database d { in: home ${text} }`)).databases[0]?.insights;
     expect(await insights('engine: mysql instance: "t4g.small"')).toBe(false);
     expect(await insights('engine: mysql instance: "t4g.medium"')).toBe(true);
     expect(await insights('engine: postgres instance: "t4g.small"')).toBe(true);

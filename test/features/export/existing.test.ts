@@ -64,7 +64,7 @@ describe('An existing component', () => {
   });
 
   test('authorises the requests of a gateway, if it is a user pool', () => {
-    const login = { id: 'pool', arn: 'arn', issuer: 'https://login.example.com', client_id: 'shop' };
+    const login = { user_pool_id: 'pool', arn: 'arn', client_id: 'shop' };
     expect(built(exportArchitecture(existing, 'terraform'), { login_connection: login }).text('aws_apigatewayv2_authorizer')).toContain(
       'audience = ["shop"]',
     );

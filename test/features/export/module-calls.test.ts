@@ -12,6 +12,7 @@ import { textOf } from '../../../src/features/export/terraform/roles/printed.js'
 import { TERRAFORM_ROLES, type TerraformSettings } from '../../../src/model/terraform-settings.js';
 import { designs } from '../../export-tools/designs.js';
 import { exampleText } from '../../support/examples.js';
+import { inputsOf } from '../../../src/features/export/terraform/roles/library.js';
 import { design } from './design.js';
 import { manifestOf } from './layout.js';
 
@@ -66,6 +67,18 @@ describe('in the designs of the proof', async () => {
       return [...plans, ...domains].map(({ origin }) => origin.key).filter((key) => !calls.some(({ id }) => id === key));
     });
     expect(missing).toEqual([]);
+  });
+
+  test('a module has each input that its role passes', () => {
+    const missing = all
+      .flatMap(({ layout }) => layout.calls)
+      .flatMap((call) => {
+        const passed = call.printed().items.flatMap((item) => (item.is === 'attribute' ? item.name : []));
+        return passed
+          .filter((name) => !/^(?:source|count|providers)$/.test(name) && !inputsOf(call.role).has(name))
+          .map((name) => `${call.role}: ${name}`);
+      });
+    expect([...new Set(missing)]).toEqual([]);
   });
 
   test('a module has each output that the root uses', () => {

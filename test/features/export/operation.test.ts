@@ -172,7 +172,7 @@ test('A caller can log in only to the databases that it calls, as a user with it
       .match(/(?<=:dbuser:).*\/\w+/g) ?? [];
   for (const caller of ['a', 'f'])
     expect(logins(caller)).toEqual(
-      ['primary', 'replica'].map((each) => `\${module.db.aws_db_instance.${each}["1"].resource_id}/${caller}`),
+      ['primary["1"]', 'replica["1-1"]'].map((each) => `\${module.db.aws_db_instance.${each}.resource_id}/${caller}`),
     );
   expect(logins('b')).toEqual([]);
   expect(

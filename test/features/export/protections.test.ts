@@ -19,7 +19,7 @@ describe('A gateway with OIDC and without an identity provider', () => {
 
   test('has required variables in Terraform', async () => {
     const { file, files, refusals } = await exported(text);
-    const given = { door_token_issuer: 'https://login', door_token_audience: 'shop', door_token_scopes: ['buy'] };
+    const given = { door_token_issuer: 'https://login', door_token_audience: 'shop', door_token_scopes: 'buy' };
     const resources = built({ files }, given);
     expect(resources.values('aws_apigatewayv2_route').filter(({ target }) => target)).toMatchObject([
       { authorization_type: 'JWT', authorization_scopes: ['buy'] },

@@ -1,0 +1,25 @@
+interface Correction {
+  /** The wrong behaviour of a flat folder without the correction. */
+  readonly fault: string;
+  /** The added resource types, blocks and arguments, by the file of their printer. The failing test prints this value. */
+  readonly adds: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The additions to the flat printers since version 0.3.0. */
+export const CORRECTIONS: readonly Correction[] = [
+  {
+    fault: 'A user pool told email addresses apart by their case, and could send only 50 messages a day.',
+    adds: {
+      'managed/access.ts': [
+        'username_configuration',
+        'case_sensitive',
+        'email_configuration',
+        'email_sending_account',
+        'from_email_address',
+        'source_arn',
+        'lifecycle',
+        'ignore_changes',
+      ],
+    },
+  },
+];
