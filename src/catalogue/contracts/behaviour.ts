@@ -30,11 +30,18 @@ import type { FlowShare } from './metrics/batch-transfer.js';
 import type { CallRates } from './call-table.js';
 
 /** A component with the properties of its kind, typed: `cache.ttl` is seconds or undefined. */
-export type View<K extends KindName> = Properties[K] & {
+export type View<K extends KindName> = Properties[K] & ViewBase;
+
+/**
+ * A tracked view has its properties on a prototype, so a spread loses them. `viewWith` changes a property. The type is a class with a
+ * private member, so that the lint rejects a spread, and the compiler takes no copy for a view.
+ */
+declare class ViewBase {
+  private readonly isView: true;
   readonly id: string;
   readonly name: string;
   readonly component: Component;
-};
+}
 
 /**
  * The behaviour of a kind: the only code of a kind that knows the queueing network. A behaviour declares its primitives once (`build`) and

@@ -18,6 +18,11 @@ export function viewOf<K extends KindName>(component: Component): View<K> {
   return view as unknown as View<K>;
 }
 
+/** A view with other values for some properties. It reads the rest from `view`, which may record those reads. */
+export function viewWith<V extends View<'component'>>(view: V, values: Partial<NoInfer<V>>): V {
+  return new Proxy(view, { get: (target, name) => Reflect.get(Object.hasOwn(values, name) ? values : target, name) });
+}
+
 /** Replaces the view of a component, for example with one that records the properties that are read (see `property-tracking.ts`). */
 export function setView(component: Component, view: object): void {
   views.set(component, view);

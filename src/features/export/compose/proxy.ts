@@ -149,7 +149,9 @@ function balancingOf(component: Component): Balancing {
   if (isKind(component, 'load_balancer')) {
     const view = viewOf<'load_balancer'>(component);
     return {
-      ...view,
+      algorithm: view.algorithm,
+      sticky: view.sticky,
+      ...(view.connection_limit !== undefined && { connection_limit: view.connection_limit }),
       layer: layerOf(view),
       check: healthCheckOf(view),
       retries: (replicas) => ((view.retry ?? engineOf(view).product) ? retryOf(view, replicas) : undefined),

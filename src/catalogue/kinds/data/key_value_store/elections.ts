@@ -2,6 +2,7 @@ import { meanDetection } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import type { Vote } from '../../../contracts/primitives/leader-replication.js';
 import { isStated } from '../../../contracts/stated.js';
+import { viewWith } from '../../../contracts/view.js';
 import { engineOf } from './engines/index.js';
 
 type Store = View<'key_value_store'>;
@@ -25,5 +26,5 @@ export function electionOf(view: Store, members: number): { readonly vote: Vote;
 /** The store under a network partition, which closes no connection. */
 export function whenSilent(view: Store): Store {
   const silence = engineOf(view).elections?.silence;
-  return silence === undefined || hasOwnTimeout(view) ? view : { ...view, election_timeout: silence };
+  return silence === undefined || hasOwnTimeout(view) ? view : viewWith(view, { election_timeout: silence });
 }

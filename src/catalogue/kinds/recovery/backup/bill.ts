@@ -4,7 +4,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { incompleteCost, withReduction } from '../../../contracts/bill.js';
 import { GIB, type PriceOf } from '../../../aws-resources/prices.js';
 import { known } from '../../../contracts/metrics/estimate.js';
-import { componentAt } from '../../../contracts/view.js';
+import { componentAt, viewWith } from '../../../contracts/view.js';
 import { coveredBytes, backupSize } from '../backup-times.js';
 import type { PricedMetricsOf } from '../../define-kind.js';
 import { engineOfComponent } from '../../engine-registry.js';
@@ -31,7 +31,7 @@ function costOf(view: View<'backup'>, architecture: Architecture, priceOf: Price
   const shares = new Map<string, number>();
   for (const id of view.of ?? []) {
     const store = componentAt(architecture, id);
-    const bytes = coveredBytes({ ...view, of: [id] }, architecture);
+    const bytes = coveredBytes(viewWith(view, { of: [id] }), architecture);
     if (store && bytes > 0) shares.set(skuOf(store), (shares.get(skuOf(store)) ?? 0) + bytes / all);
   }
   const stored = [...shares].map(([sku, share]) => ({ sku, price: priceOf(sku), bytes: share * kept }));
