@@ -128,7 +128,8 @@ export abstract class Managed extends Construct implements ManagedRole {
   /** Exports a value to other stacks under a fixed name. */
   protected exported(name: string, value: string): { token: string; name: string } {
     const stack = Stack.of(this);
-    const exportName = stack.stackName + '-' + this.node.id + name;
+    // An ID can have an underscore, which CloudFormation does not allow in the name of an export.
+    const exportName = stack.stackName + '-' + this.node.id.replace(/_/g, '-') + name;
     return { token: stack.exportValue(value, { name: exportName }), name: exportName };
   }
 
