@@ -46,7 +46,8 @@ export function loadArchitecture(services: ArchServices, source: Source, disk: D
 
 /**
  * Translates changes of a design into text edits, by the URI of the file. Null when a change refers to something that the text does not
- * contain, and when it would take a calculation or a constant out of the text without `mayLoseExpressions`.
+ * contain, when two changes edit the same text, and when one would take a calculation or a constant out of the text without
+ * `mayLoseExpressions`.
  */
 export type EditsOf = (
   changes: readonly Change[],

@@ -18,14 +18,15 @@ import {
   type Architecture,
   type Change,
   type Component as Part,
+  type Position,
   type Span,
 } from '../../../src/model/index.js';
 import { isComponent, isProperty, type Component } from '../../generated/ast.js';
 
 /**
  * Converts changes to text edits at the places that they name; `planEdit` chooses those places. Null when a change refers to something that the text does
- * not contain, because the design has changed since the finding was made. Without an architecture (the text has errors), only replacements
- * are possible.
+ * not contain, because the design has changed since the finding was made, and when two changes edit the same text. Without an
+ * architecture (the text has errors), only replacements are possible.
  */
 export function workspaceEdit(
   changes: readonly Change[],
@@ -107,7 +108,14 @@ export function workspaceEdit(
       line === null ? append(document, text) : insertion(document, document.textDocument.offsetAt({ line, character: 0 }), `${text}\n`),
     );
   }
-  return { changes: Object.fromEntries(edits) };
+  return [...edits.values()].some(haveOverlap) ? null : { changes: Object.fromEntries(edits) };
+}
+
+/** True when an edit starts inside the text that another one replaces. An insertion at either end of that text is outside. */
+function haveOverlap(edits: readonly TextEdit[]): boolean {
+  const compare = (a: Position, b: Position): number => a.line - b.line || a.character - b.character;
+  const ranges = edits.map(({ range }) => range).sort((a, b) => compare(a.start, b.start) || compare(a.end, b.end));
+  return ranges.some(({ end }, index) => compare(ranges[index + 1]?.start ?? end, end) < 0);
 }
 
 function addsTo(part: Part, change: Change): boolean {

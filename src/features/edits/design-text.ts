@@ -20,7 +20,7 @@ export interface Replacement {
 /** A design with its text, from which other designs are made. Texts and replacements are those of its main file. */
 export interface DesignText {
   readonly architecture: Architecture;
-  /** True when all changes have a place in a file that may be edited. */
+  /** True when all changes have a place in a file that may be edited, and no two of them edit the same text. */
   canEdit(changes: readonly Change[]): boolean;
   /** True when changes would take a calculation or a constant out of the text. */
   losesExpression(changes: readonly Change[]): boolean;
@@ -60,7 +60,7 @@ export function withDesignText<T>(
     };
     const replacements = (changes: readonly Change[]): readonly Replacement[] => {
       const edits = allowedEdits(changes);
-      if (!edits) throw new Error('A change is outside of the file');
+      if (!edits) throw new Error('The changes overlap, or one is outside of the file');
       return edits.get(architecture.file) ?? [];
     };
     const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
