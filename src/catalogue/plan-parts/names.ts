@@ -37,7 +37,7 @@ export const MAX_KEY_LENGTH = 40;
  * Names that the exporters use themselves, and names that are invalid in code or as a folder, such as the device names of Windows. A component with
  * such a name gets a number.
  */
-const RESERVED = new Set(
+export const RESERVED: ReadonlySet<string> = new Set(
   (
     'main data logs flow_logs public private isolated services firewall tasks default app bin lib test network edge compute security constructs ' +
     'con prn aux nul com0 com1 com2 com3 com4 com5 com6 com7 com8 com9 lpt0 lpt1 lpt2 lpt3 lpt4 lpt5 lpt6 lpt7 lpt8 lpt9 ' +
