@@ -8,6 +8,7 @@ import type { Checked } from './check.js';
 import { pricesOf } from './fix/prices.js';
 import { open } from './open.js';
 import { environmentsOf, isNeededElsewhere, joined, knownPart, type InEnvironment, type Shared } from './variants.js';
+import { SkippedCandidates, type SkippedCandidate } from '../base/skipped-candidates.js';
 
 interface Options extends CheckTextOptions {
   /** Leaves out the names of the variant that the design lacks, for a request about several designs. `requireNames` checks them. */
@@ -32,6 +33,8 @@ export interface CheckedEnvironments<Row> {
   readonly findings: readonly Listed<Row>[];
   /** The expectations without a verdict. */
   readonly unknown: readonly Shared<ExpectationResult>[];
+  /** The fixes whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
 }
 
 /** Checks the base design and all environments, or only the environment of the source. `rowOf` is called while the variant is open. */
@@ -44,6 +47,7 @@ export async function checkEnvironments<Row>(
   const { variant: chosen = {} } = source;
   const base = options.skipsUnknownNames && variantText(chosen) !== '' ? await open({ ...source, variant: {} }, disk) : null;
   const own = base ? knownPart(chosen, base.architecture) : chosen;
+  const skipped = new SkippedCandidates();
   const checkIn = async (variant: Variant): Promise<InEnvironment<Checked & { readonly rows: Omit<Listed<Row>, 'environments'>[] }>> => {
     const loaded = await checkText({ ...source, variant }, disk, options, (checked, editsOf) => {
       const rows = [...checked.findings.map((finding) => ({ finding, suppression: null })), ...checked.suppressed].map(
@@ -55,8 +59,9 @@ export async function checkEnvironments<Row>(
       );
       return { ...checked, rows };
     });
+    skipped.include(loaded.skipped);
     const priced = loaded.findings.flatMap(({ fixes }) => fixes.slice(0, options.pricedFixes ?? 0));
-    const prices = priced.length > 0 ? await pricesOf(priced, { ...source, variant }, disk) : new Map<never, never>();
+    const prices = priced.length > 0 ? await pricesOf(priced, { ...source, variant }, disk, skipped) : new Map<never, never>();
     return { environment: variant.environment ?? null, loaded: { ...loaded, rows: loaded.rows.map((row) => ({ ...row, prices })) } };
   };
   const first = await checkIn(own);
@@ -78,6 +83,7 @@ export async function checkEnvironments<Row>(
   return {
     first: first.loaded,
     written,
+    ...skipped.field,
     environments: variants.flatMap(({ environment }) => environment ?? []),
     findings: findings.sort((a, b) => rankOf(a) - rankOf(b)),
     unknown: joined(

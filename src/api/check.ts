@@ -11,6 +11,7 @@ import {
 import type { Architecture, Finding } from '../model/index.js';
 import { solve, type FindingOptions } from './solve.js';
 import { withOmissions } from '../analysis/origins/omissions.js';
+import type { SkippedCandidate } from '../base/skipped-candidates.js';
 
 /** A design as the language has read it. */
 interface Loaded {
@@ -32,6 +33,8 @@ export interface CheckOptions extends Pick<FindingOptions, 'joinsEqual'> {
 export interface Checked extends Loaded {
   readonly results: Results | null;
   readonly suppressed: readonly SuppressedFinding[];
+  /** The sizes whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
 }
 
 /** The findings about the text, the configuration and the design, the worst first. */

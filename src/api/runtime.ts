@@ -1,11 +1,15 @@
 import type { Architecture } from '../model/index.js';
 import type { JobResults, SimulationJob } from './simulation-job.js';
+import { fatal } from '../base/skipped-candidates.js';
 
 /** The services of a host for a long use case. Only the budget can change the answer. */
 export interface Runtime {
   /** The events that the simulations of one request may take together. Default: that of the use case. */
   readonly budget?: number | undefined;
-  /** Runs a simulation, for example in a pool of threads. Default: in the caller's thread. */
+  /**
+   * Runs a simulation, for example in a pool of threads. Default: in the caller's thread. After a rejection, a search skips the
+   * candidate, unless the error is `fatal`.
+   */
   readonly simulate?: (job: SimulationJob, onProgress: (progress: { readonly ratio: number }) => void) => Promise<JobResults>;
   /** The number of simulations of a design that can run at the same time. Default: 1. */
   readonly threadsFor?: (architecture: Architecture) => number;
@@ -24,7 +28,11 @@ export async function advance({ onProgress, pause }: Runtime, step: string, rati
 /** Runs a simulation. With `step`, it reports the progress under that name. */
 export async function runJob({ simulate, onProgress }: Runtime, job: SimulationJob, step?: string): Promise<JobResults> {
   const report = (ratio: number): void => {
-    if (step !== undefined) onProgress?.(step, ratio);
+    try {
+      if (step !== undefined) onProgress?.(step, ratio);
+    } catch (error) {
+      throw fatal(error);
+    }
   };
   if (simulate)
     return simulate(job, ({ ratio }) => {

@@ -4,6 +4,7 @@ import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 import { runJob, type Runtime } from './runtime.js';
 import type { SimulationJob } from './simulation-job.js';
+import { unskippable } from '../base/skipped-candidates.js';
 
 /** A job with its entry in `leftOut`, and the events without which it cannot finish. */
 interface NamedJob extends Pick<Task<Results>, 'name' | 'least'> {
@@ -27,7 +28,7 @@ export class Scheduler {
   /** Runs a job within its own limit and the rest of `share`, which pays for it. With `step`, it reports its progress under that name. */
   async run(job: SimulationJob, share = this.budget, step?: string): Promise<Results> {
     const events = Math.min(job.events ?? Infinity, share.left);
-    await this.runtime.pause?.();
+    await unskippable(() => this.runtime.pause?.());
     const { spent, setups = [], ...results } = await runJob(this.runtime, events < Infinity ? { ...job, events } : job, step);
     share.spend(spent ?? results.run?.events ?? 0);
     for (const [key, shared] of setups) share.spendOnce(key, shared);

@@ -13,13 +13,18 @@ import { WHITEBOARD_TITLE, whiteboardLines } from '../features/report/whiteboard
 import { declarationAt, settingText, type Architecture, type Change, type Fix } from '../model/index.js';
 import { unservedUsage } from '../features/edits/unserved-usage.js';
 import { solveArchitecture } from '../analysis/solve.js';
+import { SkippedCandidates, skippedSentences } from '../base/skipped-candidates.js';
 
 /** The sizes of all components, with the table of their arithmetic in `details`. Null when no size of this file helps. */
-export function sizingFix(architecture: Architecture, editsOf: EditsOf): Fix | null {
-  const draft = sized(architecture, (change) => {
-    const edits = editsOf([change]);
-    return edits !== null && [...edits.keys()].every((file) => file === architecture.file);
-  });
+export function sizingFix(architecture: Architecture, editsOf: EditsOf, skipped = new SkippedCandidates()): Fix | null {
+  const draft = sized(
+    architecture,
+    (change) => {
+      const edits = editsOf([change]);
+      return edits !== null && [...edits.keys()].every((file) => file === architecture.file);
+    },
+    skipped,
+  );
   if (draft.edits.length === 0) return null;
   const overloads = overloadsOf(needsOf(atPeak(draft, contextOf)));
   const open = draft.solved().expectations.filter(({ passed }) => passed !== true);
@@ -35,6 +40,7 @@ export function sizingFix(architecture: Architecture, editsOf: EditsOf): Fix | n
     ...open.map((each) =>
       each.passed === false ? `Still fails: ${expectationSentence(each)}.` : `Not known from formulas: ${each.text}.`,
     ),
+    ...skippedSentences(skipped.all),
   ];
   const details = [...whiteboardLines(whiteboardOf(draft, contextOf)), ...remarks.map((each) => oneLine(each))];
   return { title: SIZE_FOR_LOAD, changes: draft.edits, details };

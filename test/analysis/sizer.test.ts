@@ -12,10 +12,13 @@ import { spaceOf } from '../../src/features/optimize/search/cheapest.js';
 import { sizedStart } from '../../src/features/optimize/search/start.js';
 import { design, findings, solved } from '../catalogue/kinds/design.js';
 import { optimized, withText } from '../features/optimize/designs.js';
+import { SkippedCandidates } from '../../src/base/skipped-candidates.js';
 
 function sizesOf(text: string): Promise<Record<string, string>> {
   return withText(text, (own) => {
-    const { edits: changes } = sized(own.architecture, isEditableIn(own));
+    const skipped = new SkippedCandidates();
+    const { edits: changes } = sized(own.architecture, isEditableIn(own), skipped);
+    expect(skipped.all).toEqual([]);
     return Promise.resolve(Object.fromEntries(changes.map(({ component, property, value }) => [`${component}.${property}`, value])));
   });
 }
@@ -154,7 +157,7 @@ describe('the search for the cheapest design', () => {
   test.each(['mint', 'salesrank', 'shortener'])('starts the draft %s with sizes that pass', async (name) => {
     await withText(readFileSync(`test/bench/drafts/ordinary/${name}-draft.arch`, 'utf8'), (text) => {
       const results = solveArchitecture(text.architecture);
-      const { variables, choice } = sizedStart(text, results, variablesOf(text.architecture, results), 1.5, []);
+      const { variables, choice } = sizedStart(text, results, variablesOf(text.architecture, results), 1.5, [], new SkippedCandidates());
       const space = spaceOf(text.architecture, variables, 1.5, {}, choice);
       expect(space.passes(space.at(space.written))).toBe(false);
       expect(space.violations(space.at(space.start), 'all')).toEqual([]);

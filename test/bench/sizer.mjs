@@ -24,6 +24,7 @@ const program = await bundled(`
   export { countName } from './src/model/index.js';
   export { solve } from './src/api/solve.js';
   export { verdictsOfRuns } from './src/api/verdicts-of-runs.js';
+  export { SkippedCandidates } from './src/base/skipped-candidates.js';
   export { sized, isEditableIn } from './src/features/edits/sized.js';
   export { Draft } from './src/analysis/sizer/draft.js';
   export { guessedTimes } from './src/analysis/sizer/guessed-times.js';
@@ -59,7 +60,9 @@ async function measure(file) {
   const source = options['as-written'] ? written : { ...written, text: await program.withEditable(written, disk, withoutSizes) };
   const start = process.cpuUsage();
   return program.withEditable(source, disk, async (text) => {
-    const { edits: changes } = program.sized(text.architecture, program.isEditableIn(text));
+    const skipped = new program.SkippedCandidates();
+    const { edits: changes } = program.sized(text.architecture, program.isEditableIn(text), skipped);
+    if (skipped.all.length > 0) throw new Error(JSON.stringify(skipped.all));
     const { user, system } = process.cpuUsage(start);
     const { architecture, findings } = await text.load(changes);
     if (!architecture) throw new Error(`${file}: ${findings[0].message}`);

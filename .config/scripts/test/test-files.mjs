@@ -61,6 +61,7 @@ export const SLOW = [
   'test/hosts/cli/every-engine.test.ts',
   'test/hosts/cli/interrupted-writes.test.ts',
   'test/hosts/cli/outage.test.ts',
+  'test/hosts/cli/searches.test.ts',
   'test/hosts/language-server/architecture-delta.test.ts',
   'test/language/parser/malformed-input.test.ts',
   'test/package/publisher.test.ts',

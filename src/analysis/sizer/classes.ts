@@ -7,7 +7,7 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { isInherited, isKind, property, type Component } from '../../model/index.js';
 import { saturationOnType } from '../capacity/machine-load.js';
 import type { Draft, SizeChange } from './draft.js';
-import type { Fitting } from './fitting.js';
+import type { Fitting, Shortage } from './fitting.js';
 import { guessedTimes } from './guessed-times.js';
 
 const MOST_CLASSES = 7;
@@ -29,12 +29,17 @@ export function withCheapestClasses(start: Draft, fitting: Fitting): Draft {
   const stepped = fitting.fit(start, { isRough: true });
   if (choices.length === 0) return stepped;
   const others = stepped.taking(typed, start);
+  const { skipped } = fitting.host;
+  const judge = (draft: Draft): { draft: Draft; short: Shortage[] } => ({
+    draft,
+    short: fitting.shortages(draft, fitting.unsolved(draft)),
+  });
   // The first trial keeps the written classes.
   const trials = Array.from({ length: 1 + Math.max(...choices.map(({ classes }) => classes.length)) }, (_, turn) => {
     const classes = choices.flatMap((each) => each.classes[Math.min(turn, each.classes.length) - 1] ?? []);
-    return fitting.fit(others.with(classes), { typed, isRough: true });
+    return skipped.attempt(nameOf(classes), () => judge(fitting.fit(others.with(classes), { typed, isRough: true }))) ?? [];
   });
-  const judged = [stepped, ...trials].map((draft) => ({ draft, short: fitting.shortages(draft, fitting.unsolved(draft)) }));
+  const judged = [judge(stepped), ...trials.flat()];
   return choices.reduce((chosen, { component }) => {
     const { id } = component;
     const ranked = judged.map(({ draft, short }) => {
@@ -45,12 +50,17 @@ export function withCheapestClasses(start: Draft, fitting: Fitting): Draft {
       return { draft, flaw: growth > 0 ? growth : Number(isSplit) };
     });
     const least = Math.min(...ranked.map(({ flaw }) => flaw));
-    const costOf = (draft: Draft): number => draft.solved().components[id]?.metrics.cost?.value ?? Infinity;
+    const costOf = (draft: Draft): number =>
+      skipped.attempt(nameOf(draft.changes), draft.solved)?.components[id]?.metrics.cost?.value ?? Infinity;
     const best = ranked
       .flatMap(({ draft, flaw }) => (flaw <= least + 1e-6 ? draft : []))
       .reduce((kept, each) => (costOf(each) < costOf(kept) * (1 - WORTH) ? each : kept));
     return chosen.taking([id], best);
   }, stepped);
+}
+
+function nameOf(changes: readonly SizeChange[]): string {
+  return changes.map((each) => `${each.component}.${each.property} = ${each.value}`).join(', ') || 'the written machine types';
 }
 
 function classesOf(component: Component, growth: number, context: RuleContext): SizeChange[] {

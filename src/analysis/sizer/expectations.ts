@@ -30,7 +30,9 @@ export function misses(draft: Draft, index: number): boolean {
 export function withExpectationsMet(start: Draft, fitting: Fitting): Draft {
   return start.design.expectations.reduce(
     (draft, expectation, index) =>
-      misses(draft, index) && expectation.metric !== 'cost' ? meeting(draft, expectation, index, fitting) : draft,
+      misses(draft, index) && expectation.metric !== 'cost'
+        ? (fitting.host.skipped.attempt(`sizes for ${expectation.text}`, () => meeting(draft, expectation, index, fitting)) ?? draft)
+        : draft,
     start,
   );
 }

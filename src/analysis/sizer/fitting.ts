@@ -12,6 +12,7 @@ import { valueOf, type Draft, type SizeChange } from './draft.js';
 import { growthOf, saturationWithoutZone, sets, stepsFor, type Load } from './steps.js';
 import { storageSteps } from './storage-steps.js';
 import { profileOf } from '../../catalogue/contracts/deployment/profiles.js';
+import type { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** The parts that the sizer needs from the rules and from the text. */
 export interface SizerHost {
@@ -19,6 +20,8 @@ export interface SizerHost {
   /** For each exceeded limit that only its kind knows, such as the capacity units of a table, the alternative edits. */
   readonly limitSteps: (context: RuleContext) => readonly (readonly Fix[])[];
   readonly canChange: (change: SizeChange) => boolean;
+  /** Receives the alternatives whose trials have thrown. */
+  readonly skipped: SkippedCandidates;
 }
 
 export interface Shortage {

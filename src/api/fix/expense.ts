@@ -1,7 +1,7 @@
 // The prices of applied fixes, and the expenses that only a person decides.
 import { costOf, isLargeExpense, priceOfChanges, priceText } from '../../features/edits/price.js';
 import type { Finding, Fix } from '../../model/index.js';
-import { MOST_COMPONENTS } from './prices.js';
+import { MOST_COMPONENTS, priceTrialName } from './prices.js';
 import { variantIn, type Versions } from './versions.js';
 import { unservedUsage } from '../../features/edits/unserved-usage.js';
 import { isOverload, SIZE_FOR_LOAD } from '../../features/checks/overload-codes.js';
@@ -39,10 +39,14 @@ export async function pricesInTurn(versions: Versions, { environment, from, to }
   if (!architecture || !first || !last || (fixes.every(({ safe }) => safe) && costOf(first) === costOf(last))) return fixes.map(() => 0);
   const prices: (number | null)[] = [];
   let before: typeof first | null = first;
-  for (const [at, { changes, safe }] of fixes.entries()) {
+  for (const [at, fix] of fixes.entries()) {
+    const { changes, safe } = fix;
     const isAffordable = at * architecture.components.length < MOST_COMPONENTS;
-    const solved = isAffordable && at < fixes.length - 1 ? await versions.solvedWith(from, environment, fixes.slice(0, at + 1)) : null;
-    const after = at === fixes.length - 1 ? last : solved;
+    const solved =
+      isAffordable && at < fixes.length - 1
+        ? await versions.skipped.attemptAsync(priceTrialName(fix), () => versions.solvedWith(from, environment, fixes.slice(0, at + 1)))
+        : null;
+    const after = at === fixes.length - 1 ? last : (solved ?? null);
     prices.push((before && after && priceOfChanges(changes, before, after)) ?? (safe ? 0 : null));
     before = after;
   }

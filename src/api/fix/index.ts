@@ -10,6 +10,7 @@ import { variantIn, Versions } from './versions.js';
 import { Budget } from '../../base/budget.js';
 import type { Runtime } from '../runtime.js';
 import { storedForText } from '../stored-with-reads.js';
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 
 /** Passes over all variants. A fix that one pass rejects can be harmless after the others. */
 const MAX_PASSES = 5;
@@ -33,6 +34,8 @@ export interface FixedText {
   /** In order of application. The positions refer to the version of the text that the fix changed. */
   readonly appliedFixes: readonly AppliedFix[];
   readonly skippedFixes: readonly SkippedFix[];
+  /** The fixes whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
   readonly regressions: readonly ReportedRegression[];
   /** The price of all fixes for the variant of the source. */
   readonly price: number | null;
@@ -81,6 +84,7 @@ async function fixed(source: Source, versions: Versions, options: FixOptions): P
     skippedFixes: await skippedFixesOf(versions, text, selection, rounds),
     regressions: await versions.regressionsOf(original, text),
     price: before && after && appliedFixes.some(({ price }) => price !== 0) ? priceOfChanges(changes, before, after) : 0,
+    ...versions.skipped.field,
   };
 }
 

@@ -4,13 +4,19 @@ import { open, whileOpen } from '../open.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { priceOfChanges } from '../../features/edits/price.js';
 import type { Fix } from '../../model/index.js';
+import type { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** Components of all edited designs that one request solves, and the fixes that get a price in a design of any size. */
 export const MOST_COMPONENTS = 1000;
 const FEWEST_FIXES = 1;
 
 /** Dollars a month by fix, or null when the price is not known. Earlier fixes have priority. Safe fixes and those of text errors have no entry. */
-export async function pricesOf(fixes: readonly Fix[], source: Source, disk: Disk): Promise<ReadonlyMap<Fix, number | null>> {
+export async function pricesOf(
+  fixes: readonly Fix[],
+  source: Source,
+  disk: Disk,
+  skipped: SkippedCandidates,
+): Promise<ReadonlyMap<Fix, number | null>> {
   const unsafe = fixes.filter(({ safe }) => !safe);
   if (unsafe.length === 0) return new Map();
   const { design, planned } = await whileOpen(source, disk, ({ architecture }, editsOf) => ({
@@ -28,11 +34,18 @@ export async function pricesOf(fixes: readonly Fix[], source: Source, disk: Disk
       const content = await disk.read(uri);
       return typeof content === 'string' ? applyEdits(content, edits.get(uri) ?? []) : content;
     };
-    const text = applyEdits(source.text, edits.get(design.file) ?? []);
-    const { architecture } = await open({ ...source, text }, { ...disk, read });
-    if (architecture) prices.set(fix, priceOfChanges(fix.changes, before, solveArchitecture(architecture)));
+    await skipped.attemptAsync(priceTrialName(fix), async () => {
+      const text = applyEdits(source.text, edits.get(design.file) ?? []);
+      const { architecture } = await open({ ...source, text }, { ...disk, read });
+      if (architecture) prices.set(fix, priceOfChanges(fix.changes, before, solveArchitecture(architecture)));
+    });
   }
   return prices;
+}
+
+/** The name of a price among the skipped candidates. */
+export function priceTrialName({ title }: Fix): string {
+  return `the price of "${title}"`;
 }
 
 /** The price of a fix. One without an entry is free. */

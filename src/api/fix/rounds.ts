@@ -5,6 +5,7 @@ import { harmOf, newErrors, problemOf } from './harm.js';
 import { inBase, inEnvironment } from './scope.js';
 import { withSizesKept } from './small-environments.js';
 import { variantIn, type Versions } from './versions.js';
+import { INTERNAL_ERROR } from '../../base/skipped-candidates.js';
 
 /** Maximum number of rounds. A round applies all compatible fixes, so few are needed. */
 const MAX_ROUNDS = 50;
@@ -92,6 +93,20 @@ export class Rounds {
 
   /** Applies all fixes, or else the first part of them that does no harm. A fix that does harm on its own is rejected. */
   private async harmless(text: string, fixes: readonly ChosenFix[]): Promise<Step[]> {
+    const name = fixes.map(({ fix }) => fix.title).join(' with ');
+    const outcome = (await this.versions.skipped.attemptAsync(name, () => this.tried(text, fixes))) ?? INTERNAL_ERROR;
+    if (typeof outcome !== 'string') return outcome;
+    if (fixes.length === 1) {
+      for (const each of fixes) this.rejected.set(keyOf(each), outcome);
+      return [];
+    }
+    const half = Math.ceil(fixes.length / 2);
+    const first = await this.harmless(text, fixes.slice(0, half));
+    return first.length > 0 ? first : this.harmless(text, fixes.slice(half));
+  }
+
+  /** The steps that apply the fixes together, or the reason against them. */
+  private async tried(text: string, fixes: readonly ChosenFix[]): Promise<Step[] | string> {
     const { versions, environment } = this;
     let last = await this.applied(text, fixes);
     const steps = [last];
@@ -108,15 +123,8 @@ export class Rounds {
     const areErrors = fixes.every(isError);
     const expense = await expenseOf(versions, { environment, from: text, to: last.to }, fixes, this.awaitsCapacity && !areErrors);
     const harm = expense ?? (await harmOf(versions, text, last.to, areErrors));
-    if (harm === null) return steps;
-    if (fixes.length === 1) {
-      this.awaitsCapacity ||= areErrors && expense !== null;
-      for (const each of fixes) this.rejected.set(keyOf(each), harm);
-      return [];
-    }
-    const half = Math.ceil(fixes.length / 2);
-    const first = await this.harmless(text, fixes.slice(0, half));
-    return first.length > 0 ? first : this.harmless(text, fixes.slice(half));
+    this.awaitsCapacity ||= fixes.length === 1 && areErrors && expense !== null;
+    return harm ?? steps;
   }
 
   private async applied(from: string, fixes: readonly ChosenFix[]): Promise<Step> {

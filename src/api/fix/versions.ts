@@ -9,6 +9,7 @@ import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { regressionsOfFixes, type ReportedRegression } from './regressions.js';
 import type { Budget } from '../../base/budget.js';
 import { withSizingFix } from '../sized-findings.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** The base design and all environments of a text. */
 export type Variants = readonly InEnvironment<Checked>[];
@@ -19,6 +20,7 @@ export function variantIn(variants: Variants, environment: string | null): Check
 
 /** The texts that a file has on the way through its fixes. Each is checked once. */
 export class Versions {
+  readonly skipped = new SkippedCandidates();
   private readonly checked = new Map<string, Variants>();
   private readonly compared = new Map<string, readonly ReportedRegression[]>();
 
@@ -41,6 +43,7 @@ export class Versions {
         ? whileOpen({ uri, text, variant }, disk, (loaded, editsOf) => withSizingFix(check(loaded, options), editsOf))
         : check(await open({ uri, text, variant }, disk), options),
     );
+    for (const { loaded } of variants) this.skipped.include(loaded.skipped);
     this.checked.set(text, variants);
     return variants;
   }

@@ -11,6 +11,7 @@ import { LIMIT_RULES } from '../checks/overload-codes.js';
 import type { DesignText } from './design-text.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import type { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** The properties that the fix of a limit may set, besides the count of a component. Its other fixes change behaviour. */
 const SIZES: ReadonlySet<string> = new Set([
@@ -19,13 +20,14 @@ const SIZES: ReadonlySet<string> = new Set([
 ]);
 
 /** The design with the sizes for its load. `canChange` is asked once for each property. */
-export function sized(architecture: Architecture, canChange: (change: SizeChange) => boolean): Draft {
+export function sized(architecture: Architecture, canChange: (change: SizeChange) => boolean, skipped: SkippedCandidates): Draft {
   const context = contextOf(architecture, null);
   // A time that includes waiting gives no number for more capacity.
   const doubted = architecture.components.flatMap((each) => (signsOfWaiting(each, context).length > 0 ? each.id : []));
   const answers = new Map<string, boolean>();
   return size(architecture, {
     contextOf,
+    skipped,
     limitSteps: (own) => limitSteps(own, architecture),
     canChange: (change) => {
       const key = `${change.component} ${change.property} ${change.property === 'scaling' ? change.value : ''}`;

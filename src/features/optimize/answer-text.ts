@@ -4,6 +4,7 @@ import { metricText } from '../report/metric-text.js';
 import { NO_STYLE, plain, tableLines, type Cell, type TextFormat } from '../report/text.js';
 import { lacksHeadroom, type Answer, type Edit } from './answer.js';
 import { guessesText, WHITEBOARD_TITLE, whiteboardCells } from '../report/whiteboard-text.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 
 export function savingsText(savings: number): string {
   if (Math.abs(savings) < 0.005) return 'costs the same';
@@ -22,6 +23,7 @@ export function headline(answer: Answer): string {
     ...(lacksHeadroom(answer) ? [`The headroom of ${formatQuantity(answer.headroom, 'factor')} is not reached.`] : []),
     ...(open > 0 ? [`The simulation leaves ${open} ${open === 1 ? 'expectation' : 'expectations'} undecided.`] : []),
     ...(answer.effort.isAtLimit && answer.verdict !== 'unknown' ? ['The search ended at its limit.'] : []),
+    ...skippedSentences(answer.skipped),
   ].join(' ');
 }
 

@@ -2,6 +2,7 @@ import type { Variant } from '../../model/index.js';
 import type { Unit } from '../../catalogue/contracts/metrics/results.js';
 import type { RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { WhiteboardRow } from '../../analysis/sizer/whiteboard.js';
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 
 /** The answer of the search for the cheapest design, as in the JSON of the command line. Costs are US dollars per month. */
 export interface Answer extends Variant {
@@ -31,6 +32,8 @@ export interface Answer extends Variant {
   readonly flows: readonly string[];
   /** Designs around the proposal, by rising cost. */
   readonly designs: readonly ChartedDesign[];
+  /** The sizes whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
   /** `isAtLimit` is true when the search has used all its runs of the solver. */
   readonly effort: { readonly variables: number; readonly designs: number; readonly simulations: number; readonly isAtLimit: boolean };
 }

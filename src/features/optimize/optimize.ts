@@ -22,6 +22,7 @@ import { whiteboardOf } from '../../analysis/sizer/whiteboard.js';
 import { contextOf } from '../checks/context.js';
 import { isOverload } from '../checks/overload-codes.js';
 import { sizedStart, type Start } from './search/start.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 export interface OptimizeSettings {
   /** Factor on the load at which the objectives must still hold. */
@@ -63,6 +64,7 @@ export async function optimize(
   const free = variablesOf(architecture, solved).filter((variable) => !patterns.some((pattern) => isNamedBy(variable, pattern)));
   const calculated = free.filter((variable) => text.losesExpression(changesFor([variable], [variable.written === 0 ? 1 : 0])));
   const usual = free.filter((variable) => !calculated.includes(variable));
+  const skipped = new SkippedCandidates();
   const unknown = (gaps: readonly RunGap[], effort: Answer['effort']): Optimized => ({
     answer: {
       architecture: architecture.name,
@@ -79,6 +81,7 @@ export async function optimize(
       expectations: [],
       flows: architecture.flows.map(({ name }) => name),
       designs: [],
+      ...skipped.field,
       effort,
     },
     changes: [],
@@ -92,9 +95,9 @@ export async function optimize(
     (assumptions.length > 0 ? { cause: 'assumed', scenario: null, reason: `Confirm ${assumptionsText(assumptions)}.` } : null);
   if (open) return unknown([open], { variables: usual.length, designs: 0, simulations: 0, isAtLimit: false });
   const { variables, choice }: Start = checkArchitecture(architecture, solved).some(isOverload)
-    ? sizedStart(text, solved, usual, headroom, patterns)
+    ? sizedStart(text, solved, usual, headroom, patterns, skipped)
     : { variables: usual };
-  const space = spaceOf(architecture, variables, headroom, severities, choice);
+  const space = spaceOf(architecture, variables, headroom, severities, choice, skipped);
   const steps = cheapestDesign(space);
   let step = steps.next();
   for (; !step.done; step = steps.next()) await host.onSearch(Math.min(1, space.solves / budgetOf(architecture)));
@@ -166,6 +169,7 @@ export async function optimize(
       expectations: runs.flatMap(simulatedExpectations),
       flows: architecture.flows.map(({ name }) => name),
       designs: charted.map(({ design }) => design),
+      ...skipped.field,
       effort: effort(),
     },
     changes: [...changesFor(variables, final.choice), ...overrides],

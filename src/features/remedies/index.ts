@@ -14,7 +14,7 @@ import { priceOfChanges } from '../edits/price.js';
 import type { Option } from '../suggest/lever.js';
 import { sizingFor } from '../suggest/sizing.js';
 import { reaches, servedFlows } from '../weaknesses/exposure.js';
-import { isSameHarm, type Harm } from '../weaknesses/harm.js';
+import { idOf, isSameHarm, type Harm } from '../weaknesses/harm.js';
 import { harmsIn } from '../weaknesses/harms.js';
 import { outageIn } from '../weaknesses/observation.js';
 import { probeOf, scenarioFor, triggerCode, type Probe, type Stage } from '../weaknesses/probe.js';
@@ -32,6 +32,7 @@ import { unprotectedAt } from '../repairs/unprotected.js';
 import { faultyIn } from '../suggest/diagnosis.js';
 import { MOST_ERRORS, risesBetween, type Rise } from '../suggest/rises.js';
 import { freeBytesOf } from '../weaknesses/full-disk.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** Forms of one repair, the mildest first. */
 type Ladder = readonly Option[];
@@ -56,6 +57,7 @@ interface Task {
   readonly unrepaired: () => Promise<Results>;
   /** The edit of each remedy so far. */
   readonly edits: Map<Remedy, Option>;
+  readonly skipped: SkippedCandidates;
 }
 
 /** Adds remedies to the worst entries of a search. */
@@ -63,17 +65,20 @@ export async function withRemedies(search: Search, text: DesignText, options: Se
   const { stage } = search;
   const before = options.budget.spent;
   const edits = new Map<Remedy, Option>();
+  const skipped = new SkippedCandidates();
+  skipped.include(search.coverage.skipped);
   const stateOf = (entries: readonly Entry[]): Search => ({
     ...search,
     entries,
-    coverage: { ...search.coverage, events: search.coverage.events + options.budget.spent - before },
+    coverage: { ...search.coverage, ...skipped.field, events: search.coverage.events + options.budget.spent - before },
   });
   const taskOf = (entry: Entry, prober: Prober): Task => {
     const unrepaired = lazy(() => prober.run(stage.architecture, entry.probe, entry.harm.witnesses, 'screen'));
-    return { text, stage, entry, prober, unrepaired, edits };
+    return { text, stage, entry, prober, unrepaired, edits, skipped };
   };
   const repaired = await repairedAndMerged(search.entries, new Prober(options), {
-    remediesOf: (entry, prober) => remediesOf(taskOf(entry, prober), search),
+    remediesOf: async (entry, prober) =>
+      (await skipped.attemptAsync(`the fixes for ${idOf(entry.harm)}`, () => remediesOf(taskOf(entry, prober), search))) ?? null,
     retried: async (remedy, entry, prober) => {
       const option = edits.get(remedy);
       const own = option && (await verified(option, taskOf(entry, prober)));
@@ -171,17 +176,22 @@ async function moreCapacity(task: Task): Promise<Ladder> {
   };
   const options: Option[] = [];
   for (const target of TARGETS) {
-    const sizing = await sizingFor(text, problem, target);
+    const sizing = await sizingFor(text, problem, target, task.skipped);
     if (sizing) options.push(sizing.option);
   }
   return [...options, ...moreReplicas(siteOf(task))];
 }
 
+/** Null for an edit that does not remove the weakness, and for one whose trial throws. */
+async function verified(option: Option, task: Task, excused: readonly string[] = []): Promise<Remedy | null> {
+  return (await task.skipped.attemptAsync(option.title, () => remedyOf(option, task, excused))) ?? null;
+}
+
 /** The `excused` flows may still suffer, if their harm is no longer a collapse. */
-async function verified(
+async function remedyOf(
   { title, changes, condition, tradeOffs = [] }: Option,
   { text, stage: before, entry, prober, unrepaired }: Task,
-  excused: readonly string[] = [],
+  excused: readonly string[],
 ): Promise<Remedy | null> {
   const architecture = text.canEdit(changes) ? (await text.load(changes)).architecture : null;
   if (!architecture) return null;

@@ -7,6 +7,7 @@ import type { Solved } from './design.js';
 import { changesSystem, type Sides } from './edits.js';
 import { gapOf, type Compared } from './gaps.js';
 import type { Simulations } from './simulation.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 
 /** Adds the weaknesses that the edits bring or make easier to trigger. A new design has nothing to be compared with. */
 export async function withWeaknesses(
@@ -31,11 +32,12 @@ export async function withWeaknesses(
     ...(await optionsFor(after.architecture)),
     triggers,
   });
-  const notes = search.leftOut.length > 0 ? [`The search for weaknesses is incomplete. ${coverageText(search)}`] : [];
+  const notes = search.leftOut.length > 0 || search.skipped ? [`The search for weaknesses is incomplete. ${coverageText(search)}`] : [];
   const weaknesses = changes.map((each) => ({ ...each, file: label(each.file) }));
   const untried = unsearchedIn(search);
   const gaps =
     untried > 0 ? [gapOf('unsearched', `the budget of events has left out ${counted(untried, 'fault')}`, { blocks: ['weakness'] })] : [];
+  for (const reason of skippedSentences(search.skipped)) gaps.push(gapOf('not-simulated', reason, { blocks: ['weakness'] }));
   return { ...comparison, weaknesses, search, gaps: [...comparison.gaps, ...gaps], notes: [...comparison.notes, ...notes] };
 }
 

@@ -123,6 +123,7 @@ function titleOf(card: Scorecard): string {
 
 function incompleteText({ gaps, budget, search }: Scorecard): string {
   if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
+  if (search?.skipped) return ', incomplete because of an internal error';
   if (gaps.length === 0)
     return budget.leftOut.length + (search ? unsearchedIn(search) : 0) === 0 ? '' : ', incomplete because the budget has left out runs';
   return `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;

@@ -21,21 +21,24 @@ export async function firstRepairOf(design: DesignText, problem: Problem, trials
   const { text, limit, unit, file, line } = trials.written.result;
   const unknown: ExpectationResult = { text, limit, unit, file, line, value: null, passed: null, reason: 'it is not simulated' };
   for (const target of scenario ? [TARGET_UTILISATION] : TARGETS.filter((each) => each <= TARGET_UTILISATION)) {
-    const sizing = await sizingFor(design, problem, target);
+    const sizing = await sizingFor(design, problem, target, trials.skipped);
     if (!sizing) continue;
     const { option, architecture } = sizing;
     if (!architecture) return problem.isOverloaded || scenario ? { option, trial: null } : null;
-    const solved = solveArchitecture(architecture);
-    if (scenario || solved.expectations[written.expectations.indexOf(expectation)]?.passed !== false)
-      return { ...sizing, trial: trials.trialOf([option], architecture, solved, unknown) };
+    const trial = trials.skipped.attempt(option.title, () => {
+      const solved = solveArchitecture(architecture);
+      const fails = !scenario && solved.expectations[written.expectations.indexOf(expectation)]?.passed === false;
+      return fails ? null : trials.trialOf([option], architecture, solved, unknown);
+    });
+    if (trial) return { ...sizing, trial };
   }
   return null;
 }
 
-export async function sizingLever(design: DesignText, problem: Problem): Promise<Lever> {
+export async function sizingLever(design: DesignText, problem: Problem, { skipped }: Trials): Promise<Lever> {
   const options = new Map<string, Option>();
   for (const target of TARGETS) {
-    const sizing = await sizingFor(design, problem, target);
+    const sizing = await sizingFor(design, problem, target, skipped);
     if (sizing?.architecture) options.set(sizing.option.title, sizing.option);
   }
   return { component: '', key: 'all sizes', type: 'ladder', options: [...options.values()] };

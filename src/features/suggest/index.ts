@@ -123,6 +123,7 @@ export async function suggestionFor(
       edits: edits.slice(0, SHOWN),
       advice: advice && advice + tradeOff,
       isAtLimit: trials.isAtLimit,
+      ...trials.skipped.field,
     };
     onFound?.(suggestion, stage);
     return suggestion;
@@ -131,7 +132,8 @@ export async function suggestionFor(
     const title = titleOf(candidate.trial);
     // A sizing that was not enough may have stronger options by now.
     if (judged.get(title)?.isEnough) return;
-    judged.set(title, (await judgedOf(candidate, judge)) ?? (judged.get(title)?.edit.isEstimate ? null : (judged.get(title) ?? null)));
+    const outcome = await trials.skipped.attemptAsync(title, () => judgedOf(candidate, judge));
+    judged.set(title, outcome ?? (judged.get(title)?.edit.isEstimate ? null : (judged.get(title) ?? null)));
     const own = judged.get(title);
     if (
       own?.isEnough &&
@@ -159,7 +161,7 @@ export async function suggestionFor(
     if (screened && screened.ratio >= 1) judged.delete(first.option.title);
     else await confirm({ trial: screened ?? first.trial, levers: [], stronger: [], position: 0 });
   }
-  const sizing = first?.trial ? [await sizingLever(design, problem)] : [];
+  const sizing = first?.trial ? [await sizingLever(design, problem, trials)] : [];
   const early = new Set<Candidate>();
   const candidates = await candidatesOf(leversOf(problem, sizing), trials, async (candidate) => {
     const isWanted = candidate.levers[0] === sizing[0] || !(scenario === null ? best().some(({ isEnough }) => isEnough) : trials.isMended);
@@ -172,7 +174,9 @@ export async function suggestionFor(
   const expected = candidates
     // An edit that only lessens an overload has no value to show.
     .filter(({ trial }) => !trial.result.unbounded)
-    .map((candidate) => ({ candidate, rank: expectedRank(candidate, trials) }));
+    .flatMap(
+      (candidate) => trials.skipped.attempt(titleOf(candidate.trial), () => ({ candidate, rank: expectedRank(candidate, trials) })) ?? [],
+    );
   for (const { candidate } of expected.sort(byRank).slice(0, MOST_JUDGED)) {
     if (early.has(candidate) || (intrusionOf(candidate.trial) > 1 && best().some(isComplete))) continue;
     if (trials.isMended && candidate.trial.ratio >= 1) continue;

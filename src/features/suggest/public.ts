@@ -5,7 +5,8 @@ import { adviceText, summaryOf } from './text.js';
 type Value = Pick<ExpectationResult, 'value' | 'unbounded' | 'accuracy' | 'ci' | 'passed'>;
 
 /** A suggestion as in the JSON of the command line and in the library. */
-export interface PublicSuggestion extends Value, Pick<ExpectationResult, 'text' | 'limit' | 'unit' | 'why' | 'file' | 'line'> {
+export interface PublicSuggestion
+  extends Value, Pick<Suggestion, 'skipped'>, Pick<ExpectationResult, 'text' | 'limit' | 'unit' | 'why' | 'file' | 'line'> {
   readonly edits: readonly PublicEdit[];
   readonly advice: string | null;
   readonly isAtLimit: boolean;
@@ -22,7 +23,7 @@ function valueOf({ value, unbounded, accuracy, ci, passed }: ExpectationResult):
 
 /** `label` converts the URI of a file to its name. */
 export function publicSuggestion(suggestion: Suggestion, label: (uri: string) => string): PublicSuggestion {
-  const { expectation, edits, isAtLimit } = suggestion;
+  const { expectation, edits, isAtLimit, skipped } = suggestion;
   const { text, limit, unit, why, file, line } = expectation;
   return {
     text,
@@ -39,5 +40,6 @@ export function publicSuggestion(suggestion: Suggestion, label: (uri: string) =>
     }),
     advice: adviceText(suggestion),
     isAtLimit,
+    ...(skipped && { skipped }),
   };
 }

@@ -1,7 +1,7 @@
 // One edit that sizes all components for the worst moment of a run. It needs no simulation.
 import { isOverloaded, saturationOf } from '../../analysis/capacity/index.js';
 import { worstLoadsOf, type MomentLoad } from '../../analysis/capacity/worst-moment.js';
-import { groupBy, listed, memoiseByObject } from '../../base/index.js';
+import { groupBy, listed, memoiseByObject, wholePercent } from '../../base/index.js';
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { scalingRangeOf } from '../../catalogue/contracts/deployment/scaling.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
@@ -29,6 +29,7 @@ import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation
 import { isEditableIn, sized } from '../edits/sized.js';
 import { raisedRateLimit } from '../../catalogue/contracts/advised-values.js';
 import { membersName } from '../../catalogue/contracts/deployment/roles.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 export interface Sizing {
   readonly option: Option;
@@ -50,10 +51,15 @@ export function loadsIn(context: RuleContext, scenario: Scenario | null): Moment
 }
 
 /** Null when no component behind the expectation lacks capacity or redundancy. `target` is a utilisation. */
-export async function sizingFor(design: DesignText, problem: Problem, target: number): Promise<Sizing | null> {
+export async function sizingFor(design: DesignText, problem: Problem, target: number, skipped: SkippedCandidates): Promise<Sizing | null> {
+  const name = `sizes for a utilisation of ${wholePercent(target)}`;
+  return (await skipped.attemptAsync(name, () => sizingAt(design, problem, target, skipped))) ?? null;
+}
+
+async function sizingAt(design: DesignText, problem: Problem, target: number, skipped: SkippedCandidates): Promise<Sizing | null> {
   const { scenario, solved, expectation } = problem;
   if (isCost(expectation)) return null;
-  const whole = !scenario && problem.isOverloaded && target === TARGET_UTILISATION ? await sizingForLoad(design, problem) : null;
+  const whole = !scenario && problem.isOverloaded && target === TARGET_UTILISATION ? await sizingForLoad(design, problem, skipped) : null;
   if (whole) return whole;
   const isInvolved = involvement(problem);
   const awaited = new Set(problem.architecture.flows.flatMap(({ steps }) => [...callsOf(steps, 'awaited')].map(({ to }) => to)));
@@ -100,11 +106,19 @@ function delaysMessages(load: MomentLoad, { architecture, scenario }: Problem): 
   );
 }
 
-const draftOf = memoiseByObject((design: DesignText) => sized(design.architecture, isEditableIn(design)));
+const draftOf = memoiseByObject((design: DesignText) => {
+  const skipped = new SkippedCandidates();
+  return { draft: sized(design.architecture, isEditableIn(design), skipped), failures: skipped.all };
+});
 
 /** The edit of "Size for this load". Null when the expectation needs more, such as a higher rate limit or an edit of another file. */
-async function sizingForLoad(design: DesignText, { architecture: written, expectation }: Problem): Promise<Sizing | null> {
-  const draft = draftOf(design);
+async function sizingForLoad(
+  design: DesignText,
+  { architecture: written, expectation }: Problem,
+  skipped: SkippedCandidates,
+): Promise<Sizing | null> {
+  const { draft, failures } = draftOf(design);
+  skipped.include(failures);
   if (draft.edits.length === 0 || misses(draft, written.expectations.indexOf(expectation))) return null;
   const { architecture } = await design.load(draft.edits);
   return architecture && { option: optionOf(draft.edits, architecture), architecture, isForLoad: true };

@@ -1,5 +1,6 @@
 import type { Change, Range } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 
 /** The edits that help a failing expectation most. */
 export interface Suggestion {
@@ -12,6 +13,8 @@ export interface Suggestion {
   readonly advice: string | null;
   /** True when the budget ended before all edits were tried. */
   readonly isAtLimit: boolean;
+  /** The edits whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
 }
 
 export interface SuggestedEdit {

@@ -5,6 +5,7 @@ import type { ExpectationResult } from '../../catalogue/contracts/metrics/result
 import { outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import type { SuggestedEdit, Suggestion } from './suggestion.js';
 import { butText } from '../../catalogue/contracts/scenarios/caveat-text.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 
 /** A value with its certainty: `241ms`, `about 240ms`, `roughly 240ms`. */
 function promisedText(result: ExpectationResult): string {
@@ -41,7 +42,12 @@ export function summaryOf(edit: SuggestedEdit): string {
 }
 
 /** The sentences after the edits. Null when there is nothing to add. */
-export function adviceText({ edits, advice, isAtLimit }: Suggestion): string | null {
+export function adviceText(suggestion: Suggestion): string | null {
+  const sentences = [otherRemedies(suggestion) ?? [], skippedSentences(suggestion.skipped)].flat();
+  return sentences.length > 0 ? sentences.join(' ') : null;
+}
+
+function otherRemedies({ edits, advice, isAtLimit }: Suggestion): string | null {
   if (advice === null) return null;
   if (edits.some(({ after }) => after.passed !== false)) return `Otherwise: ${advice.charAt(0).toLowerCase()}${advice.slice(1)}`;
   return `${isAtLimit ? 'The search ended at its limit without a fix that makes it hold' : 'None of the tried fixes makes it hold'}. ${advice}`;

@@ -8,15 +8,17 @@ import { MOST_ERRORS, risesBetween } from './rises.js';
 import { memoiseByObject } from '../../base/index.js';
 import { isLargeExpense } from '../edits/price.js';
 import { contextOf } from '../checks/context.js';
-import type { Architecture, Expectation } from '../../model/index.js';
+import type { Architecture, Change, Expectation } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import type { DesignText } from '../edits/design-text.js';
 import { overloadsOf, saturationOf } from '../../analysis/capacity/index.js';
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { ratioOf } from '../optimize/search/conditions.js';
+import { joined } from '../repairs/site.js';
 import { involvement, keyOf, type Option } from './lever.js';
 import { Budget } from '../../base/budget.js';
+import { SkippedCandidates, unskippable } from '../../base/skipped-candidates.js';
 
 /** Events of all simulations for one expectation: a few seconds of one core. Half is for the search, the rest for its results. */
 export const SUGGESTION_EVENTS = 24_000_000;
@@ -103,6 +105,7 @@ export function writtenRun(
 export class Trials {
   /** True after a repair of a scenario has held without harm. The search then only looks for alternatives. */
   isMended = false;
+  readonly skipped = new SkippedCandidates();
   private mostSearched: number;
   private start: Trial | undefined;
   /** True when an edit was not tried, because the budget had ended. */
@@ -173,6 +176,12 @@ export class Trials {
     const key = JSON.stringify(changes);
     const known = this.known.get(key);
     if (known !== undefined) return known;
+    const trial = await this.skipped.attemptAsync(joined(options).title, () => this.firstTried(options, changes));
+    this.known.set(key, trial ?? null);
+    return trial ?? null;
+  }
+
+  private async firstTried(options: readonly Option[], changes: readonly Change[]): Promise<Trial | null> {
     if (new Set(changes.map(keyOf)).size < changes.length || !this.design.canEdit(changes)) return null;
     if (this.loads >= this.mostLoads || (this.isBlind && !this.maySearch())) {
       this.isAtLimit = true;
@@ -181,9 +190,7 @@ export class Trials {
     await this.report();
     this.loads++;
     const { architecture } = await this.design.load(changes);
-    const trial = architecture && this.screened(options, architecture);
-    this.known.set(key, trial);
-    return trial;
+    return architecture && this.screened(options, architecture);
   }
 
   /** The verdicts of a run of a proposed edit. A rough value of the failing expectation is replaced by a simulated one. */
@@ -221,9 +228,8 @@ export class Trials {
   }
 
   private async report(): Promise<void> {
-    await this.settings.onProgress?.(
-      Math.min(1, Math.max(this.loads / this.mostLoads, this.settings.budget.spent / Math.max(1, this.settings.events))),
-    );
+    const { onProgress, budget, events } = this.settings;
+    await unskippable(() => onProgress?.(Math.min(1, Math.max(this.loads / this.mostLoads, budget.spent / Math.max(1, events)))));
   }
 
   private screened(options: readonly Option[], architecture: Architecture): Trial | null {

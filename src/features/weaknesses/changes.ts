@@ -10,6 +10,7 @@ import { smallestOf } from './smallest.js';
 import { stageOf } from './stage.js';
 import { floodOf, mapEvents, withSeconds, type Design, type Trigger } from './triggers.js';
 import type { Coverage, WeaknessChange } from './weakness.js';
+import { INTERNAL_ERROR, SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** The margin by which the old design must withstand the smallest trigger of the new one. It is one step of the search. */
 const MARGIN = { seconds: 2, load: 0.1 };
@@ -41,15 +42,25 @@ export async function weaknessChanges(
       problem ?? (await inOldDesign(harm, oldTrigger(entry.screened ?? entry.probe.trigger, stage, oldName), entry, stage, own));
     return own.isCut ? BUDGET_ENDED : outcome;
   };
-  const outcomes = await prober.all(entries, async (entry, own) => ({ outcome: await compared(entry, own) }), LEAST * probeEvents);
+  const skipped = new SkippedCandidates();
+  skipped.include(coverage.skipped);
+  const outcomes = await prober.all(
+    entries,
+    async (entry, own) => ({
+      outcome: await skipped.attemptAsync(`${triggerCode(entry.probe.trigger)} in the old design`, () => compared(entry, own)),
+    }),
+    LEAST * probeEvents,
+  );
   const changes: WeaknessChange[] = [];
   const leftOut = [...coverage.leftOut];
   for (const [index, entry] of entries.entries()) {
     const { outcome } = outcomes[index] ?? { outcome: BUDGET_ENDED };
-    if (typeof outcome === 'string') leftOut.push({ fault: triggerCode(entry.probe.trigger), reason: `in the old design, ${outcome}` });
+    const fault = triggerCode(entry.probe.trigger);
+    if (outcome === undefined) leftOut.push({ fault, reason: INTERNAL_ERROR });
+    else if (typeof outcome === 'string') leftOut.push({ fault, reason: `in the old design, ${outcome}` });
     else if (outcome) changes.push({ ...weaknessOf(entry, after.architecture), ...outcome });
   }
-  return { changes, search: { ...coverage, leftOut, events: coverage.events + prober.budget.spent } };
+  return { changes, search: { ...coverage, leftOut, ...skipped.field, events: coverage.events + prober.budget.spent } };
 }
 
 /** Null when the old design has no such fault. */

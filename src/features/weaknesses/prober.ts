@@ -15,7 +15,7 @@ export interface ProbeRun {
 }
 
 export interface Runner {
-  /** Runs a simulation within a share of the budget, which pays for it. A rejection ends the search. */
+  /** Runs a simulation within a share of the budget, which pays for it. */
   readonly simulate: (run: ProbeRun, share: Budget) => Promise<Results>;
   /** The events of the search and of all that follows it. */
   readonly budget: Budget;

@@ -16,6 +16,7 @@ import { smallestOf, type Smallest } from './smallest.js';
 import { stageOf, type Found } from './stage.js';
 import { secondsOf, triggersOf, withSeconds, type Design, type Trigger } from './triggers.js';
 import type { Coverage, Mechanism, Remedy } from './weakness.js';
+import { INTERNAL_ERROR, SkippedCandidates } from '../../base/skipped-candidates.js';
 
 export interface Entry extends Found {
   readonly others: readonly Trigger[];
@@ -76,6 +77,7 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
   const before = budget.spent;
   const events = budget.left;
   const prober = new Prober(options);
+  const skipped = new SkippedCandidates();
   const first = prober.part(events < leastOfSearch(design.architecture) ? 0 : 1);
   const triggers = options.triggers ?? triggersOf(design);
   const { stage, found, problem } = await stageOf(design, first);
@@ -96,6 +98,7 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
       ...(hasPeak(design.architecture) && { hasPeak: true }),
       tried,
       leftOut,
+      ...skipped.field,
       events: budget.spent - before,
     };
     return { stage, entries: ranked([...entries.values()], design.results), coverage, probeEvents: probeEvents() };
@@ -109,19 +112,23 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
     const next = triggers.slice(screened.length, screened.length + count);
     const outcomes = await prober.all(
       next,
-      (trigger, own) => screen(stage, trigger, own).finally(() => costs.push(own.budget.spent)),
+      async (trigger, own): Promise<Screened> => {
+        const outcome = await skipped.attemptAsync(triggerCode(trigger), () => screen(stage, trigger, own));
+        if (outcome) costs.push(own.budget.spent);
+        return outcome ?? { trigger, harms: [], isClose: false, problem: INTERNAL_ERROR };
+      },
       LEAST.screening * probeEvents(),
     );
     const batch = outcomes.flatMap((each) => each ?? []);
     if (batch.length === 0) break;
-    screened.push(...(await record(batch, entries, stage, prober, LEAST.confirmation * probeEvents())));
+    screened.push(...(await record(batch, entries, stage, prober, LEAST.confirmation * probeEvents(), skipped)));
     onProgress?.(state('the search has not reached it'), SCREENED * Math.min(1, Math.max(screened.length / triggers.length, used())));
   }
   const open = state(BUDGET_ENDED).entries.filter(({ harm }) => harm.mechanism !== 'peak-overload');
   let done = 0;
   const shrink = async (entry: Entry, own: Prober): Promise<void> => {
-    const smaller = await shrunk(entry, stage, own);
-    if (!own.isCut) entries.set(idOf(entry.harm), smaller);
+    const smaller = await skipped.attemptAsync(`milder forms of ${triggerCode(entry.probe.trigger)}`, () => shrunk(entry, stage, own));
+    if (smaller && !own.isCut) entries.set(idOf(entry.harm), smaller);
     onProgress?.(state(BUDGET_ENDED), SCREENED + ((1 - SCREENED) * ++done) / open.length);
   };
   await prober.part(SHRINKING).all(open, shrink, LEAST.shrinking * probeEvents());
@@ -163,10 +170,15 @@ async function record(
   stage: Stage,
   prober: Prober,
   least: number,
+  skipped: SkippedCandidates,
 ): Promise<Screened[]> {
   const isNew = (harm: Harm): boolean => {
     const known = entries.get(idOf(harm));
     return !known || (harm.lasts === true && !known.harm.lasts);
+  };
+  const confirmOrSkip = async ({ trigger }: Screened, own: Prober): ReturnType<typeof confirm> => {
+    const outcome = await skipped.attemptAsync(triggerCode(trigger), () => confirm(stage, trigger, own));
+    return outcome ?? { trigger, found: [], problem: INTERNAL_ERROR };
   };
   const problems = new Map<Trigger, string | null>();
   for (;;) {
@@ -175,7 +187,7 @@ async function record(
     // A further suspect of the same cause waits for the outcome of the first.
     const causes = open.map(({ harms }) => harms.filter(isNew).map(idOf)[0]);
     const suspects = open.filter((_, index) => causes.indexOf(causes[index]) === index);
-    const confirmed = await prober.all(suspects, (each, own) => confirm(stage, each.trigger, own), least);
+    const confirmed = await prober.all(suspects, confirmOrSkip, least);
     for (const [index, suspect] of suspects.entries()) {
       const outcome = confirmed[index];
       const { trigger, found, problem } = outcome && outcome.problem !== BUDGET_ENDED ? outcome : unconfirmed(suspect, stage);

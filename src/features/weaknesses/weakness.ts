@@ -2,6 +2,7 @@
 import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import type { Range } from '../../model/index.js';
 import type { Anomaly } from '../report/anomalies.js';
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 
 export type Mechanism =
   | 'peak-overload'
@@ -94,6 +95,8 @@ export interface Coverage {
   readonly hasPeak?: true;
   readonly tried: readonly string[];
   readonly leftOut: readonly { readonly fault: string; readonly reason: string }[];
+  /** The faults and fixes whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
   readonly events: number;
 }
 

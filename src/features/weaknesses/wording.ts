@@ -3,6 +3,7 @@ import { counted, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import { fixLine, fixText } from '../report/fix-text.js';
 import type { Coverage, Mechanism, Remedy, Weakness } from './weakness.js';
+import { INTERNAL_ERROR, skippedSentences } from '../../base/skipped-candidates.js';
 
 /** The entries of a short list. They get remedies. */
 export const SHOWN = 5;
@@ -61,9 +62,15 @@ export function loadText(load: number, hasPeak = false): string {
   return `at ${load === 1 ? '' : `${wholePercent(load)} of `}the ${hasPeak ? 'peak' : 'stated'} load`;
 }
 
-export function coverageText({ tried, leftOut, load, hasPeak }: Coverage): string {
+export function coverageText({ tried, leftOut, load, hasPeak, skipped }: Coverage): string {
   const omissions = [...groupBy(leftOut, ({ reason }) => reason)].map(([reason, faults]) => ` Left out ${faults.length}: ${reason}.`);
-  return `Tried ${counted(tried.length, 'fault')} ${loadText(load, hasPeak)}.${omissions.join('')}`;
+  const extent = `Tried ${counted(tried.length, 'fault')} ${loadText(load, hasPeak)}.${omissions.join('')}`;
+  return [extent, ...skippedSentences(skipped)].join(' ');
+}
+
+/** The number of faults without a result after an internal error. */
+export function skippedFaultsIn({ leftOut }: Coverage): number {
+  return leftOut.filter(({ reason }) => reason === INTERNAL_ERROR).length;
 }
 
 /** The number of faults that more events could judge. */

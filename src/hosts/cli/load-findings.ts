@@ -10,6 +10,7 @@ import { readInput, type Input } from './input.js';
 import { labelOf, configurationFor, sourceOf, type Label } from './load.js';
 import { reportedFinding, type ReportedFinding } from './output/json.js';
 import { namedEnvironments, requireNames, type Shared } from '../../api/variants.js';
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 
 export interface LoadOptions {
   /** Adds the text edits of fixes. */
@@ -31,6 +32,8 @@ export interface Findings {
   readonly unknown: readonly Shared<ExpectationResult>[];
   /** The environments that were checked. */
   readonly environments: readonly string[];
+  /** The fixes whose trials ended with an internal error. */
+  readonly skipped: readonly SkippedCandidate[];
 }
 
 /** Checks some files and their imports: the base design and all environments of each, unless the command chooses one. */
@@ -53,6 +56,7 @@ export async function loadFindings(
   const [findings, unknown]: [ReportedFinding[], Shared<ExpectationResult>[]] = [[], []];
   const designs: (Architecture | null)[] = [];
   const environments = new Set<string>();
+  const skipped: SkippedCandidate[] = [];
   const seen = new Set<string>();
   for (const disk of inputs) {
     const input = { ...disk, text: texts.get(disk.label) ?? disk.text };
@@ -69,6 +73,7 @@ export async function loadFindings(
       options,
       (finding, editsOf, { architecture }) => reportedOf(finding, architecture ?? {}, edits && editsOf, label),
     );
+    skipped.push(...(checked.skipped ?? []));
     designs.push(checked.written);
     for (const environment of checked.environments) environments.add(environment);
     unknown.push(...checked.unknown.map((each) => ({ ...each, file: label(each.file) })));
@@ -85,7 +90,7 @@ export async function loadFindings(
     findings.push(...added);
   }
   requireNames(chosen, designs, inputs.length === 1 ? (inputs[0]?.label ?? null) : null);
-  return { findings, unknown, environments: [...environments] };
+  return { findings, unknown, environments: [...environments], skipped };
 }
 
 const DOCS: ReadonlyMap<string, string> = new Map(RULES.map((rule) => [rule.code, rule.doc]));

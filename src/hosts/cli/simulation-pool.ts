@@ -8,6 +8,7 @@ import { CommandError, EXIT, type Host } from './host.js';
 import { interruptible } from './long-run.js';
 import type { Terminal } from './output/terminal.js';
 import { POOL_SIZE, startThread } from './simulation-thread.js';
+import { fatal } from '../../base/skipped-candidates.js';
 
 /** Threads that simulate, so that the main thread can react to Ctrl-C. */
 export function simulationPool(): SimulationPool {
@@ -16,9 +17,11 @@ export function simulationPool(): SimulationPool {
 
 /** The results of a simulation. Throws a `Refusal` when it has none. */
 export function simulated(outcome: Outcome<Results>, name: string): Results {
-  if (outcome.type === 'cancelled') throw new CommandError('interrupted; nothing was written', EXIT.interrupted);
-  if (outcome.type === 'failed') throw new NotSimulated(name, outcome.error);
-  return outcome.result;
+  if (outcome.type === 'cancelled') throw fatal(new CommandError('interrupted; nothing was written', EXIT.interrupted));
+  if (outcome.type === 'done') return outcome.result;
+  const error = new NotSimulated(name, outcome.error);
+  // The loss of a thread may not happen again, so no stored answer may rest on it.
+  throw outcome.cause === 'job' ? error : fatal(error);
 }
 
 /** Runs a use case with threads and a progress bar. Ctrl-C ends the command. */

@@ -289,6 +289,8 @@ export interface Suggestion extends Verdict, Line {
   readonly advice: string | null;
   /** True when the budget ended before all edits were tried. */
   readonly isAtLimit: boolean;
+  /** The edits whose trials ended with an internal error. Absent without any. */
+  readonly skipped?: readonly { readonly candidate: string; readonly error: string }[];
 }
 
 export interface Verdict extends Pick<Metric, 'value' | 'unbounded'> {

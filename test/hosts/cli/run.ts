@@ -10,8 +10,8 @@ export interface Outcome {
   readonly json: unknown;
 }
 
-/** A folder with the given files, and a function that runs the command line in it, in this process. */
-export function workspace(files: Readonly<Record<string, string | Uint8Array>> = {}) {
+/** A folder with the given files, and a function that runs the command line in it, in this process. `budget` limits the events of each verb. */
+export function workspace(files: Readonly<Record<string, string | Uint8Array>> = {}, budget?: number) {
   const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), 'spandrel-cli-')));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
@@ -24,6 +24,7 @@ export function workspace(files: Readonly<Record<string, string | Uint8Array>> =
       let err = '';
       const exit = await run(typeof args !== 'string' ? [...args] : args === '' ? [] : args.split(' '), {
         cwd,
+        budget,
         env: {},
         terminal: { out: false, err: false },
         columns: 100,

@@ -1,5 +1,5 @@
 import type { ChartedDesign } from '../answer.js';
-import { CENT, type Candidate, type Space } from './space.js';
+import { CENT, isSkipped, type Candidate, type Space } from './space.js';
 import { sizeOf } from '../../edits/variables.js';
 
 /** Number of designs in the chart that pass solver and checks, that are cheaper than the proposal and fail them, and that fail a simulation. */
@@ -12,7 +12,7 @@ export function chartedDesigns(
   rejected: ReadonlyMap<Candidate, string>,
 ): { readonly design: ChartedDesign; readonly candidate: Candidate }[] {
   const written = space.at(space.written);
-  const others = space.candidates.filter((each) => each !== written && each !== proposal && !rejected.has(each));
+  const others = space.candidates.filter((each) => each !== written && each !== proposal && !rejected.has(each) && !isSkipped(each));
   const isFailing = (each: Candidate): boolean => space.violations(each, 'known').length > 0;
   const reference = proposal ?? written;
   const passing = others.filter((each) => each.higher !== null && !isFailing(each));

@@ -7,6 +7,7 @@ import { Judge } from './judge.js';
 import { Search, type Steps } from './search.js';
 import { Space, type Candidate } from './space.js';
 import { designMaker, type Choice, type Variable } from '../../edits/variables.js';
+import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
 
 /** The result of the first two gates. */
 export interface Found {
@@ -22,11 +23,12 @@ export function spaceOf(
   headroom: number,
   severities: Severities,
   start?: Choice,
+  skipped?: SkippedCandidates,
 ): Space {
   const pools = variables.flatMap(({ isPool, components }) => (isPool ? components : []));
   const sized = variables.flatMap(({ written, components }, index) => (start && start[index] !== written ? components : []));
   const first = start ? designMaker(architecture, variables)(start) : architecture;
-  return new Space(architecture, variables, new Judge(first, pools, headroom, severities, sized), start);
+  return new Space(architecture, variables, new Judge(first, pools, headroom, severities, sized), start, skipped);
 }
 
 /** Runs of the solver after which the search stops improving. A run takes time in proportion to the components. */

@@ -4,7 +4,7 @@ import type { Change } from '../../../model/index.js';
 import type { MetricValue, Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { Answer, Edit } from '../answer.js';
 import { valueText } from './conditions.js';
-import { CENT, moved, type Candidate, type Space } from './space.js';
+import { CENT, isSkipped, moved, type Candidate, type Space } from './space.js';
 import { changesFor, nameOf, sizeOf, type Variable } from '../../edits/variables.js';
 import { unservedUsage } from '../../edits/unserved-usage.js';
 
@@ -38,8 +38,11 @@ export function editsOf(
   ].map(([component, moves]) => {
     const previous = current;
     current = space.at(moved(current.choice, moves));
+    // Costs are nearly separate, so those of the component stand in for a design that has none.
+    if (isSkipped(current)) current = { ...current, cost: previous.cost - (moves[0]?.saved ?? 0) };
     const components = [...new Set(moves.flatMap(({ of }) => of.components))];
-    const usage = current.cost > previous.cost ? unservedUsage(solved(previous), solved(current)) : null;
+    const usage =
+      current.cost > previous.cost && ![previous, current].some(isSkipped) ? unservedUsage(solved(previous), solved(current)) : null;
     const edit: Edit = {
       component,
       sizes: moves.map(({ variable, to, of }) => ({
@@ -89,7 +92,7 @@ function limitOf(space: Space, design: Candidate, index: number, variable: Varia
   if (to < 0) return variable.floor;
   const smaller = space.at(moved(design.choice, [{ variable: index, to }]));
   const { text } = sizeOf(variable, to);
-  if (smaller.cost > design.cost - CENT && to < variable.written) return `${text} saves nothing`;
+  if (!isSkipped(smaller) && smaller.cost > design.cost - CENT && to < variable.written) return `${text} saves nothing`;
   const violations = space.violations(smaller);
   const violation = violations.find((each) => space.reaches(each, variable)) ?? violations[0];
   return violation ? `with ${text}, ${violation.text}` : `${text} passes solver and checks, and was not simulated`;

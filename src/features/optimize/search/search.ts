@@ -1,5 +1,5 @@
 import type { Condition } from './conditions.js';
-import { CENT, moved, type Candidate, type Move, type Space } from './space.js';
+import { CENT, isSkipped, moved, type Candidate, type Move, type Space } from './space.js';
 import type { Variable } from '../../edits/variables.js';
 
 /** A search that pauses after each design, so that its caller can report progress and stop it. */
@@ -109,7 +109,7 @@ export class Search {
     const excess = (candidate: Candidate, at: number): number =>
       (candidate.stages[at] ?? []).reduce((sum, each) => sum + (space.judge.isViolated(each) ? Math.log1p(each.ratio) : 0), 0);
     if (stage > 0) space.violations(after);
-    if (after.stages.slice(0, stage).some((_, at) => excess(after, at) > 0)) return -1;
+    if (isSkipped(after) || after.stages.slice(0, stage).some((_, at) => excess(after, at) > 0)) return -1;
     return excess(before, stage) - excess(after, stage);
   }
 
@@ -142,7 +142,8 @@ export class Search {
     const { space } = this;
     if (moves.length === 0) return current;
     const next = space.at(moved(current.choice, moves));
-    const saving = moves.filter(({ variable }) => (next.costs[variable] ?? 0) < (current.costs[variable] ?? 0) - CENT);
+    // The moves of a skipped design are tried in parts.
+    const saving = moves.filter(({ variable }) => isSkipped(next) || (next.costs[variable] ?? 0) < (current.costs[variable] ?? 0) - CENT);
     const violations = space.violations(next, saving.length < moves.length ? 'known' : 'first');
     yield;
     const isBlamed = (move: Move, by: 'names' | 'reaches'): boolean => {

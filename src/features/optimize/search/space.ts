@@ -3,10 +3,11 @@ import { systemAt, type Architecture } from '../../../model/index.js';
 import { callsOf } from '../../../catalogue/contracts/call-graph.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { ChartedFlow } from '../answer.js';
-import type { Condition } from './conditions.js';
+import { FAR, type Condition } from './conditions.js';
 import { costOf } from '../../edits/price.js';
 import type { Judge } from './judge.js';
-import { designMaker, type Choice, type Variable } from '../../edits/variables.js';
+import { designMaker, sizeOf, type Choice, type Variable } from '../../edits/variables.js';
+import { INTERNAL_ERROR, SkippedCandidates } from '../../../base/skipped-candidates.js';
 
 /** A design that the search has solved. It keeps no results, because those of thousands of designs are too large. */
 export interface Candidate {
@@ -26,6 +27,14 @@ export interface Candidate {
 
 const STAGES = 3;
 
+/** The condition that a design misses when its trial throws. */
+const JUDGED: Condition = { key: 'judged', type: 'guard', isMet: false, ratio: FAR, subject: null, text: INTERNAL_ERROR };
+
+/** True when a trial of the design has thrown. It never passes, and its costs can be Infinity. */
+export function isSkipped({ stages }: Candidate): boolean {
+  return stages.some((conditions) => conditions.includes(JUDGED));
+}
+
 /** The designs that the variables allow. Each is solved at most once, and each stage of the judge runs when it is first needed. */
 export class Space {
   readonly written: Choice;
@@ -43,6 +52,7 @@ export class Space {
     readonly judge: Judge,
     /** The sizes with which the search starts. The judge keeps the qualities of this design. */
     readonly start: Choice = variables.map(({ written }) => written),
+    readonly skipped = new SkippedCandidates(),
   ) {
     this.written = variables.map(({ written }) => written);
     this.designOf = designMaker(architecture, variables);
@@ -59,6 +69,34 @@ export class Space {
   at(choice: Choice): Candidate {
     const known = this.known.get(choice.join());
     if (known) return known;
+    const candidate = this.attempt(choice, () => this.candidateOf(choice)) ?? {
+      choice,
+      cost: Infinity,
+      costs: choice.map(() => Infinity),
+      sizedCost: Infinity,
+      flows: [],
+      higher: null,
+      stages: [[JUDGED], [], []],
+    };
+    this.known.set(choice.join(), candidate);
+    return candidate;
+  }
+
+  /** The sizes that differ from the written ones. */
+  nameOf(choice: Choice): string {
+    const sizes = this.variables.flatMap((each, at) =>
+      choice[at] === each.written ? [] : `${each.id} = ${sizeOf(each, choice[at]).text}`,
+    );
+    return sizes.join(', ') || 'the written sizes';
+  }
+
+  /** All designs are compared with the written one and the start, so an exception in those ends the search. */
+  private attempt<T>(choice: Choice, trial: () => T): T | undefined {
+    const isReference = [this.written, this.start].some((each) => each.join() === choice.join());
+    return isReference ? trial() : this.skipped.attempt(this.nameOf(choice), trial);
+  }
+
+  private candidateOf(choice: Choice): Candidate {
     const { design, results } = this.solve(choice);
     const costOfAll = (ids: readonly string[]): number =>
       ids.reduce((sum, id) => sum + (results.components[id]?.metrics.cost?.value ?? 0), 0);
@@ -71,7 +109,6 @@ export class Space {
       higher: null,
       stages: [unmet(this.judge.atLoad(design, results))],
     };
-    this.known.set(choice.join(), candidate);
     this.last = { candidate, design, results };
     return candidate;
   }
@@ -81,7 +118,7 @@ export class Space {
     const found: Condition[] = [];
     for (let stage = 0; stage < (stages === 'known' ? candidate.stages.length : STAGES); stage++) {
       if (stages === 'first' && found.length > 0) break;
-      const conditions = (candidate.stages[stage] ??= this.runStage(candidate, stage));
+      const conditions = (candidate.stages[stage] ??= this.attempt(candidate.choice, () => this.runStage(candidate, stage)) ?? [JUDGED]);
       found.push(...conditions.filter((condition) => this.judge.isViolated(condition)));
     }
     return found;

@@ -5,10 +5,12 @@ import { machineSizeOf, machineSizeWith } from '../../../catalogue/contracts/dep
 import { countRange, type Size } from '../../../catalogue/contracts/sizing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { fieldText, formatQuantity, parseQuantity, property, inOwnSpelling, type Component, type Fields } from '../../../model/index.js';
+import { SIZE_FOR_LOAD } from '../../checks/overload-codes.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { isEditableIn, sized } from '../../edits/sized.js';
 import { isNamedBy, spelled, type Choice, type Variable } from '../../edits/variables.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
+import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
 
 export interface Start {
   readonly variables: readonly Variable[];
@@ -23,6 +25,7 @@ export function sizedStart(
   usual: readonly Variable[],
   headroom: number,
   kept: readonly string[],
+  skipped: SkippedCandidates,
 ): Start {
   const { architecture } = text;
   const isEditable = isEditableIn(text);
@@ -35,7 +38,8 @@ export function sizedStart(
     return typeof solved.components[component.id]?.metrics.cost?.value === 'number' && !isKept && isEditable(change);
   };
   // The headroom takes the place of the surges.
-  const { changes } = sized({ ...atLoad(architecture, headroom), scenarios: [] }, canChange);
+  const loaded = { ...atLoad(architecture, headroom), scenarios: [] };
+  const changes = skipped.attempt(SIZE_FOR_LOAD, () => sized(loaded, canChange, skipped).changes) ?? [];
   if (changes.length === 0) return { variables: usual };
   const variables = new Map(usual.map((each) => [each.id, each]));
   const chosen = new Map<string, string>();

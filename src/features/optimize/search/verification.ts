@@ -8,8 +8,9 @@ import { atHigherLoad, lostHeadroom } from './headroom.js';
 import { overBudget } from './cheapest.js';
 import { grow, type FailingRun } from './growth.js';
 import { failuresOf, scenarioOf, type Failure } from './scenarios.js';
-import { CENT, moved, type Candidate, type Move, type Space } from './space.js';
+import { CENT, isSkipped, moved, type Candidate, type Move, type Space } from './space.js';
 import { changesFor, type Choice } from '../../edits/variables.js';
+import { INTERNAL_ERROR, unskippable } from '../../../base/skipped-candidates.js';
 
 /** Simulates a design with a scenario, or without one. */
 export type Simulate = (architecture: Architecture, scenario: string | null) => Promise<Results>;
@@ -90,7 +91,7 @@ export class Verification {
       atLoad,
     ];
     for (const failingRun of goals) {
-      const grown = await grow(space, start, failingRun);
+      const grown = await space.skipped.attemptAsync(`sizes above ${space.nameOf(start)}`, () => grow(space, start, failingRun));
       const verified = grown && (await this.verify(space.at(grown.choice)));
       if (!grown || !verified || !('candidate' in verified) || overBudget(space, verified.candidate).length > 0) continue;
       for (const [variable, { size, run }] of grown.tooSmall) {
@@ -192,12 +193,22 @@ export class Verification {
   /** The first failure of a design in the gates. They judge the edited text, which is what a person gets. */
   private async failure(choice: Choice, scenarios: Iterable<string | null>): Promise<Failure | null> {
     const { space } = this;
+    const failure = await space.skipped.attemptAsync(space.nameOf(choice), () => this.failureInGates(choice, scenarios));
+    if (failure !== undefined) return failure;
+    if (!isSkipped(space.at(choice))) this.rejected.set(space.at(choice), INTERNAL_ERROR);
+    // Any of the runs may have thrown.
+    for (const scenario of scenarios) this.watched.add(scenario);
+    return { scenario: null, subject: null, text: INTERNAL_ERROR };
+  }
+
+  private async failureInGates(choice: Choice, scenarios: Iterable<string | null>): Promise<Failure | null> {
+    const { space } = this;
     const { architecture, findings } = await this.text.load(changesFor(space.variables, choice));
     if (!architecture) return { scenario: null, subject: null, text: findings.find(({ severity }) => severity === 'error')?.message ?? '' };
     const [violation] = space.judge.violations(architecture);
     if (violation) return { scenario: null, subject: violation.subject, text: violation.text };
     for (const scenario of new Set([...this.watched, ...scenarios])) {
-      const before = await this.run(space.written, scenario);
+      const before = await unskippable(() => this.run(space.written, scenario));
       const [atLoad] = failuresOf(architecture, before, await this.run(choice, scenario, architecture));
       const failure = atLoad ?? (scenario === null ? await this.headroomFailure(choice, architecture) : undefined);
       if (!failure) continue;

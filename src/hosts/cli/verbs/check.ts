@@ -16,6 +16,7 @@ import { sarif, type SarifFinding } from '../output/sarif.js';
 import type { Terminal } from '../output/terminal.js';
 import { rewrite } from '../save.js';
 import { environmentsField, withEnvironments } from '../../../api/variants.js';
+import { skippedSentences } from '../../../base/skipped-candidates.js';
 
 export interface CheckOptions {
   readonly format: string;
@@ -44,6 +45,7 @@ export async function check(
     findings: all,
     unknown,
     environments,
+    skipped,
   } = await loadFindings(files, host, {
     edits: options.format === 'sarif',
     prices: options.format === 'text' || options.format === 'json',
@@ -94,6 +96,7 @@ export async function check(
   // These lines come last, so that a summary without errors does not hide them.
   for (const { file, line, passed, message } of fixes.flatMap(({ regressions }) => regressions))
     terminal.error(`${passed === false ? '✗' : '?'} ${file}:${line}: ${message}`);
+  for (const sentence of skippedSentences(skipped)) terminal.error(sentence);
   if (unreadable.length > 0) return reportUnreadable(unreadable, terminal);
   return errors > 0 || hasTooManyWarnings ? EXIT.errors : EXIT.fine;
 }
@@ -140,7 +143,8 @@ async function fix(files: readonly string[], options: CheckOptions, host: Host, 
   if (host.variant?.environment !== undefined && !dryRun) await loadFindings(files, host);
   const done: Fixed[] = [];
   for (const file of files) {
-    const { input, text, appliedFixes, regressions, skippedFixes, price } = await loadAndFix(file, host, options.fixAll === true);
+    const { input, text, appliedFixes, regressions, skippedFixes, skipped, price } = await loadAndFix(file, host, options.fixAll === true);
+    for (const sentence of skippedSentences(skipped)) terminal.error(`${input.label}: ${sentence}`);
     const repairs = appliedFixes.map((each) => ({ ...repairOf(each), price: each.price }));
     const notFixed = skippedFixes.map((each) => ({ ...repairOf(each), reason: each.reason }));
     done.push({ file: input.label, before: input.text, after: text, repairs, notFixed, regressions, price });

@@ -11,7 +11,7 @@ import {
 import { withFileNames, type Scorecard } from '../../../features/scorecard/card.js';
 import { withWeaknesses } from '../../../features/scorecard/with-weaknesses.js';
 import type { WeaknessReport } from '../../../features/weaknesses/weakness.js';
-import { MECHANISM_LABELS } from '../../../features/weaknesses/wording.js';
+import { MECHANISM_LABELS, skippedFaultsIn } from '../../../features/weaknesses/wording.js';
 import { oldPriceNotes } from '../../../features/report/index.js';
 import { diskFor } from '../disk.js';
 import { EXIT, type Host } from '../host.js';
@@ -43,6 +43,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
   write({ ...card, notes }, options, isDocument(options.format) ? portableLabel(label, host) : label, terminal);
   if (results.error !== undefined) return EXIT.usage;
   if (card.gaps.some(({ cause }) => cause === 'not-simulated')) return EXIT.errors;
+  if (card.search && skippedFaultsIn(card.search) > 0) return EXIT.errors;
   return printFailures(card.expectations, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
 }
 

@@ -3,13 +3,14 @@ import { whileOpen, withUnsaved } from '../../../api/open.js';
 import { suggestFor } from '../../../api/suggest.js';
 import type { Fix } from '../../../model/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
-import { pricesOf } from '../../../api/fix/prices.js';
+import { pricesOf, priceTrialName } from '../../../api/fix/prices.js';
 import { priceText, withPrice } from '../../../features/edits/price.js';
 import type { Suggestion } from '../../../features/suggest/suggestion.js';
 import { adviceText, gainText, remarksOf, summaryOf } from '../../../features/suggest/text.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { Repair } from '../../../protocol/repairs.js';
 import type { OptimizeJob } from './optimize-job.js';
+import { SkippedCandidates } from '../../../base/skipped-candidates.js';
 
 /** A search for the edits that help one failing expectation, for a worker thread. */
 export interface SearchJob extends Omit<OptimizeJob, 'settings'> {
@@ -52,8 +53,12 @@ export async function runSuggestionJob(job: SuggestionJob, disk: Disk, onFound: 
     });
   }
   if ('fixes' in job) {
-    const prices = await pricesOf(job.fixes, { uri, text, variant }, withUnsaved(disk, unsaved));
-    return job.fixes.map((fix) => ({ ...fix, title: withPrice(fix.title, prices.get(fix)) }));
+    const skipped = new SkippedCandidates();
+    const prices = await pricesOf(job.fixes, { uri, text, variant }, withUnsaved(disk, unsaved), skipped);
+    return job.fixes.map((fix) => {
+      const failure = skipped.all.find(({ candidate }) => candidate === priceTrialName(fix));
+      return { ...fix, title: withPrice(fix.title, prices.get(fix)) + (failure ? `; internal error: ${failure.error}` : '') };
+    });
   }
   const { scenario, index, failing, seed } = job;
   let found: Found = { ratio: 0, repairs: [], advice: null };

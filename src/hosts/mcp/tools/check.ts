@@ -10,6 +10,7 @@ import { costOf, inVariant, resultSections, verdictSummary, withGap } from '../a
 import { checkDraft } from '../design.js';
 import type { FindingRow, Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
+import { skippedSentences } from '../../../base/skipped-candidates.js';
 
 /** The tool `check`: findings with edits, verdicts, key metrics and assumptions. */
 export async function check(input: Input<'check'>, workspace: Workspace, onProgress?: (ratio: number) => void): Promise<Output<'check'>> {
@@ -34,9 +35,10 @@ export async function check(input: Input<'check'>, workspace: Workspace, onProgr
   const shown = findings.filter(({ component = '', severity }) => only?.includes(component) ?? severity !== 'hint');
   const questions = shown.filter(isQuestion);
   const search = input.weaknesses ? await (await import('./weaknesses.js')).weaknessRows(draft, architecture, workspace, onProgress) : null;
+  const outcome = `${countsOf(findings)}. ${verdictSummary(results)}${search?.summary ?? ''}`;
   return fitted(
     {
-      summary: withGap(results, `${countsOf(findings)}. ${verdictSummary(results)}${search?.summary ?? ''}`),
+      summary: withGap(results, [outcome, ...skippedSentences(checked.skipped)].join(' ')),
       valid: true,
       ...costOf(results),
       ...(environments.length > 0 && { environments }),

@@ -14,6 +14,23 @@ const set = (property: string, value: string, component = 'c'): Change => ({ cha
 const remove = (property: string, component = 'c'): Change => ({ change: 'remove', component, property });
 const add = (text: string, after: string | null): Change => ({ change: 'add', after, text });
 
+test.each([
+  ['inside', 8, 9, undefined],
+  ['inserted inside', 8, 8, undefined],
+  ['across the start of', 4, 7, undefined],
+  ['inserted at the end of', 10, 10, 'cache xy'],
+  ['directly before', 5, 6, 'cacheyx'],
+])('a change %s a replaced text', async (_, from, to, expected) => {
+  const { services, document, applyEdit } = await editor('cache abcd');
+  const replace = (start: number, end: number, text: string): Change => ({
+    change: 'replace',
+    source: { file: document.uri.toString(), start: { line: 0, character: start }, end: { line: 0, character: end } },
+    text,
+  });
+  const edit = workspaceEdit([replace(6, 10, 'x'), replace(from, to, 'y')], null, services.shared.workspace.LangiumDocuments);
+  expect(edit ? applyEdit(edit)['main.arch'] : undefined).toBe(expected);
+});
+
 describe('setting a property', () => {
   test.each([
     ['replaces its value', 'cache c { ttl: 1m  engine: redis }', 'cache c { ttl: 5m  engine: redis }'],
