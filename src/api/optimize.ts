@@ -1,5 +1,6 @@
 import type { Disk, Source } from '../../language/index.js';
 import type { Replacement } from '../features/edits/design-text.js';
+import { propertyIds } from '../features/edits/property-names.js';
 import { isNamedBy, variablesOf } from '../features/edits/variables.js';
 import type { Answer } from '../features/optimize/answer.js';
 import type { OptimizeHost, OptimizeSettings } from '../features/optimize/optimize.js';
@@ -67,11 +68,9 @@ function requireKept(patterns: readonly string[], architecture: Architecture): v
   const variables = patterns.length === 0 ? [] : variablesOf(architecture, solve(architecture).results);
   const ids = [...architecture.components, ...(architecture.systems ?? [])].map(({ id }) => id);
   // A property that the search leaves alone in any case may be named, so that a script does not depend on the values in the design.
-  const properties = architecture.components.flatMap(({ id, properties: own }) =>
-    Object.keys(own).flatMap((name) => [`${id}.${name}`, `*.${name}`]),
-  );
   const unknown = patterns.find(
-    (each) => !ids.includes(each) && !properties.includes(each) && !variables.some((variable) => isNamedBy(variable, each)),
+    (each) =>
+      !ids.includes(each) && propertyIds(architecture, each).length === 0 && !variables.some((variable) => isNamedBy(variable, each)),
   );
   if (unknown !== undefined)
     throw new InvalidOption(

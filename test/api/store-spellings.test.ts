@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { inText } from '../../src/analysis/sizer/draft.js';
 import { changesOfWhatIf } from '../../src/api/what-if/changes.js';
 import { withValues } from '../../src/features/calibrate/edits/apply.js';
-import { withModelNames } from '../../src/features/calibrate/edits/kept.js';
-import { isNamedBy, variablesOf } from '../../src/features/edits/variables.js';
+import { propertyIds } from '../../src/features/edits/property-names.js';
+import { variablesOf } from '../../src/features/edits/variables.js';
 import { updateDesign } from '../../src/features/import/update/update.js';
 import { copyOf } from '../../src/features/repairs/statements.js';
 import { migratedDesign } from '../../src/features/shards/earlier-design.js';
@@ -13,6 +13,7 @@ import { controlsOf, steppedSizes } from '../../src/features/what-if/controls.js
 import { detailsOf } from '../../src/hosts/language-server/designs/details.js';
 import { design } from '../catalogue/kinds/design.js';
 import { optimized, withText } from '../features/optimize/designs.js';
+import { withoutThreads } from '../features/optimize/threads.js';
 import { compare } from '../features/review/designs.js';
 import { workspace } from '../hosts/cli/run.js';
 import { editor } from '../language/services/editor.js';
@@ -30,9 +31,12 @@ describe.each([
     const { text, answer } = await optimized(store(setting(6)));
     expect(text).toContain(setting(3));
     expect(answer.edits[0]?.sizes).toContainEqual(expect.objectContaining({ name, from: count(6), to: count(3) }));
-    const variables = variablesOf(await design(text), null);
-    for (const pattern of ['db.replicas', '*.replication_factor'])
-      expect(variables.filter((each) => isNamedBy(each, pattern)).map(({ id }) => id)).toEqual([`db.${name}`]);
+    const { spandrel } = workspace({ 'a.arch': store(setting(6)) });
+    for (const pattern of ['db.replicas', '*.replication_factor']) {
+      const { exit, out } = await withoutThreads(() => spandrel(['optimize', 'a.arch', '--keep', pattern, '--format', 'json']));
+      expect([exit, out]).toEqual([0, expect.not.stringContaining(`"name": "${name}"`)]);
+    }
+    expect((await withoutThreads(() => spandrel('optimize a.arch --format json'))).out).toContain(`"name": "${name}"`);
   });
 
   test('is sized through the property of a composite', async () => {
@@ -73,7 +77,7 @@ describe.each([
       ]);
       expect(edited.edits).toMatchObject([{ property: name, before: count(2), after: count(4) }]);
       expect(edited.text).toContain(setting(4));
-      expect(withModelNames([`db.${name}`], text.architecture)).toContain('db.replication_factor');
+      expect(propertyIds(text.architecture, `db.${name}`)).toEqual(['db.replication_factor']);
     });
   });
 

@@ -14,7 +14,8 @@ import { errorBudget, objectiveGaps, objectivesOf, type Objective } from './comp
 import type { Direct } from './compare/production-load.js';
 import { sourceGaps } from './compare/source-gaps.js';
 import { changesFor, idOf, withValues, type NewValue } from './edits/apply.js';
-import { isKept, withModelNames } from './edits/kept.js';
+import { propertyIds } from '../edits/property-names.js';
+import { isKept } from './edits/kept.js';
 import { fittedValues, neededValues, withoutKept } from './edits/values.js';
 import { fit, fitSentences, predict, type Fit } from './fit/index.js';
 import { headlinesOf } from './headlines.js';
@@ -80,7 +81,8 @@ async function compareAndFit(
   budget: Budget,
 ): Promise<Calibrated | { readonly error: string }> {
   const { architecture } = design;
-  const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], keep = [], today } = settings;
+  const { tolerance = DEFAULT_TOLERANCE, noise, fits = true, isLoadTest = false, ignore = [], today } = settings;
+  const keep = (settings.keep ?? []).flatMap((pattern) => [pattern, ...propertyIds(architecture, pattern)]);
   const all = measurements.map((each) => ({
     matched: matchSource(each, architecture, ignore),
     summary: summaryOf(each, measurements, isLoadTest),
@@ -119,7 +121,7 @@ async function compareAndFit(
     { tolerance, noise },
   );
 
-  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), withModelNames(keep, architecture)) : [];
+  const measured = fits ? withoutKept(neededValues(direct, judged, architecture, today), keep) : [];
   const canWrite = (value: NewValue): boolean => changesFor(withoutKept([value], keep), design).length > 0;
   const options = fits
     ? sources.map(({ matched, summary }) => callOptions(matched, judged, architecture, originText([summary], today), canWrite))

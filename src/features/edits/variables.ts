@@ -1,7 +1,6 @@
 import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
 import { groupBy, listed } from '../../base/index.js';
 import {
-  STORE_SPELLINGS,
   countName,
   copyTable,
   fieldText,
@@ -261,9 +260,8 @@ function withSettings(component: Component, settings: readonly Setting[]): Compo
   return { ...component, properties, written };
 }
 
-/** True when a pattern of `--keep` names the variable: `orders`, `orders.shards`, `*.shards` or `api.scaling`. */
+/** True when a pattern of `--keep` names the variable: `orders`, `orders.shards`, `*.shards` or `api.scaling`. `propertyIds` resolves an alias. */
 export function isNamedBy({ id, name, components }: Variable, pattern: string): boolean {
-  const alias = STORE_SPELLINGS.find((each) => each.property === name)?.alias ?? name;
-  const names = [id, ...[...components, '*'].flatMap((each) => [`${each}.${name}`, `${each}.${alias}`])];
+  const names = [id, ...[...components, '*'].map((each) => `${each}.${name}`)];
   return names.some((each) => each === pattern || each.startsWith(`${pattern}.`));
 }

@@ -13,6 +13,7 @@ import { inheritanceOf, NO_INHERITANCE, withHeirs } from './search/environments.
 import { expressionObstacle, keptExpression, withExpressions } from './search/expressions.js';
 import { costOf } from '../edits/price.js';
 import { CENT, type Candidate, type Space } from './search/space.js';
+import { propertyIds } from '../edits/property-names.js';
 import { changesFor, isNamedBy, variablesOf } from '../edits/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
 import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
@@ -59,7 +60,7 @@ export async function optimize(
 ): Promise<Optimized> {
   const { architecture } = text;
   const solved = solveArchitecture(architecture);
-  const patterns = keep.flatMap((pattern) => systemAt(architecture, pattern)?.members ?? pattern);
+  const patterns = keep.flatMap((pattern) => systemAt(architecture, pattern)?.members ?? [pattern, ...propertyIds(architecture, pattern)]);
   const free = variablesOf(architecture, solved).filter((variable) => !patterns.some((pattern) => isNamedBy(variable, pattern)));
   const calculated = free.filter((variable) => text.losesExpression(changesFor([variable], [variable.written === 0 ? 1 : 0])));
   const usual = free.filter((variable) => !calculated.includes(variable));

@@ -2,6 +2,7 @@ import { nearest } from '../../base/index.js';
 import { typedName, parseQuantity, type Architecture } from '../../model/index.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import { writtenText, type Assignment } from '../edits/design-text.js';
+import { resolveProperty } from '../edits/property-names.js';
 
 /** A property or a constant that a sweep varies. */
 export interface Axis {
@@ -33,8 +34,8 @@ export function axisOf(text: string, architecture: Architecture): Axis | string 
     const values = valuesOf(text.slice(equals + 1), Number.isInteger(constant.value));
     return typeof values === 'string' ? values : { name, target: null, values };
   }
-  const component = architecture.components.filter(({ id }) => name.startsWith(`${id}.`)).at(-1);
-  if (!component) {
+  const [named] = resolveProperty(architecture, name);
+  if (!named || name.startsWith('*.')) {
     const [id = ''] = name.split('.');
     const ids = architecture.components.map((each) => each.id);
     if (ids.includes(id)) return `name a property of ${id}, such as ${id}.replicas`;
@@ -44,14 +45,12 @@ export function axisOf(text: string, architecture: Architecture): Axis | string 
       constants.map((each) => each.name),
     )}`;
   }
-  const [property = '', field, ...rest] = name.slice(component.id.length + 1).split('.');
-  const { properties: declared = [], aliases = [] } = declarationOf(architecture, component) ?? {};
-  const type = [...declared, ...aliases].find((each) => each.name === property)?.type;
-  if (type === undefined)
-    return `${component.id} has no property ${property}${hint(
-      property,
-      declared.map((each) => each.name),
-    )}`;
+  const { component, name: property, declaration } = named;
+  const [field, ...rest] = named.fields;
+  if (!declaration) {
+    const declared = declarationOf(architecture, component)?.properties.map((each) => each.name) ?? [];
+    return `${component.id} has no property ${property}${hint(property, declared)}`;
+  }
   // An environment overrides any single component in the design's own file.
   const isBase = architecture.environment === undefined;
   if (isBase && component.source.file !== architecture.file) return `${component.id} is in an imported file, which a sweep does not edit`;
@@ -67,7 +66,7 @@ export function axisOf(text: string, architecture: Architecture): Axis | string 
   const own = typedName(component, property);
   if (rest.length > 0 || (field !== undefined && writtenText(component, own)?.startsWith('{') !== true))
     return `${component.id} does not write \`${property}\` in braces, so it has no field to vary`;
-  const values = valuesOf(text.slice(equals + 1), type.startsWith('integer') || field !== undefined);
+  const values = valuesOf(text.slice(equals + 1), declaration.type.startsWith('integer') || field !== undefined);
   return typeof values === 'string' ? values : { name, target: { component, property: own, field }, values };
 }
 
