@@ -2,7 +2,8 @@
 import { rmSync } from 'node:fs';
 import type { LocalSystem } from '../../features/export/local/processes.js';
 import { createState, exported, Failure, state, textOf } from './folder.js';
-import { allStarted, isAlive, lock, stopAll } from './running.js';
+import { processTable } from './process-table.js';
+import { allStarted, groupsOf, isAlive, lock, processesOf, stopAll } from './running.js';
 import { start } from './start.js';
 
 function print(lines: readonly string[]): void {
@@ -14,7 +15,14 @@ function printStatus(): boolean {
   const all = allStarted();
   const width = Math.max('process'.length, ...all.map(({ name }) => name.length));
   const row = (name: string, pid: string, port: string): string => `${name.padEnd(width)}  ${pid.padStart(7)}  ${port.padStart(5)}`;
-  const rows = all.map((each) => row(each.name, isAlive(each) ? String(each.pid) : 'ended', String(each.port)));
+  const table = processTable();
+  const rows = all.map((each) => {
+    if (isAlive(each)) return row(each.name, String(each.pid), String(each.port));
+    const children = processesOf(each, table);
+    const kill = ['kill -9', ...groupsOf(children)].join(' -');
+    const remark = children.length > 0 ? `  still runs without its parent ${each.pid}; end it with: ${kill}` : '';
+    return row(each.name, String(children[0]?.pid ?? 'ended'), String(each.port)) + remark;
+  });
   print(all.length === 0 ? ['Nothing runs.'] : [row('process', 'PID', 'port'), ...rows]);
   return all.length > 0 && all.every(isAlive);
 }

@@ -1,9 +1,10 @@
 // Each process leads a process group, which outlives the script.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { exported, Failure, save, state, textOf } from './folder.js';
+import { birthOf, processTable, writesTo, type Identity, type Process } from './process-table.js';
 import type { Variables } from './settings.js';
 
 export interface Launch {
@@ -14,35 +15,57 @@ export interface Launch {
   readonly stopSignal?: NodeJS.Signals;
 }
 
-export interface Started {
+export interface Started extends Identity {
   readonly name: string;
   readonly stage: number;
   readonly port: number;
-  readonly pid: number;
-  /** Tells it from a later process with the same PID. */
-  readonly birth: string | null;
+  /** The other processes that it had when it was last seen. */
+  readonly descendants?: readonly Identity[];
   readonly stopSignal: NodeJS.Signals;
 }
 
 const STOP_MILLISECONDS = 15_000;
 
-/** The start time of a process. Null when it has ended. */
-function birthOf(pid: number): string | null {
-  if (process.platform !== 'linux') {
-    const { stdout } = spawnSync('/bin/ps', ['-o', 'stat=', '-o', 'lstart=', '-p', String(pid)], { encoding: 'utf8', env: { TZ: 'UTC' } });
-    return /^[^Z\s]\S* +(\S.*)/.exec(stdout.trim())?.[1] ?? null;
-  }
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return fields[0] === 'Z' ? null : (fields[19] ?? null);
-  } catch {
-    return null;
-  }
-}
-
+/** True while the process that the script has started runs. Its descendants can outlive it. */
 export function isAlive({ pid, birth }: Started): boolean {
   return birth !== null && birthOf(pid) === birth;
+}
+
+/**
+ * Returns the started process and its descendants, as far as they run. The number of an empty group can be reused, so a group counts only with a
+ * known member, or with one that writes to the log.
+ */
+export function processesOf(started: Started, table = processTable()): Process[] {
+  const known = [started, ...(started.descendants ?? [])];
+  const isLeaderless = table.every(({ pid }) => pid !== started.pid);
+  const found = new Set(
+    table.filter(
+      (each) =>
+        known.some(({ pid, birth }) => pid === each.pid && birth === each.birth) ||
+        (isLeaderless && each.group === started.pid && writesTo(each, logOf(started.name))),
+    ),
+  );
+  // The loop also visits the processes that it adds.
+  for (const { pid, group } of found) for (const each of table) if (each.parent === pid || each.group === group) found.add(each);
+  return [...found];
+}
+
+export function groupsOf(processes: readonly Process[]): number[] {
+  return [...new Set(processes.map(({ group }) => group))];
+}
+
+function recordOf({ name }: Started): string {
+  return state('pids', `${name}.json`);
+}
+
+/** Adds the current descendants, which the process table no longer shows as such after the end of their parent. */
+export function withDescendants(all: readonly Started[]): Started[] {
+  const table = processTable();
+  return all.map((started) => ({ ...started, descendants: processesOf(started, table).filter(({ pid }) => pid !== started.pid) }));
+}
+
+export function record(started: Started): void {
+  save(recordOf(started), JSON.stringify(started));
 }
 
 /** Two starts at once would overwrite each other's PIDs. The lock of a script that was killed does not count. */
@@ -75,31 +98,52 @@ export async function launch(
   if (child.pid === undefined) throw new Failure(`${place.name} did not start: ${String(await once(child, 'error'))}`);
   child.unref();
   const started = { ...place, pid: child.pid, birth: birthOf(child.pid), stopSignal };
-  save(state('pids', `${place.name}.json`), JSON.stringify(started));
+  record(started);
   return started;
 }
 
 /** False when no process of the group is left. macOS answers EPERM for a group that has just ended. */
-function signalGroup({ pid }: Started, signal: NodeJS.Signals): boolean {
+function signalGroup(group: number, signal: NodeJS.Signals): boolean {
   try {
-    return process.kill(-pid, signal);
+    return process.kill(-group, signal);
   } catch {
     return false;
   }
 }
 
-async function stopOne(started: Started): Promise<void> {
-  for (const signal of isAlive(started) ? ([started.stopSignal, 'SIGKILL'] as const) : []) {
-    const deadline = signalGroup(started, signal) ? Date.now() + STOP_MILLISECONDS : 0;
-    while (isAlive(started) && Date.now() < deadline) await sleep(50);
+/** Signals each group once, and waits for their end. A program first gets the time to stop its other groups itself, as PostgreSQL does. */
+async function signalAll(all: readonly Started[], isForced: boolean): Promise<void> {
+  const deadline = Date.now() + STOP_MILLISECONDS;
+  const reached = new Map<number, boolean>();
+  while (Date.now() < deadline) {
+    const table = processTable();
+    const targets = all.flatMap((started) => {
+      const groups = groupsOf(processesOf(started, table));
+      const signal = isForced ? 'SIGKILL' : started.stopSignal;
+      return (!isForced && groups.includes(started.pid) ? [started.pid] : groups).map((group) => ({ group, signal }));
+    });
+    for (const { group, signal } of targets) if (!reached.has(group)) reached.set(group, signalGroup(group, signal));
+    if (!targets.some(({ group }) => reached.get(group))) return;
+    await sleep(50);
   }
-  if (!isAlive(started)) rmSync(state('pids', `${started.name}.json`), { force: true });
 }
 
 /** Stops callers before their stores. */
 export async function stopAll(all: readonly Started[]): Promise<void> {
-  for (const stage of new Set(all.map((each) => each.stage).sort((a, b) => b - a)))
-    await Promise.all(all.filter((each) => each.stage === stage).map(stopOne));
-  const left = all.filter(isAlive).map(({ name, pid }) => `${name} (PID ${pid})`);
+  const left: string[] = [];
+  for (const stage of new Set(all.map((each) => each.stage).sort((a, b) => b - a))) {
+    let stopping = all.filter((each) => each.stage === stage);
+    for (const isForced of [false, true]) {
+      stopping = withDescendants(stopping);
+      await signalAll(stopping, isForced);
+    }
+    const table = processTable();
+    for (const started of stopping) {
+      const processes = processesOf(started, table);
+      if (processes.length === 0) rmSync(recordOf(started), { force: true });
+      else record(started);
+      left.push(...processes.map(({ pid }) => `${started.name} (PID ${pid})`));
+    }
+  }
   if (left.length > 0) throw new Failure(`These processes could not be stopped: ${left.join(', ')}.`);
 }

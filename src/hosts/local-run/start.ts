@@ -4,7 +4,7 @@ import type { LocalProcess, LocalSystem } from '../../features/export/local/proc
 import { exported, Failure, save, state, textOf } from './folder.js';
 import { answers, isFree } from './probes.js';
 import { locate, ownProgram, PROGRAMS, type Instance, type Program } from './programs.js';
-import { allStarted, isAlive, launch, logOf, stopAll, type Started } from './running.js';
+import { allStarted, isAlive, launch, logOf, processesOf, record, stopAll, withDescendants, type Started } from './running.js';
 import { settingsWith, shifted, variablesOf, type Variables } from './settings.js';
 
 interface Job {
@@ -38,6 +38,8 @@ export async function start(system: LocalSystem): Promise<string[]> {
   const stages = system.stages.map((stage) =>
     stage.flatMap((each) => (running.has(each.name) ? [] : jobOf(each, { settings, ports, problems }))),
   );
+  // The children of a killed process can still have its port.
+  await stopAll(allStarted().filter((each) => !running.has(each.name) && processesOf(each).length > 0));
   for (const { name, instance } of stages.flat())
     for (const port of [instance.port, ...instance.otherPorts])
       if (!(await isFree(port)))
@@ -99,7 +101,7 @@ async function startStages(stages: readonly (readonly Job[])[]): Promise<void> {
     process.on(signal, () => {
       interruption.abort(new Failure('The start was interrupted.'));
     });
-  const started: Started[] = [];
+  let started: Started[] = [];
   try {
     for (const [stage, jobs] of stages.entries()) {
       for (const { name, program, instance } of jobs) {
@@ -110,6 +112,8 @@ async function startStages(stages: readonly (readonly Job[])[]): Promise<void> {
         );
       }
       await untilReady(jobs, started, interruption.signal);
+      started = withDescendants(started);
+      started.forEach(record);
     }
   } catch (error) {
     await stopAll(started);

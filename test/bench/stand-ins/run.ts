@@ -141,7 +141,7 @@ async function bench(file: string, folder: string): Promise<void> {
     if (victim) {
       const faulty = shrunk(await design(`${text}\nscenario one_killed { at ${killedAt}s: fail ${victim.id}.replica(2) }`), shrink);
       const measured = await loadTest(load, 'killed', address, times, () => {
-        timer = setTimeout(() => process.kill(Number(victim.pid), 'SIGKILL'), 1000 * (times.warmup + killedAt));
+        timer = setTimeout(() => process.kill(-Number(victim.pid), 'SIGKILL'), 1000 * (times.warmup + killedAt));
       });
       if (!timer) throw new Error('k6 has not logged its start, so no replica was killed.');
       compare(`${victim.id}.2 killed at ${killedAt}s`, withoutEdge(faulty), measured, 'one_killed');

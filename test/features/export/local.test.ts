@@ -77,6 +77,11 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
       path.join(cwd, 'api.cjs'),
       "const { env } = process; require('http').createServer((_, out) => out.end(env.GREETING)).listen(env.PORT, env.HOST)",
     );
+    writeFileSync(
+      path.join(cwd, 'wrapper.cjs'),
+      `const [, , stdio, detached] = process.argv;
+      require('child_process').spawn(process.execPath, ['api.cjs'], { stdio, detached: Boolean(detached) });`,
+    );
     const run = (verb: string, script?: string) =>
       spawnSync(process.execPath, ['local/run.mjs', verb], {
         cwd,
@@ -88,7 +93,11 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
       run('stop');
       rmSync(cwd, { recursive: true });
     });
-    return { cwd, port, run, free: () => once(occupant.close(), 'close') };
+    const file = path.join(cwd, 'local/state/pids/api.json');
+    const record = () => JSON.parse(readFileSync(file, 'utf8')) as { pid: number; descendants: object[] };
+    const amend = (fields: object) => writeFileSync(file, JSON.stringify({ ...record(), ...fields }));
+    const answer = async (): Promise<string> => (await fetch(`http://127.0.0.1:${port}`, { headers: { connection: 'close' } })).text();
+    return { file, record, amend, answer, port, run, free: () => once(occupant.close(), 'close') };
   }
 
   test('names a missing command, a busy port and a program that ends', async () => {
@@ -100,13 +109,11 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
   });
 
   test('starts a killed program again, and stops only the process that it has started', async () => {
-    const { cwd, port, run, free } = await folder();
-    const answer = async (): Promise<string> => (await fetch(`http://127.0.0.1:${port}`)).text();
+    const { file, answer, run, free } = await folder();
     await free();
     process.kill(Number(/^api +(\d+)/m.exec(run('start', 'api.cjs').stdout)?.[1]), 'SIGKILL');
     expect(run('status')).toMatchObject({ status: 1, stdout: expect.stringContaining('ended') });
     expect(run('start', 'api.cjs').status).toBe(0);
-    const file = path.join(cwd, 'local/state/pids/api.json');
     const record = readFileSync(file, 'utf8');
     writeFileSync(file, JSON.stringify({ ...JSON.parse(record), birth: 'of another process' }));
     run('stop');
@@ -114,5 +121,44 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     expect(await answer()).toBe('$5');
     expect(run('stop').status).toBe(0);
     await expect(answer()).rejects.toThrow('fetch failed');
+  });
+
+  test.each([
+    ['as `npm start` has it', 'inherit', {}],
+    ['in a group of its own', 'ignore detached', {}],
+    ['that the start has not seen', 'inherit', { descendants: undefined }],
+  ])('shows and stops the child of a killed process, %s', async (_, options, fields) => {
+    const { record, amend, answer, port, run, free } = await folder();
+    await free();
+    run('start', `wrapper.cjs ${options}`);
+    amend(fields);
+    process.kill(record().pid, 'SIGKILL');
+    expect(run('status').stdout).toMatch(new RegExp(`api +\\d+ +${port} +still runs.*kill -9 -\\d+`));
+    expect(await answer()).toBe('$5');
+    expect(run('stop')).toMatchObject({ status: 0, stdout: 'Nothing runs.\n' });
+    await expect(answer()).rejects.toThrow('fetch failed');
+  });
+
+  test('replaces such a child at the next start, and a kill of the group ends the replica', async () => {
+    const { record, answer, run, free } = await folder();
+    await free();
+    run('start', 'wrapper.cjs inherit');
+    process.kill(record().pid, 'SIGKILL');
+    expect(run('start', 'wrapper.cjs inherit').status).toBe(0);
+    process.kill(-record().pid, 'SIGKILL');
+    expect(run('status').stdout).toMatch(/api +ended/);
+    await expect(answer()).rejects.toThrow('fetch failed');
+  });
+
+  test('leaves a group with its number alone, whose members are other processes', async () => {
+    const { record, amend, answer, run, free } = await folder();
+    await free();
+    run('start', 'wrapper.cjs ignore');
+    const { pid, descendants } = record();
+    process.kill(pid, 'SIGKILL');
+    amend({ descendants: descendants.map((each) => ({ ...each, birth: 'of another process' })) });
+    run('stop');
+    expect(await answer()).toBe('$5');
+    process.kill(-pid, 'SIGKILL');
   });
 });
