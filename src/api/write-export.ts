@@ -4,6 +4,7 @@ import { ExportRefused, type Holder } from '../features/export/export-lock.js';
 import type { ExportFolder } from '../features/export/files.js';
 import { exportInto, type Comparison, type Options, type Unfinished } from '../features/export/folder.js';
 import type { Exported } from '../features/export/index.js';
+import { besideOwnFiles } from '../features/export/own-files/index.js';
 import { Refusal } from './refusal.js';
 import { blockingOf } from '../features/export/differences/consequence.js';
 
@@ -38,7 +39,7 @@ export async function writeExport(
     !(strict && blockingOf(exported).length > 0) &&
     exported.losses.every((loss) => allowedLosses?.some((allowed) => isDeepEqual(allowed, loss)) ?? true);
   const start = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
-    const made = await make(previous);
+    const made = await besideOwnFiles(folder, previous, make);
     return strict && 'finish' in made ? made.finish(false) : made;
   };
   try {

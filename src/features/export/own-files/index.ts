@@ -1,0 +1,74 @@
+// An export beside files of the user that have the names of exported ones. The exporters know only the usual names.
+import type { Exported } from '../draft.js';
+import type { ExportFile, ExportFolder } from '../files.js';
+import type { Unfinished } from '../folder.js';
+import { digest, pathsIn, writtenFilesIn } from '../manifest.js';
+import { isAt, moved, movesIn, possibleMoves, type Move } from './movable.js';
+
+type Made = Exported | Unfinished<Exported>;
+
+/** Makes an export whose files avoid those of the user. A file keeps the name that the manifest lists. */
+export async function besideOwnFiles(
+  folder: ExportFolder,
+  previous: string | null,
+  make: (previous: string | null) => Made | Promise<Made>,
+): Promise<Made> {
+  const listed = pathsIn(previous);
+  const made = await make(withUsualNames(previous, movesIn(listed)));
+  const { files } = 'finish' in made ? made.draft : made;
+  const possible = possibleMoves(files.map(({ path }) => path));
+  const needed: Move[] = [];
+  for (const move of possible) if (await isNeeded(move, files, listed, folder)) needed.push(move);
+  if (needed.length === 0) return made;
+  // A reference has only the name, so the files of that name in all clusters move together.
+  const moves = possible.filter(({ from, references }) =>
+    needed.some((each) => each.references === references && each.from.name === from.name),
+  );
+  const notes = needed.map(({ from, to }) => `${from.path}: This name is left to your own files. The export uses ${to.path} instead.`);
+  const renamed = (exported: Exported): Exported => ({
+    ...exported,
+    files: exported.files.map((file) => moved(file, moves)),
+    notes: [...exported.notes, ...notes],
+  });
+  return 'finish' in made
+    ? { draft: renamed(made.draft), finish: async (isWritten) => renamed(await made.finish(isWritten)) }
+    : renamed(made);
+}
+
+async function isNeeded(move: Move, files: readonly ExportFile[], listed: readonly string[], folder: ExportFolder): Promise<boolean> {
+  if (listed.some((path) => isAt(move.to, path))) return true;
+  if (listed.some((path) => isAt(move.from, path))) return false;
+  const present: string[] = [];
+  const wanted: string[] = [];
+  for (const { path, text } of files.filter((file) => isAt(move.from, file.path))) {
+    const found = await folder.read(path);
+    if (found === null) continue;
+    present.push(found);
+    wanted.push(text);
+  }
+  return present.length > 0 && !isEarlierExport(present.join('\n'), wanted.join('\n'));
+}
+
+/** The share of equal lines from which a text counts as a version of an exported one. */
+const EXPORTED_SHARE = 1 / 3;
+
+/** True for the text of an export that has lost its manifest. A second file beside it would declare its resources twice. */
+function isEarlierExport(present: string, wanted: string): boolean {
+  const linesOf = (text: string): Set<string> => new Set(text.replace(/[ \r]/g, '').match(/^.*\w.*$/gm));
+  const before = linesOf(present);
+  const after = linesOf(wanted);
+  return (
+    wanted.startsWith(present) || [...before].filter((line) => after.has(line)).length >= EXPORTED_SHARE * Math.max(before.size, after.size)
+  );
+}
+
+function withUsualNames(manifest: string | null, moves: readonly Move[]): string | null {
+  if (manifest === null || moves.length === 0) return manifest;
+  const back = moves.map((move) => ({ ...move, from: move.to, to: move.from }));
+  const files = [...writtenFilesIn(manifest)].map(([path, { sha256, text }]) => {
+    const usual = moved({ path, text: text ?? '' }, back);
+    if (text === null) return { path: usual.path, sha256 };
+    return { path: usual.path, sha256: digest(text) === sha256 ? digest(usual.text) : sha256, lines: usual.text.split('\n') };
+  });
+  return JSON.stringify({ ...(JSON.parse(manifest) as object), files });
+}
