@@ -6,6 +6,12 @@ import { keptIn, pathsIn, textsIn } from '../manifest.js';
 import { PROJECT_FILE, volumesIn } from './kept-names.js';
 import type { Project } from './project.js';
 
+/** True for a folder from before the local processes, and for one whose manifest has kept the entry since. */
+export function keepsEarlier(manifest: string | null, entry: string): boolean {
+  const paths = pathsIn(manifest);
+  return (paths.length > 0 && !paths.includes('local/run.mjs')) || keptIn(manifest).extras?.includes(entry) === true;
+}
+
 /**
  * The Lokis and Jaegers whose data stays on their volume, by ID, each with its entry for the next manifest. Version 0.2 and earlier exported
  * neither `store` nor `retention`, and listed no `extras`.

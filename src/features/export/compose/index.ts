@@ -8,15 +8,16 @@ import { toolOf } from '../telemetry/site.js';
 import { yaml } from '../text.js';
 import { addComponents, containersOf } from './components.js';
 import { deploymentOf } from './deployed.js';
-import { contractIn, keepMinio, keptOnVolumes } from './earlier-folder.js';
+import { contractIn, keepMinio, keepsEarlier, keptOnVolumes } from './earlier-folder.js';
 import { PROJECT_FILE, withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
+import { keepPlaceholders } from './placeholders.js';
 import { portOffsetOf, publishPorts } from './ports.js';
 import { whenReady, type Project } from './project.js';
 import { protectsInCompose } from './protections.js';
 import { readme } from './readme.js';
 import { addResources } from './resources.js';
 import { addSchedules } from './schedules.js';
-import { KEEPS_FEW, keepsFewReplicas, onOneMachine } from './size.js';
+import { KEEPS_FEW, onOneMachine } from './size.js';
 import { addSpark } from './spark.js';
 import { addStandIns, standInImage } from './stand-ins.js';
 import { addStorage } from './storage.js';
@@ -38,7 +39,7 @@ function projectFiles(
   shrink = 1,
 ): ComposeExport {
   const { notes, warnings, note } = new Notes();
-  const keepsFew = shrink === 1 && keepsFewReplicas(previous);
+  const keepsFew = shrink === 1 && keepsEarlier(previous, KEEPS_FEW);
   const architecture = onOneMachine(design, shrink, keepsFew, note);
   const plan = neutralPlan(architecture, hosts);
   const standIn = standInImage(projectName);
@@ -66,6 +67,7 @@ function projectFiles(
   if (!isTrial) addStandIns(project, standIn);
   // Local processes have no receivers of telemetry, so they take their variables first.
   const remarks = isTrial ? [] : addLocalProcesses(project, proxies, ports);
+  const placeholders = keepPlaceholders(project, ports, previous);
   keepMinio(project, previous);
   const onVolumes = keptOnVolumes(project, previous);
   if (architecture.components.some(toolOf)) {
@@ -95,7 +97,7 @@ function projectFiles(
     warnings,
     kept: {
       ...NO_PREVIOUS_EXPORT,
-      extras: [...onVolumes.values(), ...(keepsFew ? [KEEPS_FEW] : [])],
+      extras: [...onVolumes.values(), ...(keepsFew ? [KEEPS_FEW] : []), ...placeholders],
       contract: project.contract.entries(),
     },
   };

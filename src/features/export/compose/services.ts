@@ -68,6 +68,11 @@ const FEW_CPUS = 2;
 /** Maximum memory of a cache on one machine. */
 const MAX_CACHE_MEMORY = 512 * MIB;
 
+/** The image of a program, unless `.env` names another. */
+export function imageText(name: string, image: string): string {
+  return `\${${variableName(name, 'IMAGE')}:-${image}}`;
+}
+
 /** `standIn` is the image for a program without one. */
 export function programContainer(
   { component, name, replicas, program: { image, command, port } }: Workload,
@@ -76,7 +81,7 @@ export function programContainer(
   const cpus = cpuLimitOf(component);
   return {
     service: {
-      image: `\${${variableName(name, 'IMAGE')}:-${image ?? standIn}}`,
+      image: imageText(name, image ?? standIn),
       ...(command.length > 0 && { command: command.map(unexpanded) }),
       environment: {
         PORT: String(port),

@@ -5,7 +5,6 @@ import { scalingRangeOf } from '../../../catalogue/contracts/deployment/scaling.
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture, Component } from '../../../model/index.js';
-import { keptIn, pathsIn } from '../manifest.js';
 import type { Notes } from '../notes.js';
 import { isApplication } from '../software.js';
 
@@ -14,13 +13,8 @@ const MAX_PROCESSES = 48;
 /** The replicas of each program in a design with more. */
 const FEW_REPLICAS = 3;
 
-export const KEEPS_FEW = 'replicas=three';
-
 /** Exports without local processes had at most three replicas, and their owners may have edited that number. */
-export function keepsFewReplicas(manifest: string | null): boolean {
-  const paths = pathsIn(manifest);
-  return (paths.length > 0 && !paths.includes('local/run.mjs')) || keptIn(manifest).extras?.includes(KEEPS_FEW) === true;
-}
+export const KEEPS_FEW = 'replicas=three';
 
 function replicasOf(component: Component | null): number {
   return component && isApplication(component) ? Number(component.properties.replicas) : 0;
