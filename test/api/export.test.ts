@@ -139,6 +139,8 @@ describe('a scenario of a design that deploys as it is', () => {
   test('is named and not simulated', async () => {
     const { result, events } = await counting(() => exported(SAME));
     expect([events, result.notes.join()]).toEqual([0, expect.stringContaining('No difference reaches the scenario `busy`')]);
+    // Its users have no entry.
+    expect(result.verdict).toContain('`mean(f) < 1s` cannot hold');
   });
 
   test('is simulated for its cost, which the export raises', async () => {

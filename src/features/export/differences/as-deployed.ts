@@ -67,9 +67,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const pair: Pair = { ...target, design, before, after };
   const scenarios = design.scenarios.filter(({ expectations }) => expectations.length > 0 && !deployed.isForLoadTest);
   // A changed value can reach any metric, through shared capacity, a quota or the end of a run. Only an equal design has equal verdicts.
-  const unaffected = isSame
-    ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each) || gapBehind(target.lacking, each)))
-    : [];
+  const unaffected = isSame ? scenarios.filter(({ expectations }) => !expectations.some((each) => isAdjusted(pair, each))) : [];
   const isAffected = (scenario: Scenario | null): boolean => scenario === null || !unaffected.includes(scenario);
   const runs = [null, ...scenarios].filter((each) => judge.isStrict || isAffected(each));
   const measured = await verdictsOfEach(deployed.architecture, after, runs, judge);
@@ -80,6 +78,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
   const judged = present.map((run) => ({ ...run, ...compared(pair, run.scenario, run.verdicts, former.get(run.scenario) ?? []) }));
   const affected = judged.filter(({ scenario }) => isAffected(scenario));
   const verdicts = affected.flatMap((each) => each.verdicts).map((each) => verdictWithGaps(target.lacking, each));
+  const stopped = [design, ...scenarios].flatMap(({ expectations }) => expectations.filter((each) => gapBehind(target.lacking, each)));
   return {
     consequences: [
       ...target.gaps,
@@ -90,7 +89,7 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
     ],
     changes: deployed.changes,
     verdicts,
-    onBrokenFlows: [...new Set(verdicts.flatMap((each) => (gapBehind(target.lacking, each) ? `\`${each.text}\`` : [])))],
+    onBrokenFlows: [...new Set(stopped.map(({ text }) => `\`${text}\``))],
     failedBefore: affected.flatMap((each) => each.failedBefore),
     predictions: deployed.isForLoadTest ? predictionsOf(pair, verdicts) : [],
     unaffected: unaffected.map(({ name }) => name),
