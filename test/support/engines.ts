@@ -22,6 +22,7 @@ const NEEDS: Readonly<Record<string, readonly [properties: string, around?: stri
   schedule: ['every: 1m'],
   network_link: ['between: [people, home]'],
   alert: ['when: utilisation(api) > 80%'],
+  cache: ['content: $_content', 'dataset $_content { objects: 100 }'],
   dataset: ['size: 1GiB'],
   job: ['on: $_cluster  reads: $_input', 'spark_cluster $_cluster { in: home }  dataset $_input { size: 1GiB }'],
   backup: ['of: [$_store]', 'sql_database $_store { in: home }'],

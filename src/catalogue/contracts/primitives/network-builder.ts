@@ -221,8 +221,7 @@ export function collector(architecture: Architecture, identities: CallerIdentiti
       if (existing !== undefined) return existing;
       const index = add('owner', owners, name);
       ownerIndex.set(name, index);
-      const own = roles.get(component) ?? new Map<string, number>();
-      roles.set(component, own.set(ownerRole(part), index));
+      register(component, ownerRole(part), index);
       return index;
     },
     declared,
