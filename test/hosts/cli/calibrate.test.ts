@@ -86,3 +86,15 @@ test('the example of the manual prints the output that it shows', async () => {
   expect(out.split('\nFit\n')[0]).toBe(block('text'));
   expect(out).toMatch(/api\.time +50ms +104ms/);
 });
+
+test('a flow at exactly its capacity has no steady latency, and is not left out of the comparison', async () => {
+  const own = workspace(
+    {
+      'a.arch': 'users u { rate: 4/s }\napp_server a { time: 500ms }\napp_server b\nflow full { u -> a }\nflow other { u -> b }',
+      'load.csv': 'flow,rate,mean (ms)\nfull,2,9000\nother,2,9000\n',
+    },
+    1e5,
+  );
+  const { json } = await own.spandrel('calibrate a.arch load.csv --check --noise 5% --format json');
+  expect(json).toMatchObject({ comparisons: expect.arrayContaining([expect.objectContaining({ subject: 'full', verdict: 'unknown' })]) });
+});

@@ -52,8 +52,8 @@ export async function metricPairs(
       const { observation } = prediction;
       const run = isDoubtful(prediction) ? simulated?.(observation) : undefined;
       const designed = run ?? solvedValue(prediction);
-      // The design has no such metric, as for a percentile over several `users`.
-      if (designed.value === null && !prediction.doubt) continue;
+      // The design has no such metric, as for a percentile over several `users`. A flow has all, though not always a value.
+      if (designed.value === null && !prediction.doubt && observation.of.type !== 'flow') continue;
       const pair = pairOf(each, observation, designed);
       const budget = pair.metric === 'errors' ? errorBudget(objectives, pair.subject) : Infinity;
       pairs.push({ of: each, observation, pair: { ...pair, budget }, isSimulated: run !== undefined });
