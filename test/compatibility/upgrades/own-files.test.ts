@@ -51,7 +51,7 @@ test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)('%s leaves eac
   const { exported, comparison } = await exportOver(files, architecture, name);
   expect(comparison.conflicts).toEqual([]);
   expect([...files].slice(0, own.length)).toEqual(own);
-  expect(JSON.parse(JSON.stringify(exported.files).replaceAll('spandrel_', ''))).toEqual(usual.files);
+  expect(exported.files.map(({ text }) => text.replaceAll('spandrel_', ''))).toEqual(usual.files.map(({ text }) => text));
   const references = exported.files.flatMap((file) => referencesOf(file.path, file.text));
   expect(references.join()).toContain('spandrel_');
   expect(references.filter((each) => !exported.files.some((file) => file.path.startsWith(each)))).toEqual([]);

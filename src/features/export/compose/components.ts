@@ -12,7 +12,7 @@ import { programContainer, storeContainer, type ComponentContainer, type Compose
 
 export function containersOf(
   { parts, workloads, stores }: NeutralPlan,
-  standIn: string,
+  standIn: string | null,
   note: Project['note'],
 ): Map<string, ComponentContainer> {
   const containers = new Map<string, ComponentContainer>();

@@ -6,10 +6,12 @@ import { keptIn, pathsIn, textsIn } from '../manifest.js';
 import { PROJECT_FILE, volumesIn } from './kept-names.js';
 import type { Project } from './project.js';
 
-/** True for a folder from before the local processes, and for one whose manifest has kept the entry since. */
+/** True for a folder of version 0.2 or earlier, which listed no `contract`, and for one whose manifest has kept the entry since. */
 export function keepsEarlier(manifest: string | null, entry: string): boolean {
+  const { contract, extras = [] } = keptIn(manifest);
   const paths = pathsIn(manifest);
-  return (paths.length > 0 && !paths.includes('local/run.mjs')) || keptIn(manifest).extras?.includes(entry) === true;
+  // An interrupted first export lists its files, but no contract yet.
+  return (contract === undefined && paths.length > 0 && !paths.includes('local/run.mjs')) || extras.includes(entry);
 }
 
 /**

@@ -10,7 +10,7 @@ import { addComponents, containersOf } from './components.js';
 import { deploymentOf } from './deployed.js';
 import { contractIn, keepMinio, keepsEarlier, keptOnVolumes } from './earlier-folder.js';
 import { PROJECT_FILE, withKeptNames, type ComposeExport, type ComposeNames } from './kept-names.js';
-import { keepPlaceholders } from './placeholders.js';
+import { KEEPS_PLACEHOLDERS, keepServices } from './placeholders.js';
 import { portOffsetOf, publishPorts } from './ports.js';
 import { whenReady, type Project } from './project.js';
 import { protectsInCompose } from './protections.js';
@@ -42,11 +42,13 @@ function projectFiles(
   const keepsFew = shrink === 1 && keepsEarlier(previous, KEEPS_FEW);
   const architecture = onOneMachine(design, shrink, keepsFew, note);
   const plan = neutralPlan(architecture, hosts);
-  const standIn = standInImage(projectName);
+  const hasPlaceholders = keepsEarlier(previous, KEEPS_PLACEHOLDERS);
+  const standIn = hasPlaceholders ? null : standInImage(projectName);
   const project: Project = {
     architecture,
     plan,
     contract: contractIn(previous, note),
+    hasPlaceholders,
     containers: containersOf(plan, standIn, note),
     services: {},
     volumes: {},
@@ -62,12 +64,11 @@ function projectFiles(
   }
   const ports = publishPorts(project);
   addStorage(project, addSpark(project));
-  addResources(project);
+  if (!hasPlaceholders) addResources(project);
   addSchedules(project);
-  if (!isTrial) addStandIns(project, standIn);
+  if (!isTrial && standIn !== null) addStandIns(project, standIn);
   // Local processes have no receivers of telemetry, so they take their variables first.
-  const remarks = isTrial ? [] : addLocalProcesses(project, proxies, ports);
-  const placeholders = keepPlaceholders(project, ports, previous);
+  const remarks = isTrial || hasPlaceholders ? [] : addLocalProcesses(project, proxies, ports);
   keepMinio(project, previous);
   const onVolumes = keptOnVolumes(project, previous);
   if (architecture.components.some(toolOf)) {
@@ -75,6 +76,7 @@ function projectFiles(
       if (exporter) services[partHost(project.hostOf(id), 'exporter')] = { ...exporter, ...whenReady(project, [id]) };
     files.push(...addTelemetry(project, portOffsetOf(architecture), new Set(onVolumes.keys())));
   }
+  if (hasPlaceholders) keepServices(project, previous);
   return {
     files: [
       {
@@ -97,7 +99,7 @@ function projectFiles(
     warnings,
     kept: {
       ...NO_PREVIOUS_EXPORT,
-      extras: [...onVolumes.values(), ...(keepsFew ? [KEEPS_FEW] : []), ...placeholders],
+      extras: [...onVolumes.values(), ...(keepsFew ? [KEEPS_FEW] : []), ...(hasPlaceholders ? [KEEPS_PLACEHOLDERS] : [])],
       contract: project.contract.entries(),
     },
   };

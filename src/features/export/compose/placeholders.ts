@@ -1,41 +1,25 @@
-// The services in a folder of version 0.2 or earlier, whose owners have edited the lines around the placeholder images.
-import { partHost } from '../software.js';
-import { keepsEarlier } from './earlier-folder.js';
-import { IMAGE_SERVICE } from './stand-ins.js';
+// The services in a folder of version 0.2 or earlier. Their owners have edited the lines around the placeholder images, and added what was missing.
+import { textsIn } from '../manifest.js';
+import { PROJECT_FILE } from './kept-names.js';
 import type { Project } from './project.js';
-import { imageText } from './services.js';
 
-const ENTRY = 'services=placeholders';
+export const KEEPS_PLACEHOLDERS = 'services=placeholders';
 
-/** A server that returns the request. */
-const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
-
-/**
- * Puts placeholders in place of the stand-ins, and removes the proxies of replicas, whose ports the owner may have published. Returns the entries for
- * the next manifest. Local processes keep their stand-ins.
- */
-export function keepPlaceholders(project: Project, ports: Map<string, number>, manifest: string | null): string[] {
-  if (!keepsEarlier(manifest, ENTRY)) return [];
-  const { architecture, plan, services, files, note } = project;
-  const workloads = [...plan.workloads.values()];
-  const withoutImage = workloads.filter(({ program }) => program.image === null);
-  const proxied = workloads.filter(({ name }) => Object.hasOwn(services, partHost(name, 'replicas')));
-  if (withoutImage.length + proxied.length === 0) return [];
-  for (const { name, program } of withoutImage) {
-    const variables = Object.entries(services[name]?.environment ?? {})
-      .filter(([variable]) => variable !== 'STAND_IN_SCHEDULES')
-      .map(([variable, value]): [string, string] =>
-        variable === 'STAND_IN' ? ['WHOAMI_PORT_NUMBER', String(program.port)] : [variable, value],
-      );
-    services[name] = { ...services[name], image: imageText(name, PLACEHOLDER_IMAGE), environment: Object.fromEntries(variables) };
+/** Notes the kept services, and leaves their variables in the order of the last export, because a moved line conflicts with an edit beside it. */
+export function keepServices({ architecture, plan, services, note }: Project, manifest: string | null): void {
+  const blocks = (textsIn(manifest).get(PROJECT_FILE) ?? '').split(/^ {2}(?=\S)/m);
+  for (const { name } of plan.workloads.values()) {
+    const service = services[name];
+    const earlier: string[] = blocks.find((block) => block.startsWith(`${name}:`))?.match(/(?<=^ {6})\w+(?=:)/gm) ?? [];
+    if (!service?.environment) continue;
+    const variables = Object.entries(service.environment);
+    const kept = earlier.flatMap((each) => variables.filter(([variable]) => variable === each));
+    const added = variables.filter((each) => !kept.includes(each));
+    // Owners add their variables at either end.
+    services[name] = { ...service, environment: Object.fromEntries([...kept.slice(0, 1), ...added, ...kept.slice(1)]) };
   }
-  for (const { name } of proxied) ports.delete(name);
-  const added = [IMAGE_SERVICE, ...proxied.map(({ name }) => partHost(name, 'replicas'))];
-  for (const host of added) Reflect.deleteProperty(services, host);
-  files.splice(0, files.length, ...files.filter(({ path }) => added.every((host) => path !== `haproxy/${host}.cfg`)));
   note(
     architecture.name,
-    `It keeps the services of an earlier export: a program without an image is a placeholder, and replicas have no published port. To get stand-ins and ports, delete \`${ENTRY}\` from .spandrel.json and export again.`,
+    `It keeps the services of an earlier export, where a program without an image is a placeholder. To get stand-ins, local processes, ports for replicas, and queues and tables with their variables, delete \`${KEEPS_PLACEHOLDERS}\` from .spandrel.json and export again.`,
   );
-  return [ENTRY];
 }

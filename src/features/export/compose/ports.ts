@@ -23,6 +23,7 @@ export function publishPorts(project: Project): Map<string, number> {
     )
     .map((part) => ({ ...part, settings: replicaProxy(part, project) }))
     // Earlier versions gave replicas no port, and the other ports must not move.
+    .filter(({ settings }) => settings === null || !project.hasPlaceholders)
     .sort((a, b) => Number(a.settings !== null) - Number(b.settings !== null));
   for (const [index, { id, name, settings }] of opened.entries()) {
     const host = settings ? partHost(name, 'replicas') : name;

@@ -27,7 +27,7 @@ export function programService(project: Project, workload: Workload, { image, ..
     project.secrets.add(key);
     return settingText({ secret: key });
   };
-  const values = { text: unexpanded, secret, linked: resourceVariables(project, workload) };
+  const values = { text: unexpanded, secret, linked: project.hasPlaceholders ? {} : resourceVariables(project, workload) };
   const environment = containerVariables(workload, generated, callees, values, (message) => {
     project.note(id, message);
   });

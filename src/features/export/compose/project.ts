@@ -11,6 +11,8 @@ export interface Project {
   readonly architecture: Architecture;
   readonly plan: NeutralPlan;
   readonly contract: KeptContract;
+  /** True for a folder that keeps the services of version 0.2 or earlier. */
+  readonly hasPlaceholders: boolean;
   /** By the ID of the component. */
   readonly containers: ReadonlyMap<string, ComponentContainer>;
   /** By host name. */

@@ -11,7 +11,8 @@ export function addSchedules(project: Project): void {
   const { plan, contract, note } = project;
   // With this variable, the stand-in of a job stays and waits for requests.
   for (const { name, runs, program } of plan.workloads.values())
-    if (runs === 'job' && program.image === null) amend(project, name, { environment: { STAND_IN_SCHEDULES: '0' } });
+    if (runs === 'job' && program.image === null && !project.hasPlaceholders)
+      amend(project, name, { environment: { STAND_IN_SCHEDULES: '0' } });
   for (const schedule of plan.schedules.values()) {
     const servers: Part[] = [];
     const jobs: Workload[] = [];

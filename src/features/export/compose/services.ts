@@ -68,25 +68,23 @@ const FEW_CPUS = 2;
 /** Maximum memory of a cache on one machine. */
 const MAX_CACHE_MEMORY = 512 * MIB;
 
-/** The image of a program, unless `.env` names another. */
-export function imageText(name: string, image: string): string {
-  return `\${${variableName(name, 'IMAGE')}:-${image}}`;
-}
+/** A server that returns the request. */
+const PLACEHOLDER_IMAGE = 'traefik/whoami:v1.11.0';
 
-/** `standIn` is the image for a program without one. */
+/** `standIn` is the image for a program without one, or null for the placeholder. */
 export function programContainer(
   { component, name, replicas, program: { image, command, port } }: Workload,
-  standIn: string,
+  standIn: string | null,
 ): ComponentContainer {
   const cpus = cpuLimitOf(component);
   return {
     service: {
-      image: imageText(name, image ?? standIn),
+      image: `\${${variableName(name, 'IMAGE')}:-${image ?? standIn ?? PLACEHOLDER_IMAGE}}`,
       ...(command.length > 0 && { command: command.map(unexpanded) }),
       environment: {
         PORT: String(port),
         ...(emitsMetrics(component) && { METRICS_PORT: String(METRICS_PORT) }),
-        ...(image === null && standInVariables(component)),
+        ...(image === null && (standIn === null ? { WHOAMI_PORT_NUMBER: String(port) } : standInVariables(component))),
       },
       deploy: { replicas: Math.max(1, replicas), ...(cpus !== undefined && { resources: { limits: { cpus: String(cpus) } } }) },
     },

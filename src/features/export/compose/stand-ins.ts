@@ -2,8 +2,6 @@ import { standInFiles } from '../stand-in/index.js';
 import { STAND_IN } from '../stand-in/layout.js';
 import { isRunning, type Project } from './project.js';
 
-export const IMAGE_SERVICE = 'stand-in--image';
-
 /** The name has no registry and no owner, so no image of a stranger can have it. */
 export function standInImage(projectName: string): string {
   return `${projectName}-stand-in`;
@@ -17,6 +15,6 @@ export function addStandIns(project: Project, image: string): void {
   const { files, notes } = standInFiles(architecture, { platform: 'containers', prefixOf });
   if (files.length === 0) return;
   project.files.push(...files);
-  project.services[IMAGE_SERVICE] = { image, build: `./${STAND_IN.folder}`, pull_policy: 'build', deploy: { replicas: 0 } };
+  project.services['stand-in--image'] = { image, build: `./${STAND_IN.folder}`, pull_policy: 'build', deploy: { replicas: 0 } };
   for (const note of notes) project.note(note.slice(0, note.indexOf(': ')), note.slice(note.indexOf(': ') + 2));
 }

@@ -65,10 +65,15 @@ function isEarlierExport(present: string, wanted: string): boolean {
 function withUsualNames(manifest: string | null, moves: readonly Move[]): string | null {
   if (manifest === null || moves.length === 0) return manifest;
   const back = moves.map((move) => ({ ...move, from: move.to, to: move.from }));
-  const files = [...writtenFilesIn(manifest)].map(([path, { sha256, text }]) => {
+  const files = [...writtenFilesIn(manifest)].map(([path, { text, ...entry }]) => {
     const usual = moved({ path, text: text ?? '' }, back);
-    if (text === null) return { path: usual.path, sha256 };
-    return { path: usual.path, sha256: digest(text) === sha256 ? digest(usual.text) : sha256, lines: usual.text.split('\n') };
+    if (text === null) return { ...entry, path: usual.path };
+    return {
+      ...entry,
+      ...(digest(text) === entry.sha256 && { sha256: digest(usual.text) }),
+      path: usual.path,
+      lines: usual.text.split('\n'),
+    };
   });
   return JSON.stringify({ ...(JSON.parse(manifest) as object), files });
 }

@@ -81,7 +81,10 @@ function withMovedReferences(text: string, moves: readonly Move[]): string {
   return result;
 }
 
-export function moved({ path, text }: ExportFile, moves: readonly Move[]): ExportFile {
-  const move = moves.find(({ from }) => isAt(from, path));
-  return { path: move ? move.to.path + path.slice(move.from.path.length) : path, text: withMovedReferences(text, moves) };
+/** A file whose references change is no longer that of the library. */
+export function moved(file: ExportFile, moves: readonly Move[]): ExportFile {
+  const move = moves.find(({ from }) => isAt(from, file.path));
+  const path = move ? move.to.path + file.path.slice(move.from.path.length) : file.path;
+  const text = withMovedReferences(file.text, moves);
+  return text === file.text ? { ...file, path } : { path, text };
 }
