@@ -45,10 +45,19 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   structurizr: [['architecture.dsl', /(?<=model \{\n)/, '    auditor = person "Auditor"\n']],
 };
 
+/** The same for a folder with module calls, with an edit of a module. */
+const EDITS_OF_CALLS: readonly Edit[] = [
+  ['main.tf', /(?<=STORE_DATABASE += "store_db"\n)/, '    LOG_LEVEL          = "debug"\n'],
+  ['main.tf', /(?<=backup_days +)= \d+/, '= 35'],
+  ['main.tf', /$/, '\nresource "aws_sns_topic" "audit" {\n  name = "audit"\n}\n'],
+  ['modules/service/main.tf', /(?<=resource "aws_ecs_service" .*\n)/, '  # checkov:skip=CKV_AWS_333\n'],
+];
+
 /** The addresses of stores, keys and networks, and the settings whose change would replace a store or detach its data. */
-const IDENTITIES: Readonly<Record<string, (read: (file: string) => string) => unknown[]>> = {
-  terraform: (read) =>
-    ['data.tf', 'network.tf', 'security.tf', 'edge.tf']
+const IDENTITIES: Readonly<Record<string, (read: (file: string) => string, paths: readonly string[]) => unknown[]>> = {
+  terraform: (read, paths) =>
+    paths
+      .filter((file) => /(?:data|network|security|edge|main)\.tf$/.test(file))
       .flatMap((file) => read(file).split(/^(?=\w)/m))
       .filter((block) =>
         /^resource "aws_(?:db_instance|elasticache_replication_group|\w+_subnet_group|s3_bucket|kms_key|vpc|subnet)"/.test(block),
@@ -96,14 +105,16 @@ describe.each(RELEASES)('An edited export of $release', ({ recorded }) => {
       for (const file of [...write, manifest]) folder.set(file.path, file.text);
       return write;
     };
-    const stores = IDENTITIES[target]?.(read);
-    for (const [file, at, text] of EDITS[target]!) {
+    const paths = [...folder.keys()];
+    const edits = folder.has('main.tf') ? EDITS_OF_CALLS : EDITS[target]!;
+    const stores = IDENTITIES[target]?.(read, paths);
+    for (const [file, at, text] of edits) {
       expect(read(file)).not.toContain(text);
       folder.set(file, read(file).replace(at, text));
     }
     await exportAgain();
-    for (const [file, , text] of EDITS[target]!) expect(read(file)).toContain(text);
-    expect(IDENTITIES[target]?.(read)).toEqual(stores);
+    for (const [file, , text] of edits) expect(read(file)).toContain(text);
+    expect(IDENTITIES[target]?.(read, paths)).toEqual(stores);
     expect(await exportAgain()).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-// links/ has a file for each version of the link format. A record is never changed.
+// links/ has a file for each version of the link format, and one that release 0.3 wrote. A record is never changed.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,6 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { brotliDecompressSync } from 'node:zlib';
+import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { callsIn } from '../../../src/catalogue/contracts/call-graph.js';
@@ -9,6 +7,7 @@ import { draftOf, MANIFEST, reconcile, type Decisions } from '../../../src/featu
 import { withTexts } from '../../../src/features/export/manifest.js';
 import { design } from '../../features/export/design.js';
 import { RELEASES } from '../releases.js';
+import { recordOf } from './folders.js';
 import { weakenings } from './weakenings.js';
 
 const TOOLS = ['terraform', 'cdk'] as const;
@@ -19,11 +18,11 @@ const RECORDS = readdirSync(import.meta.dirname).flatMap((name) => /^(.*)\.json\
 const UNSAFE = '0.2-2922a3a5';
 
 function folderOf(release: string, tool: Tool) {
-  const record = JSON.parse(brotliDecompressSync(readFileSync(path.join(import.meta.dirname, `${release}.json.br`))).toString());
-  const files = new Map(Object.entries<string>(record[tool]));
+  const record = recordOf(release);
+  const files = new Map(Object.entries(record[tool]!));
   return {
     files,
-    text: record.design as string,
+    text: record.design,
     code: () => [...files].flatMap(([file, text]) => (/\.tf$|stack\.ts$/.test(file) ? text.replace(/ +/g, ' ') : [])).join('\n'),
     edit: (file: string, from: string | RegExp, to: string) => files.set(file, files.get(file)!.replace(from, to)),
     async exportAgain(edit = (text: string) => text, decisions: Decisions = {}) {
@@ -49,7 +48,7 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
     await folder.exportAgain();
     expect(weakenings(before, folder.files)).toEqual([]);
     const batches = folder.code().match(/(?<=batch_size = |batchSize: )\d+/g);
-    expect(batches).toEqual(release === UNSAFE ? ['1', '1'] : ['10', '100']);
+    expect(batches).toEqual(release >= UNSAFE ? ['1', '1'] : ['10', '100']);
     expect(folder.code()).toMatch(/threshold(?: =|:) 1800\b/);
     const second = await folder.exportAgain();
     expect(second.isNew).toBe(false);

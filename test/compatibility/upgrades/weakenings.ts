@@ -4,7 +4,7 @@ export type Texts = ReadonlyMap<string, string>;
 const STORE =
   /^(?:aws_(?:db_instance|(?:rds|docdb|neptune|msk)_cluster|elasticache_replication_group|dynamodb_table|s3_bucket|sqs_queue|kinesis_stream|msk_topic|mq_broker|opensearch_domain|efs_file_system|ebs_volume|keyspaces_keyspace|cognito_user_pool|prometheus_workspace|backup_vault|kms_key|vpc|subnet|\w+_subnet_group)|Database\w*|Aurora|Cache|\w*Table|Bucket|Queue|Stream|Kafka|Broker|Search\w*|Document\w*|Graph\w*|FileSystem|Volume|Keyspace|UserPool)\./;
 const GUARD =
-  /^(?:aws_(?:wafv2_\w+|apigatewayv2_authorizer|cloudwatch_metric_alarm|backup_\w+|s3_bucket_(?:public_access_block|policy|versioning|server\w+)|sqs_queue_policy)|Firewall|Alarm|Backup\w*)\./;
+  /^(?:aws_(?:wafv2_\w+|apigatewayv2_authorizer|cloudwatch_metric_alarm|backup_\w+|s3_bucket_(?:public_access_block|policy|versioning|server\w+)|sqs_queue_policy)|module|Firewall|Alarm|Backup\w*)\./;
 
 /** The arguments whose change replaces a store. */
 const IDENTITY =
@@ -14,8 +14,11 @@ const IDENTITY =
 const STAYING =
   /\b(?:\w*(?:[eE]ncrypt|deletion_?[pP]rotection|prevent_destroy|multi_?[aA]z|block_public|enforce_https|readonlyRoot)\w*|internal|signed)(?: +=|:) (?!false)[\w."]+|(?:publicly_accessible|internetFacing)(?: +=|:) false|authorization_type += "(?!NONE)\w+"|AWSManagedRules\w+|ssl_?[pP]olicy.*|batch_size.*|batchSize: \d+|route_key.*|(?<=target += )"integrations.*|(?<=default_cache_behavior \{\s+)target_origin_id.*|(?<=origins: \[\s*\{ )\w+: [\w.]+/g;
 
+/** The inputs of a module call with a value on one line. */
+const INPUT = /^ {2}\w+ += .*[^[{(\n]$/gm;
+
 /** Settings that a resource must not gain. */
-const OPENING = /SizeRestrictions_BODY|(?:allowLargeBodies|rateOnly|countOnly): true|count \{\}|ReportBatchItemFailures|reportsFailures/g;
+const OPENING = /SizeRestrictions_BODY|(?:allowLargeBodies|rateOnly|countOnly): true|count \{\}|ReportBatchItemFailures|reportsFailures|signUp: true|ignoreCase: true|(?:ignore_case|sign_up) += true|^ {2,4}case_sensitive += false/gm;
 
 const NEVER_HIGHER = [
   /(?:maxReceiveCount +=|maxReceives:|\btries:) (\d+)/,
@@ -31,16 +34,16 @@ const NEVER_LOWER = [
   /\ballocated_storage += (?:.* : )?(\d+)/,
 ];
 
-/** The texts of resources and constructs by `TYPE.NAME`. A construct also has its stack. */
-function resourcesIn(files: Texts): Map<string, string> {
+/** The texts of resources, module calls and constructs by `TYPE.NAME`. One outside the root also has its file. */
+export function resourcesIn(files: Texts): Map<string, string> {
   return new Map(
     [...files].flatMap(([file, text]) => {
-      if (!/^[\w-]+\.tf$|^lib\/(?!constructs).*\.ts$/.test(file)) return [];
+      if (!/\.tf$|^lib\/(?!constructs).*\.ts$/.test(file)) return [];
       const isTerraform = file.endsWith('.tf');
       const found = withDefaultZones(text, files).matchAll(
-        isTerraform ? /^resource "(\w+)" "(\w+)" \{$[\s\S]+?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[\s\S]*?\);$/gm,
+        isTerraform ? /^(?:resource "(\w+)"|module) "([\w-]+)" \{$[\s\S]+?^\}/gm : /new ([\w.]+)\(this, '(\w+)'[\s\S]*?\);$/gm,
       );
-      return [...found].map(([body, type, name]) => [`${type}.${name}${isTerraform ? '' : ` in ${file}`}`, body] as const);
+      return [...found].map(([body, type = 'module', name]) => [`${type}.${name}${file.includes('/') ? ` in ${file}` : ''}`, body] as const);
     }),
   );
 }
@@ -71,6 +74,7 @@ export function weakenings(before: Texts, after: Texts): string[] {
       });
     return [
       ...(STORE.test(address) ? [...lacking(IDENTITY, was, is), ...lacking(IDENTITY, is, was)].map((each) => `is replaced: ${each}`) : []),
+      ...(/^module\.\S+$/.test(address) ? lacking(INPUT, was, is).map((each) => `loses ${each}`) : []),
       ...lacking(STAYING, was, is).map((each) => `loses ${each}`),
       ...lacking(OPENING, is, was.replace('uploads:', 'allowLargeBodies:').replace('counts:', 'countOnly:')).map((each) => `gains ${each}`),
       ...moved(NEVER_HIGHER, 1),
