@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/solve.js';
 import { verdictsOf } from '../../../src/analysis/verdict/index.js';
+import { builtText } from './built/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { judgeDeployed } from '../../../src/api/export-judgement.js';
@@ -81,7 +82,7 @@ describe('the cache key of a CDN', () => {
 
   test.each(['terraform', 'cdk'] as const)('has an API key in %s', async (target) => {
     const { files } = exportArchitecture(await design(site('api_key')), target);
-    expect(files.some(({ text }) => /\[.Authorization., .X-Api-Key.\]/.test(text))).toBe(true);
+    expect(builtText({ files })).toMatch(/\[.Authorization., .X-Api-Key.\]/);
   });
 });
 
@@ -115,15 +116,15 @@ describe('a CDN beside a load balancer', () => {
   const feed = (name: string): string => `users u { rate: 40/s }  dns names  dns assets  cdn edge  object_storage media
     load_balancer lb { tls: terminate }  app_server web  flow page { u -> names -> lb -> web }  flow pictures { u -> ${name} -> edge -> media }`;
 
-  test('is broken under the same name', async () => {
-    expect((await planned(feed('names'))).notes.filter(({ warning }) => warning === 'broken')).toMatchObject([
+  test('has no record under the same name', async () => {
+    expect((await planned(feed('names'))).notes.filter(({ warning }) => warning === 'action')).toMatchObject([
       { message: expect.stringMatching(/^No record points to `edge`, so the requests of `pictures` .* a `dns` of its own/) },
     ]);
   });
 
   test('has a record under a name of its own', async () => {
     const { notes, domains } = await planned(feed('assets'));
-    expect(notes.filter(({ warning }) => warning === 'broken')).toEqual([]);
+    expect(notes.filter(({ warning }) => warning === 'action')).toEqual([]);
     expect(domains).toMatchObject([{ records: [{ on: 'balancer' }] }, { records: [{ on: 'cdn' }] }]);
   });
 });

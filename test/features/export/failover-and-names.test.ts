@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { gapsOf } from '../../../src/catalogue/aws-plan/deployed/calls.js';
+import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { aliasesOf } from '../../../src/features/export/application/aliases.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
+import { builtText } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, planned } from './planned.js';
 
 const BASE = 'users u { rate: 5/s }  region eu "eu-west-1"  app_server api { in: eu }\n';
 const exported = async (text: string, target: Parameters<typeof exportArchitecture>[1]) => {
   const { files, warnings } = exportArchitecture(await design(text), target);
-  return { text: files.map((file) => file.text).join('\n'), warnings: JSON.stringify(warnings) };
+  return { text: builtText({ files }), warnings: JSON.stringify(warnings) };
 };
 
 describe('DNS', () => {
@@ -70,13 +71,15 @@ describe('A caller of a CDN', () => {
 
   test('gets the ID of the distribution', async () => {
     expect((await exported(calling('near -> c: purge'), 'terraform')).text).toMatch(
-      /C_DISTRIBUTION_ID += aws_cloudfront_distribution.c.id/,
+      /C_DISTRIBUTION_ID"\s+value = module.c.aws_cloudfront_distribution.this.id/,
     );
   });
 
   test('in another region than the origin breaks its flow', async () => {
     const text = calling('api -> c: purge');
-    expect(gapsOf(await design(text), await planned(text)).map(({ cause }) => cause)).toContain('`api` has no way to `c`');
+    expect(gapsOf(await design(text), await planned(text)).map(({ cause }) => cause)).toContain(
+      '`api` has no way to `c`, because it gets no permission',
+    );
   });
 });
 
