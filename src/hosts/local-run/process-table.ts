@@ -28,7 +28,7 @@ function fromProc(pid: number): Process[] {
 function fromPs(...selection: string[]): Process[] {
   const columns = ['pid', 'ppid', 'pgid', 'stat', 'lstart'].flatMap((name) => ['-o', `${name}=`]);
   const { stdout } = spawnSync('/bin/ps', [...columns, ...selection], { encoding: 'utf8', env: { TZ: 'UTC' } });
-  return [...stdout.matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z\s]\S* +(.*\S)/gm)].map(([, pid, parent, group, birth = null]) => ({
+  return [...stdout.matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z\s]\S* +(\S.*\S)/gm)].map(([, pid, parent, group, birth = null]) => ({
     pid: Number(pid),
     parent: Number(parent),
     group: Number(group),

@@ -21,7 +21,8 @@ export function exportOver(files: Map<string, string>, architecture: Architectur
     create: async (path, text) => !files.has(path) && files.set(path, text).has(path),
     remove: async (path) => void files.delete(path),
   };
-  const request = name === 'modules' ? ({ target: 'terraform', decisions: { terraform: { layout: 'modules' } } } as const) : { target: name };
+  const request =
+    name === 'modules' ? ({ target: 'terraform', decisions: { terraform: { layout: 'modules' } } } as const) : { target: name };
   const make = async (previous: string | null) => (await startExport({ architecture }, { ...request, previous })).draft;
   return writeExport(folder, { machine: 'test', process: 1, isRunning: () => true }, make, options);
 }

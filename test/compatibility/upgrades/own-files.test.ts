@@ -27,12 +27,15 @@ test('the other name stays with its edits, also when the own file is gone', asyn
   expect([comparison.merged, comparison.stale, files.has('main.tf')]).toEqual([['spandrel_main.tf'], [], false]);
 });
 
-test.each(['terraform', 'modules', 'cdk', 'compose', 'kubernetes'] as const)('%s of 0.3 without its manifest gets no second files', async (name) => {
-  const record = recordOf('portal/0.3');
-  const files = new Map(Object.entries(record[name]!).filter(([file]) => file !== MANIFEST));
-  await exportOver(files, await design(record.design.replace('replicas: 4', 'replicas: 6'), 'portal.arch'), name, { force: true });
-  expect([...files.keys()].filter((file) => file.includes('spandrel_'))).toEqual([]);
-});
+test.each(['terraform', 'modules', 'cdk', 'compose', 'kubernetes'] as const)(
+  '%s of 0.3 without its manifest gets no second files',
+  async (name) => {
+    const record = recordOf('portal/0.3');
+    const files = new Map(Object.entries(record[name]!).filter(([file]) => file !== MANIFEST));
+    await exportOver(files, await design(record.design.replace('replicas: 4', 'replicas: 6'), 'portal.arch'), name, { force: true });
+    expect([...files.keys()].filter((file) => file.includes('spandrel_'))).toEqual([]);
+  },
+);
 
 /** The paths that a file refers to. */
 function referencesOf(file: string, text: string): string[] {
@@ -41,19 +44,22 @@ function referencesOf(file: string, text: string): string[] {
   return [...relative.map((each) => path.posix.join(file, '..', each)), ...fromRoot];
 }
 
-test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)('%s leaves each name that 2922a3a5 did not write to its owner', async (name) => {
-  const record = recordOf('portal/0.2-2922a3a5');
-  const architecture = await design(record.design, 'portal.arch');
-  const usual = (await exportOver(new Map(), architecture, name)).exported;
-  const own = usual.files.flatMap((file) => (file.path in record[name]! ? [] : [[file.path, '# Mine\n'] as const]));
-  expect(own).not.toEqual([]);
-  const files = new Map<string, string>(own);
-  const { exported, comparison } = await exportOver(files, architecture, name);
-  expect(comparison.conflicts).toEqual([]);
-  expect([...files].slice(0, own.length)).toEqual(own);
-  expect(exported.files.map(({ text }) => text.replaceAll('spandrel_', ''))).toEqual(usual.files.map(({ text }) => text));
-  const references = exported.files.flatMap((file) => referencesOf(file.path, file.text));
-  expect(references.join()).toContain('spandrel_');
-  expect(references.filter((each) => !exported.files.some((file) => file.path.startsWith(each)))).toEqual([]);
-  expect((await exportOver(files, architecture, name)).comparison).toMatchObject({ write: [], conflicts: [], isNew: false });
-});
+test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)(
+  '%s leaves each name that 2922a3a5 did not write to its owner',
+  async (name) => {
+    const record = recordOf('portal/0.2-2922a3a5');
+    const architecture = await design(record.design, 'portal.arch');
+    const usual = (await exportOver(new Map(), architecture, name)).exported;
+    const own = usual.files.flatMap((file) => (file.path in record[name]! ? [] : [[file.path, '# Mine\n'] as const]));
+    expect(own).not.toEqual([]);
+    const files = new Map<string, string>(own);
+    const { exported, comparison } = await exportOver(files, architecture, name);
+    expect(comparison.conflicts).toEqual([]);
+    expect([...files].slice(0, own.length)).toEqual(own);
+    expect(exported.files.map(({ text }) => text.replaceAll('spandrel_', ''))).toEqual(usual.files.map(({ text }) => text));
+    const references = exported.files.flatMap((file) => referencesOf(file.path, file.text));
+    expect(references.join()).toContain('spandrel_');
+    expect(references.filter((each) => !exported.files.some((file) => file.path.startsWith(each)))).toEqual([]);
+    expect((await exportOver(files, architecture, name)).comparison).toMatchObject({ write: [], conflicts: [], isNew: false });
+  },
+);

@@ -56,11 +56,25 @@ function objectsIn(files: Texts): Record<string, unknown> {
   const { resources, namespace } = parse(files.get('kustomization.yaml')!) as { resources: string[]; namespace: string };
   const objects = resources.flatMap((file) => parseAllDocuments(files.get(file)!).map((each) => each.toJS()));
   // Version 0.2 has put a Gateway in the place of each Ingress.
-  const entries = objects.filter(({ kind }) => kind !== 'Ingress').map(({ kind, metadata, spec = {} }) => {
-    const { selector, storage, persistence, volumeClaimTemplates, imageName, instances, policyTypes = [], template } = spec;
-    const security = [template?.spec, template?.spec.containers[0]].map((each) => each?.securityContext ?? {});
-    return [`${namespace}/${kind}/${metadata.name}`, { selector, storage, persistence, volumeClaimTemplates, imageName, instances, security, ...Object.fromEntries(policyTypes.map((type: string) => [type, true])) }];
-  });
+  const entries = objects
+    .filter(({ kind }) => kind !== 'Ingress')
+    .map(({ kind, metadata, spec = {} }) => {
+      const { selector, storage, persistence, volumeClaimTemplates, imageName, instances, policyTypes = [], template } = spec;
+      const security = [template?.spec, template?.spec.containers[0]].map((each) => each?.securityContext ?? {});
+      return [
+        `${namespace}/${kind}/${metadata.name}`,
+        {
+          selector,
+          storage,
+          persistence,
+          volumeClaimTemplates,
+          imageName,
+          instances,
+          security,
+          ...Object.fromEntries(policyTypes.map((type: string) => [type, true])),
+        },
+      ];
+    });
   return JSON.parse(JSON.stringify(Object.fromEntries(entries)));
 }
 
@@ -114,7 +128,9 @@ test.each(['terraform', 'modules', 'cdk'] as const)('The user pool and the CDN o
   expect(before).toHaveLength(2);
   const { exported } = await exportAgain();
   expect(inputsIn(files)).toEqual(before);
-  expect(exported.consequences!.some(({ about, message }) => about === 'inherited' && message.includes('sign_up=open'))).toBe(name !== 'cdk');
+  expect(exported.consequences!.some(({ about, message }) => about === 'inherited' && message.includes('sign_up=open'))).toBe(
+    name !== 'cdk',
+  );
   const empty = new Map<string, string>();
   await exportOver(empty, architecture, name);
   expect(inputsIn(empty)).not.toEqual(before);
@@ -127,7 +143,11 @@ test('Compose keeps the placeholders of 2922a3a5 until their entry is deleted', 
   expect(files.get('docker-compose.yml')).toBe(before);
   files.set(MANIFEST, files.get(MANIFEST)!.replace(/,\s*"services=placeholders"/, ''));
   expect((await exportAgain()).exported.notes.join()).not.toContain('placeholder');
-  expect(composeIn(files).services).toMatchObject({ api: { environment: { STAND_IN: 'api' } }, 'admin--replicas': {}, 'stand-in--image': {} });
+  expect(composeIn(files).services).toMatchObject({
+    api: { environment: { STAND_IN: 'api' } },
+    'admin--replicas': {},
+    'stand-in--image': {},
+  });
 });
 
 test.each([

@@ -49,7 +49,7 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
     expect(weakenings(before, folder.files)).toEqual([]);
     const batches = folder.code().match(/(?<=batch_size = |batchSize: )\d+/g);
     expect(batches).toEqual(release >= UNSAFE ? ['1', '1'] : ['10', '100']);
-    expect(folder.code()).toMatch(/threshold(?: =|:) 1800\b/);
+    expect(folder.code()).toMatch(/(?:threshold(?: =|:)|OldestMessage:Maximum', '>',) 1800\b/);
     const second = await folder.exportAgain();
     expect(second.isNew).toBe(false);
     expect(second.warnings).not.toContain(' changes ');

@@ -54,7 +54,7 @@ const EXPORTED_SHARE = 1 / 3;
 
 /** True for the text of an export that has lost its manifest. A second file beside it would declare its resources twice. */
 function isEarlierExport(present: string, wanted: string): boolean {
-  const linesOf = (text: string): Set<string> => new Set(text.replace(/[ \r]/g, '').match(/^.*\w.*$/gm));
+  const linesOf = (text: string): Set<string> => new Set(text.replace(/[ \r]/g, '').match(/\w.*/g));
   const before = linesOf(present);
   const after = linesOf(wanted);
   return (

@@ -8,7 +8,7 @@ const PREFIX = 'spandrel_';
 type Reference = readonly [before: string, after: string];
 
 interface Rule {
-  /** Matches the path of the file, or the start of the paths in the folder. Its groups are the parent and the name. */
+  /** Matches the path of the file, or the start of the paths in the folder. Its group is the name. */
   readonly path: RegExp;
   /** A file that only the exports of the target have. */
   readonly beside: string;
@@ -19,9 +19,9 @@ const COMPOSE = 'docker-compose.yml';
 const IN_SCRIPT: Reference = ['exported\\("', '"'];
 
 const RULES: readonly Rule[] = [
-  { path: /^()(main|moved|moved_from_0\.2|removed)\.tf$/, beside: 'terraform.tf', references: [['[` ]', '\\.tf\\b']] },
+  { path: /^(main|moved|moved_from_0\.2|removed)\.tf$/, beside: 'terraform.tf', references: [['[` ]', '\\.tf\\b']] },
   {
-    path: /^(modules\/)(\w+)\//,
+    path: /^modules\/(\w+)\//,
     beside: 'terraform.tf',
     references: [
       ['source += "(?:\\./modules|\\.\\.)/', '"'],
@@ -29,7 +29,7 @@ const RULES: readonly Rule[] = [
     ],
   },
   {
-    path: /^(lib\/constructs\/)([\w-]+)\.ts$/,
+    path: /^lib\/constructs\/([\w-]+)\.ts$/,
     beside: 'package.json',
     references: [
       // `Own` is the user's construct for a role.
@@ -37,12 +37,12 @@ const RULES: readonly Rule[] = [
       ['constructs/', '\\.ts`'],
     ],
   },
-  { path: /^()(local)\//, beside: COMPOSE, references: [IN_SCRIPT, ['["` ]', '/(?:run\\.mjs|state)\\b']] },
-  { path: /^()(stand-in)\//, beside: COMPOSE, references: [IN_SCRIPT, ['build: \\./|\\(cd ', '\\s']] },
-  { path: /^(schedules\/)([\w-]+)\.sh$/, beside: COMPOSE, references: [['sh schedules/', '\\.sh']] },
-  { path: /^(haproxy\/)([\w-]+--replicas)\.cfg$/, beside: COMPOSE, references: [['\\./haproxy/', '\\.cfg']] },
-  { path: /^([\w-]+\/|)(secret-keys)\.yml$/, beside: README, references: [['path: ', '\\.yml']] },
-  { path: /^([\w-]+\/|)([\w-]+)\.oidc\.yml\.example$/, beside: README, references: [['[` /]', '\\.oidc\\.yml\\.example']] },
+  { path: /^(local)\//, beside: COMPOSE, references: [IN_SCRIPT, ['["` ]', '/(?:run\\.mjs|state)\\b']] },
+  { path: /^(stand-in)\//, beside: COMPOSE, references: [IN_SCRIPT, ['build: \\./|\\(cd ', '\\s']] },
+  { path: /^schedules\/([\w-]+)\.sh$/, beside: COMPOSE, references: [['sh schedules/', '\\.sh']] },
+  { path: /^haproxy\/([\w-]+--replicas)\.cfg$/, beside: COMPOSE, references: [['\\./haproxy/', '\\.cfg']] },
+  { path: /^(?:[\w-]+\/)?(secret-keys)\.yml$/, beside: README, references: [['path: ', '\\.yml']] },
+  { path: /^(?:[\w-]+\/)?([\w-]+)\.oidc\.yml\.example$/, beside: README, references: [['[` /]', '\\.oidc\\.yml\\.example']] },
 ];
 
 /** Another name for a file or a folder. The path of a folder ends with a slash. */
@@ -56,9 +56,9 @@ export interface Move {
 export function possibleMoves(paths: readonly string[]): Move[] {
   const moves = RULES.filter(({ beside }) => paths.includes(beside)).flatMap(({ path: pattern, references }) =>
     paths.flatMap((each): Move[] => {
-      const [path, parent = '', name = ''] = pattern.exec(each) ?? [];
+      const [path, name = ''] = pattern.exec(each) ?? [];
       if (path === undefined) return [];
-      return [{ from: { path, name }, to: { path: parent + PREFIX + path.slice(parent.length), name: PREFIX + name }, references }];
+      return [{ from: { path, name }, to: { path: path.replace(/[^/]+\/?$/, `${PREFIX}$&`), name: PREFIX + name }, references }];
     }),
   );
   return [...new Map(moves.map((move) => [move.from.path, move])).values()];
