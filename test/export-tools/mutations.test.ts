@@ -34,7 +34,7 @@ describe('The parser and the schema detect', () => {
   test.each([
     ['invalid HCL syntax', moduleOf('load_balancer'), 'resource "aws_lb" "this" {', 'resource "aws_lb" "this" {{'],
     ['an unknown resource type', moduleOf('load_balancer'), 'resource "aws_lb" "this"', 'resource "aws_load_balancer" "this"'],
-    ['an unknown argument', moduleOf('load_balancer'), 'drop_invalid_header_fields =', 'drop_invalid_headers ='],
+    ['an unknown argument', moduleOf('load_balancer'), 'drop_invalid_header_fields', 'drop_invalid_headers'],
     ['a missing argument', moduleOf('sql_database'), /^ *instance_class .*\n/m, ''],
     ['an invalid number', moduleOf('sql_database'), /allocated_storage += .*/, 'allocated_storage = "much"'],
     ['a read-only argument', moduleOf('load_balancer'), 'load_balancer_type ', 'arn = "x"\n  load_balancer_type '],

@@ -58,7 +58,7 @@ describe.each(TOOLS)('%s', (tool) => {
     expect(await after(STANDARD, FIFO, FIFO)).toEqual(open);
     expect((await after(STANDARD, FIFO, notDeployed(FIFO))).losses).toEqual(open.losses);
     const accepted: Step = [FIFO, { acceptLoss: ['s'] }];
-    expect((await after(STANDARD, accepted)).notes.find((note) => note.startsWith('s: '))).toContain('This loss is accepted.');
+    expect((await after(STANDARD, accepted)).notes.findLast((note) => note.startsWith('s: '))).toContain('This loss is accepted.');
     expect((await after(STANDARD, FIFO, accepted, FIFO)).losses).toEqual([]);
     expect((await after(STANDARD, accepted, STANDARD)).losses).toHaveLength(1);
   });

@@ -26,7 +26,7 @@ export function modulesSection(hidden: ReadonlyMap<string, Block>): string {
 - A module with \`prevent_destroy\` has its own \`${ALLOW_DESTROY}.example\`.${options.join('')}`;
 }
 
-const SHORTER = `${EARLIER_ADDRESSES} and the optional variables serve a state of version 0.2. For a new deployment without them, set \`terraform.layout\` to \`"modules"\` in .archrc.json and export into an empty folder.`;
+const SHORTER = `\`${EARLIER_ADDRESSES}\` and the optional variables serve a state of version 0.2. For a new deployment without them, set \`terraform.layout\` to \`"modules"\` in .archrc.json and export into an empty folder.`;
 
 export function layoutNotes({ scope, blocks }: Calls, folder: ModularFolder): PlanNote[] {
   const { settings, adopted, hasUnknownState } = folder;
