@@ -117,7 +117,7 @@ describe('A domain of an API gateway', () => {
       { warning: 'step', message: expect.stringContaining('registrar') },
     ]);
     const terraform = await written('terraform', door(''));
-    expect(terraform).toMatch(/"aws_apigatewayv2_domain_name" "module\.door\..*\{[^}]*domain_name += "shop\.example"/);
+    expect(terraform).toMatch(/"aws_apigatewayv2_domain_name" "module\.door\.[^{]*\{[^}]*domain_name += "shop\.example"/);
     expect(terraform).toContain(
       'module.door.aws_apigatewayv2_domain_name.this["shop.example"].domain_name_configuration[0].target_domain_name',
     );

@@ -212,7 +212,7 @@ describe('Unsuitable defaults of AWS are overridden', () => {
     const { terraform } = await of(
       `region home "eu-west-1" {} sql_database d { in: home shards: 2 replicas: 2 } graph_database g { in: home }`,
     );
-    const databases = terraform.match(/^resource "aws_(?:db_instance|neptune_cluster)"[^]*?^\}/gm)!;
+    const databases = terraform.match(/^resource "aws_(?:db_instance|neptune_cluster)"[\s\S]+?^\}/gm)!;
     // Each shard has a primary and a read replica.
     expect(databases).toHaveLength(5);
     for (const database of databases) {

@@ -53,7 +53,9 @@ export function builtText(exported: { readonly files: readonly ExportFile[] }, v
   const { files } = exported;
   if (!files.some(({ path }) => path === 'terraform.tf')) return files.map(({ text }) => text).join('\n');
   const others = files.filter(({ path }) => !/^(?:modules\/|moved)/.test(path));
-  const rest = others.map(({ path, text }) => (path.endsWith('.tf') ? text.replace(/^(?:module|resource) .*\{\n[^]*?^\}\n/gm, '') : text));
+  const rest = others.map(({ path, text }) =>
+    path.endsWith('.tf') ? text.replace(/^(?:module|resource) .*\{\n[\s\S]+?^\}\n/gm, '') : text,
+  );
   return [built(exported, variables).text(), ...rest].join('\n');
 }
 

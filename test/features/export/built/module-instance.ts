@@ -66,7 +66,7 @@ export class ModuleInstance {
     });
   }
 
-  private output(name: string): unknown {
+  output(name: string): unknown {
     return evaluate(this.blocks.get(`output.${name}`)?.attributes.get('value'), this.scope);
   }
 
