@@ -26,6 +26,11 @@ export function matchOf(route: Route | null): RequestMatch | null {
   return { method: route.method, segments, hasRest: rest >= 0, source: 'route' };
 }
 
+/** A route key of API Gateway has no empty part. */
+export function withoutFinalSlash(route: Route | null): Route | null {
+  return route && { ...route, path: route.path.replace(/(?<=.)\/(?=\?|$)/, '') };
+}
+
 /** The path with `*` for parameters and for the rest. */
 export function wildcardPath({ segments, hasRest }: RequestMatch): string {
   return `/${[...segments, ...(hasRest ? [null] : [])].map((part) => part ?? '*').join('/')}`;
@@ -60,4 +65,24 @@ export function rulesOf<T extends { readonly matches: readonly RequestMatch[] }>
   targets: readonly T[],
 ): { readonly target: T; readonly match: RequestMatch }[] {
   return targets.flatMap((target) => target.matches.map((match) => ({ target, match }))).sort((a, b) => rankOf(a.match) - rankOf(b.match));
+}
+
+/** The conditions of a proxy. A wildcard also matches slashes. */
+export type Matching = 'wildcards' | 'wildcards and methods' | 'segments and methods';
+
+export interface SampleRequest {
+  readonly method: string | null;
+  readonly path: string;
+}
+
+/** Requests of a route, with a short and a long rest. No rule has `*` as a literal. */
+export function samplesOf(match: RequestMatch): SampleRequest[] {
+  const path = wildcardPath(match);
+  return [path, ...(match.hasRest ? [path + '/*'.repeat(6)] : [])].map((each) => ({ method: match.method, path: each }));
+}
+
+export function selects(match: RequestMatch, { method, path }: SampleRequest, matching: Matching): boolean {
+  const expression = matching === 'segments and methods' ? pathExpression(match) : pathExpression(match, '.*');
+  // Longer paths than any rule has would only make the expression slow.
+  return (match.method ?? method) === method && new RegExp(expression).test(path.split('/', 24).join('/'));
 }

@@ -13,6 +13,7 @@ import { inheritanceOf, NO_INHERITANCE, withHeirs } from './search/environments.
 import { expressionObstacle, keptExpression, withExpressions } from './search/expressions.js';
 import { costOf } from '../edits/price.js';
 import { CENT, type Candidate, type Space } from './search/space.js';
+import { propertyIds } from '../edits/property-names.js';
 import { changesFor, isNamedBy, variablesOf } from '../edits/variables.js';
 import { Verification, type RunPair } from './search/verification.js';
 import { assumptionsOf, assumptionsText } from '../../catalogue/contracts/assumptions.js';
@@ -22,6 +23,7 @@ import { whiteboardOf } from '../../analysis/sizer/whiteboard.js';
 import { contextOf } from '../checks/context.js';
 import { isOverload } from '../checks/overload-codes.js';
 import { sizedStart, type Start } from './search/start.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 export interface OptimizeSettings {
   /** Factor on the load at which the objectives must still hold. */
@@ -59,10 +61,11 @@ export async function optimize(
 ): Promise<Optimized> {
   const { architecture } = text;
   const solved = solveArchitecture(architecture);
-  const patterns = keep.flatMap((pattern) => systemAt(architecture, pattern)?.members ?? pattern);
+  const patterns = keep.flatMap((pattern) => systemAt(architecture, pattern)?.members ?? [pattern, ...propertyIds(architecture, pattern)]);
   const free = variablesOf(architecture, solved).filter((variable) => !patterns.some((pattern) => isNamedBy(variable, pattern)));
   const calculated = free.filter((variable) => text.losesExpression(changesFor([variable], [variable.written === 0 ? 1 : 0])));
   const usual = free.filter((variable) => !calculated.includes(variable));
+  const skipped = new SkippedCandidates();
   const unknown = (gaps: readonly RunGap[], effort: Answer['effort']): Optimized => ({
     answer: {
       architecture: architecture.name,
@@ -79,6 +82,7 @@ export async function optimize(
       expectations: [],
       flows: architecture.flows.map(({ name }) => name),
       designs: [],
+      ...skipped.field,
       effort,
     },
     changes: [],
@@ -92,9 +96,9 @@ export async function optimize(
     (assumptions.length > 0 ? { cause: 'assumed', scenario: null, reason: `Confirm ${assumptionsText(assumptions)}.` } : null);
   if (open) return unknown([open], { variables: usual.length, designs: 0, simulations: 0, isAtLimit: false });
   const { variables, choice }: Start = checkArchitecture(architecture, solved).some(isOverload)
-    ? sizedStart(text, solved, usual, headroom, patterns)
+    ? sizedStart(text, solved, usual, headroom, patterns, skipped)
     : { variables: usual };
-  const space = spaceOf(architecture, variables, headroom, severities, choice);
+  const space = spaceOf(architecture, variables, headroom, severities, choice, skipped);
   const steps = cheapestDesign(space);
   let step = steps.next();
   for (; !step.done; step = steps.next()) await host.onSearch(Math.min(1, space.solves / budgetOf(architecture)));
@@ -166,6 +170,7 @@ export async function optimize(
       expectations: runs.flatMap(simulatedExpectations),
       flows: architecture.flows.map(({ name }) => name),
       designs: charted.map(({ design }) => design),
+      ...skipped.field,
       effort: effort(),
     },
     changes: [...changesFor(variables, final.choice), ...overrides],

@@ -97,7 +97,7 @@ function backendsOf(component: Component, project: Project, note: Note, before: 
     const calls = each.calls.filter(({ flow }) => !served.has(flow));
     return calls.length > 0 ? { ...each, calls } : [];
   });
-  return proxyTargets(component, targets, note);
+  return proxyTargets(component, targets, project, note);
 }
 
 function readsHttp(component: Component): boolean {
@@ -149,7 +149,9 @@ function balancingOf(component: Component): Balancing {
   if (isKind(component, 'load_balancer')) {
     const view = viewOf<'load_balancer'>(component);
     return {
-      ...view,
+      algorithm: view.algorithm,
+      sticky: view.sticky,
+      ...(view.connection_limit !== undefined && { connection_limit: view.connection_limit }),
       layer: layerOf(view),
       check: healthCheckOf(view),
       retries: (replicas) => ((view.retry ?? engineOf(view).product) ? retryOf(view, replicas) : undefined),
