@@ -10,6 +10,8 @@ export interface Resource {
   readonly name: string;
   readonly index?: string;
   readonly values: Values;
+  /** The arguments of the last apply. An omitted one is null. */
+  readonly configured?: Values;
 }
 
 export type Values = Readonly<Record<string, never>>;

@@ -91,7 +91,9 @@ function methodsOf(schema: Used): Record<string, (request: Request) => object> {
       planned_state: write(planned(type_name, plan(resource(type_name), read(proposed_new_state)))),
       legacy_type_system: true,
     }),
-    ApplyResourceChange: ({ type_name, planned_state }) => ({
+    ApplyResourceChange: ({ type_name, planned_state, config }) => ({
+      // The attributes of a state do not tell an argument from a generated value.
+      private: Buffer.from(JSON.stringify(read(config))),
       new_state: write(fill(resource(type_name), read(planned_state), type_name)),
       legacy_type_system: true,
     }),

@@ -19,7 +19,7 @@ interface State {
     readonly mode: string;
     readonly type: string;
     readonly name: string;
-    readonly instances: readonly { readonly index_key?: string | number; readonly attributes: Resource['values'] }[];
+    readonly instances: readonly { readonly index_key?: string | number; readonly attributes: Resource['values']; readonly private?: string }[];
   }[];
 }
 
@@ -43,12 +43,13 @@ export async function keepState(): Promise<StateKeeper> {
       return resources.flatMap(({ module, mode, type, name, instances }) =>
         mode !== 'managed'
           ? []
-          : instances.map(({ index_key: index, attributes: values }) => ({
+          : instances.map(({ index_key: index, attributes: values, private: stored }) => ({
               address: `${module ? `${module}.` : ''}${type}.${name}${index === undefined ? '' : `[${JSON.stringify(index)}]`}`,
               type,
               name,
               ...(index === undefined ? {} : { index: String(index) }),
               values,
+              ...(stored && { configured: JSON.parse(Buffer.from(stored, 'base64').toString()) as Resource['values'] }),
             })),
       );
     },
