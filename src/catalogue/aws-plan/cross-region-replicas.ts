@@ -217,21 +217,24 @@ export function replicasIn({ primary, from, to, called, shareOf, forwarded, keys
     const [caller, callee] = [party(of.from), party(of.to)];
     return caller && callee ? [{ ...of, from: caller, to: callee }] : [];
   };
-  const alarm = (plan: AlarmPlan): AlarmPlan[] => {
+  const alarm = (plan: AlarmPlan, stores: RegionPlan['managed']): AlarmPlan[] => {
     const watches = keyOf(plan.watches);
     // A database replica has no read replicas of its own, and a standby region can be without requests.
     if (watches === null || !isRunning(plan) || plan.firesWithoutData || plan.part === READ_REPLICAS) return [];
     // The part of a load balancer is a service behind it, which has a new key.
     const part = plan.part === null ? null : (keyOf(plan.part) ?? plan.part);
-    return [{ ...plan, key: keys.take(`${plan.key}_${to.key}`), watches, part, description: `${plan.description} (in ${to.code})` }];
+    // Another number of zones gives a Kafka cluster another number of brokers.
+    const watched = stores.find(({ origin }) => origin.key === watches);
+    const parts =
+      plan.parts && watched?.is === 'kafka' ? Array.from({ length: watched.brokers }, (_, index) => String(index + 1)) : plan.parts;
+    return [{ ...plan, key: keys.take(`${plan.key}_${to.key}`), watches, part, parts, description: `${plan.description} (in ${to.code})` }];
   };
-  return {
+  const replicas = {
     services: from.services.map(service),
     balancers: from.balancers.map(balancer),
     caches: from.caches.map((plan) => types.cache({ ...plan, origin: originOf(plan) }, to.code)),
     databases: databases.map((plan) => types.database(databaseReplica(plan), to.code)),
     managed: managed.map((plan) => types.managed(store(plan), to.code)),
-    alarms: from.alarms.flatMap(alarm),
-    access: from.access.flatMap(rule),
   };
+  return { ...replicas, alarms: from.alarms.flatMap((plan) => alarm(plan, replicas.managed)), access: from.access.flatMap(rule) };
 }

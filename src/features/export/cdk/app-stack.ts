@@ -81,6 +81,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
           GAP,
           comment('Access logs of the load balancers.'),
           constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('config.logRetention'))),
+          ...(region.origin ? [tagged('accessLogs', region.origin)] : []),
         ]
       : []),
     ...region.distant.flatMap(({ database }) => [

@@ -103,6 +103,7 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
           GAP,
           comment('Access logs of the buckets.'),
           constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('props.config.logRetention'))),
+          ...(region.origin ? [tagged('accessLogs', region.origin)] : []),
         ]
       : []),
     ...made.flatMap((store) => [

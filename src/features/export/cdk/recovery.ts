@@ -136,6 +136,7 @@ export function replicasStack(scope: Scope, region: RegionPlan, network: PartNam
       unpack(['network'], 'props.network'),
       comment('Access logs of the buckets.'),
       constant('accessLogs', create('LogBucket', path('this'), 'AccessLogs', path('props.config.logRetention'))),
+      ...(region.origin ? [tagged('accessLogs', region.origin)] : []),
       ...buckets.flatMap((bucket) => [
         GAP,
         sourceComment(bucket.origin),

@@ -238,6 +238,8 @@ function printCrossRegionReplica(
       null,
       ['backup_retention_period', database.backupDays],
       ['skip_final_snapshot', true],
+      // A promoted replica has data of its own, and gets no final snapshot.
+      ['delete_automated_backups', choice(takesOver(region), false, null)],
       ...maintenance,
       null,
       ['tags', scope.tags(origin)],

@@ -291,7 +291,11 @@ function serverLogs(region: RegionPlan, bucket: string): Expression[] {
       {
         sid: 'ServerLogs',
         principal: object([['Service', 'logging.s3.amazonaws.com']]),
-        condition: object([['ArnLike', object([['aws:SourceArn', list(buckets.map((key) => ref(`aws_s3_bucket.${key}.arn`)))]])]]),
+        condition: object([
+          // The ARN of a bucket names no account.
+          ['StringEquals', object([['aws:SourceAccount', ref('data.aws_caller_identity.current.account_id')]])],
+          ['ArnLike', object([['aws:SourceArn', list(buckets.map((key) => ref(`aws_s3_bucket.${key}.arn`)))]])],
+        ]),
       },
     ),
   ];

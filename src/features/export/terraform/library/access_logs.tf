@@ -46,7 +46,10 @@ locals {
       Principal = { Service = "logging.s3.amazonaws.com" }
       Action    = ["s3:PutObject"]
       Resource  = [for folder in keys(var.buckets) : "${local.arn}/${folder}/*"]
-      Condition = { ArnLike = { "aws:SourceArn" = values(var.buckets) } }
+      Condition = {
+        StringEquals = { "aws:SourceAccount" = var.context.account_id }
+        ArnLike      = { "aws:SourceArn" = values(var.buckets) }
+      }
     },
     {
       Sid       = "ApplicationLogs"

@@ -42,6 +42,9 @@ variable "topic_arns" {
 
 locals {
   suffix = var.ordered ? ".fifo" : ""
+
+  # The limit of SQS. The default of the provider is a quarter of it.
+  max_message_bytes = 1048576
 }
 
 resource "aws_sqs_queue" "this" {
@@ -57,6 +60,7 @@ resource "aws_sqs_queue" "this" {
 
   kms_master_key_id                 = var.context.data_key_arn
   kms_data_key_reuse_period_seconds = 300
+  max_message_size                  = local.max_message_bytes
 
   fifo_queue                  = var.ordered ? true : null
   content_based_deduplication = var.ordered ? true : null
@@ -105,6 +109,7 @@ resource "aws_sqs_queue" "dead_letters" {
 
   kms_master_key_id                 = var.context.data_key_arn
   kms_data_key_reuse_period_seconds = 300
+  max_message_size                  = local.max_message_bytes
 
   fifo_queue                  = var.ordered ? true : null
   content_based_deduplication = var.ordered ? true : null

@@ -59,6 +59,9 @@ variable "task" {
 locals {
   actions = { function = "lambda:InvokeFunction", queue = "sqs:SendMessage", topic = "sns:Publish" }
 
+  # The role reads the encrypted schedule. It encrypts only messages.
+  key_actions = concat(["kms:Decrypt"], contains(["queue", "topic"], var.target) ? ["kms:GenerateDataKey"] : [])
+
   # Only the universal target can name the message group of a topic. jsonencode would escape the angle brackets, which Scheduler replaces.
   is_universal = var.target == "topic" && var.ordered
   message      = "{\"TopicArn\":\"${var.target_arn}\",\"MessageGroupId\":\"${var.name}\",\"Message\":\"<aws.scheduler.scheduled-time>\"}"
@@ -106,7 +109,7 @@ resource "aws_iam_role_policy" "schedule" {
           Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } }
         },
       ]],
-      { Effect = "Allow", Action = ["kms:Decrypt", "kms:GenerateDataKey"], Resource = [var.context.data_key_arn] },
+      { Effect = "Allow", Action = local.key_actions, Resource = [var.context.data_key_arn] },
     ])
   })
 }

@@ -168,8 +168,13 @@ resource "aws_opensearch_domain" "this" {
     }
   }
 
-  auto_tune_options {
-    desired_state = "ENABLED"
+  # AWS refuses Auto-Tune on burstable instances.
+  dynamic "auto_tune_options" {
+    for_each = startswith(var.instance, "t") ? [] : [1]
+
+    content {
+      desired_state = "ENABLED"
+    }
   }
 
   software_update_options {

@@ -95,6 +95,9 @@ resource "aws_db_instance" "primary" {
   deletion_protection     = var.context.deletion_protection
   skip_final_snapshot     = !local.is_source
 
+  # A promoted replica has data of its own, and gets no final snapshot.
+  delete_automated_backups = !local.is_source && var.promoted ? false : null
+
   # A database that follows another inherits these.
   engine                      = local.is_source ? var.engine : null
   engine_version              = local.is_source ? var.engine_version : null

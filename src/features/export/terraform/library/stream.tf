@@ -50,6 +50,7 @@ resource "aws_sqs_queue" "dead_letters" {
 
   kms_master_key_id                 = var.context.data_key_arn
   kms_data_key_reuse_period_seconds = 300
+  max_message_size                  = 1048576
 
   tags = local.tags
 

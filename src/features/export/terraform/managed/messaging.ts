@@ -14,6 +14,8 @@ const FILE = 'messaging.tf';
 /** Seconds for which SQS reuses a data key, so that not every message needs a call to KMS. */
 const KEY_REUSE = 300;
 const DEAD_LETTER_SECONDS = 1_209_600;
+/** The limit of SQS. The default of the provider is a quarter of it. */
+const MAX_MESSAGE_BYTES = 1_048_576;
 
 interface SqsQueue {
   readonly label: string;
@@ -37,6 +39,7 @@ function printSqsQueue(scope: Scope, region: RegionPlan, origin: Origin, { label
       ['fifo_throughput_limit', fifo ? 'perMessageGroupId' : undefined],
       ['kms_master_key_id', keyArn(scope, region, 'data')],
       ['kms_data_key_reuse_period_seconds', KEY_REUSE],
+      ['max_message_size', MAX_MESSAGE_BYTES],
       ...settings,
       null,
       ['tags', scope.tags(origin)],

@@ -24,6 +24,8 @@ export function printSchedule(scope: Scope, region: RegionPlan, plan: SchedulePl
   const target = targetOf(scope, region, plan);
   if (!target) return;
   const label = `${key}_schedule`;
+  const sendsMessages = region.managed.some((each) => each.origin.key === plan.target && each.is !== 'function');
+  const keyActions = ['kms:Decrypt', ...(sendsMessages ? ['kms:GenerateDataKey'] : [])];
   scope.heading(COMPUTE, origin, 'Schedule');
   scope.resource(COMPUTE, 'aws_iam_role', label, [
     ['name', scope.named(label, 64)],
@@ -34,7 +36,7 @@ export function printSchedule(scope: Scope, region: RegionPlan, plan: SchedulePl
   scope.resource(COMPUTE, 'aws_iam_role_policy', label, [
     ['name', 'start'],
     ['role', ref(`aws_iam_role.${label}.id`)],
-    ['policy', policy([...target.permissions, statement(['kms:Decrypt', 'kms:GenerateDataKey'], [keyArn(scope, region, 'data')])])],
+    ['policy', policy([...target.permissions, statement(keyActions, [keyArn(scope, region, 'data')])])],
   ]);
   scope.resource(
     COMPUTE,

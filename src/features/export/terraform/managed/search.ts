@@ -118,7 +118,8 @@ export function printSearch(scope: Scope, region: RegionPlan, plan: SearchPlan):
           ['internal_user_database_enabled', false],
           nested('master_user_options', [['master_user_arn', ref(`aws_iam_role.${key}_administrators.arn`)]]),
         ]),
-      nested('auto_tune_options', [['desired_state', 'ENABLED']]),
+      // AWS refuses Auto-Tune on burstable instances.
+      !plan.instance.startsWith('t') && nested('auto_tune_options', [['desired_state', 'ENABLED']]),
       nested('software_update_options', [['auto_software_update_enabled', true]]),
       ...BASELINE.searchLogs
         .filter((type) => plan.mapsRoles || type !== 'AUDIT_LOGS')

@@ -3,7 +3,7 @@ import * as rds from 'aws-cdk-lib/aws-rds';
 import type * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
 import { MONITORING_INTERVAL_SECONDS } from '../constants';
-import { secretsAs, type DatabaseProps } from './database';
+import { retainSecret, secretsAs, type DatabaseProps } from './database';
 import { DatabaseLogs } from './database-logs';
 
 export interface AuroraProps extends Omit<DatabaseProps, 'engine' | 'multiAz' | 'allocatedStorage' | 'firstShard'> {
@@ -84,6 +84,7 @@ export class Aurora extends Construct {
         removalPolicy: RemovalPolicy.SNAPSHOT,
       });
       cluster.node.addDependency(logs);
+      retainSecret(cluster);
       this.hosts.push(cluster.clusterEndpoint.hostname);
       this.readerHosts.push(cluster.clusterReadEndpoint.hostname);
       this.identifiers.push(logs.identifier);

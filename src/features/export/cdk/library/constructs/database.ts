@@ -89,6 +89,13 @@ export function resourceId(instance: rds.IDatabaseInstance): string {
   return (instance.node.defaultChild as rds.CfnDBInstance).attrDbiResourceId;
 }
 
+/** CloudFormation deletes a secret without a recovery window. The final snapshot of a database still needs its password. */
+export function retainSecret(database: rds.DatabaseInstance | rds.DatabaseCluster): void {
+  for (const child of database.node.children) {
+    if (child instanceof rds.DatabaseSecret) child.applyRemovalPolicy(RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE);
+  }
+}
+
 /** Secrets by the name of their environment variable: one for each shard. */
 export function secretsAs(secrets: secretsmanager.ISecret[], prefix: string): Record<string, secretsmanager.ISecret> {
   const name = (index: number): string => (secrets.length === 1 ? '' : '_' + String(index + 1));
@@ -159,6 +166,7 @@ export class Database extends Construct implements DatabaseRole {
         removalPolicy: RemovalPolicy.SNAPSHOT,
       });
       primary.node.addDependency(primaryLogs);
+      retainSecret(primary);
       this.primaries.push(primary);
       this.hosts.push(primary.dbInstanceEndpointAddress);
       this.identifiers.push(primaryLogs.identifier);

@@ -124,6 +124,8 @@ export class Documents extends Managed {
   /** The master user of a cluster, and its password. */
   private masterUser(encryptionKey: kms.IKey, secretReplicas: secretsmanager.ReplicaRegion[]): secretsmanager.ISecret {
     const secret = new docdb.DatabaseSecret(this, 'Credentials', { username: 'app', encryptionKey });
+    // CloudFormation deletes a secret without a recovery window. The final snapshot still needs its password.
+    secret.applyRemovalPolicy(RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE);
     for (const copy of secretReplicas) secret.addReplicaRegion(copy.region, copy.encryptionKey);
     Validations.of(secret).acknowledge({
       id: 'AwsSolutions-SMG4',
