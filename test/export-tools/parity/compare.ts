@@ -26,13 +26,23 @@ const byNumbers = new Intl.Collator('en', { numeric: true }).compare;
 export function differencesBetween(terraform: readonly BuiltResource[], cdk: readonly BuiltResource[]): Difference[] {
   const counterparts = paired(terraform, cdk);
   const taken = new Set(counterparts.values());
-  const alone = (only: Tool, { id, type, settings }: BuiltResource): Difference => ({ only, type, resource: id, path: '', value: printed(settings) });
+  const alone = (only: Tool, { id, type, settings }: BuiltResource): Difference => ({
+    only,
+    type,
+    resource: id,
+    path: '',
+    value: printed(settings),
+  });
   return [
     ...terraform.filter((each) => !taken.has(each)).map((each) => alone('terraform', each)),
     ...cdk.flatMap((each) => {
       const other = counterparts.get(each.id);
       if (!other) return [alone('cdk', each)];
-      return mismatches(each.type, other.settings, each.settings, counterparts).map((found) => ({ ...found, type: each.type, resource: other.id }));
+      return mismatches(each.type, other.settings, each.settings, counterparts).map((found) => ({
+        ...found,
+        type: each.type,
+        resource: other.id,
+      }));
     }),
   ];
 }
@@ -40,12 +50,19 @@ export function differencesBetween(terraform: readonly BuiltResource[], cdk: rea
 /** Pairs the most similar resources of each type, and alarms by their metric. Equal ones, such as shards, pair in the order of their names. */
 function paired(terraform: readonly BuiltResource[], cdk: readonly BuiltResource[]): Counterparts {
   const groupsOf = (resources: readonly BuiltResource[]): Map<string, BuiltResource[]> =>
-    groupBy(resources.toSorted((a, b) => byNumbers(withoutHash(a), withoutHash(b))), (each) => `${each.type} ${textsAt(each, 'metric_name')[0]}`);
+    groupBy(
+      resources.toSorted((a, b) => byNumbers(withoutHash(a), withoutHash(b))),
+      (each) => `${each.type} ${textsAt(each, 'metric_name')[0]}`,
+    );
   const ours = groupsOf(terraform);
   const counterparts: Counterparts = new Map();
   for (let round = 0; round < PAIRING_ROUNDS; round++) {
     for (const [key, theirs] of groupsOf(cdk)) {
-      const pairs = closestPairs(ours.get(key) ?? [], theirs, (a, b) => mismatches(a.type, a.settings, b.settings, counterparts).length + nameDistance(a, b));
+      const pairs = closestPairs(
+        ours.get(key) ?? [],
+        theirs,
+        (a, b) => mismatches(a.type, a.settings, b.settings, counterparts).length + nameDistance(a, b),
+      );
       for (const { id } of theirs) counterparts.delete(id);
       for (const [a, b] of pairs) counterparts.set(b.id, a);
     }
@@ -62,7 +79,7 @@ function nameDistance(a: BuiltResource, b: BuiltResource): number {
 }
 
 function withoutHash({ id }: BuiltResource): string {
-  return id.replace(/[\dA-F]{8}[\da-f]*$/, '');
+  return id.replace(/[\dA-F]{8}(?:[\da-f]{32})?$/, '');
 }
 
 function closestPairs<T>(left: readonly T[], right: readonly T[], distance: (a: T, b: T) => number): [T, T][] {
@@ -84,7 +101,8 @@ function mismatches(type: string, terraform: readonly Setting[], cdk: readonly S
     const theirs = valuesAt(type, cdk, path);
     const spelled = theirs.texts.map((text) => spellings(text, counterparts));
     const pairs = closestPairs(ours.blocks, theirs.blocks, (a, b) => inner(a, b).length);
-    const unpaired = (blocks: readonly (readonly Setting[])[]): string[] => blocks.filter((each) => !pairs.some((pair) => pair.includes(each))).map(printed);
+    const unpaired = (blocks: readonly (readonly Setting[])[]): string[] =>
+      blocks.filter((each) => !pairs.some((pair) => pair.includes(each))).map(printed);
     const onlyOurs = ours.texts.filter((text) => !spelled.some((all) => all.includes(text)));
     const onlyTheirs = spelled.filter((all) => !all.some((text) => ours.texts.includes(text))).map(([text]) => text!);
     return [
@@ -108,4 +126,3 @@ function spellings(text: string, counterparts: Counterparts): string[] {
   const named = (value: string): string => value.replace(/«([^»#]+)»/g, (reference, id: string) => counterparts.get(id)?.name ?? reference);
   return [text, text.replace(/arn:aws:[\w:/-]*(?=«)/g, '')].flatMap((each) => [each, named(each)]).map(translated);
 }
-

@@ -17,7 +17,10 @@ export function resourcesOfState(state: readonly Resource[]): BuiltResource[] {
   const defaults = JSON.parse(readFileSync(PROVIDER_DEFAULTS, 'utf8')) as Record<string, Fields | undefined>;
   const references = new Map(state.flatMap(referencesTo));
   // The replica of a secret has its ARN with another region. The ARN of a log group ends with `:*` in CloudFormation.
-  const resolved = (text: string): string => text.replace(GENERATED, (value) => references.get(value.replace(/(?<=:secretsmanager:)[\w-]+/, 'us-east-1')) ?? value).replaceAll('»:*', '»');
+  const resolved = (text: string): string =>
+    text
+      .replace(GENERATED, (value) => references.get(value.replace(/(?<=:secretsmanager:)[\w-]+/, 'us-east-1')) ?? value)
+      .replaceAll('»:*', '»');
   return withMergedParts(
     state.map(({ address, type, configured }) => {
       const ofType = defaults[type];
@@ -31,7 +34,10 @@ function referencesTo({ address, values, configured }: Resource): [string, strin
   const written = new Set(JSON.stringify(configured).match(GENERATED));
   return [...JSON.stringify(values).matchAll(GENERATED)]
     .filter(([value]) => !written.has(value))
-    .map(([value, attribute = 'id']) => [value, IDENTITIES.has(attribute) || value.startsWith('aws_route53_zone-zone_id') ? `«${address}»` : `«${address}#${attribute}»`]);
+    .map(([value, attribute = 'id']) => [
+      value,
+      IDENTITIES.has(attribute) || value.startsWith('aws_route53_zone-zone_id') ? `«${address}»` : `«${address}#${attribute}»`,
+    ]);
 }
 
 /** The defaults of a block apply only where that block is written. */

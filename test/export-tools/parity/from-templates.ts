@@ -30,13 +30,16 @@ export function resourcesOfStacks(stacks: readonly Stack[]): BuiltResource[] {
 
 function renamed(settings: readonly Setting[], names: Readonly<Record<string, string>>): Setting[] {
   return settings.map(({ path, value }) => ({
-    path: Object.entries(names).reduce((text, [from, to]) => text.replaceAll(`.${from}.`, to ? `.${to}.` : '.'), `.${path}.`).slice(1, -1),
+    path: Object.entries(names)
+      .reduce((text, [from, to]) => text.replaceAll(`.${from}.`, to ? `.${to}.` : '.'), `.${path}.`)
+      .slice(1, -1),
     value: typeof value === 'string' ? value : renamed(value, names),
   }));
 }
 
 /** Types to which the templates also refer by a name that the CDK computes. */
-const NAMED_IN_TEXT = /^aws_(?:db_instance|(?:rds|docdb|neptune|msk)_cluster|rds_cluster_instance|mq_broker|keyspaces_keyspace|s3_bucket|backup_vault|backup_restore_testing_plan)$/;
+const NAMED_IN_TEXT =
+  /^aws_(?:db_instance|(?:rds|docdb|neptune|msk)_cluster|rds_cluster_instance|mq_broker|keyspaces_keyspace|s3_bucket|backup_vault|backup_restore_testing_plan)$/;
 
 function withReferencesForNames(resources: readonly BuiltResource[]): BuiltResource[] {
   const ids = new Map(resources.filter(({ type, name }) => name && NAMED_IN_TEXT.test(type)).map(({ id, name }) => [name, id]));

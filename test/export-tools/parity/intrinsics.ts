@@ -46,7 +46,8 @@ export class Intrinsics {
     for (const stack of stacks) {
       for (const { Export, Value } of Object.values(stack.Outputs ?? {})) if (Export) this.exports.set(Export.Name, [Value, stack]);
       for (const { Properties } of Object.values(stack.Resources))
-        for (const [name, value] of Object.entries((Properties?.WriterProps?.exports ?? {}) as Fields)) this.exports.set(name, [value, stack]);
+        for (const [name, value] of Object.entries((Properties?.WriterProps?.exports ?? {}) as Fields))
+          this.exports.set(name, [value, stack]);
     }
   }
 
@@ -63,7 +64,12 @@ export class Intrinsics {
     const second = parameters[1];
     switch (name) {
       case 'Ref': {
-        const pseudo: Fields = { 'AWS::AccountId': '123456789012', 'AWS::Partition': 'aws', 'AWS::Region': stack.region, 'AWS::URLSuffix': 'amazonaws.com' };
+        const pseudo: Fields = {
+          'AWS::AccountId': '123456789012',
+          'AWS::Partition': 'aws',
+          'AWS::Region': stack.region,
+          'AWS::URLSuffix': 'amazonaws.com',
+        };
         return pseudo[first] ?? `«${stack.stack}/${first}»`;
       }
       case 'Fn::GetAtt':

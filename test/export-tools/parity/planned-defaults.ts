@@ -11,12 +11,15 @@ export async function plannedDefaults(provider: RealProvider, resources: readonl
   const wire = (value: unknown): object => ({ msgpack: Buffer.from(encode(value)) });
   const defaults: Record<string, Values> = {};
   // Resources that write the same arguments get the same defaults.
-  const shapeOf = ({ type, configured }: Resource): string => type + JSON.stringify(configured, (_, value: unknown) => (typeof value === 'object' ? value : 0));
+  const shapeOf = ({ type, configured }: Resource): string =>
+    type + JSON.stringify(configured, (_, value: unknown) => (typeof value === 'object' ? value : 0));
   for (const { type, configured } of new Map(resources.map((each) => [shapeOf(each), each])).values()) {
     const block = blockOf(provider.schema.resource_schemas[type].block);
     const config = conforming(block, configured!);
     const request = { type_name: type, prior_state: wire(null), proposed_new_state: wire(config), config: wire(config) };
-    const { planned_state, diagnostics } = method.responseDeserialize(await provider.call('PlanResourceChange', method.requestSerialize(request)));
+    const { planned_state, diagnostics } = method.responseDeserialize(
+      await provider.call('PlanResourceChange', method.requestSerialize(request)),
+    );
     if (!planned_state) throw new Error(`${type}: ${JSON.stringify(diagnostics)}`);
     defaults[type] = added(block, [config], [decode(planned_state.msgpack) as Values], defaults[type]);
   }
@@ -36,11 +39,14 @@ function added(block: Block, written: readonly Values[], planned: readonly Value
   const found = { ...known };
   for (const { name } of block.attributes.filter((each) => each.optional && each.name !== 'region')) {
     if (!written.some((each) => each[name] === null)) continue;
-    const value = planned.map((each) => each[name]).find((each) => typeof each !== 'object' && each !== '' && !written.some((other) => other[name] === each));
+    const value = planned
+      .map((each) => each[name])
+      .find((each) => typeof each !== 'object' && each !== '' && !written.some((other) => other[name] === each));
     if (value !== undefined) found[name] = value;
   }
   for (const { type_name: name, block: inner } of block.block_types) {
-    const blocks = (all: readonly Values[]): Values[] => all.flatMap((each) => listOf(each[name])).filter((each) => !(each instanceof ExtData));
+    const blocks = (all: readonly Values[]): Values[] =>
+      all.flatMap((each) => listOf(each[name])).filter((each) => !(each instanceof ExtData));
     if (blocks(written).length === 0) continue;
     const nested = added(inner, blocks(written), blocks(planned), found[name] as Values | undefined);
     if (Object.keys(nested).length > 0) found[name] = nested;

@@ -1,7 +1,7 @@
 import { BEHAVIOUR } from './behaviour-reasons.js';
 import type { Difference } from './compare.js';
 import { NOTATION } from './notation-reasons.js';
-import type { Case, Pattern } from './reason.js';
+import { ANY, type Case, type Pattern } from './reason.js';
 
 const REASONS = [...NOTATION, ...BEHAVIOUR];
 
@@ -18,11 +18,19 @@ export function unusedReasons(differences: readonly Difference[]): string[] {
   );
 }
 
-function coveredBy([type, path, values]: Case, differences: readonly Difference[]): Difference[] {
+function coveredBy([type, path, values, resource = ANY]: Case, differences: readonly Difference[]): Difference[] {
   const groupsOf = ({ only, value }: Difference): string | undefined => captured(values[only], value);
-  const matching = differences.filter((each) => captured(type, each.type) !== undefined && captured(path, each.path) !== undefined && groupsOf(each) !== undefined);
+  const matching = differences.filter(
+    (each) => matches(type, each.type) && matches(path, each.path) && matches(resource, each.resource) && groupsOf(each) !== undefined,
+  );
   if (values.terraform === undefined || values.cdk === undefined) return matching;
-  return matching.filter((a) => matching.some((b) => a.only !== b.only && a.resource === b.resource && a.path === b.path && groupsOf(a) === groupsOf(b)));
+  return matching.filter((a) =>
+    matching.some((b) => a.only !== b.only && a.resource === b.resource && a.path === b.path && groupsOf(a) === groupsOf(b)),
+  );
+}
+
+function matches(pattern: Pattern, text: string): boolean {
+  return captured(pattern, text) !== undefined;
 }
 
 /** Returns the joined groups of a pattern, or undefined if the text does not match. */

@@ -64,7 +64,13 @@ function membersOf(members: readonly unknown[], path: string): Setting[] {
   const isOrdered = members.length > 1 && ORDERED.test(path);
   return members.flatMap((member, index) => {
     if (!isFields(member)) return settingsOf(isOrdered ? `${index + 1}: ${textOf(member)}` : member, path);
-    const { name, key = name, value_from, value = value_from, ...others } = Object.fromEntries(Object.entries(member).map(([field, each]) => [snakeCase(field), each]));
+    const {
+      name,
+      key = name,
+      value_from,
+      value = value_from,
+      ...others
+    } = Object.fromEntries(Object.entries(member).map(([field, each]) => [snakeCase(field), each]));
     if (key && value !== undefined && value !== null) {
       const rest = Object.entries(others).flatMap(([field, each]) => settingsOf(each, `${path}.${field}`));
       return [{ path, value: `${textOf(key)}=${textOf(value)}` }, ...rest];
@@ -77,9 +83,13 @@ function membersOf(members: readonly unknown[], path: string): Setting[] {
 /** Returns one text for each principal, action and resource of an IAM statement, because the CDK merges statements. */
 function permissionsOf({ Sid: _label, Effect, Principal, Action, Resource, ...conditions }: Fields): string[] {
   const principals = isFields(Principal) ? Object.values(Principal).flat() : [Principal];
-  const limits = settingsOf(conditions).map(({ path, value }) => `${path}=${textOf(value)}`).sort();
+  const limits = settingsOf(conditions)
+    .map(({ path, value }) => `${path}=${textOf(value)}`)
+    .sort();
   return principals.flatMap((principal) =>
-    [Action].flat().flatMap((action) => [Resource].flat().map((resource) => [Effect, principal, action, resource, ...limits].filter(Boolean).join(' '))),
+    [Action]
+      .flat()
+      .flatMap((action) => [Resource].flat().map((resource) => [Effect, principal, action, resource, ...limits].filter(Boolean).join(' '))),
   );
 }
 

@@ -12,7 +12,10 @@ function byKey(attributes: unknown): Fields {
 }
 
 function table({ KeySchema, ...rest }: Fields): Fields {
-  return { ...rest, ...Object.fromEntries(listOf(KeySchema).map(({ KeyType, AttributeName }) => [`${String(KeyType)}_key`, AttributeName])) };
+  return {
+    ...rest,
+    ...Object.fromEntries(listOf(KeySchema).map(({ KeyType, AttributeName }) => [`${String(KeyType)}_key`, AttributeName])),
+  };
 }
 
 function withoutFinalDot({ Name, ...rest }: Fields): Fields {
@@ -33,13 +36,23 @@ const SHAPES: Readonly<Record<string, (properties: Fields) => Fields>> = {
     return table({ ...rest, ...own, server_side_encryption: SSESpecification, replica: replicas });
   },
   'AWS::DynamoDB::Table': table,
-  'AWS::EC2::Volume': ({ DeletionPolicy, UpdateReplacePolicy, ...rest }) => ({ ...rest, final_snapshot: DeletionPolicy === 'Snapshot' && UpdateReplacePolicy === 'Snapshot' }),
-  'AWS::ElasticLoadBalancingV2::LoadBalancer': ({ LoadBalancerAttributes, Scheme, ...rest }) => ({ ...rest, ...byKey(LoadBalancerAttributes), internal: Scheme === 'internal' }),
+  'AWS::EC2::Volume': ({ DeletionPolicy, UpdateReplacePolicy, ...rest }) => ({
+    ...rest,
+    final_snapshot: DeletionPolicy === 'Snapshot' && UpdateReplacePolicy === 'Snapshot',
+  }),
+  'AWS::ElasticLoadBalancingV2::LoadBalancer': ({ LoadBalancerAttributes, Scheme, ...rest }) => ({
+    ...rest,
+    ...byKey(LoadBalancerAttributes),
+    internal: Scheme === 'internal',
+  }),
   'AWS::ElasticLoadBalancingV2::TargetGroup': ({ TargetGroupAttributes, ...rest }) => ({ ...rest, ...byKey(TargetGroupAttributes) }),
   'AWS::Neptune::DBCluster': database,
   'AWS::OpenSearchService::Domain': ({ LogPublishingOptions = {}, ...rest }) => ({
     ...rest,
-    LogPublishingOptions: Object.entries(LogPublishingOptions as Record<string, Fields>).map(([LogType, options]) => ({ LogType, ...options })),
+    LogPublishingOptions: Object.entries(LogPublishingOptions as Record<string, Fields>).map(([LogType, options]) => ({
+      LogType,
+      ...options,
+    })),
   }),
   'AWS::RDS::DBCluster': database,
   'AWS::RDS::DBInstance': (properties) =>
@@ -59,14 +72,21 @@ export function reshaped({ id, type, properties }: Declared): Declared[] {
   if (type === 'AWS::EC2::SecurityGroup') {
     const { SecurityGroupIngress, SecurityGroupEgress, ...group } = properties;
     const rules = Object.entries({ SecurityGroupIngress, SecurityGroupEgress }).flatMap(([direction, all]) =>
-      listOf(all).map((rule, index) => ({ id: `${id}.${direction}${index}`, type: `AWS::EC2::${direction}`, properties: { ...rule, GroupId: `«${id}»` } })),
+      listOf(all).map((rule, index) => ({
+        id: `${id}.${direction}${index}`,
+        type: `AWS::EC2::${direction}`,
+        properties: { ...rule, GroupId: `«${id}»` },
+      })),
     );
     return [{ id, type, properties: group }, ...rules];
   }
   if (type === 'AWS::Lambda::Alias' && properties.ProvisionedConcurrencyConfig) {
     const { ProvisionedConcurrencyConfig, ...alias } = properties;
     const concurrency = { ...(ProvisionedConcurrencyConfig as Fields), FunctionName: alias.FunctionName, Qualifier: alias.Name };
-    return [{ id, type, properties: alias }, { id: `${id}.Concurrency`, type: 'aws_lambda_provisioned_concurrency_config', properties: concurrency }];
+    return [
+      { id, type, properties: alias },
+      { id: `${id}.Concurrency`, type: 'aws_lambda_provisioned_concurrency_config', properties: concurrency },
+    ];
   }
   return [{ id, type, properties: SHAPES[type]?.(properties) ?? properties }];
 }

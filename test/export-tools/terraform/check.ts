@@ -51,6 +51,7 @@ export function checkTerraform(
   const key = JSON.stringify([upTo, files]);
   const result = results.get(key) ?? check(files, upTo);
   results.set(key, result);
+  if (upTo === 'everything') results.set(JSON.stringify(['build', files]), result);
   return result;
 }
 

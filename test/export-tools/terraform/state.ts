@@ -19,7 +19,11 @@ interface State {
     readonly mode: string;
     readonly type: string;
     readonly name: string;
-    readonly instances: readonly { readonly index_key?: string | number; readonly attributes: Resource['values']; readonly private?: string }[];
+    readonly instances: readonly {
+      readonly index_key?: string | number;
+      readonly attributes: Resource['values'];
+      readonly private?: string;
+    }[];
   }[];
 }
 

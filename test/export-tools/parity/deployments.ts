@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { plan } from '../../../src/catalogue/aws-plan/plan.js';
+import { exportArchitecture } from '../../../src/features/export/index.js';
+import { design } from '../../features/export/design.js';
+import { synthesise, writeProject } from '../cdk/check.js';
+import { designs, type Design } from '../designs.js';
+import { checkTerraform } from '../terraform/check.js';
+import type { Resource } from '../terraform/facts.js';
+import type { Stack } from './intrinsics.js';
+
+/** The ways to sign in, which the other designs lack, and the resources that the mutations change. */
+const SIGN_IN = `
+  architecture sign_in
+  region home "eu-west-1" { zones: 2 owner: "platform" }
+  users people { rate: 5/s }
+  dns names "staff.example"
+  identity_provider staff { in: home }
+  identity_provider customers { in: home sign_up: open sender: "hello@shop.example" }
+  load_balancer entry { in: home tls: terminate authentication: oidc }
+  app_server api { in: home }
+  message_queue jobs { in: home engine: sqs }
+  sql_database salaries { in: home }
+  search_engine find { in: home engine: opensearch nodes: 1 instance: "t3.small.search" }
+  entry -> staff
+  flow pay { people -> names -> entry -> api -> salaries: write  api ~> jobs }`;
+
+/** Together with the first design, they have every type of resource of the modules. */
+const OTHERS = ['shop', 'two_regions', 'layer_four', 'traffic', 'stores', 'messages', 'programs', 'events', 'watched', 'standby', 'aurora'];
+
+export async function comparedDesigns(): Promise<[Design, ...Design[]]> {
+  const others = (await designs()).filter(({ name }) => OTHERS.includes(name));
+  return [exported({ name: 'sign_in', architecture: await design(SIGN_IN, 'sign_in.arch') }), ...others.map(exported)];
+}
+
+/** The proof of the exports applies the same files, so that its states are reused. */
+function exported({ name, architecture }: Pick<Design, 'name' | 'architecture'>): Design {
+  const terraform = exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules', expose: ['tags'] } }).files;
+  return { name, architecture, plan: plan(architecture), terraform, cdk: exportArchitecture(architecture, 'cdk').files };
+}
+
+export async function stateOf({ terraform }: Design): Promise<readonly Resource[]> {
+  const { plan: applied, resources } = await checkTerraform(terraform, 'build');
+  if (applied.code !== 0) throw new Error(applied.stderr);
+  return resources;
+}
+
+export async function stacksOf({ name, cdk, plan: planned }: Design): Promise<Stack[]> {
+  const project = writeProject(name, cdk, planned);
+  const { error, templates } = (await synthesise([project]))[0]!;
+  if (error !== null) throw new Error(error);
+  const manifest = readFileSync(path.join(project.folder, 'cdk.out/manifest.json'), 'utf8');
+  const { artifacts } = JSON.parse(manifest) as { artifacts: Record<string, { environment: string }> };
+  return templates.map((template) => ({ ...template, region: path.posix.basename(artifacts[template.stack]!.environment) }));
+}
