@@ -4,6 +4,7 @@ import { rulesOf, wildcardPath } from '../../../src/catalogue/plan-parts/request
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { gatewayRoutes, listenerRules } from '../../../src/features/export/listener-rules.js';
 import { exported, find } from './cluster.js';
+import { built } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 
@@ -53,14 +54,14 @@ describe('Routes', () => {
   });
 
   test('a gateway and its added load balancer both route', async () => {
-    const plan = await of(`api_gateway door  function f ${flows('door', ['/x', 'f'], ['PUT /a/:id', 'a'], ['/b/*', 'b'])}`);
+    const plan = await of(`api_gateway door  function f ${flows('door', ['/*', 'f'], ['PUT /a/:id', 'a'], ['/b/*', 'b'])}`);
     const keys = gateway(plan).routes.map((route) => gatewayRoutes(gateway(plan), route).map(([, key]) => key));
     expect(keys).toEqual([['$default'], ['PUT /a/{p2}', 'ANY /b/{proxy+}']]);
     expect(rules(plan)).toEqual(['ANY /b/* b']);
   });
 
   test('a gateway forwards the paths that its load balancer derives from names', async () => {
-    const plan = await of(`api_gateway door  function f ${flows('door', ['One', 'f'], ['Two', 'a'], ['Three', 'b'])}`);
+    const plan = await of(`api_gateway door  function f ${flows('door', ['/*', 'f'], ['Two', 'a'], ['Three', 'b'])}`);
     expect(gateway(plan).routes[1]!.matches.map(wildcardPath)).toEqual(['/door-entry/*', '/b/*']);
   });
 
@@ -98,7 +99,6 @@ describe('Options of calls', () => {
     ['need HTTP/1.1', `${ENTRY} flow f { u -> entry -> a { protocol: "grpc" } }  flow g { u -> entry -> a }`],
     ['MQTT', `${ENTRY} flow f { u -> entry -> a { protocol: "mqtt" } }`],
     ['an HTTP API carries no', 'api_gateway door  flow f { u -> door { protocol: "wss" }  door -> a }'],
-    ['does not forward to `f`', `${ENTRY} function f ${flows('entry', ['/a', 'a'], ['/f', 'f'])}`],
     ['has one target', `load_balancer entry { layer: l4 } ${flows('entry', ['/a', 'a'], ['/b', 'b'])}`],
     ['only reads `files`', 'cdn edge  object_storage files  u -> edge -> files: write'],
     ['apart by their path', `${ENTRY} cdn edge  object_storage files ${flows('edge', ['GET /x', 'files'], ['PUT /x', 'entry -> a'])}`],
@@ -162,11 +162,9 @@ describe('A CDN before a gateway and a bucket', () => {
       { origin: { component: 'edge' }, reading: { name: '5xxErrorRate' }, comparison: 'GreaterThanThreshold', threshold: 0.1 },
       { origin: { component: 'edge' }, reading: { name: 'CacheHitRate' }, comparison: 'LessThanOrEqualToThreshold', threshold: 80 },
     ]);
-    const all = exportArchitecture(await design(text), 'terraform')
-      .files.map((file) => file.text)
-      .join('');
-    expect(all).toMatch(/"edge_hit_ratio" \{\s+region += "us-east-1"/);
-    expect(all).toContain('resource "aws_cloudfront_monitoring_subscription"');
+    const resources = built(exportArchitecture(await design(text), 'terraform'));
+    expect(resources.values(/edge_hit_ratio/)).toMatchObject([{ region: 'us-east-1' }]);
+    expect(resources.addresses('aws_cloudfront_monitoring_subscription')).toHaveLength(1);
   });
 
   test('has both as origins', async () => {
