@@ -107,7 +107,11 @@ describe.each(TOOLS)('A folder of %s', (tool) => {
     ]);
     for (const entry of behaviour!) expect(notes).toContain(`delete \`${entry}\``);
     expect(warnings).toMatch(/^door: .*POST \/borrow/m);
-    expect(warnings).not.toMatch(/^(?:jobs|letters|prints|reminders|library): /m);
+    // Only the corrections of two defaults remain.
+    const sentences = (warnings.match(/^(?:jobs|letters|prints|reminders|library): .*/gm) ?? []).flatMap((line) => line.split('. '));
+    expect(sentences.map((each) => /(\w+)` from unset to \S+$/.exec(each)?.[1])).toEqual(
+      tool === 'terraform' ? ['SourceAccount', ...Array<string>(4).fill('max_message_size')] : [],
+    );
   });
 });
 

@@ -8,6 +8,11 @@ interface Correction {
 /** The additions to the flat printers since version 0.3.0. */
 export const CORRECTIONS: readonly Correction[] = [
   {
+    fault: 'A queue refused messages above 256 KiB, where the design allows 1 MiB.',
+    adds: { 'managed/messaging.ts': ['max_message_size'] },
+  },
+  { fault: 'The deletion of a promoted replica left no backup of its data.', adds: { 'database.ts': ['delete_automated_backups'] } },
+  {
     fault: 'A user pool told email addresses apart by their case, and could send only 50 messages a day.',
     adds: {
       'managed/access.ts': [
