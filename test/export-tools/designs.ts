@@ -116,7 +116,7 @@ export interface Design {
 const NEW_DESIGN = { terraform: { layout: 'modules', expose: ['tags'] } } as const;
 
 /** A design with lazy exports, because many tests need only the architecture. */
-class Exports implements Design {
+export class Exports implements Design {
   private planned: Plan | undefined;
   private readonly files = new Map<ExportTarget, readonly ExportFile[]>();
 

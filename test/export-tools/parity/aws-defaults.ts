@@ -87,6 +87,12 @@ const DEFAULTS: Readonly<Record<string, Defaults>> = {
   aws_lambda_function: { 'vpc_config.ipv6_allowed_for_dual_stack': false },
   aws_lambda_function_event_invoke_config: { qualifier: '$LATEST' },
   aws_lb: {
+    // Each applies to one layer, and the provider does not send it for the other.
+    desync_mitigation_mode: 'defensive',
+    drop_invalid_header_fields: false,
+    enable_cross_zone_load_balancing: false,
+    idle_timeout: 60,
+
     client_keep_alive: 3600,
     dns_record_client_routing_policy: 'any_availability_zone',
     enable_http2: true,
@@ -108,6 +114,7 @@ const DEFAULTS: Readonly<Record<string, Defaults>> = {
     lambda_multi_value_headers_enabled: false,
     proxy_protocol_v2: false,
     slow_start: 0,
+    'stickiness.cookie_duration': 86400,
     'stickiness.enabled': false,
   },
   aws_mq_broker: { 'user.console_access': false, 'user.replication_user': false },

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design } from '../../features/export/design.js';
 import { synthesise, writeProject } from '../cdk/check.js';
-import { designs, type Design } from '../designs.js';
+import { designs, Exports, type Design } from '../designs.js';
 import { checkTerraform } from '../terraform/check.js';
 import type { Resource } from '../terraform/facts.js';
 import type { Stack } from './intrinsics.js';
@@ -28,15 +26,10 @@ const SIGN_IN = `
 /** Together with the first design, they have every type of resource of the modules. */
 const OTHERS = ['shop', 'two_regions', 'layer_four', 'traffic', 'stores', 'messages', 'programs', 'events', 'watched', 'standby', 'aurora'];
 
+/** The proof of the exports applies the other designs too, and their states are reused. */
 export async function comparedDesigns(): Promise<[Design, ...Design[]]> {
   const others = (await designs()).filter(({ name }) => OTHERS.includes(name));
-  return [exported({ name: 'sign_in', architecture: await design(SIGN_IN, 'sign_in.arch') }), ...others.map(exported)];
-}
-
-/** The proof of the exports applies the same files, so that its states are reused. */
-function exported({ name, architecture }: Pick<Design, 'name' | 'architecture'>): Design {
-  const terraform = exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules', expose: ['tags'] } }).files;
-  return { name, architecture, plan: plan(architecture), terraform, cdk: exportArchitecture(architecture, 'cdk').files };
+  return [new Exports('sign_in', await design(SIGN_IN, 'sign_in.arch')), ...others];
 }
 
 export async function stateOf({ terraform }: Design): Promise<readonly Resource[]> {
@@ -45,8 +38,8 @@ export async function stateOf({ terraform }: Design): Promise<readonly Resource[
   return resources;
 }
 
-export async function stacksOf({ name, cdk, plan: planned }: Design): Promise<Stack[]> {
-  const project = writeProject(name, cdk, planned);
+export async function stacksOf({ name, cdk, plan }: Design): Promise<Stack[]> {
+  const project = writeProject(name, cdk, plan);
   const { error, templates } = (await synthesise([project]))[0]!;
   if (error !== null) throw new Error(error);
   const manifest = readFileSync(path.join(project.folder, 'cdk.out/manifest.json'), 'utf8');

@@ -1,36 +1,54 @@
 import { decode, encode, ExtData } from '@msgpack/msgpack';
+import { groupBy } from '../../../src/base/index.js';
 import { blockOf, SERVICE, type RealProvider } from '../edits/real-provider.js';
 import type { Resource } from '../terraform/facts.js';
 import type { Block } from '../terraform/schema.js';
 import { blank, type Values } from '../terraform/values.js';
 import { listOf } from './settings.js';
 
-/** Returns, by type, the values that the real provider plans for the arguments that these resources omit. */
+/** Returns, by type, the values that the real provider plans for omitted arguments. It also omits each written argument once. */
 export async function plannedDefaults(provider: RealProvider, resources: readonly Resource[]): Promise<Record<string, Values>> {
-  const method = SERVICE.PlanResourceChange!;
-  const wire = (value: unknown): object => ({ msgpack: Buffer.from(encode(value)) });
   const defaults: Record<string, Values> = {};
   // Resources that write the same arguments get the same defaults.
-  const shapeOf = ({ type, configured }: Resource): string =>
-    type + JSON.stringify(configured, (_, value: unknown) => (typeof value === 'object' ? value : 0));
-  for (const { type, configured } of new Map(resources.map((each) => [shapeOf(each), each])).values()) {
+  const shapeOf = ({ configured }: Resource): string =>
+    JSON.stringify(configured, (_, value: unknown) => (typeof value === 'object' ? value : 0));
+  for (const [type, ofType] of groupBy(resources, (each) => each.type)) {
     const block = blockOf(provider.schema.resource_schemas[type].block);
-    const config = conforming(block, configured!);
-    const request = { type_name: type, prior_state: wire(null), proposed_new_state: wire(config), config: wire(config) };
-    const { planned_state, diagnostics } = method.responseDeserialize(
-      await provider.call('PlanResourceChange', method.requestSerialize(request)),
-    );
-    if (!planned_state) throw new Error(`${type}: ${JSON.stringify(diagnostics)}`);
-    defaults[type] = added(block, [config], [decode(planned_state.msgpack) as Values], defaults[type]);
+    const shapes = [...new Map(ofType.map((each) => [shapeOf(each), each.configured!])).values()];
+    const writers = new Map(shapes.flatMap((each) => optionalNames(block, each).map((name) => [name, each] as const)));
+    for (const [omitted, written] of [...shapes.map((each) => [null, each] as const), ...writers]) {
+      const config = conforming(block, written, omitted);
+      const planned = await planOf(provider, type, config);
+      if (planned) defaults[type] = added(block, [config], [planned], defaults[type]);
+      else if (omitted === null) throw new Error(`The provider refuses ${type}: ${JSON.stringify(written)}`);
+    }
   }
   return Object.fromEntries(Object.entries(defaults).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function conforming(block: Block, written: Values): Values {
+/** Returns null if the provider refuses the arguments. */
+async function planOf(provider: RealProvider, type: string, config: Values): Promise<Values | null> {
+  const method = SERVICE.PlanResourceChange!;
+  const wire = (value: unknown): object => ({ msgpack: Buffer.from(encode(value)) });
+  const request = { type_name: type, prior_state: wire(null), proposed_new_state: wire(config), config: wire(config) };
+  const { planned_state } = method.responseDeserialize(await provider.call('PlanResourceChange', method.requestSerialize(request)));
+  return planned_state ? (decode(planned_state.msgpack) as Values) : null;
+}
+
+function optionalNames(block: Block, written: Values): string[] {
+  return [
+    ...block.attributes.filter(({ name, optional }) => optional && typeof (written[name] ?? null) !== 'object').map(({ name }) => name),
+    ...block.block_types.flatMap(({ type_name: name, block: inner }) =>
+      listOf(written[name]).flatMap((each) => optionalNames(inner, each)),
+    ),
+  ];
+}
+
+function conforming(block: Block, written: Values, omitted: string | null): Values {
   const values = blank(block);
-  for (const { name } of block.attributes) values[name] = written[name] ?? null;
+  for (const { name, optional } of block.attributes) values[name] = optional && name === omitted ? null : (written[name] ?? null);
   for (const { type_name: name, block: inner } of block.block_types)
-    if (Array.isArray(written[name])) values[name] = listOf(written[name]).map((each) => conforming(inner, each));
+    if (Array.isArray(written[name])) values[name] = listOf(written[name]).map((each) => conforming(inner, each, omitted));
   return values;
 }
 
