@@ -126,7 +126,13 @@ if (has(TERRAFORM)) {
       let differences: Difference[];
       beforeAll(async () => {
         differences = unexplained(
-          await differencesOf({ ...small, name: 'sign_in-mutated', terraform: mutated(small, 'terraform'), cdk: mutated(small, 'cdk') }),
+          await differencesOf({
+            architecture: small.architecture,
+            plan: small.plan,
+            name: 'sign_in-mutated',
+            terraform: mutated(small, 'terraform'),
+            cdk: mutated(small, 'cdk'),
+          }),
         );
       });
 
