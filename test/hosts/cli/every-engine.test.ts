@@ -127,9 +127,7 @@ const SEARCHES: Readonly<Record<string, (specimens: Specimens) => Promise<void>>
       return queue ? `end_to_end(${queue}) < 1ms` : `availability(use_${id}) > 99.9%`;
     });
     const outage = `scenario outage { duration: 30s ${ids.map((id, at) => `\n at 5s: fail ${id} for 15s  expect ${goals[at]}`).join('')} }`;
-    const { flows, suggestions } = await folderWith(text + outage, 1.5e4 * ids.length).run(
-      'explain a.arch --scenario outage --replications 1',
-    );
+    const { flows, suggestions } = await folderWith(text + outage, 1e5).run('explain a.arch --scenario outage --replications 1');
     for (const { answered } of flows) expect(answered).toBeGreaterThan(0);
     expect(suggestions).toMatchObject(goals.map((goal) => ({ text: goal, passed: false })));
   },
