@@ -12,7 +12,9 @@ export function cacheBehaviours({ origins }: CdnPlan): CacheBehaviour[] {
   const routing = rulesOf(origins);
   const caching = origins
     .slice(0, 1)
-    .flatMap((target) => rulesOf([{ matches: target.cachedPaths ?? [] }]).map(({ match }) => ({ target, match })));
+    .flatMap((target) =>
+      [target.uncachedPaths, target.cachedPaths ?? []].flatMap((matches) => rulesOf([{ matches }])).map(({ match }) => ({ target, match })),
+    );
   const behaviours = [...routing, ...caching].map(({ target, match }): CacheBehaviour => {
     const isSelected = (cached: RequestMatch): boolean =>
       samplesOf(cached).some((request) => selects(match, request, 'wildcards')) &&

@@ -426,6 +426,8 @@ export interface CdnOriginPlan {
   readonly matches: readonly RequestMatch[];
   /** The routes whose responses are cached; null for all paths. */
   readonly cachedPaths: readonly RequestMatch[] | null;
+  /** The routes among `cachedPaths` whose responses are not cached. */
+  readonly uncachedPaths: readonly RequestMatch[];
   /** True if it gets the `Host` header of the viewer, which is then part of the cache key. */
   readonly getsViewerHost: boolean;
   /** Seconds that CloudFront waits for an answer; null for a bucket. */

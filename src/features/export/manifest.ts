@@ -148,7 +148,12 @@ export function withTexts(manifest: string | null, current: ReadonlyMap<string, 
     lineDigests,
     lines: (text ?? current.get(path))?.split(/\r?\n/),
   }));
-  return JSON.stringify({ ...(value as object), files });
+  return withFiles(manifest, files);
+}
+
+/** A manifest with other entries for its files. */
+export function withFiles(manifest: string | null, files: readonly object[]): string {
+  return JSON.stringify({ ...(parsed(manifest) as object), files });
 }
 
 /**
@@ -195,9 +200,10 @@ function environmentIn(value: unknown): string | undefined {
   return typeof environment === 'string' ? environment : undefined;
 }
 
+/** Notes ask users to delete a line, which can leave a comma before a bracket. No string of JSON has a line break. */
 function parsed(text: string | null): unknown {
   try {
-    return JSON.parse(text ?? 'null');
+    return JSON.parse(text?.replace(/,(?=\r?\n\s*[\]}])/g, '') ?? 'null');
   } catch {
     // The file is incomplete, or belongs to another program. All files in the folder then count as files of the user.
     return null;

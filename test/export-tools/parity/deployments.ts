@@ -18,7 +18,7 @@ const SIGN_IN = `
   load_balancer entry { in: home tls: terminate authentication: oidc }
   app_server api { in: home }
   message_queue jobs { in: home engine: sqs }
-  sql_database salaries { in: home }
+  sql_database salaries { in: home logins: own }
   search_engine find { in: home engine: opensearch nodes: 1 instance: "t3.small.search" }
   entry -> staff
   flow pay { people -> names -> entry -> api -> salaries: write  api ~> jobs }`;

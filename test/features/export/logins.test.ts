@@ -33,6 +33,14 @@ test.each(['sign_up: open', 'sender: "nobody"'])('`%s` warns of the quota of mes
   expect(warnings).toContainEqual(expect.objectContaining({ component: 'accounts', message: expect.stringContaining('at most 50') }));
 });
 
+test.each([
+  ['closed', true],
+  ['open', false],
+])('a write with `sign_up: %s` gets a warning: %s', async (value, warns) => {
+  const { warnings } = await exported(`${staff(`sign_up: ${value}`)}  flow hire { staff -> api -> payroll -> accounts: write }`, 'cdk');
+  expect(warnings.some(({ message }) => message.includes('cannot create a user'))).toBe(warns);
+});
+
 describe('a folder of version 0.3.0', () => {
   const earlier = async (target: 'terraform' | 'cdk') => asReleased(await exported(staff('case_sensitive: on'), target));
 
@@ -57,6 +65,12 @@ describe('a folder of version 0.3.0', () => {
     expect(codeOf(again)).toMatch(/sign_up += false\s+ignore_case += true/);
   });
 
+  test('follows the design after the deletion of an entry that leaves a comma', async () => {
+    const first = await exported(staff(), 'terraform', await earlier('terraform'));
+    const edited = manifestOf(first).replace('"accounts.sign_up=open"', '"api.throttle=7",');
+    expect(codeOf(await exported(staff(), 'terraform', edited))).toMatch(/sign_up += false\n\}/);
+  });
+
   test('stays closed in the CDK', async () => {
     const again = await exported(staff(), 'cdk', await earlier('cdk'));
     expect(codeOf(again)).not.toMatch(/signUp|ignoreCase/);
@@ -74,6 +88,14 @@ describe.each(['terraform', 'cdk'] as const)('database users in %s', (target) =>
     const built = await exported(shop(''), target);
     expect(codeOf(built)).toMatch(MASTER);
     expect(built.notes).toContainEqual(expect.stringMatching(/^db: Its master user is the login of `web`.* `report`/));
+  });
+
+  test('the setting of a follower applies to its source', async () => {
+    const text = `region a "eu-west-1" { sql_database db  app_server web }
+      region b "us-east-1" { sql_database copy { follows: db  logins: own }  app_server far }  web -> db  far -> copy`;
+    const built = await exported(text, target);
+    expect(codeOf(built)).not.toMatch(/_CREDENTIALS|secretsAs/);
+    expect(built.notes).toContainEqual(expect.stringContaining('`DB_PASSWORD` or `COPY_PASSWORD`'));
   });
 
   test.each(['', 'shards: 2', 'engine: sqlserver', 'existing: on'])('`logins: own %s` gives it to none', async (properties) => {

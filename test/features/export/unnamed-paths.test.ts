@@ -40,12 +40,24 @@ describe('A CDN', () => {
     ],
     ['files without a route', FRONT.replace('route: "GET /static/*"', ''), OF_FRONT.with(0, '/files/* files cached')],
     ['a server with every page', FRONT.replace('/products/:id', '/*'), ['/static/* files cached', '* entry cached host']],
+    [
+      'a page at any name',
+      FRONT.replace('/products/:id', '/:slug'),
+      ['/static/* files cached', '/orders entry host', '/* entry cached host', '* entry host'],
+    ],
+    ['a write to a cached route', FRONT.replace('/orders', '/products/:id'), OF_FRONT],
+    [
+      'a form below a cached route',
+      FRONT.replace('/orders', '/products/:id/edit'),
+      OF_FRONT.toSpliced(1, 0, '/products/*/edit entry host'),
+    ],
     ['a route that also matches the files', FRONT.replace('/products/:id', '/:user/:album'), OF_FRONT.with(1, '/*/* entry cached host')],
   ])('routes and caches %s', async (_, text, behaviours) => {
     expect(behavioursOf(await planned(text))).toEqual(behaviours);
   });
 
   test('says when other paths go to a bucket, or are cached', async () => {
+    expect(notesOf(await planned(FRONT.replace('/products/:id', '/:slug')), 'edge')).toContain('also caches paths of `entry`');
     expect(notesOf(await planned(CLAIMS), 'edge')).toContain('Paths that no flow names go to `app`');
     expect(notesOf(await planned(FRONT.replace('/products/:id', '/*')), 'edge')).toContain('caches every path of `entry`');
   });

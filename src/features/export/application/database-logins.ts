@@ -11,6 +11,8 @@ interface Login {
   /** The ID of the program. */
   readonly program: string;
   readonly user: string;
+  /** The variable of its password. */
+  readonly secret: string;
 }
 
 /** Gives the callers of a database with `logins: own` a user and a secret in place of the master's. Names the others in a note. */
@@ -18,7 +20,8 @@ export function withDatabaseLogins(plan: Plan): Plan {
   const databases = new Map(plan.regions.flatMap((region) => withConnected(region).databases).map((each) => [each.origin.key, each]));
   // A follower has the users of its source.
   const sourceOf = (database: DatabasePlan): DatabasePlan => databases.get(database.follows?.key ?? '') ?? database;
-  const isOwn = (database: DatabasePlan): boolean => database.hasOwnLogins || sourceOf(database).hasOwnLogins;
+  const own = new Set([...databases.values()].filter(({ hasOwnLogins }) => hasOwnLogins).map(sourceOf));
+  const isOwn = (database: DatabasePlan): boolean => own.has(sourceOf(database));
   const logins: Login[] = [];
   const loggedIn = <P extends ProgramPlan>(caller: P): P => {
     const env = new Map(caller.program.env);
@@ -29,10 +32,11 @@ export function withDatabaseLogins(plan: Plan): Plan {
       const prefix = database.origin.variablePrefix;
       const user = env.get(variableName(prefix, 'user')) ?? caller.origin.variablePrefix;
       const source = { ...sourceOf(database), hasOwnLogins: isOwn(database) };
-      logins.push({ database: source, program: caller.origin.component.replace(/@.*/, ''), user });
+      const secret = variableName(prefix, 'password');
+      logins.push({ database: source, program: caller.origin.component.replace(/@.*/, ''), user, secret });
       if (!isOwn(database)) return call;
       env.set(variableName(prefix, 'user'), user);
-      secrets.add(variableName(prefix, 'password'));
+      secrets.add(secret);
       return { ...call, hasOwnLogin: true };
     });
     if (!calls.some(({ hasOwnLogin }) => hasOwnLogin)) return caller;
@@ -46,7 +50,7 @@ export function withDatabaseLogins(plan: Plan): Plan {
   // The secret of a database outside the export is an input, and can be that of any user.
   const built = new Set(plan.regions.flatMap((region) => region.databases.map(({ origin }) => origin.key)));
   const named = logins.filter(({ database }) => database.hasOwnLogins || built.has(database.origin.key));
-  const notes = [...groupBy(named, ({ database }) => `${database.origin.key} ${database.hasOwnLogins}`).values()].flatMap(notesOn);
+  const notes = [...groupBy(named, ({ database }) => database.origin.key).values()].flatMap(notesOn);
   return { ...plan, regions, notes: [...plan.notes, ...notes] };
 }
 
@@ -55,11 +59,11 @@ function notesOn(logins: readonly Login[]): PlanNote[] {
   if (!first) return [];
   const { origin, hasOwnLogins } = first.database;
   const { component } = origin;
-  const names = (field: 'program' | 'user'): string[] => [...new Set(logins.map((each) => `\`${each[field]}\``))];
+  const names = (field: 'program' | 'user' | 'secret'): string[] => [...new Set(logins.map((each) => `\`${each[field]}\``))];
   if (!hasOwnLogins) {
     const message = `Its master user is the login of ${shortList(names('program'))}, and may change any table. With \`logins: own\`, each program has a user whose rights you grant.`;
     return [{ component, message }];
   }
-  const message = `Deploy it before its callers, create these users, and grant their rights: ${names('user').join(', ')}. Store each password in Secrets Manager, and give its ARN to the program as the secret \`${variableName(origin.variablePrefix, 'password')}\`.`;
+  const message = `Store a password for each caller in Secrets Manager, and set its ARN as the secret ${names('secret').join(' or ')}. Deploy the database before its callers, and create these users with their rights: ${names('user').join(', ')}.`;
   return [{ component, message, warning: 'step' }];
 }

@@ -2,7 +2,7 @@
 import type { Exported } from '../draft.js';
 import type { ExportFile, ExportFolder } from '../files.js';
 import type { Unfinished } from '../folder.js';
-import { digest, pathsIn, writtenFilesIn } from '../manifest.js';
+import { digest, pathsIn, withFiles, writtenFilesIn } from '../manifest.js';
 import { isAt, moved, movesIn, possibleMoves, type Move } from './movable.js';
 
 type Made = Exported | Unfinished<Exported>;
@@ -75,5 +75,5 @@ function withUsualNames(manifest: string | null, moves: readonly Move[]): string
       lines: usual.text.split('\n'),
     };
   });
-  return JSON.stringify({ ...(JSON.parse(manifest) as object), files });
+  return withFiles(manifest, files);
 }

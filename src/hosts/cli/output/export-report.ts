@@ -109,6 +109,8 @@ function remedyFor(conflicts: readonly Conflict[]): string {
   if (conflicts.every(isMergeable))
     return 'Use --conflict-markers to write both versions of these lines, or --force to discard all your edits.';
   if (conflicts.some(({ cause }) => cause === 'markers')) return 'Resolve the conflicts first, or use --force to discard all your edits.';
+  if (conflicts.some(({ cause }) => cause === 'unknown'))
+    return `Correct or restore ${MANIFEST}. --force would discard your edits, and the names and settings that the folder keeps.`;
   return 'The export needs these files. Use -o to choose another folder, or --force to overwrite them.';
 }
 

@@ -46,7 +46,7 @@ export const SUBJECTS: readonly Subject[] = [
     'replicas: 0 | replicas: 3 | shards: 2 | replication: sync; read_from: primary | zones: 1 | zone: 2',
   ),
   subject('sql_database', 'sharded', 'in: home; shards: 3; replicas: 2', 'shards: 4 | shards: 2 | shards: 1'),
-  subject('sql_database', 'licensed', 'in: home; engine: sqlserver; replicas: 1', 'read_from: replicas'),
+  subject('sql_database', 'licensed', 'in: home; engine: sqlserver; replicas: 1', 'read_from: replicas | logins: own'),
   subject(
     'sql_database',
     'billing',
@@ -144,7 +144,12 @@ export const SUBJECTS: readonly Subject[] = [
     'engine: sqs | partitions: 8 | partitions: 2 | retention: 14d | enhanced_fan_out: on',
   ),
   subject('message_queue', 'chores', 'in: home; engine: rabbitmq', 'replicas: 1 | instance: "m7g.xlarge" | zones: 2'),
-  subject('identity_provider', 'staff', 'in: home', 'mfa: on | token_lifetime: 10min | public: off'),
+  subject(
+    'identity_provider',
+    'staff',
+    'in: home',
+    'mfa: on | token_lifetime: 10min | public: off | sign_up: open | case_sensitive: on | sender: "id@example.com"',
+  ),
   subject('prometheus', 'samples', 'in: home', 'retention: 90d'),
   subject('grafana', 'boards', 'in: home; sources: [rejected]', 'sources: [scraper]'),
   subject(

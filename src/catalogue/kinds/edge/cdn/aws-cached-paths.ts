@@ -3,7 +3,7 @@ import type { Component } from '../../../../model/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnOriginPlan } from '../../../aws-resources/managed-services.js';
 import { flowsOf } from '../../../plan-parts/proxy-calls.js';
-import { isPortable, matchOf } from '../../../plan-parts/request-match.js';
+import { isPortable, matchOf, samplesOf, selects, type RequestMatch } from '../../../plan-parts/request-match.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 
 /** The routes of the `cached` requests of a service. Null if CloudFront caches all its paths. */
@@ -24,8 +24,28 @@ export function cachedPathsOf(
     );
     return null;
   }
-  if (context.behaviour.earlier(cdn, 'cached_paths') === undefined) return cached.flatMap(({ route }) => matchOf(route) ?? []);
+  if (context.behaviour.earlier(cdn, 'cached_paths') === undefined) {
+    const wide = cached.filter(({ route }) => matchOf(route)?.segments.every((segment) => segment === null));
+    if (wide.length > 0)
+      context.note(
+        cdn,
+        `CloudFront also caches paths of \`${origin}\` that no flow names, because only parameters limit ${flowsOf(wide)}. Pages such as a sign-in form must send \`Cache-Control: no-store\`.`,
+      );
+    return cached.flatMap(({ route }) => matchOf(route) ?? []);
+  }
   const what = 'a cache for the paths that no flow names, so clients can share a page that sends no `Cache-Control`, with its cookies';
   context.behaviour.keep(cdn, 'cached_paths', 'all', what, 'exposure');
   return null;
+}
+
+/** The routes of other requests that a cached pattern would select, as `/:slug` selects `/login`. A route that is itself cached is left out. */
+export function uncachedPathsOf(calls: readonly EdgeCall[], cachedPaths: CdnOriginPlan['cachedPaths']): RequestMatch[] {
+  const covers = (pattern: RequestMatch, route: RequestMatch): boolean =>
+    samplesOf(route).some((request) => selects({ ...pattern, method: null }, request, 'wildcards'));
+  return calls
+    .flatMap(({ route }) => matchOf(route) ?? [])
+    .filter(
+      (match) =>
+        isPortable(match) && cachedPaths?.some((each) => covers(each, match)) === true && !cachedPaths.some((each) => covers(match, each)),
+    );
 }

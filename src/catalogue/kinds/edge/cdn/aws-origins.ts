@@ -8,7 +8,7 @@ import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { keyHeadersOf, loginsAt, privateFlowsOf } from './aws-cache-key.js';
-import { cachedPathsOf } from './aws-cached-paths.js';
+import { cachedPathsOf, uncachedPathsOf } from './aws-cached-paths.js';
 import { isChange } from '../../../contracts/data-calls.js';
 
 type Cdn = View<'cdn'>;
@@ -50,6 +50,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
     const { key } = context.originOf(component);
     const [domain] = context.domainsOf(id);
     const cached = cachedRequests(source, incoming(view, context), note);
+    const cachedPaths = on === 'bucket' || calls.length === 0 || view.ttl === 0 ? null : cachedPathsOf(view.component, id, cached, context);
     return {
       key: context.newKey(`${context.originOf(view.component).key}_${key}`),
       to: key,
@@ -57,7 +58,8 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       ...(on === 'bucket' && isRemote(source) && { region: context.placeOf(component).key }),
       name: on !== 'balancer' ? null : domain === undefined ? { from: 'given' } : { from: 'domain', domain },
       matches,
-      cachedPaths: on === 'bucket' || calls.length === 0 || view.ttl === 0 ? null : cachedPathsOf(view.component, id, cached, context),
+      cachedPaths,
+      uncachedPaths: uncachedPathsOf(calls, cachedPaths),
       getsViewerHost: on === 'balancer' && forwardsHost(view, context),
       timeout: on === 'bucket' ? null : readTimeout(source, note),
       grpc: on === 'balancer' && calls.some(({ protocol }) => protocol === 'grpc'),

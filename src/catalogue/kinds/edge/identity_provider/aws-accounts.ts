@@ -1,6 +1,5 @@
 // The settings of a user pool for its accounts. Terraform and the CDK have different defaults, so the plan states each one.
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
-import { noteKept } from '../../../aws-resources/kept-settings.js';
 import type { UsersPlan } from '../../../aws-resources/managed-services.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { isSet } from '../../../contracts/stated.js';
@@ -11,7 +10,15 @@ type Provider = View<'identity_provider'>;
 const MESSAGES_PER_DAY = 50;
 
 export function accountsOf(view: Provider, context: PlanContext): Pick<UsersPlan, 'signUp' | 'ignoresCase' | 'sender'> {
-  return { signUp: signUpOf(view, context), ignoresCase: ignoresCase(view, context), sender: senderOf(view, context) };
+  const signUp = signUpOf(view, context);
+  // A write can also be a change of the user's own attributes, so it gets no rights of an administrator.
+  if (signUp === 'closed' && context.callsTo(view.id).some(({ operations }) => operations.includes('write')))
+    context.note(
+      view.component,
+      'A flow writes to it, but cannot create a user. That needs `sign_up: open`, or `cognito-idp:AdminCreateUser` in the role of a program.',
+      'action',
+    );
+  return { signUp, ignoresCase: ignoresCase(view, context), sender: senderOf(view, context) };
 }
 
 function signUpOf({ id, component, sign_up: signUp }: Provider, context: PlanContext): UsersPlan['signUp'] {
@@ -33,10 +40,10 @@ function ignoresCase({ component, case_sensitive: isSensitive }: Provider, conte
   if (!context.hadStore(component, 'users')) return !isSensitive;
   const wasSensitive = context.previous(component, 'users').ignoresCase !== true;
   if (wasSensitive !== isSensitive)
-    noteKept(
+    context.note(
       component,
-      `\`case_sensitive: ${wasSensitive ? 'on' : 'off'}\` for email addresses, because Cognito cannot change that`,
-      context,
+      `It keeps \`case_sensitive: ${wasSensitive ? 'on' : 'off'}\` for email addresses, because Cognito cannot change that. Write this value, or move the users to a new component.`,
+      'kept',
     );
   return !wasSensitive;
 }

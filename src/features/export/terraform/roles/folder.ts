@@ -55,8 +55,7 @@ export function modularFolder(settings: TerraformSettings, last: PreviousExport,
     throw new ExportRefused(
       'the folder has module calls, and cannot become flat; remove `terraform.layout` from .archrc.json, or choose another folder',
     );
-  if (last.calls || settings.layout === 'modules' || (isNew && settings.layout !== 'flat'))
-    return new ModularFolder(settings, last, isNew);
+  if (last.calls || settings.layout === 'modules' || (isNew && settings.layout !== 'flat')) return new ModularFolder(settings, last, isNew);
   return null;
 }
 
