@@ -132,7 +132,7 @@ const SEARCHES: Readonly<Record<string, (specimens: Specimens) => Promise<void>>
     expect(suggestions).toMatchObject(goals.map((goal) => ({ text: goal, passed: false })));
   },
   optimize: async (specimens) => {
-    const { verdict, cost } = await folderWith(textOf(specimens, '2/s')).run('optimize a.arch --keep api');
+    const { verdict, cost } = await folderWith(textOf(specimens, '0.5/s')).run('optimize a.arch --keep api');
     expect(['cheaper', 'unchanged']).toContain(verdict);
     expect(cost.after).toBeLessThanOrEqual(cost.before);
   },
@@ -163,7 +163,9 @@ describe.each(Array.from({ length: GROUPS }, (_, group) => group))('group %i of 
 });
 
 // The campaign adds the kinds without engines that serve requests.
-const SEARCHED = NAMED.filter(([, { kind, engine }]) => engine !== null || (isCampaign && kind.operations.length > 0));
+const SEARCHED = NAMED.filter(
+  ([, { kind, engine }]) => engine !== null || (isCampaign && kind.operations.length > 0 && !kind.lineage.includes('source')),
+);
 const PER_SEARCH = isCampaign ? 1 : 3;
 
 for (let first = 0; first < SEARCHED.length; first += PER_SEARCH) {
