@@ -40,7 +40,7 @@ export function cdnFacts(all: All, componentOf: ComponentOf, cdn: Loose): object
       key: [
         key?.CookiesConfig.CookieBehavior,
         key?.HeadersConfig.HeaderBehavior,
-        key?.HeadersConfig.Headers ?? [],
+        sorted((key?.HeadersConfig.Headers ?? []) as string[]),
         key?.QueryStringsConfig.QueryStringBehavior,
       ],
       sent: each.OriginRequestPolicyId ?? null,

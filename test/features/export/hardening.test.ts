@@ -129,7 +129,7 @@ describe('An alarm', () => {
     const { notes } = plan(await design(DESIGN));
     const said = (of: typeof notes): string[] =>
       of.filter(({ message }) => message.includes('all flows together')).map(({ component }) => component);
-    expect(said(notes)).toEqual(['buy', 'look', 'look']);
+    expect(said(notes)).toEqual(['front']);
     expect(said(plan(await design(DESIGN.replace(/flow look.*\n/, '').replace(/expect \w+\(look\).*\n?/g, ''))).notes)).toEqual([]);
   });
 });
