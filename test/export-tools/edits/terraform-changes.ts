@@ -72,16 +72,26 @@ export async function workspace(relay: Relay): Promise<Workspace> {
       const existing = new Map(state.resources().map(({ address, values }) => [address, values]));
       return messages
         .filter(({ type }) => type === 'planned_change')
-        .map(({ change }) => [
-          change.resource.module.replace('module.', '') || change.resource.resource_name,
-          changeText(change, existing, files),
-        ]);
+        .map(({ change }) => [labelOf(change), changeText(change, existing, files)]);
     },
     stop: () => {
       state.stop();
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** A topic is in the call of its cluster. A retired resource leaves the state under another address. */
+function labelOf({ action, resource, previous_resource: previous }: any): string {
+  const { module, resource_type: type, resource_name: name, resource_key: key } = action === 'remove' ? (previous ?? resource) : resource;
+  return (type === 'aws_msk_topic' && key) || module.replace('module.', '') || name;
+}
+
+/** The files that declare the resources of a call, or those of the root. */
+function filesOf(module: string, files: readonly ExportFile[]): ExportFile[] {
+  const call = new RegExp(`^module "${/^module\.([\w-]+)/.exec(module)?.[1]}" \\{[^}]*?source += "\\./(.*)"`, 'm');
+  const folder = module === '' ? '.' : call.exec(files.map(({ text }) => text).join(''))?.[1];
+  return files.filter((file) => file.path.endsWith('.tf') && path.posix.dirname(file.path) === folder);
 }
 
 function changeText(
@@ -97,8 +107,7 @@ function changeText(
   const values = existing.get((previous ?? resource).addr);
   if ([true, 'ACTIVE'].includes(values.deletion_protection ?? values.deletion_protection_enabled)) return `${text} = deletion protection`;
   if (['aws_s3_bucket', 'aws_backup_vault'].includes(type) && values.force_destroy === false) return `${text} = only when empty`;
-  const block = files
-    .filter((file) => file.path.endsWith('.tf'))
+  const block = filesOf(resource.module, files)
     .flatMap((file) => file.text.split(/^\}/m))
     .find((each) => each.includes(`resource "${type}" "${name}"`));
   return `${text} = ${block?.includes('prevent_destroy = true') ? '`prevent_destroy`' : UNPROTECTED}`;

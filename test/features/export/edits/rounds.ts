@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { inModelSpelling, modelName } from '../../../../src/model/index.js';
 import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../../src/features/export/index.js';
 import type { Tool } from '../../../../src/features/export/edits/stores.js';
-import { design, FLAT_LAYOUT } from '../design.js';
+import { design } from '../design.js';
 import { componentText, SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
 
 export const TOOLS = ['terraform', 'cdk'] as const;
@@ -78,9 +78,9 @@ export async function exportsOf(text: string, earlier?: Exports, decisions: Deci
   return { terraform: terraform!, cdk: cdk! };
 }
 
-/** The export before all rounds. The answers of the real provider are recorded for the flat layout. */
+/** The export before all rounds. */
 export function recordedExports(): Promise<Exports> {
-  return exportsOf(BEFORE, undefined, FLAT_LAYOUT);
+  return exportsOf(BEFORE, undefined, { terraform: { layout: 'modules' } });
 }
 
 /** The lines of an export that define its resources, without comments and layout. */
