@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { LEAST_PROCESSOR_TIME } from '../../../.config/scripts/test/test-workers.js';
 import type { ExportFile } from '../../../src/features/export/files.js';
 import { textContext } from '../../../src/features/export/cdk/text-settings.js';
+import { withDatabaseLogins } from '../../../src/features/export/application/database-logins.js';
 import { programContext } from '../../../src/features/export/cdk/program.js';
 import { domainsOf } from '../../../src/features/export/cdk/project.js';
 import { camel } from '../../../src/features/export/cdk/scope.js';
@@ -73,7 +74,7 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
     folder,
     context: {
       ...context,
-      ...programContext(plan, 'examples'),
+      ...programContext(withDatabaseLogins(plan), 'examples'),
       ...connectionsContext(plan, 'examples'),
       ...exampleVpcs(plan),
       ...metadata,

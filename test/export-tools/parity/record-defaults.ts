@@ -8,7 +8,7 @@ import { plannedDefaults } from './planned-defaults.js';
 
 const [binary] = process.argv.slice(2);
 if (!binary) {
-  process.stderr.write('Usage: npx tsx test/export-tools/parity/record-defaults.ts PATH/terraform-provider-aws_v6.X.Y\n');
+  process.stderr.write('Usage: npx --no-install tsx test/export-tools/parity/record-defaults.ts PATH/terraform-provider-aws_v6.X.Y\n');
   process.exit(64);
 }
 const resources: Resource[] = [];
