@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
 import { rankedDifferences } from '../../../src/features/export/differences/ranking.js';
 import { reconcile, type Exported } from '../../../src/features/export/index.js';
+import { imported } from '../import/imported.js';
 import { design } from './design.js';
 
 const staff = (properties = '') => `users staff { rate: 5/s }
@@ -39,6 +40,27 @@ test.each([
 ])('a write with `sign_up: %s` gets a warning: %s', async (value, warns) => {
   const { warnings } = await exported(`${staff(`sign_up: ${value}`)}  flow hire { staff -> api -> payroll -> accounts: write }`, 'cdk');
   expect(warnings.some(({ message }) => message.includes('cannot create a user'))).toBe(warns);
+});
+
+test.each(['app_server', 'identity_provider'])('a kind that extends %s keeps its own `sign_up`', async (kind) => {
+  const text = `kind club extends ${kind} { property sign_up: open | closed }  club a { sign_up: closed }  club b { sign_up: open }`;
+  const built = await exported(text, 'terraform');
+  expect(built.consequences!.filter(({ about }) => about === 'protection')).toEqual([]);
+  expect(codeOf(built)).not.toMatch(/sign_up += true/);
+});
+
+test.each([
+  ['', ['sign_up: open', 'case_sensitive: on']],
+  ['admin_create_user_config { allow_admin_create_user_only = var.unknown }', ['case_sensitive: on']],
+  [
+    `admin_create_user_config { allow_admin_create_user_only = true }
+     username_configuration { case_sensitive = false }
+     email_configuration { from_email_address = "Shop <id@example.com>" }`,
+    ['sender: "id@example.com"'],
+  ],
+])('the import states the accounts of pool %#', async (blocks, properties) => {
+  const { text } = await imported({ 'main.tf': `resource "aws_cognito_user_pool" "staff" {\n${blocks}\n}\n` });
+  expect(text.match(/(?:sign_up|case_sensitive|sender): \S+/g)).toEqual(properties);
 });
 
 describe('a folder of version 0.3.0', () => {

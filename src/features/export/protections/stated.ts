@@ -8,6 +8,8 @@ import { isApplication } from '../software.js';
 interface Definition {
   /** Default: the name of the protection. */
   readonly property?: string;
+  /** The only kind that has it. A kind of a design may use the name for something else. */
+  readonly kind?: string;
   /** The values that protect. Default: all but `none` and `off`. */
   readonly values?: readonly Value[];
   /** True if the code of a server provides it, when the server states it. */
@@ -22,7 +24,7 @@ const DEFINITIONS = {
   authentication: { isInProgram: true },
   authorization: { isInProgram: true },
   mfa: {},
-  sign_up: { values: ['closed'] },
+  sign_up: { kind: 'identity_provider', values: ['closed'] },
   tls: { isInProgram: true },
   in_transit: { property: 'encryption', values: ['in_transit', 'both'] },
   at_rest: { property: 'encryption', values: ['at_rest', 'both'] },
@@ -84,8 +86,8 @@ export function protectionsOf(design: Architecture, protects: Protects): Covered
   );
 }
 
-function stated(component: Component, name: ProtectionName, { property = name, values, keepsData }: Definition): Protection | null {
-  if (isInherited(component, property)) return null;
+function stated(component: Component, name: ProtectionName, { property = name, kind, values, keepsData }: Definition): Protection | null {
+  if (isInherited(component, property) || (kind !== undefined && !isKind(component, kind))) return null;
   const value = component.properties[property];
   // A WAF blocks unless the design says otherwise.
   if (value === undefined || !(name === 'firewall' ? isKind(component, 'waf') : isSet(component, property))) return null;
