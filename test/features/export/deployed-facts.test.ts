@@ -82,7 +82,9 @@ describe('the cache key of a CDN', () => {
 
   test.each(['terraform', 'cdk'] as const)('has an API key in %s', async (target) => {
     const { files } = exportArchitecture(await design(site('api_key')), target);
-    expect(builtText({ files })).toMatch(/\[.Authorization., .X-Api-Key.\]/);
+    // The construct of the CDK adds the host itself.
+    const headers = target === 'cdk' ? "['Authorization', 'X-Api-Key']" : '["Authorization", "X-Api-Key", "Host"]';
+    expect(builtText({ files })).toContain(headers);
   });
 });
 
