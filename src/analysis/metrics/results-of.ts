@@ -1,4 +1,4 @@
-import { lazy, memoiseByObject } from '../../base/index.js';
+import { memoiseByObject } from '../../base/index.js';
 import {
   copyTable,
   isKind,
@@ -27,7 +27,6 @@ import { pricingOf } from '../../catalogue/pricing/provider.js';
 import { hasMachineType } from '../../catalogue/kinds/ignored-values.js';
 import type { Charge } from '../../catalogue/contracts/metrics/results.js';
 import { locationPart } from '../../catalogue/contracts/primitives/by-location.js';
-import { causeOf, needsWindow, observer, withCause } from '../causes/index.js';
 import { measuredBackground } from '../capacity/background.js';
 import { saturationsOf } from '../capacity/saturation.js';
 import { offeredLoad } from './offered-load.js';
@@ -36,7 +35,6 @@ import { locationsOf } from '../../catalogue/contracts/primitives/network-distan
 import { detectionOf } from '../../catalogue/kinds/observability/alarms.js';
 import { ComputationCache } from '../../catalogue/contracts/incremental/computation-cache.js';
 import { compareStrategies } from '../../catalogue/kinds/recovery/strategies.js';
-import { evaluate } from '../../catalogue/contracts/scenarios/expectations.js';
 import { faultsOf, BASELINE } from '../scenarios/experiment.js';
 import { withStories } from '../story/stories.js';
 import { timelineOf } from '../scenarios/timeline.js';
@@ -47,33 +45,24 @@ import { recordEstimates, metricsOf, callEstimates } from './by-name.js';
 import { missingNotes } from '../../catalogue/contracts/metrics/missing-notes.js';
 import { withDowntime } from '../../queueing/solver/index.js';
 import { solveOnce } from '../solved-network.js';
-import { withSeparatePeaks } from '../separate-peaks.js';
 import { RECOVERY_TIME, withRecoveries } from './recoveries.js';
-import { withShortcut, withShortcutErrors } from './shortcut-errors.js';
+import { withShortcutErrors } from './shortcut-errors.js';
 import { withoutOmitted } from './shortcut-gaps.js';
-import { simulatedMetrics, withLoad, type MetricsAt } from './simulated.js';
-import { withWindowBursts } from '../verdict/window-bursts.js';
+import { simulatedMetrics, type MetricsAt } from './simulated.js';
 import { kindNamed } from '../../catalogue/contracts/metrics/units.js';
 import { SCALER } from '../../catalogue/contracts/primitives/server.js';
 import { backgroundNotes } from './background-utilisation.js';
 import { withMonthlyMetrics } from './monthly-load.js';
 import { ownTimes, poolQueues } from './own-time.js';
 import type { ComponentFigures, Fault, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
-import { withIgnoredValues } from './ignored-values.js';
 import { withMemberFaults } from '../../catalogue/contracts/scenarios/system-faults.js';
 import { systemFigures } from '../systems/metrics.js';
 import { withOriginMarks } from '../origins/marks.js';
 import { variantsAt } from '../origins/variants.js';
-import { unstatedProviders, withUnstatedValues } from '../origins/unstated-values.js';
-import { limitsOfRun, withExceededLimits, withInstantDetection, withDefaultItemTimes } from '../origins/optimistic-defaults.js';
 import { fitRangesOf } from '../origins/fit-ranges.js';
-import { withFitRange, withFitRanges } from '../origins/fit-uncertainty.js';
-import { withAssumedValues } from '../origins/assumed-values.js';
-import { withPassingOverload } from '../verdict/passing-overload.js';
-import { withOmittedFaults } from './omitted-faults.js';
+import { withFitRanges } from '../origins/fit-uncertainty.js';
 import { withUnsimulatedFaults } from '../scenarios/unsimulated.js';
 import { batchLoadsOf } from '../capacity/batches.js';
-import { duringBatches, slowedByBatches } from './during-batches.js';
 import { architectureEstimates, totalCost, type Bill } from './total-cost.js';
 import { withDiagnosis } from '../protections/observed.js';
 import { anomaliesOf } from '../records/anomalies.js';
@@ -81,13 +70,9 @@ import { withContention } from '../records/contention.js';
 import { withAnomalies } from '../records/metrics.js';
 import { meanSockets, socketPeriodsOf } from '../callers/socket-periods.js';
 import type { Sockets } from '../callers/open-sockets.js';
-import { withExcludedWork } from '../verdict/excluded-work.js';
-import { withGrowingBacklog } from '../verdict/growing-backlog.js';
-import { bySolvedBill } from '../verdict/solved-bill.js';
-import { withUnbilledFiles } from '../origins/unbilled-files.js';
-import { withLateAnswers } from '../origins/typical-client.js';
 import { measuredCallRates } from '../call-rates.js';
 import { endpointFigures } from '../endpoints/metrics.js';
+import { verdictsOfRun } from '../verdict/of-run.js';
 import { backlogsOf } from '../capacity/sinks.js';
 
 /** The settings of a run, which the results repeat. */
@@ -106,7 +91,7 @@ export interface RunContext {
 export function resultsOf(compiled: Compiled, raw: Measurements, context: RunContext): Results {
   const { architecture, network } = compiled;
   const { scenario, experiment } = context;
-  const { run, engine } = raw;
+  const { run } = raw;
   // A scenario describes its own minutes, and any other run the long term.
   const measurements = run && !scenario ? withDowntime(raw, network, run.atDailyPeak ? atDailyPeak(network, experiment) : experiment) : raw;
   const loads = run ? loadsOfRun(network, experiment) : [experiment.load];
@@ -128,61 +113,24 @@ export function resultsOf(compiled: Compiled, raw: Measurements, context: RunCon
     : measured;
   const omitted = [...(context.omitted ?? []), ...(run?.shortcut?.omitted ?? [])];
   const results = withoutOmitted(withShortcutErrors(told, network, measurements, context.coarser), network, omitted);
-  const { expectations } = scenario ?? architecture;
-  const observe = observer(compiled, measurements, experiment, []);
   const arrivals = (id: string): number => measurements.owners[compiled.roles.get(id)?.get('owner') ?? -1]?.arrivalRate.value ?? 0;
-  const steady = scenario ? null : (variants[0] ?? null);
-  let around: [Results, Results] | undefined;
-  const aroundBatches = (): [Results, Results] => {
-    if (around) return around;
-    const load = { load: loads[0] ?? [], disruptions: [] };
-    const between = solveOnce(network, load);
-    const slowed = slowedByBatches(compiled, offeredLoad(compiled, between, load).offered);
-    return (around = [metricsAt(between, load), metricsAt(solveOnce(slowed, load), load)]);
-  };
-  const limits = lazy(() => limitsOfRun(compiled, measurements, scenario ? experiment : BASELINE, loads[0] ?? []));
-  const steadyState = lazy(() => solveOnce(network, run?.atDailyPeak ? atDailyPeak(network, experiment) : experiment));
-  const callRates = lazy(() => measuredCallRates(compiled, measurements, offeredLoad(compiled, measurements, experiment).offered));
-  const plain = expectations.map((expectation) => {
-    const verdict =
-      bySolvedBill(expectation, results, () => metricsAt(steadyState(), experiment)) ??
-      withShortcut({ ...evaluate(expectation, results, run?.abortedAt), engine }, expectation, results);
-    const loaded = run ? withLoad(verdict, expectation, network, run, results) : verdict;
-    const detected = withInstantDetection(loaded, expectation, compiled, experiment, run?.simulatedSeconds ?? 0);
-    const spread = withWindowBursts(
-      withDefaultItemTimes(detected, expectation, architecture),
-      expectation,
-      compiled,
-      results,
-      () => offeredLoad(compiled, measurements, experiment).offered,
-    );
-    const billed = withUnbilledFiles(spread, expectation, architecture, results, callRates);
-    const heeded = withExceededLimits(withIgnoredValues(billed, expectation, architecture), expectation, compiled, limits);
-    const qualified = (result: typeof heeded): typeof heeded => {
-      const fitted = withFitRange(result, expectation, results, fit, arrivals);
-      return withAssumedValues(withOmittedFaults(fitted, expectation, results), expectation, architecture, steady);
-    };
-    const judged = qualified(withUnstatedValues(heeded, expectation, architecture, steady));
-    const batched = duringBatches(judged, expectation, { architecture, results }, aroundBatches);
-    if (batched) return batched;
-    const holdsIfUp = unstatedProviders(expectation, architecture);
-    if (holdsIfUp.length > 0 && !heeded.provisional && qualified(heeded).passed === true) return { ...judged, holdsIfUp };
-    const final = withGrowingBacklog(
-      withExcludedWork(judged, expectation, results),
-      expectation,
-      { network, experiment, measurements },
-      steadyState,
-    );
-    if (final.passed) return withLateAnswers(final, expectation, compiled, measurements);
-    if (final.passed !== false || (run && needsWindow(expectation, network, experiment, run.atDailyPeak === true))) return final;
-    return withCause(final, causeOf(expectation, results, observe(expectation)));
-  });
-  const verdicts = plain.map((each, at) => (expectations[at] ? withPassingOverload(each, expectations[at], architecture, results) : each));
   const solvedAt = (load: Experiment): Results['expectations'] =>
     resultsOf(compiled, solveOnce(network, load), { ...context, experiment: load }).expectations;
   const complete = {
     ...results,
-    expectations: run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts,
+    expectations: verdictsOfRun({
+      compiled,
+      measurements,
+      scenario,
+      experiment,
+      results,
+      metricsAt,
+      peakLoad: loads[0] ?? [],
+      steady: scenario ? null : (variants[0] ?? null),
+      fit,
+      arrivals,
+      solvedAt,
+    }),
     notes: [...new Set([...results.notes, ...missingNotes(results)])],
   };
   return withOriginMarks(withFitRanges(complete, fit, arrivals), architecture);
