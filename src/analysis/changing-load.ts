@@ -3,10 +3,10 @@ import { isAccumulated } from '../catalogue/contracts/metrics/accumulated.js';
 import type { ExpectationResult, Results } from '../catalogue/contracts/metrics/results.js';
 import { dailyPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../queueing/network/index.js';
 import { solveOnce } from './solved-network.js';
-import { withoutCause } from './causes/index.js';
 import type { Compiled } from './compile.js';
 import { onlyMetrics } from './metrics/figures.js';
 import { withSeparatePeaks } from './separate-peaks.js';
+import { rejudge } from './verdict/judge.js';
 
 /** Growth of a ramp within twice the delay of an autoscaler, above which the new replicas come too late. */
 const FAST_GROWTH = 0.25;
@@ -28,9 +28,9 @@ export function withChangingLoad(results: Results, { network }: Compiled, evalua
     const [least = written, most = written] = [atLowest.expectations[index], atHighest.expectations[index]];
     if (least.passed === most.passed && !least.holdsIfUp === !most.holdsIfUp)
       return distanceOf(least) < distanceOf(most) ? { ...least, load: 'lowest' } : { ...most, load: 'peak' };
-    const { provisional: _, holdsIfUp: __, ...open } = withoutCause(least.passed === null ? written : least);
-    const reason = `the load changes over time, and the verdict may differ at its ${open.passed === most.passed || most.passed === true ? 'lowest' : 'highest'} rate; simulate the design`;
-    return { ...open, passed: null, uncertain: true, needsSimulation: true, reason };
+    const shown = least.passed === null ? written : least;
+    const text = `the load changes over time, and the verdict may differ at its ${shown.passed === most.passed || most.passed === true ? 'lowest' : 'highest'} rate; simulate the design`;
+    return rejudge(shown, { type: 'changing-load', effect: 'opens', text });
   };
   const verdicts = results.expectations.map(judged);
   return {

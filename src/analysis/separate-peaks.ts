@@ -1,7 +1,7 @@
 // Daily curves with peaks at different times. They are judged with all peaks at once, which is safe for a pass and not for a failure.
 import type { ExpectationResult } from '../catalogue/contracts/metrics/results.js';
 import { dailyPeak, DAY, shapesOf, type Experiment, type Network } from '../queueing/network/index.js';
-import { withoutCause } from './causes/index.js';
+import { rejudge } from './verdict/judge.js';
 
 const TURN = 2 * Math.PI;
 
@@ -27,9 +27,13 @@ export function withSeparatePeaks(
     if (!isSuspect(verdict)) return verdict;
     const failure = real.map((each) => each[index]).find((each) => each?.passed === false);
     if (failure) return verdict.engine === 'solver' ? { ...failure, load: 'peak', engine: 'solver' } : verdict;
-    const { provisional: _, ...open } = withoutCause(verdict);
-    const reason = 'it fails with all daily peaks at once, but they are at different times; simulate a whole day';
-    return { ...open, passed: null, reason, ...(verdict.engine === 'solver' && { needsSimulation: true }) };
+    const text = 'it fails with all daily peaks at once, but they are at different times; simulate a whole day';
+    return rejudge(verdict, {
+      type: 'separate-peaks',
+      effect: 'opens',
+      text,
+      ...(verdict.engine === 'solver' && { details: { needsSimulation: true } }),
+    });
   });
 }
 

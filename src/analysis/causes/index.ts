@@ -166,8 +166,3 @@ function isExplainedByErrors({ metric, limit }: Expectation, ratioOf: (metric: s
 export function withCause(result: ExpectationResult, cause: VerdictCause | undefined): ExpectationResult {
   return cause ? { ...result, cause, why: causeText(cause, result.unit === 's' ? result.value : null) } : result;
 }
-
-/** For a failure that is taken back. */
-export function withoutCause({ cause: _cause, why: _why, ...result }: ExpectationResult): ExpectationResult {
-  return result;
-}

@@ -1,9 +1,9 @@
-// Judges an expectation for the time in which jobs and backups run. Neither engine has their requests.
+// The evidence about the time in which jobs and backups run. Neither engine has their requests.
 import { memoiseByObject } from '../../base/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { batchSaturationOf, isFull, saturationOf } from '../../catalogue/contracts/metrics/resource.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type Expectation } from '../../model/index.js';
@@ -11,6 +11,7 @@ import { mapChildren, scaleTime, type Network, type Step, type Visits } from '..
 import { batchLoadsOf, batchLoadsOn, batchOf, batchText, fullestInBatch } from '../capacity/batches.js';
 import { resourcesOf } from '../capacity/index.js';
 import { involvedIn } from '../capacity/involved.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** The metrics that a slower store changes. */
 const OF_REQUESTS = /^(?:mean|p\d+|apdex|errors|availability|throughput|in_flight|queue_length|\w*lag)$/;
@@ -32,18 +33,17 @@ export function slowedByBatches(compiled: CompiledDesign, offered: Visits): Netw
  * A load that exceeds its limit during a run fails. An expectation on requests is not known when a run fills a resource, or when it fails on
  * slower stations. Null when the runs leave the verdict as it is. `solved` has the design between the runs and during them.
  */
-export function duringBatches(
-  result: ExpectationResult,
+export function batchRunCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   { architecture, results }: { readonly architecture: Architecture; readonly results: Results },
   solved: () => readonly [between: Results, during: Results],
-): ExpectationResult | null {
+): Caveat | null {
   const { metric, comparison, limit, subjectKind } = expectation;
   const all = resourcesOf(results).filter(({ batch }) => batch);
-  if (all.length === 0 || result.assumed) return null;
+  if (all.length === 0) return null;
   const involved = involvedIn(architecture, expectation);
   const used = all.filter(({ component }) => involved?.has(component) !== false);
-  const { uncertain: _, provisional: __, needsSimulation: ___, ...rest } = result;
   if (subjectKind === 'component' && /^(?:saturation|(?:primary_|replica_)?utilisation)$/.test(metric)) {
     const store = componentAt(architecture, expectation.subject ?? '');
     const isAny = metric === 'saturation' || (store !== null && isKind(store, 'storage'));
@@ -53,15 +53,15 @@ export function duringBatches(
     );
     if (!fullest || !comparison.startsWith('<') || !holds(saturationOf(fullest), comparison, limit)) return null;
     const value = batchSaturationOf(fullest);
-    if (holds(value, comparison, limit) || value < (result.value ?? 0)) return null;
-    return { ...rest, value, accuracy: 'rough', passed: false, reason: null, why: batchText(fullest) };
+    if (holds(value, comparison, limit) || value < (estimate.value ?? 0)) return null;
+    return { type: 'batch-run', effect: 'fails', details: { value, accuracy: 'rough', why: batchText(fullest) } };
   }
   const fullest = fullestInBatch(used);
-  if (!fullest || result.passed === false || !(OF_REQUESTS.test(metric) || isMessageTime(metric))) return null;
+  if (!fullest || estimate.meets === false || !(OF_REQUESTS.test(metric) || isMessageTime(metric))) return null;
   if (!isFull(batchSaturationOf(fullest))) {
-    if (result.value === null || !holds(result.value, comparison, limit)) return null;
+    if (estimate.value === null || !holds(estimate.value, comparison, limit)) return null;
     const [between = NaN, during = NaN] = solved().map((each) => metricOf(expectation, each)?.value ?? NaN);
-    if (holds(result.value + during - between, comparison, limit)) return null;
+    if (holds(estimate.value + during - between, comparison, limit)) return null;
   }
-  return { ...rest, passed: null, reason: `${batchText(fullest)}, and this value is that of the time between the runs` };
+  return { type: 'batch-run', effect: 'opens-pass', text: `${batchText(fullest)}, and this value is that of the time between the runs` };
 }

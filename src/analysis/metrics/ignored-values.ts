@@ -2,8 +2,8 @@
 import { ownName, systemAt, type Architecture, type Expectation } from '../../model/index.js';
 import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { ignoredText, type MetricGroup } from '../../catalogue/contracts/ignored-value.js';
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { ignoredValuesAt } from '../ignored-options.js';
+import type { Caveat } from '../../catalogue/contracts/scenarios/caveat.js';
 
 const GROUPS: readonly (readonly [RegExp, MetricGroup])[] = [
   [/^(?:mean|p\d+|apdex|throughput|utilisation|queue_length|in_flight)$/, 'latency'],
@@ -11,19 +11,19 @@ const GROUPS: readonly (readonly [RegExp, MetricGroup])[] = [
   [/^(?:cost|efficiency)$/, 'cost'],
 ];
 
-/** The result of an expectation with the values that would change its metric. It does not hold when one of them would make the metric worse. */
-export function withIgnoredValues(result: ExpectationResult, expectation: Expectation, architecture: Architecture): ExpectationResult {
+/** The ignored values that would change the metric of an expectation. It does not hold when one of them would make the metric worse. */
+export function ignoredValueCaveat(expectation: Expectation, architecture: Architecture): Caveat | null {
   const group = GROUPS.find(([names]) => names.test(expectation.metric))?.[1] ?? 'own';
   const involved = componentsBehind(expectation, group, architecture);
   const values = architecture.components
     .filter(({ id }) => involved?.has(id) ?? true)
     .flatMap((component) => ignoredValuesAt(architecture, component))
     .filter(({ changes }) => changes.includes(group));
-  if (values.length === 0) return result;
+  if (values.length === 0) return null;
   return {
-    ...result,
-    passed: result.passed === true && values.some(({ worsens }) => worsens) ? null : result.passed,
-    reason: [...(result.reason === null ? [] : [result.reason]), ...new Set(values.map(ignoredText))].join('; '),
+    type: 'ignored-value',
+    effect: values.some(({ worsens }) => worsens) ? 'opens-pass' : 'remark',
+    text: [...new Set(values.map(ignoredText))].join('; '),
     ignored: values.map(({ component, property, cause, call }) => ({
       component: component.id,
       property: ownName(component, property),

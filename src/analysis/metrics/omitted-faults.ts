@@ -1,21 +1,18 @@
-// Takes the verdict from an expectation that a fault could affect which the run has not simulated.
+// The faults that could affect an expectation, and that the run has not simulated.
 import type { Expectation } from '../../model/index.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** Metrics that a fault lowers. It raises the others. */
 const LOWERED = /^(?:availability|apdex|throughput|(?:byte_)?hit_ratio|offload|capacity|days_to_full|tolerated_losses)$/;
 
-/** The result of an expectation, which is not known unless it fails, and the missing fault would move it further from its limit. */
-export function withOmittedFaults(result: ExpectationResult, expectation: Expectation, results: Results): ExpectationResult {
+/** A missing fault opens every verdict, except a failure that it would make worse. */
+export function omittedFaultCaveat(estimate: LimitEstimate, expectation: Expectation, results: Results): Caveat | null {
   const { subject, metric, comparison, limit, period } = expectation;
   const reasons = omissionsFor(subject, results, period?.until ?? Infinity);
-  if (reasons.length === 0) return result;
-  const isTooHigh = comparison === '==' ? (result.value ?? Infinity) > limit : comparison.startsWith('<');
-  if (result.passed === false && isTooHigh !== LOWERED.test(metric))
-    return { ...result, reason: [result.reason ?? [], reasons].flat().join('; ') };
-  // No longer run can decide it.
-  const { uncertain: _, needsSimulation: __, provisional: ___, ...rest } = result;
-  const own = result.ignored || result.value === null ? (result.reason ?? []) : [];
-  return { ...rest, passed: null, lacksFault: true, reason: reasons.concat(own).join('; ') };
+  if (reasons.length === 0) return null;
+  const isTooHigh = comparison === '==' ? (estimate.value ?? Infinity) > limit : comparison.startsWith('<');
+  const worsens = isTooHigh !== LOWERED.test(metric);
+  return { type: 'omitted-fault', effect: worsens ? 'opens-pass' : 'opens', text: reasons.join('; ') };
 }

@@ -6,6 +6,7 @@ import { table, type Expectation } from '../../model/index.js';
 import { hasVisibilityTimeout, type Measurements, type Network } from '../../queueing/network/index.js';
 import { calmSeconds } from '../scenarios/recovery.js';
 import { combineMetrics } from './figures.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** Error of a sampled value as a ratio: the load of a skip differs that much from its sample on average. */
 const SAMPLING_ERROR = 0.02;
@@ -135,17 +136,24 @@ function rangeOf(name: string, value: number, step: number): readonly [number, n
   return [value - error, value + error];
 }
 
-/** Names the shortcut behind a verdict. A limit within the widened interval leaves it open. */
-export function withShortcut<Verdict extends ExpectationResult>(verdict: Verdict, expectation: Expectation, results: Results): Verdict {
-  const facts = results.run?.shortcut;
-  if (!facts) return verdict;
-  const named = {
-    ...verdict,
-    shortcut: { scale: facts.scale, simulatedTime: facts.simulatedTime, ...(facts.fluid && { fluid: facts.fluid }) },
-  };
-  if (verdict.passed !== null && isForbiddenLoss(expectation, verdict.value ?? 0)) return { ...named, reason: null };
+/** Names the shortcut behind an estimate. Its interval says nothing about a loss that must never occur. */
+export function withShortcut(estimate: LimitEstimate, expectation: Expectation, { run }: Results): LimitEstimate {
+  if (!run?.shortcut) return estimate;
+  const { scale, simulatedTime, fluid } = run.shortcut;
+  const shortcut = { scale, simulatedTime, ...(fluid && { fluid }) };
+  return { ...estimate, shortcut, ...(hasLost(estimate, expectation) && { reason: null }) };
+}
+
+function hasLost({ meets, value }: LimitEstimate, expectation: Expectation): boolean {
+  return meets !== null && isForbiddenLoss(expectation, value ?? 0);
+}
+
+/** A limit within the widened interval of a shortcut leaves the verdict open. */
+export function shortcutCaveat(estimate: LimitEstimate, expectation: Expectation, results: Results): Caveat | null {
+  if (!estimate.shortcut || hasLost(estimate, expectation)) return null;
   const ci = metricOf(expectation, results)?.ci;
-  return ci && !decides(expectation, withEndlessOutage(expectation, ci, results)) ? { ...named, passed: null, reason: WITHIN } : named;
+  if (!ci || decides(expectation, withEndlessOutage(expectation, ci, results))) return null;
+  return { type: 'shortcut-error', effect: 'opens', text: 'the limit is within the error of the estimate' };
 }
 
 /** An outage that may last to the end of the run, within the error of its shortcut, has no upper limit. */
@@ -181,8 +189,7 @@ export function isDistorted({ run }: Results): boolean {
   return (run?.shortcut?.distortion ?? 0) > DISTORTED;
 }
 
-const WITHIN = 'the limit is within the error of the estimate';
-
-export function isOpenByShortcut({ reason }: ExpectationResult): boolean {
-  return reason === WITHIN;
+/** True when only the error of a shortcut keeps a verdict open, so that a finer run can decide it. */
+export function isOpenByShortcut({ caveats = [], ignored, assumed, lacksFault }: ExpectationResult): boolean {
+  return caveats.includes('shortcut-error') && !ignored && !assumed && !lacksFault;
 }

@@ -7,6 +7,7 @@ import { reachOf } from '../../queueing/network/omission-reach.js';
 import { tableOf } from './figures.js';
 import { RECOVERY_TIME } from './recoveries.js';
 import { isDistorted } from './shortcut-errors.js';
+import { rejudge } from '../verdict/judge.js';
 
 /** The reason why a metric is not known. */
 type Gap = (kind: 'flows' | 'components' | 'others', subject: string, metric: string) => string | undefined;
@@ -44,10 +45,10 @@ const DISTORTED = `the scaled system distorts it; ${WAY_OUT}`;
 /** Removes the latencies of a scaled system whose slower cores change them, and their verdicts. */
 export function withoutDistorted(results: Results): Results {
   if (!isDistorted(results)) return results;
-  const open = (verdict: ExpectationResult): ExpectationResult => {
-    const { cause: _, why: __, ...rest } = verdict;
-    return isLatency(verdict.metric ?? '') && verdict.value !== null ? { ...rest, value: null, passed: null, reason: DISTORTED } : verdict;
-  };
+  const open = (verdict: ExpectationResult): ExpectationResult =>
+    isLatency(verdict.metric ?? '') && verdict.value !== null
+      ? rejudge(verdict, { type: 'distorted', effect: 'opens', text: DISTORTED, details: { value: null } })
+      : verdict;
   return {
     ...without(results, (_, __, metric) => (isLatency(metric) ? DISTORTED : undefined)),
     expectations: results.expectations.map(open),

@@ -1,8 +1,7 @@
-// The metrics and verdicts of a simulation whose load changes, or of which parts are judged.
-import type { Expectation, Period } from '../../model/index.js';
-import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
-import { atDailyPeak, shapesOf, type Experiment, type Measurements, type Network, type RunFacts } from '../../queueing/network/index.js';
+// The metrics of a simulation whose load changes, or of which parts are judged.
+import type { Period } from '../../model/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { atDailyPeak, type Experiment, type Measurements, type Network } from '../../queueing/network/index.js';
 import { onlyMetrics } from './figures.js';
 
 /** Computes the metrics of some measurements, without verdicts. */
@@ -32,22 +31,4 @@ export function simulatedMetrics(network: Network, measurements: Measurements, e
     ...(peak && { peak: onlyMetrics(peak.results, isUtilisation) }),
     ...(periods.length > 0 && { periods }),
   };
-}
-
-/** Names the load that a simulated verdict is for. Outside of a scenario, a run that ends before the peak shows no pass. */
-export function withLoad(
-  verdict: ExpectationResult,
-  { metric, period }: Expectation,
-  network: Network,
-  { atDailyPeak: isAtPeak, missesPeak }: RunFacts,
-  { peak, scenario }: Results,
-): ExpectationResult {
-  const shapes = shapesOf(network).filter(({ type }) => type !== 'flat');
-  if (shapes.length === 0) return verdict;
-  if (isAccumulated(metric, verdict.unit)) return { ...verdict, load: 'mean', engine: 'solver' };
-  if (isAtPeak && shapes.every(({ type }) => type === 'diurnal')) return { ...verdict, load: 'peak' };
-  if (period) return verdict;
-  if (!missesPeak) return { ...verdict, load: peak && isUtilisation(metric) ? 'peak' : 'whole' };
-  const reason = verdict.reason ?? 'the run ends before the peak of the load';
-  return { ...verdict, reason, passed: scenario === null && verdict.passed === true ? null : verdict.passed };
 }

@@ -1,12 +1,13 @@
-// Takes the verdict from an expectation that rests on an assumption.
+// The assumptions that an expectation rests on.
 import type { Architecture, Expectation } from '../../model/index.js';
 import { assumptionsBehind, assumptionsText, limitOf, type Assumption } from '../../catalogue/contracts/assumptions.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { numberOf, timesByOperation } from '../../catalogue/contracts/fitted-values.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import type { Change, Variants } from './variants.js';
 import { kindNamed } from '../../catalogue/contracts/metrics/units.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** An assumed number has no range, so it is tried at these factors. */
 const FACTORS = [1000, 0.001];
@@ -17,27 +18,20 @@ const NOISE = 1e-9;
 /** The types of properties that take any positive number. A count or a ratio has limits. */
 const UNLIMITED = /^(?:duration|size|bandwidth)$/;
 
-/** The result of an expectation, which neither holds nor fails with an assumed limit or an assumed value behind its metric. */
-export function withAssumedValues(
-  result: ExpectationResult,
+/** An expectation neither holds nor fails with an assumed limit or an assumed value behind its metric. */
+export function assumptionCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   architecture: Architecture,
   variants: Variants | null,
-): ExpectationResult {
-  const isPriced = result.unit.startsWith('USD') || expectation.metric === 'efficiency';
+): Caveat | null {
+  const isPriced = estimate.unit.startsWith('USD') || expectation.metric === 'efficiency';
   const connected = assumptionsBehind(architecture, expectation.subject, isPriced);
   const isFree = variants !== null && connected.length > 0 && isIndependent(expectation, connected, architecture, variants);
   const lists = [limitOf(expectation), isFree ? [] : connected].filter(({ length }) => length > 0);
-  if (lists.length === 0) return result;
-  // No simulation can decide it.
-  const { uncertain: _, needsSimulation: __, provisional: ___, ...rest } = result;
-  const outcome = result.passed === null ? 'it rests on assumptions' : `it would ${result.passed ? 'hold' : 'fail'} on assumptions`;
-  return {
-    ...rest,
-    passed: null,
-    assumed: expectation.assumed ? 'limit' : 'values',
-    reason: `${outcome}; confirm ${lists.map((each) => assumptionsText(each)).join('; ')}`,
-  };
+  if (lists.length === 0) return null;
+  const text = `confirm ${lists.map((each) => assumptionsText(each)).join('; ')}`;
+  return { type: 'assumption', effect: 'opens', text, details: { assumed: expectation.assumed ? 'limit' : 'values' } };
 }
 
 /**

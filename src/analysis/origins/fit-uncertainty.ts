@@ -1,10 +1,11 @@
 // Carries the uncertainty of fitted values into metrics and verdicts.
 import { formatQuantity, mapTable, type Architecture, type Component, type Expectation } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
-import type { ExpectationResult, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, isNearLimit, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { MAX_ALTERNATIVES, type FitRanges } from './fit-ranges.js';
 import { mapComponent } from '../../catalogue/contracts/metrics/subjects.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 const PARTIAL = 'it holds only in a part of its range';
 const TOO_MANY = `the properties \`fitted\` have more than ${MAX_ALTERNATIVES} alternatives, so the range of the fit is not known`;
@@ -46,29 +47,29 @@ export function withFitRanges(results: Results, ranges: FitRanges | null, arriva
 }
 
 /** An expectation holds only when it holds in the whole range. One that fails stays a failure. */
-export function withFitRange(
-  result: ExpectationResult,
+export function fitRangeCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   results: Results,
   ranges: FitRanges | null,
   arrivals: Arrivals,
-): ExpectationResult {
-  if (!ranges) return result;
+): Caveat | null {
+  if (!ranges) return null;
   const { period: _, ...always } = expectation;
   const { subject, subjectKind, comparison, limit } = expectation;
-  const fitRange = ranges.around(result.value, (other) => metricOf(always, other));
+  const fitRange = ranges.around(estimate.value, (other) => metricOf(always, other));
   const flow = subjectKind === 'flow' ? ranges.design.flows.find(({ name }) => name === subject) : undefined;
   const far = farBeyond(ranges.design, results, arrivals)
     .map(({ id }) => id)
     .filter((id) => (flow ? callsIn(flow).some(({ to }) => to === id) : subject === id || fitRange !== null));
-  const ranged = { ...result, ...(fitRange && { fitRange }), ...(far.length > 0 && { beyondMeasured: far }) };
+  const details = { ...(fitRange && { fitRange }), ...(far.length > 0 && { beyondMeasured: far }) };
   const isPartial = ranges.hasTooMany || fitRange?.some((end) => !holds(end ?? Infinity, comparison, limit)) === true;
+  if (isPartial && (estimate.meets === true || estimate.uncertain === true))
+    return { type: 'fit-range', effect: 'opens-pass', text: ranges.hasTooMany ? TOO_MANY : PARTIAL, details };
+  if (!fitRange && far.length === 0) return null;
   // The error of the solver adds to the range, and a simulation has none.
-  if (!isPartial && result.passed && fitRange?.some((end) => isNearLimit(expectation, end ?? Infinity, results)))
-    return { ...ranged, provisional: true };
-  if (!isPartial || !(result.passed === true || result.uncertain === true)) return ranged;
-  const { provisional: __, uncertain: ___, ...open } = ranged;
-  return { ...open, passed: null, dependsOnFit: true, reason: ranges.hasTooMany ? TOO_MANY : PARTIAL };
+  const isNear = fitRange?.some((end) => isNearLimit(expectation, end ?? Infinity, results));
+  return { type: 'fit-range', effect: isNear ? 'unconfirmed' : 'remark', details };
 }
 
 interface Load {

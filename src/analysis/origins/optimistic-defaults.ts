@@ -3,7 +3,6 @@ import { lazy, sumBy } from '../../base/index.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { operationOf } from '../../catalogue/contracts/deployment/operation.js';
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { MAIN } from '../../catalogue/contracts/primitives/server.js';
 import { exceededLimits, type ExceededLimit } from '../../catalogue/kinds/exceeded-limits.js';
 import { formatQuantity, isKind, type Expectation, type Architecture } from '../../model/index.js';
@@ -17,6 +16,7 @@ import { batchingsOf } from '../../catalogue/contracts/batching.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { savesByBatch } from '../compile-batches.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 const BY_CAPACITY = /^(?:mean|p\d+|apdex|throughput|errors|availability|rejected|refused|saturation|lag)$/;
 
@@ -43,26 +43,26 @@ export function limitsOfRun(
 }
 
 /** An expectation does not hold beyond a limit that the design can state. With a quota of the provider, it holds and names it. */
-export function withExceededLimits(
-  result: ExpectationResult,
+export function exceededLimitCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   { architecture }: CompiledDesign,
   limits: () => readonly ExceededLimit[],
-): ExpectationResult {
-  if (result.passed === false || !(BY_CAPACITY.test(expectation.metric) || isMessageTime(expectation.metric)) || limits().length === 0)
-    return result;
+): Caveat | null {
+  if (estimate.meets === false || !(BY_CAPACITY.test(expectation.metric) || isMessageTime(expectation.metric)) || limits().length === 0)
+    return null;
   const involved = involvedIn(architecture, expectation);
   const own = limits().filter(({ component }) => involved?.has(component.id) !== false);
-  const named = withReasons(
-    result,
-    own.map(({ text }) => text),
-  );
-  const unstated = own.flatMap(({ component, property }) =>
+  if (own.length === 0) return null;
+  const ignored = own.flatMap(({ component, property }) =>
     property === undefined ? [] : { component: component.id, property, cause: 'not_stated' as const },
   );
-  if (unstated.length === 0) return named;
-  const { uncertain: _, provisional: __, ...rest } = named;
-  return { ...rest, passed: null, ignored: [...(result.ignored ?? []), ...unstated] };
+  return {
+    type: 'exceeded-limit',
+    effect: ignored.length > 0 ? 'opens-pass' : 'remark',
+    text: own.map(({ text }) => text).join('; '),
+    ignored,
+  };
 }
 
 /** Mean seconds until the default `health_check` removes a dead replica: three failed checks, 10 s apart. */
@@ -72,16 +72,15 @@ const USUAL_DETECTION = 25;
 const ADDRESSED = ['app_server', 'web_server', 'load_balancer', 'time_series_database'];
 
 /** Replicas with one queue get no request from the moment of their failure. This names them where a usual detection could break the limit. */
-export function withInstantDetection(
-  result: ExpectationResult,
+export function instantDetectionCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   { architecture, builder }: CompiledDesign,
   { disruptions }: Experiment,
   seconds: number,
-): ExpectationResult {
+): Caveat | null {
   const { metric, period, limit, subject, subjectKind } = expectation;
-  if (result.passed !== true || subjectKind !== 'flow' || !/^(?:availability|errors|unavailable|recovery_time)$/.test(metric))
-    return result;
+  if (estimate.meets !== true || subjectKind !== 'flow' || !/^(?:availability|errors|unavailable|recovery_time)$/.test(metric)) return null;
   const from = period?.from ?? 0;
   const until = period?.until ?? seconds;
   const losses = disruptions.flatMap(({ at, duration, effects }) =>
@@ -102,27 +101,23 @@ export function withInstantDetection(
   const couldFail =
     metric === 'recovery_time'
       ? losses.some(({ blind }) => blind > limit)
-      : sumBy(losses, ({ share, blind }) => share * blind) / (until - from) > Math.abs(limit - (result.value ?? limit));
-  if (!couldFail) return result;
+      : sumBy(losses, ({ share, blind }) => share * blind) / (until - from) > Math.abs(limit - (estimate.value ?? limit));
+  if (!couldFail) return null;
   const names = [...new Set(losses.map(({ owner }) => owner))].join(', ');
-  return withReasons(result, [
-    `callers are assumed to avoid a lost replica of ${names} at once; a usual health check takes ${formatQuantity(USUAL_DETECTION, 'duration')}`,
-  ]);
+  const text = `callers are assumed to avoid a lost replica of ${names} at once; a usual health check takes ${formatQuantity(USUAL_DETECTION, 'duration')}`;
+  return { type: 'instant-detection', effect: 'remark', text };
 }
 
 /** The default `item_time` has no range. A verdict names it beside a stated `time`, which would otherwise look like all of the work. */
-export function withDefaultItemTimes(result: ExpectationResult, expectation: Expectation, design: Architecture): ExpectationResult {
+export function defaultItemTimeCaveat(estimate: LimitEstimate, expectation: Expectation, design: Architecture): Caveat | null {
   const { metric } = expectation;
-  if (result.passed !== true || !(BY_CAPACITY.test(metric) || isMessageTime(metric) || metric === 'utilisation')) return result;
+  if (estimate.meets !== true || !(BY_CAPACITY.test(metric) || isMessageTime(metric) || metric === 'utilisation')) return null;
   const callees = [...batchingsOf(design).carrying.keys()].flatMap(({ call }) => {
     const callee = componentAt(design, call.to);
     return callee && call.options.item_time === undefined && isSet(callee, 'time') && savesByBatch(callee, call) ? call.to : [];
   });
   const involved = callees.length > 0 ? involvedIn(design, expectation) : null;
   const names = [...new Set(callees)].filter((id) => involved?.has(id) !== false);
-  return withReasons(result, names.length > 0 ? [`batches to ${names.join(', ')} have the default \`item_time\``] : []);
-}
-
-function withReasons(result: ExpectationResult, reasons: readonly string[]): ExpectationResult {
-  return reasons.length === 0 ? result : { ...result, reason: [result.reason ?? [], ...reasons].flat().join('; ') };
+  if (names.length === 0) return null;
+  return { type: 'default-item-time', effect: 'remark', text: `batches to ${names.join(', ')} have the default \`item_time\`` };
 }

@@ -12,11 +12,12 @@ import {
 } from '../../model/index.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { rowsOf } from '../../catalogue/contracts/call-table.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import type { CallMeasure, Measurements } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
+import type { LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** The metrics that a timeout makes worse. */
 const OUTCOMES = /^(?:availability|errors|timed_out|throughput|goodput)$/;
@@ -66,16 +67,16 @@ export function mayTimeOut(design: Architecture, expectation: Expectation, resul
   return isSlow && patientCallsOf(design, expectation).length > 0;
 }
 
-/** Adds `failsWith` to a simulated verdict that holds only because late answers count. It needs no second run. */
-export function withLateAnswers(
-  result: ExpectationResult,
+/** The failing value of a simulated estimate that meets its limit only because late answers count. Null for any other. It needs no second run. */
+export function valueWithoutLateAnswers(
+  estimate: LimitEstimate,
   expectation: Expectation,
   compiled: Compiled,
   whole: Measurements,
-): ExpectationResult {
+): number | null {
   const { metric, comparison, limit, period } = expectation;
-  if (result.passed !== true || result.value === null || !whole.flows.some(({ timely }) => timely !== undefined)) return result;
-  if (patientCallsOf(compiled.design, expectation).length === 0) return result;
+  if (estimate.value === null || !whole.flows.some(({ timely }) => timely !== undefined)) return null;
+  if (patientCallsOf(compiled.design, expectation).length === 0) return null;
   const part = whole.periods?.find(({ period: own }) => own !== 'peak' && own.from === period?.from && own.until === period.until);
   const groups = callGroups(expectation, compiled, part?.measurements ?? whole);
   const rateOf = (share: (group: Group) => number): number =>
@@ -89,9 +90,9 @@ export function withLateAnswers(
     ),
   );
   const change = { errors: lost, timed_out: failing }[metric] ?? -lost;
-  if (change === 0) return result;
-  const value = Math.max(0, result.value + (result.unit === 'ratio' ? change / rateOf(() => 1) : change));
-  return holds(value, comparison, limit) ? result : { ...result, failsWith: { timeout: value } };
+  if (change === 0) return null;
+  const value = Math.max(0, estimate.value + (estimate.unit === 'ratio' ? change / rateOf(() => 1) : change));
+  return holds(value, comparison, limit) ? null : value;
 }
 
 interface Group {

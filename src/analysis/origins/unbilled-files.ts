@@ -12,13 +12,14 @@ import {
 import { callsByCallee, perSecond } from '../../catalogue/contracts/call-graph.js';
 import { pathTo, type CallRates } from '../../catalogue/contracts/call-table.js';
 import { storesRecord } from '../../catalogue/contracts/data-calls.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { isInsert, storedPerSecond } from '../../catalogue/contracts/metrics/storage-growth.js';
 import { hasUnbilledData, TO_BILL_DATA } from '../../catalogue/contracts/metrics/unbilled-data.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
 import { pricingOf } from '../../catalogue/pricing/provider.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** Share of the amount of all gaps from which one is named. */
 const NOTABLE = 0.01;
@@ -33,14 +34,14 @@ interface Gap {
 }
 
 /** A limit on a cost is not known when the unbilled bytes could break it within a year. */
-export function withUnbilledFiles(
-  result: ExpectationResult,
+export function unbilledFilesCaveat(
+  estimate: LimitEstimate,
   { metric, subject, comparison, limit }: Expectation,
   design: Architecture,
   results: Pick<Results, 'components'>,
   rates: () => CallRates,
-): ExpectationResult {
-  if (metric !== 'cost' || !result.passed || !comparison.startsWith('<')) return result;
+): Caveat | null {
+  if (metric !== 'cost' || !estimate.meets || !comparison.startsWith('<')) return null;
   const members = subject === null ? null : (systemAt(design, subject)?.members ?? [subject]);
   const gaps = componentsOf(design, 'storage')
     .flatMap((store) => [
@@ -49,10 +50,10 @@ export function withUnbilledFiles(
     ])
     .filter(({ component }) => members?.includes(component) !== false);
   const total = sumBy(gaps, ({ amount }) => amount);
-  if ((result.value ?? 0) + total <= limit) return result;
+  if ((estimate.value ?? 0) + total <= limit) return null;
   const named = gaps.filter(({ amount }) => amount > NOTABLE * total);
   const ignored = named.map(({ component, property }) => ({ component, property, cause: 'not_stated' as const }));
-  return { ...result, passed: null, reason: named.map(({ text }) => text).join('; '), ignored: [...(result.ignored ?? []), ...ignored] };
+  return { type: 'unbilled-files', effect: 'opens-pass', text: named.map(({ text }) => text).join('; '), ignored };
 }
 
 const lacks = (bytes: number): string => `the bill lacks the ${formatQuantity(bytes, 'size', 3)} a month`;

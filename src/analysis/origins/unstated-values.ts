@@ -3,11 +3,12 @@ import { outageLengthOf, unstatedOf, type Unstated } from '../../catalogue/kinds
 import { exhaustedMetric } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
 import { mapTable, systemAt, type Architecture, type Expectation, type FlowStep } from '../../model/index.js';
 import { callsByCallee, callsIn, callsOf } from '../../catalogue/contracts/call-graph.js';
-import type { ExpectationResult, Metrics } from '../../catalogue/contracts/metrics/results.js';
+import type { Metrics } from '../../catalogue/contracts/metrics/results.js';
 import { evaluate } from '../../catalogue/contracts/scenarios/expectations.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { viewsOf } from '../../catalogue/contracts/view.js';
 import type { Change, Variants } from './variants.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 const unstatedValues = selector((architecture) =>
   viewsOf(architecture, 'external_service').flatMap((service) => unstatedOf(service, architecture)),
@@ -26,37 +27,34 @@ function bestCaseOf(design: Architecture): Change[] {
 }
 
 /**
- * The result of an expectation with the assumed values that it depends on. It does not hold with one, and fails only when it fails in
+ * The unstated values that an expectation depends on. It does not hold with one, and fails only when it fails in
  * the best case too. A scenario has no `variants`.
  */
-export function withUnstatedValues(
-  result: ExpectationResult,
+export function unstatedValueCaveat(
+  estimate: LimitEstimate,
   expectation: Expectation,
   architecture: Architecture,
   variants: Variants | null,
-): ExpectationResult {
+): Caveat | null {
   const values = [...ofCallees(expectation, architecture), ...ofRedeliveries(expectation, architecture)];
-  if (values.length === 0) return result;
-  const { uncertain: _, provisional, ...rest } = result;
-  const couldHold = (): boolean =>
+  if (values.length === 0) return null;
+  const couldHold =
+    estimate.meets === false &&
     variants !== null &&
     values.some(({ property }) => property === 'time') &&
-    evaluate(expectation, variants.with(bestCaseOf(architecture))).passed !== false;
-  const fails = result.passed === false && !couldHold();
+    evaluate(expectation, variants.with(bestCaseOf(architecture))).meets !== false;
+  const providers = unstatedProviders(expectation, architecture);
   return {
-    ...rest,
-    ...(fails && provisional && { provisional }),
-    passed: fails ? false : null,
-    reason: [...(result.reason === null ? [] : [result.reason]), ...new Set(values.map(({ text }) => text))].join('; '),
-    ignored: [
-      ...(result.ignored ?? []),
-      ...values.map(({ component, property }) => ({ component: component.id, property, cause: 'not_stated' as const })),
-    ],
+    type: 'unstated-value',
+    effect: couldHold ? 'opens' : 'opens-pass',
+    text: [...new Set(values.map(({ text }) => text))].join('; '),
+    ignored: values.map(({ component, property }) => ({ component: component.id, property, cause: 'not_stated' })),
+    ...(providers.length > 0 && { providers }),
   };
 }
 
 /** The services of an expectation without a stated `availability`. Empty when it also needs another value that is not stated. */
-export function unstatedProviders(expectation: Expectation, architecture: Architecture): string[] {
+function unstatedProviders(expectation: Expectation, architecture: Architecture): string[] {
   const values = ofCallees(expectation, architecture);
   return values.every(({ property }) => property === 'availability') ? values.map(({ component }) => component.id) : [];
 }

@@ -15,6 +15,7 @@ import { isWithinChance } from './sampling-error.js';
 import { trialOf, type Baseline, type Trial } from './trial.js';
 import { stopOf } from './stated-stop.js';
 import { assumptionsOf } from '../../catalogue/contracts/assumptions.js';
+import { judge } from '../verdict/judge.js';
 
 /** Simulates the scenario of a trial, or that of its second, longer run. */
 type TrialRunner = (scenario: Scenario, isLonger: boolean) => Promise<Results>;
@@ -96,7 +97,7 @@ function verdictsIn(
   baseline: Baseline,
 ): Pick<TrialOutcome, 'verdicts' | 'outage' | 'problem'> {
   const problem = problemOf(run);
-  const recovered = recoveries.map((each) => evaluate(each, run, run.run?.abortedAt));
+  const recovered = recoveries.map((each) => judge(evaluate(each, run, run.run?.abortedAt), []));
   const outage =
     problem === null && recovered.every(({ passed }) => passed) ? Math.max(0, ...recovered.map(({ value }) => value ?? 0)) : null;
   const stated = scenario.expectations.map((expectation, index): TrialVerdict => {

@@ -3,7 +3,7 @@ import { completed } from '../../base/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { WAY_OUT } from '../metrics/shortcut-gaps.js';
-import { judge, type Question } from './judge.js';
+import { confirmedBy, type Question } from './confirmation.js';
 import { runsOf, type Budget, type End, type Run, type Subject } from './runs.js';
 
 export interface Answers {
@@ -27,7 +27,7 @@ export function* answersInSteps(subject: Subject, questions: readonly Question[]
   for (; !step.done; step = runs.next()) {
     let isOpen = false;
     for (const question of questions) {
-      const judgement = judge(question, step.value, last);
+      const judgement = confirmedBy(question, step.value, last);
       // An aborted run does not lift a failure that a shorter one has shown.
       if (!judgement || (judgement.gap === 'aborted' && verdicts.get(question.index)?.passed === false)) continue;
       if (stands(verdicts.get(question.index), judgement.result, question)) continue;

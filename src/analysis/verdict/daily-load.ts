@@ -2,7 +2,7 @@
 import { DAY } from '../../queueing/network/index.js';
 import { hasSeparatePeaks } from '../separate-peaks.js';
 import { answersOf, verdictIn, type Answers } from './answers.js';
-import type { Question } from './judge.js';
+import type { Question } from './confirmation.js';
 import type { Budget, Subject } from './runs.js';
 
 /** Takes the answers at the peaks, and adds those that only a whole day gives. */

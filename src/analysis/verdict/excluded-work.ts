@@ -1,6 +1,6 @@
 // The requests and messages that a latency or a lag does not describe. A verdict that holds names them.
 import type { Expectation } from '../../model/index.js';
-import type { ExcludedWork, ExpectationResult, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ExcludedWork, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { ignoredShare } from '../../catalogue/contracts/topology.js';
 
@@ -14,17 +14,17 @@ const FEW = 10;
 
 type Read = (metric: string) => MetricValue | undefined;
 
-export function withExcludedWork(result: ExpectationResult, expectation: Expectation, results: Results): ExpectationResult {
+export function excludedWorkOf(expectation: Expectation, results: Results): ExcludedWork | null {
   const { metric, comparison, period } = expectation;
   const isLag = LAG.test(metric);
-  if (result.passed !== true || comparison.startsWith('>') || !(isLag || LATENCY.test(metric))) return result;
+  if (comparison.startsWith('>') || !(isLag || LATENCY.test(metric))) return null;
   // A limit would replace a latency by its bound.
   const read: Read = (name) => metricOf({ ...expectation, metric: name, limit: Infinity }, results);
   const seconds = (period?.until ?? results.run?.simulatedSeconds ?? 0) - (period?.from ?? 0);
   const excludes = isLag
     ? { ...requests(read, NOTABLE), ...messages(read, seconds) }
     : requests(read, Math.min(NOTABLE, ignoredShare(metric)));
-  return Object.keys(excludes).length > 0 ? { ...result, excludes } : result;
+  return Object.keys(excludes).length > 0 ? excludes : null;
 }
 
 function requests(read: Read, least: number): ExcludedWork {

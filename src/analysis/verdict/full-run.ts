@@ -2,8 +2,9 @@
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { isChancePass } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { withCause } from '../causes/index.js';
-import { answerOf, onlyRepeats } from './judge.js';
+import { answerOf, onlyRepeats } from './confirmation.js';
 import { needsTraces } from './wanted.js';
+import { rejudge } from './judge.js';
 
 /** Replaces the verdicts `before` by those of a simulation without a scenario. An expectation that the run does not decide keeps its verdict. */
 export function verdictsAfterRun(before: readonly ExpectationResult[], { expectations, run }: Results): ExpectationResult[] {
@@ -18,7 +19,8 @@ export function verdictsAfterRun(before: readonly ExpectationResult[], { expecta
     const liftsPass = run?.abortedAt !== undefined || own.dependsOnFit === true;
     if (own.passed === null && earlier.passed !== null && !(earlier.passed && liftsPass)) return earlier;
     // Chance lifts no failure, and settles no open verdict.
-    if (earlier.passed !== true && isChancePass(own)) return earlier.passed === false ? earlier : { ...own, passed: null };
+    if (earlier.passed !== true && isChancePass(own))
+      return earlier.passed === false ? earlier : rejudge(own, { type: 'short-run', effect: 'opens' });
     const solved = earlier.engine === 'simulator' ? earlier.solved : answerOf(earlier);
     // A full run has no traces.
     return withCause({ ...own, ...(solved && { solved }) }, needsTraces(own) ? earlier.cause : undefined);

@@ -14,7 +14,7 @@ import { simulateArchitecture } from '../simulate.js';
 import { solveArchitecture } from '../solve.js';
 import { answersInSteps, answersOf, verdictIn, type Answers } from './answers.js';
 import { overTheDay } from './daily-load.js';
-import type { Question } from './judge.js';
+import type { Question } from './confirmation.js';
 import { CANCELLED, fewestEvents, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';

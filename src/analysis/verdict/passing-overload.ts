@@ -11,17 +11,12 @@ const DILUTED = /^(?:mean|p\d+|errors|availability|apdex|utilisation|saturation|
 /** The least excess work of an overload: in seconds of the capacity, and in standard deviations of Poisson arrivals with exponential work. */
 const EXCESS = { seconds: 2, sigmas: 4 };
 
-export function withPassingOverload(
-  result: ExpectationResult,
-  expectation: Expectation,
-  design: Architecture,
-  results: Results,
-): ExpectationResult {
-  if (!result.passed || results.scenario === null || !DILUTED.test(expectation.metric)) return result;
+export function largestOverloadOf(expectation: Expectation, design: Architecture, results: Results): Overload | null {
+  if (results.scenario === null || !DILUTED.test(expectation.metric)) return null;
   const [overload] = [...new Set(componentsOf(expectation, design, results))]
     .flatMap((id) => overloadsOf(id, expectation, results))
     .sort((one, other) => excessOf(other) - excessOf(one));
-  return overload ? { ...result, overload } : result;
+  return overload ?? null;
 }
 
 /** The subject itself, its members, or the components that its requests wait for. */

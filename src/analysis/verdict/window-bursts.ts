@@ -4,25 +4,26 @@ import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { pathTo } from '../../catalogue/contracts/call-table.js';
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { LOG } from '../../catalogue/contracts/primitives/log-roles.js';
 import { formatQuantity, type Expectation } from '../../model/index.js';
 import { largestShare, type Visits } from '../../queueing/network/index.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 const MEANS = ['lag', 'lag_time', 'end_to_end'];
 
-export function withWindowBursts(
-  result: ExpectationResult,
+export function windowBurstCaveat(
+  estimate: LimitEstimate,
   { metric, subject, comparison, limit }: Expectation,
   { architecture, network, builder }: CompiledDesign,
   { components }: Results,
   offered: () => Visits,
-): ExpectationResult {
+): Caveat | null {
   const { windows } = network;
-  if (!windows || subject === null || result.passed !== true || comparison.startsWith('>')) return result;
+  if (!windows || subject === null || estimate.meets !== true || comparison.startsWith('>')) return null;
   const index = builder.lookup(subject, LOG) ?? -1;
   const log = network.logs?.[index];
-  if (!log || !(metric === 'lag' || isMessageTime(metric))) return result;
+  if (!log || !(metric === 'lag' || isMessageTime(metric))) return null;
   const { rate = 0, work = [] } = offered().logs[index] ?? {};
   const loads = log.groups.map(({ consumers }, group) => Math.min(1, (work[group] ?? 0) * largestShare(log, Math.max(1, consumers))));
   const senders = new Set(
@@ -39,9 +40,9 @@ export function withWindowBursts(
     // The ratio of the events that arrive before the processor has caught up again.
     const delayed = isOutput || longest === 0 ? 1 : longest / (longest + slide * (1 - (loads[reader] ?? 0)));
     const seconds = MEANS.includes(metric) ? (delayed * longest) / 2 : longest;
-    if (seconds === 0 || (result.value ?? 0) + seconds * (metric === 'lag' ? rate : 1) < limit) continue;
-    const reason = `${owner} sends the results of a window at once, which is not modelled and can add ${formatQuantity(seconds, 'duration')}`;
-    return { ...result, passed: null, reason: [result.reason ?? [], reason].flat().join('; ') };
+    if (seconds === 0 || (estimate.value ?? 0) + seconds * (metric === 'lag' ? rate : 1) < limit) continue;
+    const text = `${owner} sends the results of a window at once, which is not modelled and can add ${formatQuantity(seconds, 'duration')}`;
+    return { type: 'window-burst', effect: 'opens-pass', text };
   }
-  return result;
+  return null;
 }

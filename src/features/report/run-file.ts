@@ -6,6 +6,7 @@ import { AboutSchema } from './about.js';
 import { AnomaliesShape } from './anomaly-file.js';
 import { StoriesShape } from './story-file.js';
 import type { TitledResults } from './titles.js';
+import { CAVEAT_TYPES } from '../../catalogue/contracts/scenarios/caveat-types.js';
 
 /** Saved runs contain no longer texts. */
 const Text = v.pipe(v.string(), v.maxLength(10_000));
@@ -108,6 +109,7 @@ const ResultsShape = v.object({
       answered: v.exactOptional(v.nullable(number)),
       load: v.exactOptional(v.picklist(['peak', 'mean', 'lowest', 'whole'])),
       assumed: v.exactOptional(v.picklist(['limit', 'values'])),
+      caveats: v.exactOptional(v.array(v.picklist(CAVEAT_TYPES))),
       holdsIfUp: v.exactOptional(v.array(Text)),
       overload: v.exactOptional(v.object({ component: Text, from: number, until: number, saturation: number })),
       lacksFault: v.exactOptional(v.literal(true)),

@@ -1,11 +1,11 @@
 // The repair that is offered before any simulation, and its smaller and larger forms.
 import { solveArchitecture } from '../../analysis/solve.js';
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
 import type { DesignText } from '../edits/design-text.js';
 import type { Lever, Option, Problem } from './lever.js';
 import { sizingFor, type Sizing } from './sizing.js';
 import type { Trial, Trials } from './trials.js';
+import { judge } from '../../analysis/verdict/judge.js';
 
 /** Utilisations at the worst moment. */
 const TARGETS = [0.95, 0.82, TARGET_UTILISATION, 0.55, 0.4, 0.25];
@@ -19,7 +19,7 @@ interface FirstRepair extends Omit<Sizing, 'architecture'> {
 export async function firstRepairOf(design: DesignText, problem: Problem, trials: Trials): Promise<FirstRepair | null> {
   const { scenario, expectation, architecture: written } = problem;
   const { text, limit, unit, file, line } = trials.written.result;
-  const unknown: ExpectationResult = { text, limit, unit, file, line, value: null, passed: null, reason: 'it is not simulated' };
+  const unknown = judge({ text, limit, unit, file, line, value: null, meets: null, reason: 'it is not simulated' }, []);
   for (const target of scenario ? [TARGET_UTILISATION] : TARGETS.filter((each) => each <= TARGET_UTILISATION)) {
     const sizing = await sizingFor(design, problem, target, trials.skipped);
     if (!sizing) continue;

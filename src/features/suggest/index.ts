@@ -20,6 +20,7 @@ import { loadsIn } from './sizing.js';
 import type { Suggestion } from './suggestion.js';
 import { expectationsIn, SUGGESTION_EVENTS, Trials, WITH_RESERVE, writtenRun, type TrialSettings } from './trials.js';
 import { Budget } from '../../base/budget.js';
+import { rejudge } from '../../analysis/verdict/judge.js';
 
 const SHOWN = 3;
 /** Candidates that get a full verdict: after the search, and during it. */
@@ -148,7 +149,9 @@ export async function suggestionFor(
   publish('sized');
 
   await onProgress?.(0);
-  const expectations = expectationsIn(architecture, scenario).map((_, at) => (at === index ? verdict : { ...verdict, passed: null }));
+  const expectations = expectationsIn(architecture, scenario).map((_, at) =>
+    at === index ? verdict : rejudge(verdict, { type: 'not-run', effect: 'opens' }),
+  );
   failing = withSimulatedCauses(architecture, { ...solved, scenario, expectations }, { seed }).expectations[index] ?? verdict;
   problem = problemOf(design, { solved, expectation, cause: failing.cause }, scenario);
   publish('explained');

@@ -10,6 +10,7 @@ import { failingConsumers, MOST_ERRORS, risesBetween, type Rise } from './rises.
 import { intrusionOf, type Candidate } from './search.js';
 import type { SuggestedEdit } from './suggestion.js';
 import { expectationsIn, isMeasured, type Trial, type Trials } from './trials.js';
+import { rejudge } from '../../analysis/verdict/judge.js';
 
 /** Stronger options that are tried for a candidate whose verdict does not hold. */
 const MOST_RAISED = 2;
@@ -181,7 +182,8 @@ const ONE_RUN = 'the budget allows only one replication';
 
 /** One replication has no confidence interval, so it passes nothing. */
 function withoutPasses(run: Results): Results {
-  const open = (each: ExpectationResult): ExpectationResult => ({ ...each, passed: null, accuracy: 'rough', reason: ONE_RUN });
+  const open = (each: ExpectationResult): ExpectationResult =>
+    rejudge(each, { type: 'short-run', effect: 'opens', text: ONE_RUN, details: { accuracy: 'rough' } });
   return { ...run, expectations: run.expectations.map((each) => (each.passed === false ? each : open(each))) };
 }
 

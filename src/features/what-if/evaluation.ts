@@ -11,6 +11,7 @@ import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { sliderLimit } from './load-limit.js';
 import { measuredObjectives, summaryOf } from './summary.js';
 import type { LoadLimit, MeasuredObjective, Summary } from './values.js';
+import { rejudge } from '../../analysis/verdict/judge.js';
 
 export interface EvaluationJob {
   /** The URI and the text of the design, then those of its imports. */
@@ -96,7 +97,9 @@ function simulated(architecture: Architecture, simulation: NonNullable<Evaluatio
       ? simulateArchitecture(architecture, { scenario, seed, replications: 1, explains: false }, undefined, signal)
       : verdictsOf(architecture, { simulate: 'undecided', scenario, seed, signal, explains: scenario !== null && !isSample });
   if (run.error !== undefined) return { type: 'failed', error: run.error === OVER_BUDGET ? TOO_LARGE : run.error };
-  const results = isSample ? { ...run, expectations: run.expectations.map((each) => ({ ...each, passed: null })) } : run;
+  const results = isSample
+    ? { ...run, expectations: run.expectations.map((each) => rejudge(each, { type: 'short-run', effect: 'opens' })) }
+    : run;
   const { expectations } = architecture.scenarios.find(({ name }) => name === scenario) ?? architecture;
   const judged = { ...architecture, expectations };
   return {

@@ -52,7 +52,7 @@ describe('an expectation', () => {
     ['>=', [false, true, true]],
     ['==', [false, true, false]],
   ])('%s', (comparison, holds) => {
-    expect([1, 2, 3].map((measured) => evaluate(about(comparison), figures(measured, null)).passed)).toEqual(holds);
+    expect([1, 2, 3].map((measured) => evaluate(about(comparison), figures(measured, null)).meets)).toEqual(holds);
   });
 
   test('whose limit lies within the confidence interval has a reason that says so', () => {

@@ -19,7 +19,7 @@ function passed(accuracy: Accuracy, values: Readonly<Record<string, number>>, li
     limit,
     source: SOURCE,
   } as const;
-  return evaluate(expectation, { flows: { f: Object.fromEntries(metrics) }, components: {}, whole: {} }).passed;
+  return evaluate(expectation, { flows: { f: Object.fromEntries(metrics) }, components: {}, whole: {} }).meets;
 }
 
 describe('a solved value without a margin of its own holds only beyond the highest possible one', () => {

@@ -13,7 +13,7 @@ function verdict(cause: DoubtCause, metric: string, value: number, comparison: C
   // The texts are replaced, because no verdict may depend on them.
   const flows = { f: { [metric]: { ...found, ignores: 'other words' } } };
   const expectation = { text: '', metric, subject: 'f', subjectKind: 'flow', comparison, limit, source: SOURCE } as const;
-  const { passed, needsSimulation } = evaluate(expectation, { flows, components: {}, whole: {} });
+  const { meets: passed, needsSimulation } = evaluate(expectation, { flows, components: {}, whole: {} });
   expect(needsSimulation === true).toBe(passed === null);
   return passed;
 }

@@ -7,6 +7,7 @@ import type { AnomalyFigures } from './anomalies.js';
 import type { Resource } from './resource.js';
 import type { Story } from './story.js';
 import type { VerdictCause } from '../scenarios/cause.js';
+import type { CaveatType } from '../scenarios/caveat-types.js';
 
 /** The results of the solver or the simulator, as in the JSON of the command line. Objects with user-chosen keys have no prototype. */
 export interface Results extends Variant {
@@ -194,6 +195,8 @@ export interface ExpectationResult {
   readonly accuracy?: Accuracy;
   /** Null when this engine does not know the value. */
   readonly passed: boolean | null;
+  /** The types of the evidence that opens or qualifies the verdict. `reason` has its text. */
+  readonly caveats?: readonly CaveatType[];
   /** Set when the solved value meets the limit, and another one within its possible error does not. `passed` is null then. */
   readonly uncertain?: true;
   /** Set when the solver has no verdict and a simulation can give one. */

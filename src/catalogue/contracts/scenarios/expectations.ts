@@ -3,7 +3,8 @@ import { isMessageTime } from '../metrics/message-times.js';
 import { metricText } from '../metrics/value-text.js';
 import { formatQuantity, subjectPath, type Comparison, type Expectation } from '../../../model/index.js';
 import { ANOMALIES, effectOf, type Accuracy, type Bounds, type Doubt } from '../../../queueing/network/index.js';
-import type { ExpectationResult, MetricValue, Results } from '../metrics/results.js';
+import type { MetricValue, Results } from '../metrics/results.js';
+import type { LimitEstimate } from './caveat.js';
 
 type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole' | 'peak' | 'periods' | 'run'>;
 
@@ -27,14 +28,14 @@ const TIMEOUT_POWER = 0.5;
 const ROUGH_CHECKED = 3;
 
 /**
- * Evaluates an expectation. It neither passes nor fails with an unknown metric, with a metric that ignores an important feature, or when the run
- * was aborted at `abortedAt`: the rest of an overload would count. It does not pass either when the limit is within the error of a solved value.
+ * Compares the metric of an expectation with its limit, for the judge. The comparison is open with an unknown metric, with a metric that ignores an important feature, or when the run
+ * was aborted at `abortedAt`: the rest of an overload would count. It is also open when the limit is within the error of a solved value.
  * Bounds of the solver decide it all the same.
  */
-export function evaluate(expectation: Expectation, figures: Figures, abortedAt?: number): ExpectationResult {
+export function evaluate(expectation: Expectation, figures: Figures, abortedAt?: number): LimitEstimate {
   const found = metricOf(expectation, figures);
   const result = byValue(expectation, found, figures, abortedAt);
-  if (result.passed === null) {
+  if (result.meets === null) {
     const bounded = found?.bounds && abortedAt === undefined ? byBounds(expectation, found.bounds, result) : result;
     return found?.accuracy === 'simulated' && found.value === null ? { ...bounded, reason: result.reason } : bounded;
   }
@@ -59,15 +60,15 @@ export function isNearLimit(expectation: Expectation, value: number, figures: Fi
 }
 
 /** Decides an open expectation when every possible value gives the same verdict. */
-function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: ExpectationResult): ExpectationResult {
-  const passed = holds(low, comparison, limit);
-  if (comparison === '==' || passed !== holds(high, comparison, limit)) return open;
+function byBounds({ comparison, limit }: Expectation, { low = 0, high = Infinity }: Bounds, open: LimitEstimate): LimitEstimate {
+  const meets = holds(low, comparison, limit);
+  if (comparison === '==' || meets !== holds(high, comparison, limit)) return open;
   const { uncertain: _, needsSimulation: __, ...result } = open;
   const text = (value: number): string => formatQuantity(value, open.unit === 's' ? 'duration' : 'percent', 3);
-  return { ...result, passed, reason: low >= limit ? `at least ${text(low)} in any case` : `at most ${text(high)} in any case` };
+  return { ...result, meets, reason: low >= limit ? `at least ${text(low)} in any case` : `at most ${text(high)} in any case` };
 }
 
-function byValue(expectation: Expectation, found: MetricValue | undefined, figures: Figures, abortedAt?: number): ExpectationResult {
+function byValue(expectation: Expectation, found: MetricValue | undefined, figures: Figures, abortedAt?: number): LimitEstimate {
   // The known part of a sum decides the expectation when it is above the limit already.
   const bound = found?.atLeast !== undefined && found.atLeast > expectation.limit ? found.atLeast : null;
   const value =
@@ -87,7 +88,7 @@ function byValue(expectation: Expectation, found: MetricValue | undefined, figur
     ...(expectation.period && { period: expectation.period }),
     unit: found?.unit ?? '1',
     ...(found && value !== null ? { accuracy: found.accuracy } : {}),
-    passed:
+    meets:
       value === null || isIgnored || abortedAt !== undefined || doubt !== null
         ? null
         : holds(value, expectation.comparison, expectation.limit),

@@ -20,6 +20,7 @@ import { viewAt } from '../../../catalogue/contracts/view.js';
 import { solvedAsDeployed } from './solved-as-deployed.js';
 import { falseAlarms } from './false-alarms.js';
 import { judgedTarget, type JudgedTarget } from './judged-target.js';
+import { judge, rejudge } from '../../../analysis/verdict/judge.js';
 
 /** The share of its requests that a flow without an expectation may lose. */
 const LOST = 0.01;
@@ -147,15 +148,15 @@ function adjusted(pair: Pair, scenario: Scenario | null, measured: Verdicts): Ve
     const expectation = (scenario ?? design).expectations[index];
     if (!expectation || !isAdjusted(pair, expectation)) return verdict;
     const reason = whyUnknown(pair, expectation);
-    if (reason !== null) return { ...verdict, value: null, passed: null, reason };
+    if (reason !== null) return rejudge(verdict, { type: 'export', effect: 'opens', text: reason, details: { value: null } });
     if (!isTotalCost(expectation)) return raised(verdict, expectation, polling(pair, expectation));
     if (verdict.value === null) return verdict;
     const value = verdict.value + (added?.usd ?? 0);
-    if (pair.lacksPrice !== null) return { ...verdict, value, passed: null, reason: pair.lacksPrice };
-    const passed = holds(value, expectation.comparison, expectation.limit);
+    if (pair.lacksPrice !== null) return rejudge(verdict, { type: 'export', effect: 'opens', text: pair.lacksPrice, details: { value } });
+    const meets = holds(value, expectation.comparison, expectation.limit);
     // An unbilled part can only raise a bill that is too high already.
-    const isDecided = verdict.passed !== null || (!passed && verdict.ignored?.every(({ cause }) => cause === 'not_stated'));
-    return { ...verdict, value, passed: isDecided ? passed : null };
+    const isDecided = verdict.passed !== null || (!meets && verdict.ignored?.every(({ cause }) => cause === 'not_stated'));
+    return judge({ ...verdict, value, meets: isDecided ? meets : null }, []);
   });
 }
 
@@ -205,7 +206,7 @@ function raised(verdict: ExpectationResult, { comparison, limit }: Expectation, 
   if (verdict.value === null) return verdict;
   const { ci, passed } = verdict;
   const value = verdict.value + by;
-  return { ...verdict, value, ...(ci && { ci: [ci[0] + by, ci[1] + by] }), passed: holds(value, comparison, limit) && passed };
+  return judge({ ...verdict, value, ...(ci && { ci: [ci[0] + by, ci[1] + by] }), meets: holds(value, comparison, limit) && passed }, []);
 }
 
 function verdictText(verdict: ExpectationResult, as: string): string {

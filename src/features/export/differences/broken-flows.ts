@@ -4,6 +4,7 @@ import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import { withoutStandbys, type Architecture } from '../../../model/index.js';
 import type { Consequence } from './consequence.js';
+import { rejudge } from '../../../analysis/verdict/judge.js';
 
 /** The components and calls that a plan lacks, also in its standby regions. */
 export function allGapsOf(design: Architecture, plan: Plan): Gap[] {
@@ -32,5 +33,5 @@ export function gapBehind(
 export function verdictWithGaps(gaps: readonly Gap[], verdict: ExpectationResult): ExpectationResult {
   const gap = gapBehind(gaps, verdict);
   if (!gap || verdict.passed === false) return verdict;
-  return { ...verdict, value: null, passed: gap.effect === 'fail' ? false : null, reason: gap.cause };
+  return rejudge(verdict, { type: 'export', effect: gap.effect === 'fail' ? 'fails' : 'opens', text: gap.cause, details: { value: null } });
 }

@@ -12,36 +12,33 @@ export function junit(results: readonly Results[], isStrict = false): string {
   const runs = results.map((run) => ({
     ...run,
     expectations: [
-      ...run.expectations
-        .map((each) =>
-          run.run?.abortedAt === undefined && run.error === undefined && each.assumed !== 'values' ? each : { ...each, passed: false },
-        )
-        .map((each) => (isStrict && each.passed === null ? { ...each, passed: false } : each))
-        .map(caseOf),
-      ...(run.leftOut ?? []).map(({ reason, ...each }): Case => ({ ...each, passed: null, message: reason })),
+      ...run.expectations.map((each) => caseOf(each, statusOf(each, run, isStrict))),
+      ...(run.leftOut ?? []).map(({ reason, ...each }): Case => ({ ...each, status: 'skipped', message: reason })),
     ],
   }));
   const all = runs.flatMap((run) => run.expectations);
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="spandrel" tests="${all.length}" failures="${count(all, false)}" skipped="${count(all, null)}">`,
+    `<testsuites name="spandrel" tests="${all.length}" failures="${count(all, 'failure')}" skipped="${count(all, 'skipped')}">`,
   ];
   for (const run of runs) {
     const design = withVariant(run.architecture, run);
     const name = run.scenario === null ? design : `${design}.${run.scenario}`;
     const { expectations } = run;
     lines.push(
-      `  <testsuite name="${xml(name)}" tests="${expectations.length}" failures="${count(expectations, false)}" skipped="${count(expectations, null)}" time="${run.run?.wallSeconds ?? 0}">`,
+      `  <testsuite name="${xml(name)}" tests="${expectations.length}" failures="${count(expectations, 'failure')}" skipped="${count(expectations, 'skipped')}" time="${run.run?.wallSeconds ?? 0}">`,
     );
     for (const expectation of expectations) {
       const open = `    <testcase classname="${xml(name)}" name="${xml(expectation.text)}" file="${xml(expectation.file)}" line="${expectation.line}"`;
-      if (expectation.passed === true) {
+      if (expectation.status === 'success') {
         lines.push(expectation.message === '' ? `${open}/>` : `${open}><system-out>${xml(expectation.message)}</system-out></testcase>`);
         continue;
       }
       const { message } = expectation;
       lines.push(`${open}>`);
-      lines.push(expectation.passed === null ? `      <skipped message="${xml(message)}"/>` : `      <failure message="${xml(message)}"/>`);
+      lines.push(
+        expectation.status === 'skipped' ? `      <skipped message="${xml(message)}"/>` : `      <failure message="${xml(message)}"/>`,
+      );
       lines.push('    </testcase>');
     }
     lines.push('  </testsuite>');
@@ -50,18 +47,26 @@ export function junit(results: readonly Results[], isStrict = false): string {
   return `${lines.join('\n')}\n`;
 }
 
-type Case = Pick<ExpectationResult, 'text' | 'file' | 'line' | 'passed'> & { readonly message: string };
+type Status = 'success' | 'failure' | 'skipped';
 
-function caseOf(expectation: ExpectationResult): Case {
-  if (expectation.passed) return { ...expectation, message: caveatsOf(expectation).join('; ') };
-  const { passed, value, reason } = expectation;
-  const was = `was ${outcomeText(expectation)}`;
-  if (reason === null) return { ...expectation, message: was };
-  return { ...expectation, message: passed === false && value !== null ? `${reason}; the value ${was}` : reason };
+type Case = Pick<ExpectationResult, 'text' | 'file' | 'line'> & { readonly status: Status; readonly message: string };
+
+function statusOf({ passed, assumed }: ExpectationResult, { run, error }: Results, isStrict: boolean): Status {
+  if (run?.abortedAt !== undefined || error !== undefined || assumed === 'values') return 'failure';
+  if (passed === null && !isStrict) return 'skipped';
+  return passed ? 'success' : 'failure';
 }
 
-function count(expectations: readonly Case[], passed: boolean | null): number {
-  return expectations.filter((expectation) => expectation.passed === passed).length;
+function caseOf(expectation: ExpectationResult, status: Status): Case {
+  if (status === 'success') return { ...expectation, status, message: caveatsOf(expectation).join('; ') };
+  const { value, reason } = expectation;
+  const was = `was ${outcomeText(expectation)}`;
+  if (reason === null) return { ...expectation, status, message: was };
+  return { ...expectation, status, message: status === 'failure' && value !== null ? `${reason}; the value ${was}` : reason };
+}
+
+function count(expectations: readonly Case[], status: Status): number {
+  return expectations.filter((expectation) => expectation.status === status).length;
 }
 
 /** Escapes text for an attribute; characters that XML 1.0 forbids are dropped. */

@@ -1,0 +1,26 @@
+import type { Scenario } from '../../model/index.js';
+import type { Experiment, Measurements } from '../../queueing/network/index.js';
+import type { Compiled } from '../compile.js';
+import type { MetricsAt } from '../metrics/simulated.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Variants } from '../origins/variants.js';
+import type { FitRanges } from '../origins/fit-ranges.js';
+
+/** A run with its metrics, and what the verdicts may ask about other loads and variants of its design. */
+export interface MeasuredRun {
+  readonly compiled: Compiled;
+  readonly measurements: Measurements;
+  readonly scenario: Scenario | null;
+  readonly experiment: Experiment;
+  readonly results: Results;
+  readonly metricsAt: MetricsAt;
+  /** The factors of the highest lasting load of the run. */
+  readonly peakLoad: Experiment['load'];
+  /** The solved variants of the design. A scenario has none. */
+  readonly steady: Variants | null;
+  readonly fit: FitRanges | null;
+  /** The calls per second that reach a component. */
+  readonly arrivals: (id: string) => number;
+  /** The verdicts of the solver under another load. */
+  readonly solvedAt: (load: Experiment) => Results['expectations'];
+}

@@ -1,0 +1,57 @@
+// Collects the evidence about the estimates of one run. No check sees the result of another.
+import { lazy } from '../../base/index.js';
+import type { Expectation } from '../../model/index.js';
+import type { Measurements } from '../../queueing/network/index.js';
+import { offeredLoad } from '../metrics/offered-load.js';
+import { BASELINE } from '../scenarios/experiment.js';
+import { solveOnce } from '../solved-network.js';
+import { shortcutCaveat } from '../metrics/shortcut-errors.js';
+import { missedPeakCaveat } from './simulated-load.js';
+import { windowBurstCaveat } from './window-bursts.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { ignoredValueCaveat } from '../metrics/ignored-values.js';
+import { unstatedValueCaveat } from '../origins/unstated-values.js';
+import { limitsOfRun, defaultItemTimeCaveat, exceededLimitCaveat, instantDetectionCaveat } from '../origins/optimistic-defaults.js';
+import { fitRangeCaveat } from '../origins/fit-uncertainty.js';
+import { assumptionCaveat } from '../origins/assumed-values.js';
+import { omittedFaultCaveat } from '../metrics/omitted-faults.js';
+import { batchRunCaveat, slowedByBatches } from '../metrics/during-batches.js';
+import { growingBacklogCaveat } from './growing-backlog.js';
+import { unbilledFilesCaveat } from '../origins/unbilled-files.js';
+import { measuredCallRates } from '../call-rates.js';
+import type { MeasuredRun } from './measured-run.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
+
+export type CaveatCheck = (estimate: LimitEstimate, expectation: Expectation) => Caveat | null;
+
+/** `steadyState` solves the load of the run. The facts that several expectations share are computed once, when one of them asks. */
+export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measurements): readonly CaveatCheck[] {
+  const { compiled, measurements, scenario, experiment, results, metricsAt, peakLoad, steady, fit, arrivals } = measured;
+  const { architecture, network } = compiled;
+  const { run } = measurements;
+  const offered = lazy(() => offeredLoad(compiled, measurements, experiment).offered);
+  const callRates = lazy(() => measuredCallRates(compiled, measurements, offered()));
+  const limits = lazy(() => limitsOfRun(compiled, measurements, scenario ? experiment : BASELINE, peakLoad));
+  const aroundBatches = lazy((): [Results, Results] => {
+    const load = { load: peakLoad, disruptions: [] };
+    const between = solveOnce(network, load);
+    const slowed = slowedByBatches(compiled, offeredLoad(compiled, between, load).offered);
+    return [metricsAt(between, load), metricsAt(solveOnce(slowed, load), load)];
+  });
+  return [
+    (estimate, expectation) => shortcutCaveat(estimate, expectation, results),
+    (estimate) => missedPeakCaveat(estimate, run, scenario !== null),
+    (estimate, expectation) => instantDetectionCaveat(estimate, expectation, compiled, experiment, run?.simulatedSeconds ?? 0),
+    (estimate, expectation) => defaultItemTimeCaveat(estimate, expectation, architecture),
+    (estimate, expectation) => windowBurstCaveat(estimate, expectation, compiled, results, offered),
+    (estimate, expectation) => unbilledFilesCaveat(estimate, expectation, architecture, results, callRates),
+    (_, expectation) => ignoredValueCaveat(expectation, architecture),
+    (estimate, expectation) => exceededLimitCaveat(estimate, expectation, compiled, limits),
+    (estimate, expectation) => unstatedValueCaveat(estimate, expectation, architecture, steady),
+    (estimate, expectation) => fitRangeCaveat(estimate, expectation, results, fit, arrivals),
+    (estimate, expectation) => batchRunCaveat(estimate, expectation, { architecture, results }, aroundBatches),
+    (estimate, expectation) => growingBacklogCaveat(estimate, expectation, { network, experiment, measurements, results }, steadyState),
+    (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results),
+    (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),
+  ];
+}

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { judge, rejudge } from '../../src/analysis/verdict/judge.js';
+import { CAVEAT_TYPES } from '../../src/catalogue/contracts/scenarios/caveat-types.js';
+import type { Caveat, LimitEstimate } from '../../src/catalogue/contracts/scenarios/caveat.js';
+
+const estimate = (meets: boolean | null, more: Partial<LimitEstimate> = {}): LimitEstimate => ({
+  text: 'p99(f) < 1s',
+  value: 0.5,
+  limit: 1,
+  unit: 's',
+  file: 'a.arch',
+  line: 1,
+  reason: null,
+  meets,
+  ...more,
+});
+
+const EFFECTS = [
+  ['remark', [true, null, false]],
+  ['unconfirmed', [true, null, false]],
+  ['opens-pass', [null, null, false]],
+  ['opens', [null, null, null]],
+  ['fails', [false, false, false]],
+] as const;
+
+const provider: Caveat = { type: 'unstated-value', effect: 'opens-pass', text: 'pay has no availability', providers: ['pay'] };
+
+describe('the judge', () => {
+  it.each(EFFECTS)('gives the effect %s the same meaning for every type', (effect, outcomes) => {
+    for (const type of CAVEAT_TYPES)
+      expect([true, null, false].map((meets) => judge(estimate(meets), [{ type, effect }]).passed)).toEqual(outcomes);
+  });
+
+  it('gives the same result for each order of two caveats', () => {
+    const all = CAVEAT_TYPES.flatMap((type) => EFFECTS.map(([effect]): Caveat => ({ type, effect, text: type })));
+    const pairs = all.flatMap((one) => all.filter(({ type }) => type < one.type).map((other) => [one, other] as const));
+    const resultOf = (...caveats: Caveat[]) => JSON.stringify(judge(estimate(true, { provisional: true }), caveats));
+    expect(pairs.filter(([one, other]) => resultOf(one, other) !== resultOf(other, one))).toEqual([]);
+  });
+
+  it('keeps the estimated value when the evidence of a failure rests on an assumption', () => {
+    const verdict = judge(estimate(true), [
+      { type: 'batch-run', effect: 'fails', details: { value: 2, why: 'the job fills db' } },
+      { type: 'assumption', effect: 'opens', text: 'confirm the rate' },
+    ]);
+    expect(verdict).toMatchObject({ passed: null, value: 0.5, reason: 'it would fail on assumptions; confirm the rate' });
+    expect(verdict).not.toHaveProperty('why');
+  });
+
+  it('says that a verdict holds if a provider is up only when nothing else opens it', () => {
+    const short: Caveat = { type: 'short-run', effect: 'opens' };
+    expect(judge(estimate(true), [provider]).holdsIfUp).toEqual(['pay']);
+    for (const verdict of [
+      judge(estimate(true), [provider, short]),
+      rejudge(judge(estimate(true), [provider]), short),
+      judge(estimate(true, { provisional: true }), [provider]),
+      judge(estimate(false), [provider]),
+    ])
+      expect(verdict).not.toHaveProperty('holdsIfUp');
+  });
+
+  it('removes the cause of a failure and the remarks on a pass that later evidence opens', () => {
+    const later: Caveat = { type: 'short-run', effect: 'opens', text: 'too short' };
+    const { meets: _, ...plain } = estimate(null, { reason: 'too short', caveats: ['short-run'] });
+    expect(rejudge(judge(estimate(false, { why: 'db is full' }), []), later)).toEqual({ ...plain, passed: null });
+    expect(rejudge(judge(estimate(true, { excludes: { failed: 0.1 } }), []), later)).toEqual({ ...plain, passed: null });
+  });
+});
