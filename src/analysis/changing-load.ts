@@ -1,4 +1,5 @@
 // The solver describes one rate. A daily curve is judged at its peak. A ramp, a spike and steps are judged where their rates agree.
+import { lazy, withFields } from '../base/index.js';
 import { isAccumulated } from '../catalogue/contracts/metrics/accumulated.js';
 import type { ExpectationResult, Results } from '../catalogue/contracts/metrics/results.js';
 import { dailyPeak, shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../queueing/network/index.js';
@@ -15,31 +16,30 @@ const FAST_GROWTH = 0.25;
 type Evaluate = (measurements: Measurements, experiment: Experiment) => Results;
 
 /** Judges the expectations under a changing load. `results` are those at the written rates, and keep their metrics. */
-export function withChangingLoad(results: Results, { network }: Compiled, evaluate: Evaluate): Results {
+export function withChangingLoad(results: Results, { network, architecture }: Compiled, evaluate: Evaluate): Results {
   const shapes = shapesOf(network);
-  if (results.expectations.length === 0 || shapes.every(({ type }) => type === 'flat')) return results;
+  if (architecture.expectations.length === 0 || shapes.every(({ type }) => type === 'flat')) return results;
   const [low, high] = [extremeLoad(network, Math.min), extremeLoad(network, Math.max)];
   const isDaily = shapes.every(({ type }) => type === 'flat' || type === 'diurnal');
-  const lowest = solveOnce(network, low);
-  const atLowest = evaluate(lowest, low);
-  const atHighest = isDaily ? atLowest : evaluate(solveOnce(beforeScaling(network, shapes, lowest), high), high);
+  const lowest = lazy(() => solveOnce(network, low));
+  const atLowest = lazy(() => evaluate(lowest(), low));
+  const atHighest = isDaily ? atLowest : lazy(() => evaluate(solveOnce(beforeScaling(network, shapes, lowest()), high), high));
   const judged = (written: ExpectationResult, index: number): ExpectationResult => {
     if (isAccumulated(written.metric ?? '', written.unit)) return { ...written, load: 'mean' };
-    const [least = written, most = written] = [atLowest.expectations[index], atHighest.expectations[index]];
+    const [least = written, most = written] = [atLowest().expectations[index], atHighest().expectations[index]];
     if (least.passed === most.passed && !least.holdsIfUp === !most.holdsIfUp)
       return distanceOf(least) < distanceOf(most) ? { ...least, load: 'lowest' } : { ...most, load: 'peak' };
     const { provisional: _, holdsIfUp: __, ...open } = withoutCause(least.passed === null ? written : least);
     const reason = `the load changes over time, and the verdict may differ at its ${open.passed === most.passed || most.passed === true ? 'lowest' : 'highest'} rate; simulate the design`;
     return { ...open, passed: null, uncertain: true, needsSimulation: true, reason };
   };
-  const verdicts = results.expectations.map(judged);
-  return {
-    ...results,
-    peak: onlyMetrics(atHighest, (name, { unit }) => !isAccumulated(name, unit)),
-    expectations: isDaily
-      ? withSeparatePeaks(verdicts, network, (load) => evaluate(solveOnce(network, load), load).expectations)
-      : verdicts,
-  };
+  return withFields(results, {
+    peak: () => onlyMetrics(atHighest, (name, { unit }) => !isAccumulated(name, unit)),
+    expectations: () => {
+      const verdicts = results.expectations.map(judged);
+      return isDaily ? withSeparatePeaks(verdicts, network, (load) => evaluate(solveOnce(network, load), load).expectations) : verdicts;
+    },
+  });
 }
 
 /** The distance of a value from its limit. The nearer of two values shows that their verdict is the same at every rate. */

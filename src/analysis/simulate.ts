@@ -1,3 +1,4 @@
+import { withFields } from '../base/index.js';
 import type { Architecture, CallStep, Scenario } from '../model/index.js';
 import { networkProblem, type Experiment, type Measurements } from '../queueing/network/index.js';
 import type { FlowProgress, Results } from '../catalogue/contracts/metrics/results.js';
@@ -16,12 +17,13 @@ import {
 import { impactsIn } from './causes/impact.js';
 import { withTestedCauses } from './causes/tested.js';
 import { compile, type Compiled } from './compile.js';
-import { resultsOf } from './metrics/results-of.js';
+import { resultsOf, resultsOnDemand } from './metrics/results-of.js';
 import { experimentOf, BASELINE } from './scenarios/experiment.js';
 import { withArrows } from './scenarios/traffic-timeline.js';
 import { declinedRun } from './verdict/declined-run.js';
 import { wantsRecords } from './records/wanted.js';
 import { withOmissions } from './origins/omissions.js';
+import { plainResults, type ResultSelection } from '../catalogue/contracts/metrics/selection.js';
 
 export interface SimulationSettings {
   /** The name of a scenario. Null simulates the design without one. */
@@ -42,6 +44,8 @@ export interface SimulationSettings {
   readonly explains?: boolean;
   /** True adds `impacts` to the results, in place of the causes of failures. */
   readonly impacts?: boolean;
+  /** Computes only the verdicts and this part of the results. With `explains: false`, no verdict has a cause. Absent: everything. */
+  readonly select?: ResultSelection;
   /** A clock in milliseconds, which measures the duration of the run. */
   readonly now?: () => number;
 }
@@ -107,21 +111,26 @@ export async function simulateArchitectureShared(
 export function resultsOfRun(
   run: NonNullable<ReturnType<typeof prepareRun>>,
   measurements: Measurements,
-  { seed, explains = true, impacts = false }: SimulationSettings,
+  { seed, explains = true, impacts = false, select }: SimulationSettings,
   signal?: { readonly aborted: boolean },
   onProgress?: OnProgress,
 ): Results {
   const { compiled, experiment, options } = run;
-  const own = resultsOf(compiled, measurements, { ...run, seed });
+  const own = select
+    ? resultsOnDemand(compiled, measurements, { ...run, seed, causes: explains })
+    : resultsOf(compiled, measurements, { ...run, seed });
   const isDeclined =
     own.error !== undefined &&
     networkProblem(compiled.network, experiment) === null &&
     own.error === planOf(compiled.network, experiment, options);
   const subject = { ...run, duration: options.duration ?? null, asked: options };
   const results = isDeclined ? declinedRun(subject, own, { seed, signal, onProgress: (ratio) => onProgress?.(ratio, () => []) }) : own;
-  if (impacts) return { ...results, impacts: impactsIn(run, measurements, results) };
-  if (!explains) return results;
-  return withOmissions(compiled.design, withTestedCauses({ ...run, options: { ...run.options, ...(signal && { signal }) } }, results));
+  const selected = (all: Results): Results => (select ? plainResults(all, select) : all);
+  if (impacts) return selected(withFields(results, { impacts: () => impactsIn(run, measurements, results) }));
+  if (!explains) return selected(results);
+  return selected(
+    withOmissions(compiled.design, withTestedCauses({ ...run, options: { ...run.options, ...(signal && { signal }) } }, results)),
+  );
 }
 
 export function simulateArchitectureShare(architecture: Architecture, settings: SimulationSettings, share: Share): Part {

@@ -12,9 +12,11 @@ import {
 import type { Figures, Results } from '../catalogue/contracts/metrics/results.js';
 import { solveOnce } from './solved-network.js';
 import { beforeScaling, extremeLoad, withChangingLoad } from './changing-load.js';
-import { compile, compiledOf } from './compile.js';
-import { resultsOf } from './metrics/results-of.js';
+import { compile, compiledOf, type Compiled } from './compile.js';
+import { resultsOf, resultsOnDemand } from './metrics/results-of.js';
 import { BASELINE } from './scenarios/experiment.js';
+import type { RunContext } from './metrics/run.js';
+import { plainResults } from '../catalogue/contracts/metrics/selection.js';
 
 /** Compiles a design to its queueing network. Never throws: an invalid design gives a network without traffic. */
 export function networkOf(architecture: Architecture): Network {
@@ -23,10 +25,20 @@ export function networkOf(architecture: Architecture): Network {
 
 /** Computes every metric with queueing theory, in milliseconds. Ignores scenarios. */
 export function solveArchitecture(architecture: Architecture): Results {
-  const compiled = compiledOf(architecture);
+  const results = solvedBy(resultsOf, compiledOf(architecture), {});
+  return results.peak ? plainResults(results) : results;
+}
+
+/** The same results as `solveArchitecture`, in which each field, flow and component is computed at its first read. */
+export function solveOnDemand(architecture: Architecture, options: Pick<RunContext, 'causes'> = {}): Results {
+  return solvedBy(resultsOnDemand, compiledOf(architecture), options);
+}
+
+function solvedBy(derive: typeof resultsOf, compiled: Compiled, options: Pick<RunContext, 'causes'>): Results {
+  const context: RunContext = { ...options, scenario: null, experiment: BASELINE, seed: null, notes: [] };
   const resultsAt = (measurements: Measurements, experiment: Experiment): Results =>
-    resultsOf(compiled, measurements, { scenario: null, experiment, seed: null, notes: [] });
-  return withChangingLoad(resultsAt(solveOnce(compiled.network, BASELINE), BASELINE), compiled, resultsAt);
+    resultsOnDemand(compiled, measurements, { ...context, experiment });
+  return withChangingLoad(derive(compiled, solveOnce(compiled.network, BASELINE), context), compiled, resultsAt);
 }
 
 /** Returns true when a load of the design changes over time. */

@@ -9,6 +9,7 @@ export * from './in-turns.js';
 export * from './listed.js';
 export * from './memoise.js';
 export * from './nearest.js';
+export * from './on-demand.js';
 export * from './one-line.js';
 export * from './percent.js';
 export * from './student.js';

@@ -1,11 +1,12 @@
 // The causes of failures in a run with faults or a changing load, whose means describe no moment of it.
+import { withFields } from '../../base/index.js';
 import type { Expectation } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import { peakPeriod, type Measurements } from '../../queueing/network/index.js';
 import { planOf, type Plan } from '../../queueing/simulator/index.js';
-import { resultsOf } from '../metrics/results-of.js';
+import { resultsOnDemand } from '../metrics/results-of.js';
 import { isUtilisation } from '../metrics/simulated.js';
 import { faultsOf } from '../scenarios/experiment.js';
 import { separatesMachines } from '../scenarios/machine-partition.js';
@@ -15,6 +16,7 @@ import { impactsIn } from './impact.js';
 import { causeOf, hasChangingLoad, needsWindow, observer, withCause } from './index.js';
 import { measure, withFaults, type Rerun } from './rerun.js';
 import { harmTo, worstWindow, type Span } from './window.js';
+import { figureFields } from '../metrics/figures.js';
 
 /** Events that the runs without a fault may take, and again those of the windows. A larger simulation allows them as many as it took. */
 const EVENTS = 20_000_000;
@@ -39,7 +41,7 @@ export function withTestedCauses(run: Rerun, results: Results): Results {
     const isWanted = expectation && needsTests(result) && needsWindow(expectation, compiled.network, experiment, plan.atDailyPeak);
     return isWanted ? withCause(result, tests.causeOf(expectation, index, result)) : result;
   });
-  return { ...results, expectations };
+  return withFields(results, { expectations: () => expectations });
 }
 
 interface Measured {
@@ -88,7 +90,14 @@ class CauseTests {
       const figures = part?.results.periods?.[0];
       if (!part || !figures) return faults.length > 0 ? { type: 'fault' } : undefined;
       const inWindow = { ...expectation, period };
-      return causeOf(inWindow, { ...part.results, ...figures }, observer(compiled, part.measurements, experiment, faults)(inWindow));
+      return causeOf(
+        inWindow,
+        withFields(
+          part.results,
+          figureFields(() => figures),
+        ),
+        observer(compiled, part.measurements, experiment, faults)(inWindow),
+      );
     };
     const cause = causeIn(window);
     if (!cause || cause.type === 'recovery_point' || (faults.length === 0 && window.from === 0 && window.until === duration)) return cause;
@@ -141,7 +150,7 @@ class CauseTests {
     this.spent[purpose] += replications * events * (1 + (periods?.length ?? 0));
     const measurements = measure(run, periods);
     if (measurements.error !== undefined) return undefined;
-    this.runs.set(key, { measurements, results: resultsOf(run.compiled, measurements, { ...run, seed: null, notes: [] }) });
+    this.runs.set(key, { measurements, results: resultsOnDemand(run.compiled, measurements, { ...run, seed: null, notes: [] }) });
     return this.runs.get(key);
   }
 }

@@ -25,11 +25,13 @@ import { RULED_OUT } from '../records/ruled-out.js';
 import { takenShareIn } from '../../catalogue/kinds/batch-runs.js';
 import type { CallRates } from '../../catalogue/contracts/call-table.js';
 import { pushTrafficAt } from '../pushes/way.js';
+import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
 
 /** The measurements of a run, with the values that the metrics of all components need. */
 export interface Run {
   readonly compiled: Compiled;
   readonly measurements: Measurements;
+  readonly offered: Visits;
   /** The offered load of the stations, which ignores losses on the way. */
   readonly demands: Visits['stations'];
   /** The messages that the logs get, and the load of their consumers. */
@@ -41,13 +43,14 @@ export interface Run {
   readonly callRates: CallRates;
   /** By component. */
   readonly saturations: Readonly<Record<string, Estimate>>;
+  readonly resources: ReadonlyMap<string, readonly Resource[]>;
   readonly sockets: Readonly<Record<string, Sockets>>;
   readonly background: Background;
   readonly timeline: Results['timeline'];
   readonly scenario: Scenario | null;
   readonly experiment: Experiment;
-  /** Cost of the components that have been measured so far. */
-  readonly costs: Map<string, Estimate>;
+  /** The cost of other components. Only recovery plans and jobs get it. */
+  readonly costs: Measured['costs'];
 }
 
 /** The traffic from and to each component, in the order of `visits`. */
@@ -107,24 +110,8 @@ function withoutResources(utilisation: Estimate | undefined): Estimate {
 }
 
 /** The part of a run that the behaviour of a component can read. */
-export function measuredOf(
-  component: Component,
-  {
-    compiled,
-    measurements,
-    demands,
-    published,
-    held,
-    backlogs,
-    transfers,
-    callRates,
-    background,
-    timeline,
-    scenario,
-    experiment,
-    costs,
-  }: Run,
-): Measured {
+export function measuredOf(component: Component, run: Run): Measured {
+  const { compiled, measurements, demands, published, held, backlogs, transfers, callRates, background, scenario, experiment, costs } = run;
   const { owners } = compiled.network;
   const roles = compiled.roles.get(component.id);
   return {
@@ -148,6 +135,7 @@ export function measuredOf(
     scenario,
     costs,
     timeSeries: (name) => {
+      const { timeline } = run;
       const values = timeline?.series[name];
       return timeline && values ? { step: timeline.step, values } : null;
     },

@@ -1,10 +1,11 @@
 // The load that a month is billed for, whatever part of it a run covers.
+import { lazy, withFields } from '../../base/index.js';
 import { SECONDS_PER_MONTH } from '../../model/index.js';
 import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
-import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Figures, Results } from '../../catalogue/contracts/metrics/results.js';
 import { shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../../queueing/network/index.js';
 import { solveOnce } from '../solved-network.js';
-import { onlyMetrics, withMetrics } from './figures.js';
+import { combineMetrics } from './figures.js';
 import type { MetricsAt } from './simulated.js';
 
 /** Ratio of the requests of a month below which a peak is not billed. */
@@ -28,17 +29,17 @@ export function withMonthlyMetrics(
   const hasOtherLoad = run ? surges.length > 0 || shapes.some(({ type }) => type !== 'flat') : means.some((mean) => mean !== 1);
   if (error !== undefined || !(hasOtherLoad || experiment.disruptions.length > 0)) return results;
   const month: Experiment = { load: means.map((mean, source) => mean * (experiment.load[source] ?? 1)), disruptions: [] };
-  const monthly = metricsAt(solveOnce(network, month), month);
-  const replaced = onlyMetrics(monthly, (name, { unit }) => (hasOtherLoad ? isAccumulated(name, unit) : unit === 'USD/mo'));
-  const strategies = results.strategies?.map((each, index) => ({ ...each, cost: monthly.strategies?.[index]?.cost ?? each.cost }));
-  const periods = results.periods?.map((each) => ({ ...each, ...withMetrics(each, replaced) }));
-  return {
-    ...results,
-    ...withMetrics(results, replaced),
-    bill: monthly.bill ?? [],
-    ...(strategies && { strategies }),
-    ...(periods && { periods }),
-  };
+  const monthly = lazy(() => metricsAt(solveOnce(network, month), month));
+  const billed = <Own extends Figures>(figures: Own): Own =>
+    combineMetrics(figures, (name, own, same) => {
+      const isMonthly = hasOtherLoad ? isAccumulated(name, own.unit) : own.unit === 'USD/mo';
+      return (isMonthly ? same(monthly()) : undefined) ?? own;
+    });
+  return withFields(billed(results), {
+    bill: () => monthly().bill ?? [],
+    strategies: () => results.strategies?.map((each, index) => ({ ...each, cost: monthly().strategies?.[index]?.cost ?? each.cost })),
+    ...(results.periods && { periods: () => results.periods?.map(billed) }),
+  });
 }
 
 /** The mean of a shape over a month, as a multiple of the rate. A ramp stays at its end, and steps repeat. */

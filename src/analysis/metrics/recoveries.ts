@@ -1,3 +1,4 @@
+import { lazy, withEntries, withFields } from '../../base/index.js';
 import { table, copyTable, type Period, type Scenario } from '../../model/index.js';
 import type { Metrics, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricValue } from '../../catalogue/contracts/metrics/units.js';
@@ -47,16 +48,20 @@ export function withRecoveries(
   scenario: Scenario,
   experiment: Experiment,
 ): Results {
-  const outages = outagesIn(compiled, measurements, scenario, experiment);
-  const biased = biasedRuns(measurements).map((each) => outagesIn(compiled, each, scenario, experiment));
-  const flows = table<Metrics>();
-  for (const [flow, { name }] of compiled.architecture.flows.entries()) {
-    const others = biased.map((each) => recoveryTime(each[name]).value ?? 0);
+  const outages = lazy(() => outagesIn(compiled, measurements, scenario, experiment));
+  const biased = lazy(() => biasedRuns(measurements).map((each) => outagesIn(compiled, each, scenario, experiment)));
+  const withRecovery = (metrics: Metrics, name: string): Metrics => {
+    const flow = compiled.architecture.flows.findLastIndex((each) => each.name === name);
+    const others = biased().map((each) => recoveryTime(each[name]).value ?? 0);
     const later = others.some((each) => each > 0) ? [Math.max(...others) + batchTime(flow, compiled, measurements)] : [];
-    const time = withRange(recoveryTime(outages[name]), [...others, ...later]);
-    flows[name] = Object.assign(table(), results.flows[name], { [RECOVERY_TIME]: metricValue(time, 's') });
-  }
-  return { ...results, flows, components: withUncopiedWrites(results, compiled), ...(Object.keys(outages).length > 0 && { outages }) };
+    const time = withRange(recoveryTime(outages()[name]), [...others, ...later]);
+    return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(time, 's') });
+  };
+  return withFields(results, {
+    flows: () => withEntries(results.flows, withRecovery),
+    components: () => withUncopiedWrites(results, compiled),
+    outages: () => (Object.keys(outages()).length > 0 ? outages() : undefined),
+  });
 }
 
 /** The run with the backlogs of each replication of the fluid model. Their mean has the outage of the slowest one. */
@@ -91,17 +96,15 @@ function withRange(time: Estimate, others: readonly number[]): Estimate {
 /** A store also loses the writes that had not reached the second region. Those of its own failover can be among them. */
 function withUncopiedWrites({ components, strategies }: Results, { architecture }: Compiled): Results['components'] {
   if (!strategies) return components;
-  const changed = copyTable(components);
-  for (const { plan, strategy, stores = [] } of strategies) {
-    if (viewAt(architecture, plan, 'disaster_recovery')?.strategy !== strategy) continue;
-    for (const { store, lostWrites } of stores) {
-      const own = changed[store];
-      const counted = own?.metrics.lost_writes;
-      if (own && counted && isLargerLoss(lostWrites, counted))
-        changed[store] = { ...own, metrics: Object.assign(copyTable(own.metrics), { lost_writes: lostWrites }) };
-    }
-  }
-  return changed;
+  const losses = strategies.flatMap(({ plan, strategy, stores = [] }) =>
+    viewAt(architecture, plan, 'disaster_recovery')?.strategy === strategy ? stores : [],
+  );
+  const withLosses = (counted: Metrics, id: string): Metrics =>
+    losses.reduce((metrics, { store, lostWrites }) => {
+      const isLarger = store === id && metrics.lost_writes !== undefined && isLargerLoss(lostWrites, metrics.lost_writes);
+      return isLarger ? Object.assign(copyTable(metrics), { lost_writes: lostWrites }) : metrics;
+    }, counted);
+  return withEntries(components, (own, id) => withFields(own, { metrics: () => withLosses(own.metrics, id) }));
 }
 
 /** A loss that is only possible, or not counted, is larger than none. */

@@ -1,8 +1,9 @@
 // Widens the intervals of a run that has simulated only some of the requests.
+import { withEntries, withFields } from '../../base/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { ExpectationResult, Figures, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
-import { table, type Expectation } from '../../model/index.js';
+import type { Expectation } from '../../model/index.js';
 import { hasVisibilityTimeout, type Measurements, type Network } from '../../queueing/network/index.js';
 import { calmSeconds } from '../scenarios/recovery.js';
 import { combineMetrics } from './figures.js';
@@ -59,8 +60,9 @@ export function withShortcutErrors(
       : ofScale + size * SAMPLING_ERROR * (1 - simulatedTime);
     return { ...own, ci: [value < 0 ? low - error : Math.max(0, low - error), Math.min(isShare ? 1 : Infinity, high + error)] };
   };
-  const within = (figures: Figures, others: Figures | undefined): Figures =>
-    combineMetrics(figures, others, (name, own, other, component) => {
+  const within = <Own extends Figures>(figures: Own, others: Figures | undefined): Own =>
+    combineMetrics(figures, (name, own, same, component) => {
+      const other = others && same(others);
       if (own.value === 0 && cannotLose(name, component, network)) return own;
       const { unbounded, ...bounded } = own;
       if (unbounded && scale > 1 && !other?.unbounded) return { ...bounded, method: 'two scaled systems disagree' };
@@ -69,17 +71,13 @@ export function withShortcutErrors(
         ...(own.withTimeouts && { withTimeouts: widened(name, own.unit, own.withTimeouts, other?.withTimeouts ?? other) }),
       };
     });
-  const { peak, periods, locations } = results;
   const asFlows = (flows: Figures['flows'] = {}): Figures => ({ flows, components: {}, whole: {} });
-  const places = table<Figures['flows']>();
-  for (const [flow, own] of Object.entries(locations ?? {})) places[flow] = within(asFlows(own), asFlows(coarser?.locations?.[flow])).flows;
-  return {
-    ...results,
-    ...within(results, coarser),
-    ...(locations && { locations: places }),
-    ...(peak && { peak: within(peak, coarser?.peak) }),
-    ...(periods && { periods: periods.map((each, index) => ({ ...each, ...within(each, coarser?.periods?.[index]) })) }),
-  };
+  return withFields(within(results, coarser), {
+    locations: () =>
+      results.locations && withEntries(results.locations, (own, flow) => within(asFlows(own), asFlows(coarser?.locations?.[flow])).flows),
+    peak: () => results.peak && within(results.peak, coarser?.peak),
+    periods: () => results.periods?.map((each, index) => within(each, coarser?.periods?.[index])),
+  });
 }
 
 /** Errors of the fluid model that its replications do not show, as ratios: of a wait that chance may cause, of another time, of the misses of a cache, and of the rest. */

@@ -1,6 +1,7 @@
 // Removes the values that a shortcut does not know, so that none of them is judged or printed.
+import { withEntries, withFields } from '../../base/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
-import type { ExpectationResult, Figures, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ComponentFigures, ExpectationResult, Figures, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { mapComponent } from '../../catalogue/contracts/metrics/subjects.js';
 import { componentOfOwner, type Network, type Omission } from '../../queueing/network/index.js';
 import { reachOf } from '../../queueing/network/omission-reach.js';
@@ -34,9 +35,13 @@ export function withoutOmitted(results: Results, network: Network, omitted: read
       found = (metric === RECOVERY_TIME ? reach.recoveries : reach.flows)[network.flows.findIndex(({ name }) => name === subject)];
     return found && `${omissionText(found)}; ${WAY_OUT}`;
   };
-  const { stories: _, outages, ...rest } = without(results, gap);
-  const known = Object.entries(outages ?? {}).filter(([flow]) => gap('flows', flow, RECOVERY_TIME) === undefined);
-  return { ...rest, ...(known.length > 0 && { outages: tableOf(known) }) };
+  return withFields(without(results, gap), {
+    stories: () => undefined,
+    outages: () => {
+      const known = Object.entries(results.outages ?? {}).filter(([flow]) => gap('flows', flow, RECOVERY_TIME) === undefined);
+      return known.length > 0 ? tableOf(known) : undefined;
+    },
+  });
 }
 
 const DISTORTED = `the scaled system distorts it; ${WAY_OUT}`;
@@ -48,44 +53,42 @@ export function withoutDistorted(results: Results): Results {
     const { cause: _, why: __, ...rest } = verdict;
     return isLatency(verdict.metric ?? '') && verdict.value !== null ? { ...rest, value: null, passed: null, reason: DISTORTED } : verdict;
   };
-  return {
-    ...without(results, (_, __, metric) => (isLatency(metric) ? DISTORTED : undefined)),
-    expectations: results.expectations.map(open),
-  };
+  return withFields(
+    without(results, (_, __, metric) => (isLatency(metric) ? DISTORTED : undefined)),
+    { expectations: () => results.expectations.map(open) },
+  );
 }
 
 function without(results: Results, gap: Gap): Results {
   const cleared = (metrics: Metrics, kind: Parameters<Gap>[0], subject: string): Metrics =>
-    mapped(metrics, (own, name) => {
+    withEntries(metrics, (own, name) => {
       const method = own.accuracy === 'simulated' ? gap(kind, subject, name) : undefined;
       return method === undefined ? own : { value: null, ci: null, unit: own.unit, accuracy: own.accuracy, method };
     });
-  const within = ({ flows, components, systems, whole }: Figures): Figures => ({
-    flows: mapped(flows, (metrics, name) => cleared(metrics, 'flows', name)),
-    components: mapped(components, (own, id) => {
-      const { resources: _, ownTime: __, poolQueue: ___, ...rest } = own;
-      return mapComponent(gap('components', id, 'saturation') === undefined ? own : rest, id, (metrics) =>
-        cleared(metrics, 'components', id),
-      );
-    }),
-    ...(systems && { systems: mapped(systems, (own) => ({ ...own, metrics: cleared(own.metrics, 'others', '') })) }),
-    whole: cleared(whole, 'others', ''),
-  });
+  const ofComponent = (own: ComponentFigures, id: string): ComponentFigures => {
+    const known =
+      gap('components', id, 'saturation') === undefined
+        ? own
+        : withFields(own, { resources: () => undefined, ownTime: () => undefined, poolQueue: () => undefined });
+    return mapComponent(known, id, (metrics) => cleared(metrics, 'components', id));
+  };
+  const within = <Own extends Figures>(figures: Own): Own =>
+    withFields<Figures>(figures, {
+      flows: () => withEntries(figures.flows, (metrics, name) => cleared(metrics, 'flows', name)),
+      components: () => withEntries(figures.components, ofComponent),
+      systems: () => figures.systems && withEntries(figures.systems, (own) => ({ ...own, metrics: cleared(own.metrics, 'others', '') })),
+      whole: () => cleared(figures.whole, 'others', ''),
+    }) as Own;
   const isKnown = ([key]: readonly [string, unknown]): boolean => {
     const [, kind, subject = '', metric = ''] = /^(\w+)\.(.*)\.(\w+)$/.exec(key) ?? [];
     return gap(kind === 'flows' || kind === 'components' ? kind : 'others', subject, metric) === undefined;
   };
-  const { peak, periods, locations, timeline } = results;
-  return {
-    ...results,
-    ...within(results),
-    ...(locations && { locations: mapped(locations, (places, flow) => mapped(places, (metrics) => cleared(metrics, 'flows', flow))) }),
-    ...(peak && { peak: within(peak) }),
-    ...(periods && { periods: periods.map((each) => ({ ...each, ...within(each) })) }),
-    timeline: timeline && { ...timeline, series: tableOf(Object.entries(timeline.series).filter(isKnown)) },
-  };
-}
-
-function mapped<Value>(values: Readonly<Record<string, Value>>, map: (value: Value, name: string) => Value): Record<string, Value> {
-  return tableOf(Object.entries(values).map(([name, value]) => [name, map(value, name)]));
+  return withFields(within(results), {
+    locations: () =>
+      results.locations &&
+      withEntries(results.locations, (places, flow) => withEntries(places, (metrics) => cleared(metrics, 'flows', flow))),
+    peak: () => results.peak && within(results.peak),
+    periods: () => results.periods?.map(within),
+    timeline: () => results.timeline && { ...results.timeline, series: tableOf(Object.entries(results.timeline.series).filter(isKnown)) },
+  });
 }

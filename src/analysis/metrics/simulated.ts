@@ -1,9 +1,10 @@
 // The metrics and verdicts of a simulation whose load changes, or of which parts are judged.
+import { lazy, objectOnDemand, withFields } from '../../base/index.js';
 import type { Expectation, Period } from '../../model/index.js';
 import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
-import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Figures, Results } from '../../catalogue/contracts/metrics/results.js';
 import { atDailyPeak, shapesOf, type Experiment, type Measurements, type Network, type RunFacts } from '../../queueing/network/index.js';
-import { onlyMetrics } from './figures.js';
+import { figureFields, onlyMetrics } from './figures.js';
 
 /** Computes the metrics of some measurements, without verdicts. */
 export type MetricsAt = (measurements: Measurements, experiment: Experiment, period?: Period) => Results;
@@ -21,17 +22,18 @@ export function simulatedMetrics(network: Network, measurements: Measurements, e
     metricsAt(measured, load, period === 'peak' ? undefined : period);
   const measuredPeriods = (measurements.periods ?? []).map((each) => ({
     period: each.period,
-    results: measure(each.measurements, each.period),
+    results: lazy(() => measure(each.measurements, each.period)),
   }));
   const peak = measuredPeriods.find(({ period }) => period === 'peak');
-  const periods = measuredPeriods.flatMap(({ period, results: { flows, components, systems, whole } }) =>
-    period === 'peak' ? [] : [{ ...period, flows, components, ...(systems && { systems }), whole }],
+  const periods = measuredPeriods.flatMap(({ period, results }) =>
+    period === 'peak'
+      ? []
+      : objectOnDemand<Period & Figures>({ from: () => period.from, until: () => period.until, ...figureFields(results) }),
   );
-  return {
-    ...measure(measurements),
-    ...(peak && { peak: onlyMetrics(peak.results, isUtilisation) }),
-    ...(periods.length > 0 && { periods }),
-  };
+  return withFields(measure(measurements), {
+    peak: () => peak && onlyMetrics(peak.results, isUtilisation),
+    periods: () => (periods.length > 0 ? periods : undefined),
+  });
 }
 
 /** Names the load that a simulated verdict is for. Outside of a scenario, a run that ends before the peak shows no pass. */

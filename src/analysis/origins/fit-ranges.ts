@@ -1,5 +1,6 @@
 // The range of a metric under the uncertainty of a fit. The solver solves each alternative of the fit, and the changes of the metric add in
 // squares. A simulated value gets the same changes.
+import { lazy } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
 import { alternativesIn } from '../../catalogue/contracts/fitted-values.js';
 import type { FitRange, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
@@ -15,14 +16,14 @@ export function fitRangesOf(design: Architecture, loads: readonly Variants[]): F
   if (!design.components.some(({ fitted }) => fitted)) return null;
   const alternatives = alternativesIn(design);
   if (alternatives.length > MAX_ALTERNATIVES) return new FitRanges(design, [], true);
-  const solvedAt = (variants: Variants): Results[] => [[], ...alternatives].map((values) => variants.with(values));
+  const solvedAt = (variants: Variants): (() => Results[]) => lazy(() => [[], ...alternatives].map((values) => variants.with(values)));
   return new FitRanges(design, alternatives.length === 0 ? [] : loads.map(solvedAt), false);
 }
 
 export class FitRanges {
   constructor(
     readonly design: Architecture,
-    private readonly byLoad: readonly (readonly Results[])[],
+    private readonly byLoad: readonly (() => readonly Results[])[],
     readonly hasTooMany: boolean,
   ) {}
 
@@ -30,7 +31,7 @@ export class FitRanges {
   around(value: number | null, read: (results: Results) => MetricValue | undefined): FitRange | null {
     if (value === null) return null;
     for (const solved of this.byLoad) {
-      const [centre, ...others] = solved.map(read);
+      const [centre, ...others] = solved().map(read);
       if (typeof centre?.value !== 'number') continue;
       const from = centre.value;
       const values = others.map((other) => other?.value ?? ((other?.unbounded ?? other?.overloaded) ? Infinity : from));

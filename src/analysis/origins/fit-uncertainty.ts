@@ -1,4 +1,5 @@
 // Carries the uncertainty of fitted values into metrics and verdicts.
+import { lazy, withEntries, withFields } from '../../base/index.js';
 import { formatQuantity, mapTable, type Architecture, type Component, type Expectation } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import type { ExpectationResult, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
@@ -26,23 +27,22 @@ export function withFitRanges(results: Results, ranges: FitRanges | null, arriva
       const fitRange = ranges.around(metric.value, (other) => find(other)?.[name]);
       return fitRange ? { ...metric, fitRange } : metric;
     });
-  const far = farBeyond(ranges.design, results, arrivals);
-  return {
-    ...results,
-    flows: mapTable(results.flows, (metrics, flow) => ranged(metrics, ({ flows }) => flows[flow])),
-    components: mapTable(results.components, (own, id) => ({
-      ...mapComponent(own, id, ranged),
-      ...(far.some((each) => each.id === id) && { beyondMeasured: true as const }),
-    })),
-    whole: ranged(results.whole, ({ whole }) => whole),
-    notes: [
+  const far = lazy(() => farBeyond(ranges.design, results, arrivals));
+  return withFields(results, {
+    flows: () => withEntries(results.flows, (metrics, flow) => ranged(metrics, ({ flows }) => flows[flow])),
+    components: () =>
+      withEntries(results.components, (own, id) =>
+        withFields(mapComponent(own, id, ranged), { beyondMeasured: () => far().some((each) => each.id === id) || undefined }),
+      ),
+    whole: () => ranged(results.whole, ({ whole }) => whole),
+    notes: () => [
       ...results.notes,
-      ...far.map(
+      ...far().map(
         ({ id, fitted }) =>
           `${id} runs at ${loadText(loadOf(id, results, arrivals))}, far beyond the ${loadText(fitted ?? {})} at which it was fitted. The metrics lack every limit that the measurement did not reach.`,
       ),
     ],
-  };
+  });
 }
 
 /** An expectation holds only when it holds in the whole range. One that fails stays a failure. */

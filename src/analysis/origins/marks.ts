@@ -1,5 +1,6 @@
 // Marks the metrics that rest on a default or an assumption, so that no label calls them exact.
-import { copyTable, isKind, mapTable, type Architecture, type Component } from '../../model/index.js';
+import { lazy, withEntries, withFields } from '../../base/index.js';
+import { copyTable, isKind, type Architecture, type Component } from '../../model/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import { assumptionsBehind } from '../../catalogue/contracts/assumptions.js';
 import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
@@ -74,31 +75,32 @@ function defaultInputs(architecture: Architecture): Map<string, number> {
 }
 
 export function withOriginMarks(results: Results, architecture: Architecture): Results {
-  const inputs = defaultInputs(architecture);
+  const inputs = lazy(() => defaultInputs(architecture));
   const mark = (metrics: Metrics, subject: string | null, members: readonly string[]): Metrics => {
     const assumed = assumptionsBehind(architecture, subject).length > 0 ? ASSUMED : 0;
     const priced = assumptionsBehind(architecture, subject, true).length > 0 ? ASSUMED_PRICE : 0;
     return withMarks(
       metrics,
-      members.reduce((all, id) => all | (inputs.get(id) ?? 0), assumed | priced),
+      members.reduce((all, id) => all | (inputs().get(id) ?? 0), assumed | priced),
     );
   };
   const ofMembers = (metrics: Metrics, id: string, members: readonly string[]): Metrics =>
     withUnstatedOutages(mark(metrics, id, members), id, 'component', architecture);
-  const callees = new Map(architecture.flows.map((flow) => [flow.name, callsIn(flow).map(({ to }) => to)]));
-  const { flows, components, systems, whole } = results;
-  const figures = {
-    flows: mapTable(flows, (metrics, name) =>
-      withUnstatedOutages(mark(metrics, name, callees.get(name) ?? []), name, 'flow', architecture),
-    ),
-    components: mapTable(components, (own, id) => mapComponent(own, id, (metrics) => ofMembers(metrics, id, [id]))),
-    ...(systems && { systems: mapTable(systems, (own, id) => ({ ...own, metrics: ofMembers(own.metrics, id, own.components) })) }),
-    whole: mark(whole, null, [...inputs.keys()]),
-  };
-  const expectations = results.expectations.map((result): ExpectationResult => {
+  const callees = lazy(() => new Map(architecture.flows.map((flow) => [flow.name, callsIn(flow).map(({ to }) => to)])));
+  const figures = withFields(results, {
+    flows: () =>
+      withEntries(results.flows, (metrics, name) =>
+        withUnstatedOutages(mark(metrics, name, callees().get(name) ?? []), name, 'flow', architecture),
+      ),
+    components: () => withEntries(results.components, (own, id) => mapComponent(own, id, (metrics) => ofMembers(metrics, id, [id]))),
+    systems: () =>
+      results.systems && withEntries(results.systems, (own, id) => ({ ...own, metrics: ofMembers(own.metrics, id, own.components) })),
+    whole: () => mark(results.whole, null, [...inputs().keys()]),
+  });
+  const withMark = (result: ExpectationResult): ExpectationResult => {
     const { metric = '', subject } = result;
     const metrics = metricsNamed(figures, subject ?? null);
     return metrics?.[metric]?.restsOn === 'defaults' ? { ...result, onDefaults: true } : result;
-  });
-  return { ...results, ...figures, expectations };
+  };
+  return withFields(figures, { expectations: () => results.expectations.map(withMark) });
 }

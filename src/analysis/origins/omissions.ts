@@ -1,5 +1,5 @@
 // The verdicts that hold only because a design omits its network or the timeouts of its clients. They keep their results.
-import { memoiseByObject } from '../../base/index.js';
+import { memoiseByObject, withFields } from '../../base/index.js';
 import type { Architecture, Expectation, Scenario } from '../../model/index.js';
 import type { ExpectationResult, Omission, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
@@ -34,7 +34,9 @@ export function withOmissions(design: Architecture, results: Results): Results {
       return { ...own, failsWith: { ...own.failsWith, [omission]: moved === Infinity ? null : Math.max(0, moved) } };
     }, result);
   });
-  return expectations.every((each, index) => each === results.expectations[index]) ? results : { ...results, expectations };
+  return expectations.every((each, index) => each === results.expectations[index])
+    ? results
+    : withFields(results, { expectations: () => expectations });
 }
 
 /** The solved effect on a metric. A delivery time that the solver lacks grows by the time of the slowest consumer. NaN when it is not known. */

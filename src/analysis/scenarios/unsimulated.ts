@@ -4,7 +4,7 @@ import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.j
 import { connectedGroups } from '../../catalogue/contracts/connected-groups.js';
 import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
-import { shortList } from '../../base/index.js';
+import { shortList, withFields } from '../../base/index.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import { missingRestore } from './missing-restore.js';
@@ -35,7 +35,10 @@ export function withUnsimulatedFaults(
     const reason = event && omissionOf(event, compiled, overflows, end, runs);
     return reason ? { ...fault, notSimulated: { reason, subjects: subjectsOf(event, compiled) } } : fault;
   });
-  return { ...results, faults, notes: [...results.notes, ...faults.flatMap(({ notSimulated }) => notSimulated?.reason ?? [])] };
+  return withFields(results, {
+    faults: () => faults,
+    notes: () => [...results.notes, ...faults.flatMap(({ notSimulated }) => notSimulated?.reason ?? [])],
+  });
 }
 
 /** The reason why a run of `end` seconds lacks an effect of a fault. Null when it lacks none. */

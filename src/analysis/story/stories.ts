@@ -1,6 +1,6 @@
 // Divides a scenario into stories, and merges the events of its replications.
 import { behaviourOf } from '../../catalogue/kinds/registry.js';
-import { groupBy } from '../../base/index.js';
+import { groupBy, withFields } from '../../base/index.js';
 import type { Scenario } from '../../model/index.js';
 import { fullnessSeries } from '../../catalogue/contracts/metrics/fullness.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -27,16 +27,26 @@ export function withStories(
   scenario: Scenario,
   experiment: Experiment,
 ): Results {
+  return withFields(results, { stories: () => storiesOf(results, compiled, measurements, scenario, experiment) });
+}
+
+function storiesOf(
+  results: Results,
+  compiled: Compiled,
+  measurements: Measurements,
+  scenario: Scenario,
+  experiment: Experiment,
+): Results['stories'] {
   const { timeline, run, faultRuns } = measurements;
   const solvedErrors = (flow: number): number => courseOf(flow, compiled, measurements, experiment)?.solvedErrors ?? 0;
-  if (!timeline || !run || !faultRuns) return results;
+  if (!timeline || !run || !faultRuns) return undefined;
   const { step } = timeline;
   const steps = Math.min(...faultRuns.map(({ flows }) => flows[0]?.answers.length ?? 0));
   // An aborted replication ends before the others.
   const seconds = run.abortedAt ?? run.simulatedSeconds;
   const faults = activeFaults(scenario, compiled, faultRuns).filter(({ at }) => at < seconds);
   const groups = overlapping(faults, results, faultRuns);
-  if (groups.length === 0) return results;
+  if (groups.length === 0) return undefined;
   const disruptions = faults.flatMap((fault) => fault.disruptions);
   const reactions = compiled.architecture.components.flatMap(
     (component) => behaviourOf(component)?.reactions?.(viewOf(component), disruptions, compiled.builder, scenario) ?? [],
@@ -48,7 +58,7 @@ export function withStories(
   const utilisationOf = (id: string): number[] => results.timeline?.series[`components.${id}.utilisation`]?.map((each) => each ?? 0) ?? [];
   const starts = groups.map(([first]) => first?.at ?? 0);
   const indexOf = (time: number): number => Math.min(steps, Math.floor(time / step));
-  const stories = groups.map((own, index): Story => {
+  return groups.map((own, index): Story => {
     const [from = 0, next] = starts.slice(index);
     const until = next ?? seconds;
     const window: Window = {
@@ -80,7 +90,6 @@ export function withStories(
     // The sort is stable: at the same time, a fault precedes its effects.
     return { faults: own.map((fault) => fault.index), events: events.sort((a, b) => a.at - b.at) };
   });
-  return { ...results, stories };
 }
 
 function activeFaults({ events }: Scenario, compiled: Compiled, runs: readonly FaultRun[]): ActiveFault[] {

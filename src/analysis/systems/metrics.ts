@@ -1,4 +1,5 @@
-import { ownerOfSystem, table, type Architecture } from '../../model/index.js';
+import { tableOnDemand } from '../../base/index.js';
+import { ownerOfSystem, type Architecture } from '../../model/index.js';
 import { unknown, type Estimates } from '../../catalogue/contracts/metrics/estimate.js';
 import type { Results, SystemFigures } from '../../catalogue/contracts/metrics/results.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
@@ -12,20 +13,19 @@ export function systemFigures(
   architecture: Architecture,
   { boundaries }: Measurements,
   costOf: (components: ReadonlySet<string>) => Estimate,
-): Pick<Results, 'systems'> {
-  if (!architecture.systems) return {};
-  const systems = table<SystemFigures>();
-  for (const [index, system] of architecture.systems.entries()) {
+): Results['systems'] {
+  if (!architecture.systems) return undefined;
+  const systems = new Map(architecture.systems.map((system, index) => [system.id, { system, index }]));
+  return tableOnDemand(systems, ({ system, index }): SystemFigures => {
     const components = [...system.members, ...system.services];
     const estimates = withFallback({ cost: costOf(new Set(components)) }, enteringCalls(boundaries?.[index]));
-    systems[system.id] = {
+    return {
       system: system.system,
       owner: ownerOfSystem(architecture, system),
       components,
       metrics: metricsOf(declarationOf(architecture, system)?.metrics ?? [], estimates, architecture),
     };
-  }
-  return { systems };
+  });
 }
 
 function enteringCalls(calls: CallMeasure | undefined): Estimates {

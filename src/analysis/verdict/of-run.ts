@@ -42,6 +42,8 @@ export interface MeasuredRun {
   /** The solved variants of the design. A scenario has none. */
   readonly steady: ReturnType<typeof variantsAt> | null;
   readonly fit: ReturnType<typeof fitRangesOf>;
+  /** False when nobody reads the cause of a failure. */
+  readonly findsCauses: boolean;
   /** The calls per second that reach a component. */
   readonly arrivals: (id: string) => number;
   /** The verdicts of the solver under another load. */
@@ -98,7 +100,7 @@ export function verdictsOfRun(measured: MeasuredRun): Results['expectations'] {
     );
     if (final.passed) return withLateAnswers(final, expectation, compiled, measurements);
     if (final.passed !== false || (run && needsWindow(expectation, network, experiment, run.atDailyPeak === true))) return final;
-    return withCause(final, causeOf(expectation, results, observe(expectation)));
+    return measured.findsCauses ? withCause(final, causeOf(expectation, results, observe(expectation))) : final;
   });
   const verdicts = plain.map((each, at) => (expectations[at] ? withPassingOverload(each, expectations[at], architecture, results) : each));
   return run?.atDailyPeak && !scenario ? withSeparatePeaks(verdicts, network, solvedAt) : verdicts;

@@ -219,7 +219,7 @@ export interface Measured {
   /** The simulated scenario. Null for the design without one. */
   readonly scenario: Scenario | null;
   /** Monthly cost of the components by id, for components that are measured after all others. */
-  readonly costs: ReadonlyMap<string, Estimate>;
+  readonly costs: Pick<ReadonlyMap<string, Estimate>, 'get'>;
   /** A metric over time in a simulation, by its name in the timeline: `flows.checkout.p99`. Null when it was not recorded. */
   timeSeries(name: string): { readonly step: number; readonly values: readonly (number | null)[] } | null;
   /** The outages that `recovery_time` measures, by flow. Empty without a simulated fault. */

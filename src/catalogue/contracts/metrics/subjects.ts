@@ -1,4 +1,5 @@
 // The metrics of a subject by its name, and those of endpoints.
+import { withFields } from '../../../base/index.js';
 import { mapTable } from '../../../model/index.js';
 import type { ComponentFigures, Figures, Metrics } from './results.js';
 
@@ -24,8 +25,9 @@ export function mapComponent(
   id: string,
   map: (metrics: Metrics, read: (other: Figures) => Metrics | undefined) => Metrics,
 ): ComponentFigures {
-  const metrics = map(own.metrics, ({ components }) => components[id]?.metrics);
-  if (!own.endpoints) return { ...own, metrics };
-  const endpoints = mapTable(own.endpoints, (each, name) => map(each, ({ components }) => components[id]?.endpoints?.[name]));
-  return { ...own, metrics, endpoints };
+  return withFields(own, {
+    metrics: () => map(own.metrics, ({ components }) => components[id]?.metrics),
+    endpoints: () =>
+      own.endpoints && mapTable(own.endpoints, (each, name) => map(each, ({ components }) => components[id]?.endpoints?.[name])),
+  });
 }

@@ -13,7 +13,7 @@ import { standbyOf } from './standby.js';
 type Plan = View<'disaster_recovery'>;
 
 /** Known monthly costs of components, by id. */
-export type Costs = ReadonlyMap<string, Estimate>;
+export type Costs = Pick<ReadonlyMap<string, Estimate>, 'get'>;
 
 /**
  * Monthly cost of the standby of a strategy, with the backups that it restores: the bill of the components in the secondary region, and an

@@ -1,0 +1,65 @@
+// Objects whose fields are computed at their first read. Spreading, cloning or serialising one reads all its fields.
+
+/** The computation of each field of an object. That of an optional field returns undefined when the field is absent. */
+export type Computations<T> = { readonly [Key in keyof T]: () => T[Key] };
+
+type AnyComputations = Readonly<Record<string, () => unknown>>;
+
+const ON_DEMAND = Symbol('on demand');
+
+/** Computes a value at the first call, also when it is null or undefined. */
+export function deferred<T>(compute: () => T): () => T {
+  let known: { readonly value: T } | null = null;
+  return () => (known ??= { value: compute() }).value;
+}
+
+function defineFields(keys: Iterable<string>, compute: (key: string) => unknown): object {
+  const target = Object.create(null) as object;
+  for (const key of keys) Object.defineProperty(target, key, { enumerable: true, get: deferred(() => compute(key)) });
+  return Object.defineProperty(target, ON_DEMAND, { value: true });
+}
+
+export function objectOnDemand<T extends object>(fields: Computations<T>): T {
+  return defineFields(Object.keys(fields), (key) => (fields as AnyComputations)[key]?.()) as T;
+}
+
+export function tableOnDemand<Item, T>(
+  items: ReadonlyMap<string, Item>,
+  compute: (item: Item, key: string) => T,
+): Readonly<Record<string, T>> {
+  return defineFields(items.keys(), (key) => compute(items.get(key) as Item, key)) as Record<string, T>;
+}
+
+/** Adds, replaces or removes fields: on demand when `source` is computed on demand, and at once when it is plain data. */
+export function withFields<T extends object>(source: T, fields: Partial<Computations<NoInfer<T>>>): T {
+  const own = fields as AnyComputations;
+  if (ON_DEMAND in source) {
+    const keys = new Set([...Object.keys(source), ...Object.keys(own)]);
+    return defineFields(keys, (key) => (own[key] ? own[key]() : Reflect.get(source, key))) as T;
+  }
+  const changed = { ...source };
+  for (const [key, compute] of Object.entries(own)) {
+    const value = compute();
+    if (value === undefined) Reflect.deleteProperty(changed, key);
+    else Reflect.set(changed, key, value);
+  }
+  return changed;
+}
+
+/** Changes each entry of a table: on demand when `source` is computed on demand, and at once when it is plain data. */
+export function withEntries<T>(source: Readonly<Record<string, T>>, change: (value: T, key: string) => T): Readonly<Record<string, T>> {
+  if (ON_DEMAND in source) return defineFields(Object.keys(source), (key) => change(source[key] as T, key)) as Record<string, T>;
+  const changed = Object.create(null) as Record<string, T>;
+  for (const [key, value] of Object.entries(source)) changed[key] = change(value, key);
+  return changed;
+}
+
+/** Reads the fields of an object into a plain one, without those that are absent. */
+export function plainObject<T extends object>(source: T): T {
+  const plain: Partial<T> = {};
+  for (const key of Object.keys(source) as (keyof T)[]) {
+    const value = source[key];
+    if (value !== undefined) plain[key] = value;
+  }
+  return plain as T;
+}
