@@ -40,7 +40,7 @@ export function batchRunCaveat(
   solved: () => readonly [between: Results, during: Results],
 ): Caveat | null {
   const { metric, comparison, limit, subjectKind } = expectation;
-  const all = resourcesOf(results).filter(({ batch }) => batch);
+  const all = results.scenario === null ? resourcesOf(results).filter(({ batch }) => batch) : [];
   if (all.length === 0) return null;
   const involved = involvedIn(architecture, expectation);
   const used = all.filter(({ component }) => involved?.has(component) !== false);

@@ -19,6 +19,8 @@ export interface MeasuredRun {
   /** The solved variants of the design. A scenario has none. */
   readonly steady: Variants | null;
   readonly fit: FitRanges | null;
+  /** False when nobody reads the cause of a failure. */
+  readonly findsCauses: boolean;
   /** The calls per second that reach a component. */
   readonly arrivals: (id: string) => number;
   /** The verdicts of the solver under another load. */
