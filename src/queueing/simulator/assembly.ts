@@ -32,6 +32,8 @@ interface Exports {
   start(): void;
   run(until: number, budget: number): number;
   restart(): void;
+  beginPeriod(): void;
+  selectPeriod(period: number): void;
   recordUnfinished(): void;
   untilChange(): number;
   findBacklogs(log: number): void;
@@ -223,6 +225,14 @@ class CompiledKernel implements SkippingEngine {
 
   restart(): void {
     this.exports.restart();
+  }
+
+  beginPeriod(): void {
+    this.exports.beginPeriod();
+  }
+
+  selectPeriod(period: number): void {
+    this.exports.selectPeriod(period);
   }
 
   untilChange(): number {

@@ -8,6 +8,8 @@ export interface EngineSetup {
   readonly seed: number;
   readonly replication: number;
   readonly warmup: number;
+  /** The times of the calls of `beginPeriod`, in their order. */
+  readonly periodStarts: readonly number[];
   /** The end of the run. */
   readonly horizon: number;
   /** Seconds of a step of the timeline. */
@@ -39,6 +41,10 @@ export interface Engine {
   run(until: number, budget: number): boolean;
   /** Resets the measurements and keeps the state. */
   restart(): void;
+  /** Starts a period that lasts to the end of a run without a warm-up, and resets nothing. Absent in the fluid model. */
+  beginPeriod?(): void;
+  /** After the run, limits the extremes, ratios and weights to a period, by the order of their starts. `PeriodEngine` does so for sums. */
+  selectPeriod?(period: number): void;
   /** Adds the ages of unfinished calls and messages to the measurements. Call it once, at the end of the run. */
   recordUnfinished(): void;
   /** Value of a flow or, after all flows, of an owner. */

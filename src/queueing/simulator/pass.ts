@@ -30,7 +30,7 @@ interface Setup<Value> {
 }
 
 /**
- * One run of a kernel: the pilot run, a replication, or one of its periods. A stored pass starts no kernel. It counts its events in the same
+ * One run of a kernel: the pilot run, a replication, or a period that ends before it. A stored pass starts no kernel. It counts its events in the same
  * steps as a simulated one, so that a budget ends at the same point.
  */
 export class Pass<Value> {

@@ -1,6 +1,8 @@
-// The parts of a run that are measured on their own. Each repeats the replication with the same random numbers, and measures only its part.
+// The parts of a run that are measured on their own. One that lasts to the end is measured in the pass of the whole run. Any other
+// repeats the replication with the same random numbers, because counting the unfinished work ends a pass.
 import type { Period } from '../../model/index.js';
 import { peakPeriod, type Experiment, type Network } from '../network/index.js';
+import type { SimulationOptions } from './options.js';
 
 export interface PlannedPeriod {
   /** The period as the experiment names it. */
@@ -8,13 +10,23 @@ export interface PlannedPeriod {
   /** Seconds after the start. */
   readonly from: number;
   readonly until: number;
+  /** True when the pass of the whole run measures it. */
+  readonly isShared: boolean;
 }
 
 /** The periods of an experiment that lie within a run of some seconds. */
-export function plannedPeriods(network: Network, { periods = [] }: Experiment, duration: number): PlannedPeriod[] {
+export function plannedPeriods(
+  network: Network,
+  { periods = [] }: Experiment,
+  duration: number,
+  { shortcut, engines }: SimulationOptions,
+): PlannedPeriod[] {
+  // The fluid model sends probes for each period, and the caller of other engines waits for one engine for each.
+  const canShare = !shortcut?.fluid && !engines;
   return periods.flatMap((period) => {
     const times = period === 'peak' ? peakPeriod(network, duration) : { from: period.from, until: period.until ?? duration };
-    return times && times.from < times.until && times.until <= duration ? [{ period, from: times.from, until: times.until }] : [];
+    const isShared = canShare && period !== 'peak' && period.until === null && period.from > 0;
+    return times && times.from < times.until && times.until <= duration ? [{ period, from: times.from, until: times.until, isShared }] : [];
   });
 }
 

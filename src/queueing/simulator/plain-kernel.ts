@@ -17,7 +17,7 @@ export class PlainKernel extends Kernel implements SkippingEngine {
   }
 
   latencies(row: number): Histogram | null {
-    return copyOf(histogramOf(this.tally.at(row).counts()));
+    return copyOf(histogramOf(this.tally.latencies(row)));
   }
 
   timeouts(row: number): Histogram | null {

@@ -96,8 +96,8 @@ export function plan(design: Network, experiment: Experiment, options: Simulatio
   if (duration * rate > MAX_EVENTS && !options.shortcut) {
     return `One run would take about ${(duration * rate).toExponential(1)} events. The limit is ${MAX_EVENTS.toExponential(0)}. Shorten the duration or lower the load.`;
   }
-  const periods = plannedPeriods(network, experiment, duration);
-  const events = rate * periods.reduce((sum, { until }) => sum + until, duration);
+  const periods = plannedPeriods(network, experiment, duration, options);
+  const events = rate * periods.reduce((sum, { until, isShared }) => sum + (isShared ? 0 : until), duration);
   const missesPeak = peakPeriod(network, duration)?.isReached === false;
   if (missesPeak) notes.push('The run ends before the load has reached the peak of its shape.');
   const affordable = Math.max(1, Math.floor((chosen === null ? AFFORDABLE : 4 * AFFORDABLE) / events));

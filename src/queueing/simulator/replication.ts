@@ -11,6 +11,7 @@ import { UsageRecorder } from './statistics/usage-recorder.js';
 import type { TrafficCourse, Usage } from '../network/index.js';
 import type { Model } from './program/model.js';
 import type { Contents } from './program/prefill.js';
+import { PeriodEngine } from './period-engine.js';
 
 /** Values of a replication over time, by step. */
 export interface ReplicationTimeline {
@@ -42,6 +43,11 @@ export interface ReplicationTimeline {
   readonly usage?: readonly Usage[];
 }
 
+/** The part of a replication that a sample describes: from a time to its end. */
+export type MeasuredPart = Pick<Replication, 'model' | 'kernel' | 'from' | 'before' | 'course' | 'faults'> & {
+  readonly usage: Pick<UsageRecorder, 'measured'>;
+};
+
 /** Index of the pilot run. Its timeline has only the requests in flight, and a few percentiles for the progress. */
 export const PILOT = -1;
 /** Number of steps of the pilot run between two percentiles. */
@@ -70,6 +76,8 @@ export class Replication {
   private cut: boolean;
   /** Requests in flight at the start of the measurement, by row of the tally. */
   readonly before: Float64Array;
+  /** The periods that have begun. */
+  readonly periods: MeasuredPart[] = [];
 
   constructor(
     readonly model: Model,
@@ -80,6 +88,8 @@ export class Replication {
     private readonly step: number,
     contents: readonly Contents[],
     engines: EngineFactory,
+    /** The starts of the periods that last to the end, in their order. */
+    private readonly periodStarts: readonly number[],
   ) {
     const { flows, stations, siteGroups, logs = [] } = model.network;
     this.end = warmup + duration;
@@ -92,7 +102,7 @@ export class Replication {
     this.published = new Float64Array(logs.length);
     this.before = new Float64Array(model.thresholds.length);
     this.traffic = siteGroups && index !== PILOT ? new TrafficRecorder(model, siteGroups) : null;
-    this.kernel = engines({ model, seed, replication: index, warmup, horizon: this.end, step, contents });
+    this.kernel = engines({ model, seed, replication: index, warmup, periodStarts, horizon: this.end, step, contents });
     this.usage = new UsageRecorder(model.network, this.kernel);
     this.course = {
       throughput: flows.map(() => []),
@@ -126,13 +136,28 @@ export class Replication {
     let left = budget;
     while (left > 0) {
       const before = kernel.eventCount;
-      const until = Math.min(this.next, this.end);
+      const periodStart = this.periodStarts[this.periods.length] ?? Infinity;
+      const until = Math.min(this.next, periodStart, this.end);
       if (!kernel.run(until, left)) return false;
       left -= kernel.eventCount - before;
       if (this.next === until) this.tick();
+      if (periodStart === until) this.beginPeriod(until);
       if (until === this.end) return true;
     }
     return false;
+  }
+
+  private beginPeriod(from: number): void {
+    const { model, kernel, course } = this;
+    this.periods.push({
+      model,
+      kernel: new PeriodEngine(kernel, model),
+      from,
+      before: this.before.map((_, row) => kernel.outcome(row, INSIDE)),
+      course,
+      faults: null,
+      usage: { measured: this.usage.beginPeriod(Math.min(this.next, this.end)) },
+    });
   }
 
   private tick(): void {

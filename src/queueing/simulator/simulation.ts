@@ -1,7 +1,7 @@
 import { Entry } from '../../base/store.js';
 import { formatQuantity } from '../../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network, type Omission } from '../network/index.js';
-import { errorMeasurements, measurementsOf } from './statistics/measure.js';
+import { errorMeasurements, measurementsOf, timelineOf } from './statistics/measure.js';
 import { withElections } from './program/elections.js';
 import { chargeContents } from './program/fill-work.js';
 import { prepare, type Model } from './program/model.js';
@@ -10,7 +10,7 @@ import type { EngineFactory } from './engine.js';
 import { enginesOf } from './engines.js';
 import type { SimulationOptions } from './options.js';
 import { MAX_IN_FLIGHT, Pass, type PassEnd } from './pass.js';
-import { measuredSpan } from './periods.js';
+import { measuredSpan, type PlannedPeriod } from './periods.js';
 import { initialNetwork, plan, routingCost, type Plan } from './plan.js';
 import { asFluid, FluidRun } from './shortcuts/fluid/fluid-run.js';
 import { ShortcutRun } from './shortcuts/shortcut-run.js';
@@ -19,7 +19,7 @@ import { PILOT_POINTS, piloted, type Piloted } from './pilot.js';
 import { prefill, type Contents } from './program/prefill.js';
 import { LARGE, largeContents } from './program/prefilled-stores.js';
 import { PILOT, Replication } from './replication.js';
-import { sampleOf, type Sample } from './statistics/sample.js';
+import { samplesOf, type Sample } from './statistics/sample.js';
 import { flowProgress, type FlowProgress } from './statistics/so-far.js';
 import { seeds } from './program/seeds.js';
 import { bytesOf, scaledStores, storeSize } from './program/store-size.js';
@@ -53,8 +53,7 @@ export interface Part {
   readonly stoppedAt: number | null;
 }
 
-interface Sampled {
-  readonly sample: Sample;
+interface Sampled extends ReturnType<typeof samplesOf> {
   /** The ratio of its time that a shortcut has skipped. */
   readonly skipped: number;
   readonly omitted: readonly Omission[];
@@ -76,8 +75,11 @@ export class Simulation {
   private readonly maxEvents: number;
   private pilot: Pass<Piloted> | null = null;
   private current: Pass<Sampled> | null = null;
-  /** The samples of the current replication so far: that of the whole run, then one for each period. */
-  private passes: Sample[] = [];
+  /** The periods that the pass of the whole run measures, in the order of their starts, and those with a pass of their own. */
+  private readonly shared: readonly PlannedPeriod[];
+  private readonly repeated: readonly PlannedPeriod[];
+  /** The passes of the current replication so far: that of the whole run, then one for each repeated period. */
+  private passes: Sampled[] = [];
   private warmup: number;
   private lookups: readonly number[];
   /** Index of the current or next replication. */
@@ -107,6 +109,8 @@ export class Simulation {
     const { shortcut } = this;
     this.model = { ...prepare(network, experiment, planned.lookups), ...(shortcut && { storeSizes: shortcut.model.storeSizes }) };
     this.notes.push(...planned.notes);
+    this.shared = planned.periods.filter(({ isShared }) => isShared).sort((one, other) => one.from - other.from);
+    this.repeated = planned.periods.filter(({ isShared }) => !isShared);
     this.step = timelineStep(planned.duration + (planned.warmup === 'auto' ? planned.settle : planned.warmup));
     // Retries may multiply the planned work. Beyond this factor the work probably grows without limit.
     this.maxEvents = Math.max(2e7, 20 * planned.events);
@@ -115,7 +119,7 @@ export class Simulation {
     this.next = share?.first ?? 0;
     if (planned.warmup === 'auto' && !share) {
       const length = Math.max(planned.settle * 2, planned.duration / 2);
-      this.pilot = this.pass(PILOT, [0, length], length / PILOT_POINTS, (pilot) => piloted(pilot, this.lookups));
+      this.pilot = this.pass(PILOT, [0, length], [], length / PILOT_POINTS, (pilot) => piloted(pilot, this.lookups));
     }
     if (!this.fluid) this.notes.push(...scaledStores(network.stores, this.model.storeSizes));
   }
@@ -141,24 +145,35 @@ export class Simulation {
   private currentPass(): Pass<Sampled> {
     if (this.current) return this.current;
     const warmup = this.warmup + this.planned.stagger * ((this.next * GOLDEN_RATIO) % 1);
-    const period = this.planned.periods[this.passes.length - 1];
-    return (this.current = this.pass(this.next, period ? measuredSpan(period) : [warmup, this.planned.duration], this.step, (ended) => ({
-      sample: sampleOf(ended.model, ended),
-      skipped: this.shortcut?.skipped ?? 0,
-      omitted: this.fluid?.omitted ?? [],
-    })));
+    const period = this.repeated[this.passes.length - 1];
+    const starts = period ? [] : this.shared.map((each) => measuredSpan(each)[0]);
+    return (this.current = this.pass(
+      this.next,
+      period ? measuredSpan(period) : [warmup, this.planned.duration],
+      starts,
+      this.step,
+      (ended) => ({
+        ...samplesOf(ended),
+        skipped: this.shortcut?.skipped ?? 0,
+        omitted: this.fluid?.omitted ?? [],
+      }),
+    ));
   }
 
   private endPass({ value, stoppedAt }: PassEnd<Sampled>): void {
     if (this.passes.length === 0) this.skipped.push(value.skipped);
     for (const each of value.omitted) if (!this.omitted.some(({ owner }) => owner === each.owner)) this.omitted.push(each);
-    this.passes.push(value.sample);
+    this.passes.push(value);
     this.stoppedAt = stoppedAt;
     this.events = this.eventCount;
     this.current = null;
-    const [whole, ...periods] = this.passes;
-    if (!whole || (periods.length < this.planned.periods.length && this.stoppedAt === null)) return;
-    this.samples.push([this.next, { ...whole, periods }]);
+    const [whole, ...repeated] = this.passes;
+    if (!whole || (repeated.length < this.repeated.length && stoppedAt === null)) return;
+    const periods = this.planned.periods.flatMap((period) => {
+      const shared = whole.shared[this.shared.indexOf(period)];
+      return shared ? { ...shared, course: whole.sample.course } : (repeated[this.repeated.indexOf(period)]?.sample ?? []);
+    });
+    this.samples.push([this.next, { ...whole.sample, periods: stoppedAt === null ? periods : [] }]);
     this.passes = [];
     this.next += this.share?.every ?? 1;
   }
@@ -171,7 +186,7 @@ export class Simulation {
   /** Progress from 0 to 1. */
   get ratio(): number {
     const pilot = this.planned.warmup === 'auto' ? 0.5 : 0;
-    const current = (this.passes.length + (this.current?.ratio ?? 0)) / (1 + this.planned.periods.length);
+    const current = (this.passes.length + (this.current?.ratio ?? 0)) / (1 + this.repeated.length);
     const done = this.pilot ? pilot * this.pilot.ratio : pilot + this.samples.length + current;
     return Math.min(1, done / (pilot + this.planned.replications / (this.share?.every ?? 1)));
   }
@@ -253,12 +268,15 @@ export class Simulation {
       notes.push(`The run was aborted after ${formatQuantity(this.stoppedAt, 'duration')}, because too much work had accumulated.`);
     if (this.model.network.stores.length > 0) notes.push('Caches start with their steady-state content.');
     const { relaxation, atDailyPeak, missesPeak } = this.planned;
-    const of = (samples: readonly Sample[]): Measurements =>
-      measurementsOf(this.model, samples, this.step, { wallSeconds, abortedAt: this.stoppedAt, notes, relaxation });
+    const of = (samples: readonly Sample[], timeline = timelineOf(samples, this.step)): Measurements =>
+      measurementsOf(this.model, samples, timeline, { wallSeconds, abortedAt: this.stoppedAt, notes, relaxation });
     const whole = of(this.samples.map(([, sample]) => sample));
-    const periods = this.planned.periods.map(({ period }, index) => ({
+    const periods = this.planned.periods.map(({ period, isShared }, index) => ({
       period,
-      measurements: of(this.samples.flatMap(([, sample]) => sample.periods?.[index] ?? [])),
+      measurements: of(
+        this.samples.flatMap(([, sample]) => sample.periods?.[index] ?? []),
+        isShared && this.stoppedAt === null ? whole.timeline : undefined,
+      ),
     }));
     const all = {
       ...whole,
@@ -276,20 +294,21 @@ export class Simulation {
   private pass<Value>(
     index: number,
     span: readonly [warmup: number, duration: number],
+    periodStarts: readonly number[],
     step: number,
     measure: (ended: Replication) => Value,
   ): Pass<Value> {
     if (!this.fluid) chargeContents(this.shortcut?.model ?? this.model, this.lookups, this.planned.changes, this.seed);
     return new Pass({
-      entry: this.entry?.with([index, span, step, this.lookups]),
-      start: () => this.replication(index, ...span, step),
+      entry: this.entry?.with([index, span, periodStarts, step, this.lookups]),
+      start: () => this.replication(index, ...span, periodStarts, step),
       measure,
       slice: this.slice,
       maxEvents: this.maxEvents,
     });
   }
 
-  private replication(index: number, warmup: number, duration: number, step: number): Replication {
+  private replication(index: number, warmup: number, duration: number, periodStarts: readonly number[], step: number): Replication {
     const stores = this.fluid ? [] : (this.shortcut?.model ?? this.model).network.stores;
     const contents = stores.map((store, at) => {
       const known = this.largeStoreContents.get(at);
@@ -303,7 +322,17 @@ export class Simulation {
       this.largeStoreContents.set(at, found);
       return found;
     });
-    return new Replication(withElections(this.model, this.seed, index), this.seed, index, warmup, duration, step, contents, this.engines);
+    return new Replication(
+      withElections(this.model, this.seed, index),
+      this.seed,
+      index,
+      warmup,
+      duration,
+      step,
+      contents,
+      this.engines,
+      periodStarts,
+    );
   }
 
   private endPilot({ cut, lookups }: Piloted): void {
@@ -339,7 +368,7 @@ export function startSimulation(
     : options.shortcut &&
       new ShortcutRun({ network: initial, experiment, hitRatios: planned.hitRatios }, planned, options.shortcut, compiled);
   const { lookups, hitRatios, eventRate } = planned;
-  // The caller of other engines waits for their effects. A period only adds a pass.
+  // The caller of other engines waits for their effects. Each pass adds its own periods.
   const entry = options.engines
     ? null
     : Entry.of<never>('pass', () => [

@@ -52,13 +52,17 @@ export class Counts {
 
   /** Adds the counts to another histogram and clears this one. */
   moveTo(other: Counts): void {
+    this.addTo(other);
+    this.clear();
+  }
+
+  addTo(other: Counts): void {
     const from = this.bins;
     const to = other.bins;
     const last = this.last;
     for (let bin = this.first; bin <= last; bin++) to[bin]! += from[bin]!;
     if (this.first < other.first) other.first = this.first;
     if (this.last > other.last) other.last = this.last;
-    this.clear();
   }
 
   clear(): void {

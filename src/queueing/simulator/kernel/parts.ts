@@ -27,13 +27,13 @@ import { ReplicaResources } from './replica-resources.js';
 import { ReplicaSetState } from './replicas.js';
 import { Routing } from './routing.js';
 import { Samplers } from './samplers.js';
-import { Scaler } from './scaler.js';
+import { MAX_SERVING, Scaler } from './scaler.js';
 import { ScalingSignals } from './scaling-signals.js';
 import { Senders } from './senders.js';
-import { REPLAY_WAIT, REPLICAS_UP, STOPPED, OUT_OF_MEMORY } from './station-totals.js';
+import { IMBALANCE, OUT_OF_MEMORY, REPLAY_WAIT, REPLICAS_UP, STOPPED } from './station-totals.js';
 import { Stations } from './stations.js';
 import { Cache } from './store.js';
-import { Tally } from './tally.js';
+import { SHORTEST_TIMEOUT, Tally } from './tally.js';
 import { Tasks } from './tasks.js';
 import { Timers } from './timers.js';
 import { recordUnfinishedTasks } from './unfinished.js';
@@ -41,6 +41,9 @@ import { Processes } from './processes/processes.js';
 import { Residents } from './processes/residents.js';
 import { Ledger } from './records/ledger.js';
 import { BatchBuffers } from './batch-buffers.js';
+import { WHOLE_RUN } from './period-values.js';
+import { HIGHEST_AGE } from './logs/group-columns.js';
+import { PARTITION_IMBALANCE } from './logs/partitions.js';
 
 /** The parts of a kernel, built from its image, and access to their measurements. */
 export class Parts {
@@ -87,6 +90,7 @@ export class Parts {
   protected readonly renewals: Renewals;
   /** Number of handled events. */
   eventCount: number = 0;
+  private period: i32 = WHOLE_RUN;
 
   constructor(image: Image) {
     this.code = image.intList();
@@ -249,6 +253,23 @@ export class Parts {
     for (let index = 0; index < this.sets.length; index++) this.sets[index]!.restart();
   }
 
+  beginPeriod(): void {
+    if (this.tasks.hasScopes) this.ledger.collect();
+    for (let index = 0; index < this.logs.length; index++) {
+      this.logs[index]!.partitions.beginPeriod();
+      this.logs[index]!.consumers.beginPeriod();
+    }
+    for (let index = 0; index < this.scalers.length; index++) this.scalers[index]!.beginPeriod();
+    this.replay.beginPeriod();
+    this.tally.beginPeriod();
+    this.stations.totals.beginPeriod();
+    this.routing.beginPeriod();
+  }
+
+  selectPeriod(period: i32): void {
+    this.period = period;
+  }
+
   recordUnfinished(): void {
     if (this.tasks.hasScopes) this.ledger.collect();
     recordUnfinishedTasks(this.tasks, this.tally, this.calls, this.stations.totals, this.now);
@@ -265,6 +286,7 @@ export class Parts {
   // Measurements since the last restart, by index and column. The columns are defined next to the code that measures them.
 
   outcome(row: i32, column: i32): number {
+    if (column === SHORTEST_TIMEOUT && this.period !== WHOLE_RUN) return -this.tally.at(row).quickestTimeouts.of(this.period);
     return this.tally.at(row).get(column, this.now);
   }
 
@@ -275,13 +297,14 @@ export class Parts {
   station(index: i32, column: i32): number {
     const process = this.resources.supervisorOf[index]!;
     if (process >= 0 && (column === STOPPED || column >= OUT_OF_MEMORY)) return this.processes[process]!.get(column);
-    if (column === REPLAY_WAIT) return this.replay.meanWait(index);
+    if (column === REPLAY_WAIT) return this.replay.meanWait(index, this.period);
+    if (column === IMBALANCE) return this.stations.totals.imbalance(index, this.period);
     if (column === REPLICAS_UP) return this.stations.replicasUp(index, this.stations.queues(index));
     return column === STOPPED ? this.faults.stopped(index) : this.stations.totals.get(index, column);
   }
 
   router(index: i32, column: i32): number {
-    return this.routing.get(index, column);
+    return this.routing.get(index, column, this.period);
   }
 
   store(index: i32, column: i32): number {
@@ -321,14 +344,19 @@ export class Parts {
   }
 
   scaler(index: i32, column: i32): number {
+    if (column === MAX_SERVING && this.period !== WHOLE_RUN) return this.scalers[index]!.mostByPeriod.of(this.period);
     return this.scalers[index]!.get(column);
   }
 
   log(index: i32, column: i32): number {
+    if (column === PARTITION_IMBALANCE) return this.logs[index]!.partitions.imbalance(this.period);
     return this.logs[index]!.partitions.get(column);
   }
 
   group(log: i32, group: i32, column: i32): number {
-    return this.logs[log]!.consumers.get(group, column);
+    const consumers = this.logs[log]!.consumers;
+    if (this.period === WHOLE_RUN) return consumers.get(group, column);
+    if (column === HIGHEST_AGE) return consumers.highestAges[group]!.of(this.period);
+    return consumers.get(group, column) + consumers.correction(group, column, this.period);
   }
 }

@@ -4,6 +4,7 @@ import type { Ints, Reals } from './native.js';
 import type { Stations } from './stations.js';
 import { BEGAN, ENTRY, NEXT, PC, REPLAYING, STRIDE, TIMES } from './tasks.js';
 import type { Tasks } from './tasks.js';
+import { PeriodStarts } from './period-values.js';
 
 /**
  * Replicated writes at followers that can fall behind. A follower applies as many writes at once as it has servers. The others wait in its
@@ -18,6 +19,8 @@ export class Replay {
   private readonly arrived: Reals;
   private readonly waiting: Reals;
   private readonly area: Reals;
+  private readonly arrivedBefore: PeriodStarts = new PeriodStarts();
+  private readonly waitedBefore: PeriodStarts = new PeriodStarts();
 
   constructor(
     private readonly stations: Stations,
@@ -63,9 +66,20 @@ export class Replay {
   }
 
   /** Mean seconds that a write waits in the log of a station's replica (Little's law). */
-  meanWait(station: i32): number {
-    const arrived = this.arrived[station]!;
-    return arrived > 0 ? Math.max(0, this.area[station]! + this.waiting[station]! * this.clock[NOW]!) / arrived : 0;
+  meanWait(station: i32, period: i32): number {
+    const arrived = this.arrived[station]! - this.arrivedBefore.of(period, station);
+    return arrived > 0 ? Math.max(0, this.waited(station) - this.waitedBefore.of(period, station)) / arrived : 0;
+  }
+
+  private waited(station: i32): number {
+    return this.area[station]! + this.waiting[station]! * this.clock[NOW]!;
+  }
+
+  beginPeriod(): void {
+    const waited = newReals(this.area.length);
+    for (let station = 0; station < waited.length; station++) waited[station] = this.waited(station);
+    this.waitedBefore.begin(waited);
+    this.arrivedBefore.begin(this.arrived);
   }
 
   restart(): void {

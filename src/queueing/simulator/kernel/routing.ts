@@ -6,6 +6,7 @@ import type { Ints, Reals } from './native.js';
 import { Pin } from './pins.js';
 import type { Streams } from './random.js';
 import type { Stations } from './stations.js';
+import { PeriodStarts, WHOLE_RUN } from './period-values.js';
 
 export const ROUND_ROBIN = 0;
 export const WEIGHTED_ROUND_ROBIN = 1;
@@ -57,6 +58,7 @@ class RouterState {
   /** By replica: requests that have left its servers and are not answered yet. Empty for policies that count no requests. */
   readonly outside: Ints;
   readonly routed: Reals;
+  readonly routedBefore: PeriodStarts = new PeriodStarts();
   readonly pins: Pin[] = [];
   area: number = 0;
   until: number = 0;
@@ -298,7 +300,7 @@ export class Routing {
     }
   }
 
-  get(router: i32, column: i32): number {
+  get(router: i32, column: i32, period: i32): number {
     const way = this.ways[router]!;
     if (column === REMOVED) return way.removed;
     if (column === REMOVED_SINCE) return way.removedSince;
@@ -307,11 +309,16 @@ export class Routing {
     let sum: number = 0;
     let most: number = 0;
     for (let replica = 0; replica < way.routed.length; replica++) {
-      sum += way.routed[replica]!;
-      most = Math.max(most, way.routed[replica]!);
+      const routed = way.routed[replica]! - way.routedBefore.of(column === ROUTED ? WHOLE_RUN : period, replica);
+      sum += routed;
+      most = Math.max(most, routed);
     }
     if (column === ROUTED) return sum;
     return sum > 0 ? (most * way.routed.length) / sum : 1;
+  }
+
+  beginPeriod(): void {
+    for (let index = 0; index < this.ways.length; index++) this.ways[index]!.routedBefore.begin(this.ways[index]!.routed);
   }
 
   private integrate(way: RouterState): void {

@@ -10,6 +10,7 @@ import { BUSY_AREA } from './station-totals.js';
 import type { Stations } from './stations.js';
 import { REPLICAS_READY, SCALER_TICK } from './timers.js';
 import type { Timers } from './timers.js';
+import { PeriodPeaks } from './period-values.js';
 
 /** Columns of the measurements of a scaler, and the current number of replicas in service. */
 export const SERVING_AREA = 0;
@@ -48,6 +49,7 @@ export class Scaler {
   private area: number = 0;
   private until: number = 0;
   private most: i32;
+  readonly mostByPeriod: PeriodPeaks = new PeriodPeaks();
   private lagSum: number = 0;
   private lagCount: number = 0;
   private changes: number = 0;
@@ -151,6 +153,10 @@ export class Scaler {
     this.changes = 0;
   }
 
+  beginPeriod(): void {
+    this.mostByPeriod.begin(this.serving);
+  }
+
   /** Value of a column since the last restart. The area is the integral until now. */
   get(column: i32): number {
     switch (column) {
@@ -187,6 +193,7 @@ export class Scaler {
     const before = this.serving;
     this.serving = count;
     if (count > this.most) this.most = count;
+    this.mostByPeriod.offer(count);
     this.changes++;
     if (this.stations.perReplica[this.station]! === 0) {
       this.routing.integrateAll();

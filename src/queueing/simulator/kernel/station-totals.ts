@@ -3,6 +3,7 @@ import { NOW } from './events.js';
 import { counted, newReals } from './native.js';
 import type { Ints, List, Reals } from './native.js';
 import type { Queue } from './queue.js';
+import { PeriodStarts, WHOLE_RUN } from './period-values.js';
 
 /** Columns of the totals of a station. */
 export const BUSY_AREA = 0;
@@ -32,6 +33,7 @@ export const CRASHED = 16;
 export class StationTotals {
   /** Service time of each queue's servers. */
   readonly given: Reals;
+  private readonly givenBefore: PeriodStarts = new PeriodStarts();
   private readonly stillWaiting: Reals;
   private readonly waitedSoFar: Reals;
 
@@ -69,6 +71,10 @@ export class StationTotals {
     this.quotas.restart();
   }
 
+  beginPeriod(): void {
+    this.givenBefore.begin(this.given);
+  }
+
   /** Value of a column since the last restart. Areas are integrals over time until now. */
   get(station: i32, column: i32): number {
     const sums = this.queues[this.first[station]!]!.sums;
@@ -89,7 +95,7 @@ export class StationTotals {
       case WAITED_SO_FAR:
         return this.waitedSoFar[station]!;
       default:
-        return this.imbalance(station);
+        return this.imbalance(station, WHOLE_RUN);
     }
   }
 
@@ -105,16 +111,17 @@ export class StationTotals {
   }
 
   /** Service time of the busiest queue divided by the mean. */
-  private imbalance(station: i32): number {
+  imbalance(station: i32, period: i32): number {
     const end = this.first[station + 1]!;
     let most: number = 0;
     let sum: number = 0;
     let count: number = 0;
     for (let queue = this.first[station]!; queue < end; queue++) {
+      const given = this.given[queue]! - this.givenBefore.of(period, queue);
       // Replicas that a scaler never added are not part of the mean.
-      if (this.scaled[station]! === 0 || this.given[queue]! > 0) count++;
-      most = Math.max(most, this.given[queue]!);
-      sum += this.given[queue]!;
+      if (this.scaled[station]! === 0 || given > 0) count++;
+      most = Math.max(most, given);
+      sum += given;
     }
     return sum > 0 ? (most * count) / sum : 1;
   }

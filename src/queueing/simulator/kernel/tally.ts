@@ -3,6 +3,7 @@ import { binOf, Counts, MANTISSA } from './histogram.js';
 import type { Image } from './image.js';
 import { counted, newList, newReals } from './native.js';
 import type { Count, List, Reals } from './native.js';
+import { PeriodPeaks } from './period-values.js';
 
 /** Columns of a tally. */
 export const ARRIVALS = 0;
@@ -56,6 +57,8 @@ export class Row {
   private timeouts: Counts | null = null;
   private timeoutSeconds: number = 0;
   private shortestTimeout: number = Infinity;
+  /** The negative of the shortest timeout of each period. */
+  readonly quickestTimeouts: PeriodPeaks = new PeriodPeaks();
   private retries: number = 0;
   /** Ages of the unfinished calls. Null until the end of the run. */
   private ages: Counts | null = null;
@@ -110,6 +113,7 @@ export class Row {
     this.fail(TIMED_OUT - 1);
     this.timeoutSeconds += waited;
     if (waited < this.shortestTimeout) this.shortestTimeout = waited;
+    this.quickestTimeouts.offer(-waited);
     this.timeoutCounts().count(binOf(waited));
   }
 
@@ -208,6 +212,16 @@ export class Row {
     return this.recent;
   }
 
+  /** The same without a reset. Those of a flow are written to `sum`. */
+  peekCounts(sum: Counts): Counts {
+    const earlier = this.earlier;
+    if (earlier === null) return this.recent;
+    sum.clear();
+    earlier.addTo(sum);
+    this.recent.addTo(sum);
+    return sum;
+  }
+
   /** Moves the recent latencies of a flow to its other latencies. */
   forgetRecent(): void {
     const earlier = this.earlier;
@@ -220,6 +234,7 @@ export class Row {
 /** The rows of the flows, followed by those of the owners. Those of the boundaries continue the owners. */
 export class Tally {
   private readonly rows: List<Row>;
+  private readonly sum: Counts = new Counts();
 
   constructor(
     image: Image,
@@ -233,6 +248,15 @@ export class Tally {
   /** @inline */
   at(row: i32): Row {
     return this.rows[row]!;
+  }
+
+  /** The latencies of a row since the restart. They are valid until the next call. */
+  latencies(row: i32): Counts {
+    return this.rows[row]!.peekCounts(this.sum);
+  }
+
+  beginPeriod(): void {
+    for (let row = 0; row < this.rows.length; row++) this.rows[row]!.quickestTimeouts.begin(-Infinity);
   }
 
   ofOwner(owner: i32): Row {

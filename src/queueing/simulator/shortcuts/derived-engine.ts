@@ -50,6 +50,14 @@ export abstract class DerivedEngine<Inner extends Engine> implements Engine {
     this.inner.restart();
   }
 
+  beginPeriod(): void {
+    this.inner.beginPeriod?.();
+  }
+
+  selectPeriod(period: number): void {
+    this.inner.selectPeriod?.(period);
+  }
+
   recordUnfinished(): void {
     this.inner.recordUnfinished();
   }

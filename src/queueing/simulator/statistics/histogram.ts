@@ -48,6 +48,22 @@ export function plusMultiple(own: Histogram, { first: from, bins: added, total }
   return { ...own, first, bins, total: own.total + total * factor };
 }
 
+/** A count below this is a rounding error. */
+const ROUNDING = 1e-6;
+
+/** The values that a histogram has gained since an earlier state of it. Null without any. */
+export function gainedSince(own: Histogram, earlier: Histogram): Histogram | null {
+  const bins = own.bins.slice();
+  const offset = earlier.first - own.first;
+  for (let index = 0; index < earlier.bins.length; index++) {
+    const count = bins[offset + index]! - earlier.bins[index]!;
+    bins[offset + index] = count > ROUNDING ? count : 0;
+  }
+  const from = bins.findIndex((count) => count > 0);
+  const to = bins.findLastIndex((count) => count > 0);
+  return from < 0 ? null : { ...own, first: own.first + from, bins: bins.slice(from, to + 1), total: own.total - earlier.total };
+}
+
 /** Number of the values that were simulated. */
 export function observedIn({ total, weight = 1 }: Histogram): number {
   return Math.round(total / weight);
@@ -76,7 +92,7 @@ export function quantileOf({ first, bins, total }: Histogram, ratio: number): nu
 /** Number of values in the bins that begin at or above a value. */
 export function countAbove({ first, bins }: Histogram, value: number): number {
   let sum = 0;
-  for (const [index, count] of bins.entries()) if (count > 0 && edge(first + index) >= value) sum += count;
+  for (let index = 0; index < bins.length; index++) if (bins[index]! > 0 && edge(first + index) >= value) sum += bins[index]!;
   return sum;
 }
 

@@ -26,7 +26,7 @@ import { bufferMeasures } from './buffer-measure.js';
 export function measurementsOf(
   model: Model,
   samples: readonly Sample[],
-  step: number,
+  timeline: Timeline | null,
   facts: { wallSeconds: number; abortedAt: number | null; notes: readonly string[]; relaxation: readonly number[] },
 ): Measurements {
   const { network } = model;
@@ -107,7 +107,7 @@ export function measurementsOf(
     ),
     ...(network.ledger && followed.length > 0 && { anomalies: anomalyMeasures(network.ledger, followed) }),
     ...(usages.length > 0 && { usage: meanUsage(usages, estimate) }),
-    timeline: timelineOf(samples, step),
+    timeline,
     ...faultRunsOf(samples),
     run: {
       events: samples.reduce((sum, sample) => sum + sample.events, 0),
@@ -218,7 +218,7 @@ function faultRunsOf(samples: readonly Sample[]): Pick<Measurements, 'faultRuns'
 }
 
 /** Timelines of all replications, averaged by step. */
-function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
+export function timelineOf(samples: readonly Sample[], step: number): Timeline | null {
   const [first] = samples;
   if (!first) return null;
   const steps = Math.min(...samples.map((sample) => sample.course.inFlight.length));

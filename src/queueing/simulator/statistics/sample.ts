@@ -5,8 +5,7 @@ import { logSample, type LogSample } from './log-measure.js';
 import { timeoutSample, type TimeoutSample, type Waits } from './timeouts.js';
 import { hangingCalls, meanWithAges, unfinishedSample } from './unfinished.js';
 import type { Interval } from '../primitives/intervals.js';
-import type { Model } from '../program/model.js';
-import type { ReplicationTimeline, Replication } from '../replication.js';
+import type { MeasuredPart, Replication, ReplicationTimeline } from '../replication.js';
 import { LIMITER_REQUESTS, LIMITER_REFUSALS } from '../kernel/buckets.js';
 import { COMMITS, CONFLICTS, COPY_AGE, FAILING, FAILOVERS, LOST, READS, STALE } from '../kernel/replicas.js';
 import { HEALTHY_AREA, ROUTED, ROUTED_IMBALANCE } from '../kernel/routing.js';
@@ -85,10 +84,21 @@ export interface CallSample {
 /** Ratio of the arrivals above which additional requests in flight count as unanswered. */
 const BACKLOG_RATIO = 0.05;
 
-export function sampleOf(model: Model, replication: Replication): Sample {
-  const { kernel, from, course } = replication;
+/** The sample of a replication that has ended, and those of the periods that it has measured, in the order of their starts. */
+export function samplesOf(replication: Replication): { readonly sample: Sample; readonly shared: readonly Omit<Sample, 'course'>[] } {
+  replication.kernel.recordUnfinished();
+  const sample = sampleOf(replication);
+  const shared = replication.periods.map((part, period) => {
+    part.kernel.selectPeriod?.(period);
+    const { course: _, ...own } = sampleOf(part);
+    return own;
+  });
+  return { sample, shared };
+}
+
+function sampleOf(replication: MeasuredPart): Sample {
+  const { model, kernel, from, course } = replication;
   const { network } = model;
-  kernel.recordUnfinished();
   const seconds = Math.max(Number.MIN_VALUE, kernel.now - from);
   const ratio = (part: number, whole: number): number | null => (whole > 0 ? part / whole : null);
   const scaled = (network.scalers ?? []).map((_, index): ScalerSample => {
@@ -184,7 +194,7 @@ function overlap({ at, end }: Interval, from: number, until: number): number {
  * Number of requests in progress at the end of the run that are no sign of an overload: those of the last start of a schedule, and those of
  * users who wait for their answers. Owners get as many calls for each request of a flow as in the whole run.
  */
-function notLate({ kernel, model, before }: Replication, row: number): number {
+function notLate({ kernel, model, before }: MeasuredPart, row: number): number {
   const ofFlow = (flow: number): number =>
     model.closed[flow] === true ? Math.max(0, kernel.outcome(flow, INSIDE) - (before[flow] ?? 0)) : (model.bursts[flow] ?? 0);
   if (row < model.bursts.length) return ofFlow(row);
@@ -196,7 +206,7 @@ function notLate({ kernel, model, before }: Replication, row: number): number {
   return all * (model.closed.includes(true) ? Math.max(1, calls) : calls);
 }
 
-function callSample(replication: Replication, row: number, seconds: number): CallSample {
+function callSample(replication: MeasuredPart, row: number, seconds: number): CallSample {
   const { kernel, model, before } = replication;
   const get = (column: number): number => kernel.outcome(row, column);
   const arrivals = get(ARRIVALS);

@@ -10,6 +10,11 @@ import { ARRIVED, BUSY_AREA, REPLICAS_UP, STARTED } from '../kernel/station-tota
 /** Counters of a part: the requests that have arrived and those that have got a place, and the seconds for which places were held. */
 type Counts = readonly [arrived: number, started: number, busy: number];
 
+interface Recent {
+  started: number;
+  busy: number;
+}
+
 const NONE: Counts = [0, 0, 0];
 /** Requests over which a time is averaged at least. The quotient of fewer is too high on average. */
 const RECENT = 20;
@@ -24,7 +29,7 @@ export class UsageRecorder {
   private atStep: readonly Counts[] = [];
   private atStart: readonly Counts[] = [];
   /** By part: the last requests that got a place, and their seconds. */
-  private readonly recent: { started: number; busy: number }[] = [];
+  private readonly recent: Recent[] = [];
   /** By station: the replicas that were up at `seenAt`, and their integral from the start of the measurement until then. */
   private up: readonly number[] = [];
   private upArea: readonly number[] = [];
@@ -42,7 +47,7 @@ export class UsageRecorder {
   /** Ends a step of some seconds. */
   record(seconds: number): void {
     const counts = this.counts();
-    this.course.push(this.usageOf(difference(counts, this.atStep), seconds, this.up));
+    this.course.push(this.usageOf(difference(counts, this.atStep), seconds, this.up, this.recent));
     this.atStep = counts;
     this.countReplicas();
   }
@@ -59,15 +64,36 @@ export class UsageRecorder {
 
   /** The usage in the seconds since the start of the measurement. */
   measured(seconds: number): Usage {
+    return this.since(this.atStart, [], seconds);
+  }
+
+  /** Starts a period within the step that ends at `stepEnd`. Returns the function that measures its seconds at the end of the run. */
+  beginPeriod(stepEnd: number): (seconds: number) => Usage {
+    const counts = this.counts();
+    // The replicas that are up now count for the rest of the step.
+    const upArea = this.replicasUp().map(
+      (up, station) => (this.upArea[station] ?? 0) + (this.up[station] ?? 0) * (stepEnd - this.seenAt) - up * (stepEnd - this.kernel.now),
+    );
+    return (seconds) => this.since(counts, upArea, seconds);
+  }
+
+  private since(counts: readonly Counts[], upArea: readonly number[], seconds: number): Usage {
     this.countReplicas();
-    const replicas = this.upArea.map((area) => (area < INSTANT * seconds ? 0 : area / seconds));
-    return this.usageOf(difference(this.counts(), this.atStart), seconds, replicas);
+    const replicas = this.upArea
+      .map((area, station) => area - (upArea[station] ?? 0))
+      .map((area) => (area < INSTANT * seconds ? 0 : area / seconds));
+    return this.usageOf(
+      difference(this.counts(), counts),
+      seconds,
+      replicas,
+      this.recent.map((each) => ({ ...each })),
+    );
   }
 
   /** A request that got no place counts with the time of those that got one. */
-  private usageOf(counts: readonly Counts[], seconds: number, replicas: readonly number[]): Usage {
+  private usageOf(counts: readonly Counts[], seconds: number, replicas: readonly number[], recents: Recent[]): Usage {
     const demands = counts.map(([arrived, started, busy], part) => {
-      const recent = (this.recent[part] ??= { started: 0, busy: 0 });
+      const recent = (recents[part] ??= { started: 0, busy: 0 });
       const kept = Math.min(1, Math.max(0, RECENT - started) / Math.max(1, recent.started));
       recent.started = kept * recent.started + Math.max(0, started);
       recent.busy = kept * recent.busy + busy;
@@ -78,11 +104,15 @@ export class UsageRecorder {
   }
 
   private countReplicas(): void {
-    const { kernel } = this;
-    const elapsed = kernel.now - this.seenAt;
+    const elapsed = this.kernel.now - this.seenAt;
     this.upArea = this.up.map((up, station) => (this.upArea[station] ?? 0) + up * elapsed);
     this.seenAt += elapsed;
-    this.up = this.network.stations.map(({ replicas }, station) => {
+    this.up = this.replicasUp();
+  }
+
+  private replicasUp(): number[] {
+    const { kernel } = this;
+    return this.network.stations.map(({ replicas }, station) => {
       const scaler = this.scalers.get(station);
       return scaler === undefined ? Math.min(replicas, kernel.station(station, REPLICAS_UP)) : kernel.scaler(scaler, SERVING_UP);
     });

@@ -96,6 +96,14 @@ export function restart(): void {
   kernel.restart();
 }
 
+export function beginPeriod(): void {
+  kernel.beginPeriod();
+}
+
+export function selectPeriod(period: i32): void {
+  kernel.selectPeriod(period);
+}
+
 export function untilChange(): f64 {
   return kernel.untilChange();
 }
@@ -217,7 +225,7 @@ export function groupAges(log: i32, group: i32): Counts {
 }
 
 export function latencies(row: i32): Counts {
-  return kernel.tally.at(row).counts();
+  return kernel.tally.latencies(row);
 }
 
 export function timeouts(row: i32): Counts {

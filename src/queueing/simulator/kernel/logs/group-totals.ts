@@ -22,6 +22,7 @@ import {
 } from './group-columns.js';
 import { Group } from './group.js';
 import type { Partitions } from './partitions.js';
+import { PeriodPeaks, PeriodStarts } from '../period-values.js';
 
 /** The lag and the measurements of the consumer groups of a log. */
 export class GroupTotals {
@@ -35,6 +36,12 @@ export class GroupTotals {
   protected readonly cells: Reals;
   private readonly latencies: Counts[] = [];
   private readonly ages: Counts[] = [];
+  /** By group. */
+  readonly highestAges: PeriodPeaks[] = [];
+  /** By period: its start, and what its cells have beyond their increase since then. */
+  private readonly periodsFrom: number[] = [];
+  private readonly corrections: Reals[] = [];
+  private readonly cellsBefore: PeriodStarts = new PeriodStarts();
 
   constructor(
     image: Image,
@@ -51,6 +58,7 @@ export class GroupTotals {
       this.groups.push(new Group(image));
       this.latencies.push(new Counts());
       this.ages.push(new Counts());
+      this.highestAges.push(new PeriodPeaks());
     }
   }
 
@@ -61,6 +69,18 @@ export class GroupTotals {
       this.lagArea[group]! += this.lag(group) * (now - this.until[group]!);
       this.until[group] = now;
     }
+  }
+
+  beginPeriod(): void {
+    this.periodsFrom.push(this.clock[NOW]!);
+    this.corrections.push(newReals(this.cells.length));
+    this.cellsBefore.begin(this.cells);
+    for (let group = 0; group < this.groups.length; group++) this.highestAges[group]!.begin(0);
+  }
+
+  /** The amount that a period counts in a column beyond its increase, for messages from before its start. */
+  correction(group: i32, column: i32, period: i32): number {
+    return column < COLUMNS ? this.corrections[period]![group * COLUMNS + column]! : 0;
   }
 
   groupCount(): i32 {
@@ -94,7 +114,12 @@ export class GroupTotals {
 
   /** Takes back counts of a column, as far as they are within the measurement. */
   protected uncount(group: i32, column: i32, count: number): void {
-    this.cells[group * COLUMNS + column] = Math.max(0, this.cells[group * COLUMNS + column]! - count);
+    const at = group * COLUMNS + column;
+    this.cells[at] = Math.max(0, this.cells[at]! - count);
+    for (let period = 0; period < this.corrections.length; period++) {
+      const corrections = this.corrections[period]!;
+      corrections[at] = Math.max(corrections[at]!, this.cellsBefore.of(period, at) - this.cells[at]!);
+    }
   }
 
   /** Records the seconds from the publication of a message until its first attempt. */
@@ -108,6 +133,17 @@ export class GroupTotals {
     if (until <= first) return;
     if (first >= this.measuredFrom) this.cells[group * COLUMNS + GROUP_WAITED]! += until - first;
     else this.recordWait(group, until - published);
+    this.countEarlierWait(group, published, first);
+  }
+
+  /** A period that began after the first attempt of a message has not counted its wait yet. */
+  private countEarlierWait(group: i32, published: number, first: number): void {
+    for (let period = 0; period < this.corrections.length; period++) {
+      if (first >= this.periodsFrom[period]!) continue;
+      const corrections = this.corrections[period]!;
+      corrections[group * COLUMNS + GROUP_WAITED]! += first - published;
+      corrections[group * COLUMNS + GROUP_STARTED]!++;
+    }
   }
 
   /** Records a message that is not handled at the end of the run. */
@@ -130,6 +166,7 @@ export class GroupTotals {
     this.count(group, outcome);
     const latency = this.clock[NOW]! - published;
     if (latency > this.cells[group * COLUMNS + HIGHEST_AGE]!) this.cells[group * COLUMNS + HIGHEST_AGE] = latency;
+    if (this.corrections.length > 0) this.highestAges[group]!.offer(latency);
     if (outcome !== HANDLED) {
       this.count(group, ABANDONED);
       this.cells[group * COLUMNS + ABANDONED_AGES]! += latency;

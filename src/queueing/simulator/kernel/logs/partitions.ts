@@ -11,6 +11,7 @@ import { BATCH_IS_DUE, LEADER_IS_READY } from '../timers.js';
 import type { Timers } from '../timers.js';
 import type { Scopes } from '../records/scopes.js';
 import { Partitioner } from './partitioner.js';
+import { PeriodStarts, WHOLE_RUN } from '../period-values.js';
 
 /** Acknowledgements that a publisher waits for: none, that of the leader, or those of all replicas. */
 export const ACKS_NONE = 0;
@@ -76,6 +77,7 @@ export class Partitions {
   private missingArea: number = 0;
   private until: number = 0;
   private readonly given: Reals;
+  private readonly givenBefore: PeriodStarts = new PeriodStarts();
   private published: number = 0;
   private lost: number = 0;
   /** Number of messages in all partitions, read and unread. */
@@ -284,16 +286,21 @@ export class Partitions {
     this.integrate();
     if (column === PUBLISHED) return this.published;
     if (column === LOST_MESSAGES) return this.lost;
-    return column === MISSING_AREA ? this.missingArea / this.partitioner.lanes : this.imbalance();
+    return column === MISSING_AREA ? this.missingArea / this.partitioner.lanes : this.imbalance(WHOLE_RUN);
+  }
+
+  beginPeriod(): void {
+    this.givenBefore.begin(this.given);
   }
 
   /** Number of messages of the busiest partition divided by the mean. */
-  private imbalance(): number {
+  imbalance(period: i32): number {
     let most: number = 0;
     let sum: number = 0;
     for (let partition = 0; partition < this.count; partition++) {
-      most = Math.max(most, this.given[partition]!);
-      sum += this.given[partition]!;
+      const given = this.given[partition]! - this.givenBefore.of(period, partition);
+      most = Math.max(most, given);
+      sum += given;
     }
     return sum > 0 ? (most * this.count) / sum : 1;
   }

@@ -17,7 +17,7 @@ export class Calendar {
   private readonly faults: readonly Disruption[];
   private readonly profiles: readonly ReturnType<typeof profileOf>[];
 
-  constructor({ model, warmup, horizon }: EngineSetup) {
+  constructor({ model, warmup, periodStarts, horizon }: EngineSetup) {
     const { network, experiment, schedule, storeSizes } = model;
     this.faults = experiment.disruptions.filter(({ effects }) => effects.length > 0);
     this.profiles = network.sources.flatMap(({ load }, source) =>
@@ -26,6 +26,7 @@ export class Calendar {
     const jumps = this.profiles.flatMap(({ times, rates }) => times.filter((_, at) => at > 0 && differ(rates[at], rates[at - 1])));
     const moments = [
       warmup,
+      ...periodStarts,
       horizon,
       ...jumps,
       ...schedule.interruptions.flatMap(({ at, end }) => [at, end]),

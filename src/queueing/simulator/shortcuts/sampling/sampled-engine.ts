@@ -31,6 +31,9 @@ export class SampledEngine extends DerivedEngine<SkippingEngine> {
   private restartedAt = 0;
   /** Integral of the weight of the requests, less 1, over the time since the restart. */
   private excessWeight = 0;
+  /** The time and that integral at the start of each period, and of the selected one. */
+  private readonly periods: { readonly at: number; readonly excessWeight: number }[] = [];
+  private selected: (typeof this.periods)[number] | undefined;
   /** By flow: the state at the last call of `recentQuantile`. */
   private earlier: Seen[] = [];
   /** By log and group: the last reading of the age of its oldest message. */
@@ -47,7 +50,8 @@ export class SampledEngine extends DerivedEngine<SkippingEngine> {
 
   /** The requests over Kish's effective sample size. */
   get weight(): number {
-    return 1 + (this.excessWeight > 0 ? this.excessWeight / (this.now - this.restartedAt) : 0);
+    const excess = this.excessWeight - (this.selected?.excessWeight ?? 0);
+    return 1 + (excess > 0 ? excess / (this.now - (this.selected?.at ?? this.restartedAt)) : 0);
   }
 
   run(until: number, budget: number): boolean {
@@ -88,6 +92,18 @@ export class SampledEngine extends DerivedEngine<SkippingEngine> {
     this.restartedAt = this.now;
     this.excessWeight = 0;
     this.sampler.discardSample();
+  }
+
+  /** No skip includes the start of a period. */
+  override beginPeriod(): void {
+    super.beginPeriod();
+    this.periods.push({ at: this.now, excessWeight: this.excessWeight });
+    this.sampler.discardSample();
+  }
+
+  override selectPeriod(period: number): void {
+    super.selectPeriod(period);
+    this.selected = this.periods[period];
   }
 
   recentQuantile(flow: number, ratio: number): number | null {

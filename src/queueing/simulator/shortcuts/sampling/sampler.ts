@@ -87,7 +87,7 @@ export class Sampler {
   private skipAfter(before: Totals, sampleSeconds: number, now: number): Skip | null {
     const totals = this.totals();
     const sample = totals.plus(before, -1);
-    const { warmup, horizon } = this.setup;
+    const { warmup, periodStarts, horizon } = this.setup;
     const hasFault = this.calendar.hasFault(now);
     const forBacklogs = this.backlogs.longestSkip(sample, sampleSeconds);
     if (forBacklogs === null) {
@@ -102,7 +102,7 @@ export class Sampler {
     const longest = Math.min(
       Math.min(this.nextChange, this.calendar.nextLoad(now - sampleSeconds / 2)) - now,
       LONGEST.ofSteady * steady,
-      LONGEST.ofRun * (now < warmup ? horizon : horizon - warmup),
+      LONGEST.ofRun * (horizon - ([warmup, ...periodStarts].findLast((start) => start <= now) ?? 0)),
       this.stores.longestSkip(sample, sampleSeconds, now),
       forBacklogs,
     );

@@ -20,7 +20,8 @@ export class Totals {
     private readonly histograms: ReadonlyMap<string, Histogram | null>,
   ) {}
 
-  static of(engine: Engine, { network, thresholds, code }: Model): Totals {
+  /** `further` names columns to read beside those that a skip extends. */
+  static of(engine: Engine, { network, thresholds, code }: Model, further: Partial<Record<Reader, readonly number[]>> = {}): Totals {
     const { logs = [] } = network;
     const primitives: Record<Reader, readonly unknown[] | undefined> = {
       outcome: thresholds,
@@ -41,7 +42,7 @@ export class Totals {
     };
     const values = (Object.keys(primitives) as Reader[]).map((reader) => {
       const { sums = [], machineSeconds = [] } = COLUMNS[reader];
-      const columns = [...sums, ...machineSeconds];
+      const columns = [...sums, ...machineSeconds, ...(further[reader] ?? [])];
       const rows = (primitives[reader] ?? []).map((_, index) => {
         const groups = reader === 'group' ? (logs[index]?.groups.length ?? 0) : 1;
         const row = new Array<number>(groups * WIDTH).fill(0);
@@ -63,7 +64,7 @@ export class Totals {
 
   /** 0 for a column that does not grow with the time. */
   value(reader: Reader, index: number, column: number, group = 0): number {
-    return this.values.get(reader)?.[index]?.[group * WIDTH + column] ?? 0;
+    return column < WIDTH ? (this.values.get(reader)?.[index]?.[group * WIDTH + column] ?? 0) : 0;
   }
 
   histogram(reader: HistogramReader, index: number, group = 0): Histogram | null {

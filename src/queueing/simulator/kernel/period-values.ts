@@ -1,0 +1,38 @@
+// Periods that last to the end of a run share its counters. A maximum or a ratio is no difference of two readings, and needs these.
+import { newReals } from './native.js';
+import type { Reals } from './native.js';
+
+/** The index of the period that stands for the whole measurement. */
+export const WHOLE_RUN = -1;
+
+/** The highest value since the start of each period. */
+export class PeriodPeaks {
+  private readonly peaks: number[] = [];
+
+  begin(value: number): void {
+    this.peaks.push(value);
+  }
+
+  offer(value: number): void {
+    for (let period = 0; period < this.peaks.length; period++) if (value > this.peaks[period]!) this.peaks[period] = value;
+  }
+
+  of(period: i32): number {
+    return this.peaks[period]!;
+  }
+}
+
+/** The values of some counters at the start of each period. */
+export class PeriodStarts {
+  private readonly starts: Reals[] = [];
+
+  begin(counters: Reals): void {
+    const copy = newReals(counters.length);
+    for (let index = 0; index < counters.length; index++) copy[index] = counters[index]!;
+    this.starts.push(copy);
+  }
+
+  of(period: i32, index: i32): number {
+    return period === WHOLE_RUN ? 0 : this.starts[period]![index]!;
+  }
+}

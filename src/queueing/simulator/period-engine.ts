@@ -1,0 +1,72 @@
+import { ANOMALIES } from '../network/index.js';
+import type { Engine } from './engine.js';
+import { OPEN_SECONDS, OPENINGS } from './kernel/guards/breaker.js';
+import { LAG_CHANGE, REBALANCES } from './kernel/logs/group-columns.js';
+import { AGE_SUM, CASES, CHANCES, EXAMPLE_LENGTH } from './kernel/records/cases.js';
+import { FAILING, FAILOVERS } from './kernel/replicas.js';
+import { CHANGES, SCALING_LAG_COUNT, SCALING_LAG_SECONDS } from './kernel/scaler.js';
+import type { Model } from './program/model.js';
+import { DerivedEngine, valueIn, type HistogramReader, type Reader } from './shortcuts/derived-engine.js';
+import { Totals } from './shortcuts/sampling/totals.js';
+import { gainedSince, type Histogram } from './statistics/histogram.js';
+
+/** The sums that do not grow in a steady state. */
+const REACTIONS = {
+  breaker: [OPEN_SECONDS, OPENINGS],
+  replicaSet: [FAILING, FAILOVERS],
+  scaler: [SCALING_LAG_SECONDS, SCALING_LAG_COUNT, CHANGES],
+  group: [REBALANCES, LAG_CHANGE],
+};
+
+/** The measurements of an engine since the construction of this one. Call `selectPeriod` before reading them. */
+export class PeriodEngine extends DerivedEngine<Engine> {
+  private readonly before: Totals;
+  /** By holder, anomaly and column. */
+  private readonly casesBefore: readonly (readonly ReadonlyMap<number, number>[])[];
+
+  constructor(inner: Engine, model: Model) {
+    super(inner);
+    this.beginPeriod();
+    this.before = Totals.of(inner, model, REACTIONS);
+    this.casesBefore = (model.network.ledger?.holders ?? []).map((_, holder) =>
+      ANOMALIES.map(
+        (__, anomaly) => new Map([CASES, CHANCES, AGE_SUM].map((column) => [column, inner.anomaly?.(holder, anomaly, column) ?? 0])),
+      ),
+    );
+  }
+
+  get now(): number {
+    return this.inner.now;
+  }
+
+  get weight(): number {
+    return this.inner.weight ?? 1;
+  }
+
+  run(until: number, budget: number): boolean {
+    return this.inner.run(until, budget);
+  }
+
+  recentQuantile(flow: number, ratio: number): number | null {
+    return this.inner.recentQuantile(flow, ratio);
+  }
+
+  /** Only the whole run has examples. */
+  anomaly(holder: number, anomaly: number, column: number): number {
+    if (column === EXAMPLE_LENGTH) return 0;
+    return (this.inner.anomaly?.(holder, anomaly, column) ?? 0) - (this.casesBefore[holder]?.[anomaly]?.get(column) ?? 0);
+  }
+
+  protected value(reader: Reader, index: number, column: number, group: number): number {
+    const own = valueIn(this.inner, reader, index, column, group);
+    const before = this.before.value(reader, index, column, group);
+    const canFall = reader === 'group' && column === LAG_CHANGE;
+    return before === 0 || canFall ? own - before : Math.max(0, own - before);
+  }
+
+  protected histogram(reader: HistogramReader, index: number, group: number): Histogram | null {
+    const own = this.inner[reader](index, group);
+    const before = this.before.histogram(reader, index, group);
+    return own && before ? gainedSince(own, before) : own;
+  }
+}
