@@ -94,7 +94,7 @@ export class TrackedComponent implements ProxyHandler<Fields> {
   }
 
   read(index: number, name: string): Value | undefined {
-    recordInput((this.inputs[index] ??= new Input()));
+    recordInput((this.inputs[index] ??= new Input({ type: 'property', subject: this.original.id, property: name })));
     return this.properties[name];
   }
 }

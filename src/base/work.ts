@@ -2,6 +2,8 @@
 export const work = {
   /** Solved networks. */
   solves: 0,
+  /** Components whose metrics were computed. */
+  components: 0,
   /** Simulated events. A run from the store adds none. */
   events: 0,
   /** The events that a budget pays for: simulated or from the store. */

@@ -11,14 +11,14 @@ export function backgroundShare({ demand, elastic, servers }: BackgroundLoad): E
 }
 
 /** The metrics of a component whose servers also do work outside of the flows. In a store with followers, the primary does it. */
-export function withBackgroundUtilisation(own: Estimates, load: BackgroundLoad | undefined): Estimates {
-  if (!load) return own;
-  const share = backgroundShare(load);
-  const plus = (flows: Estimate): Estimate =>
-    flows.value ? derive(`${flows.method}, and ${share.method}`, [flows, share], (busy, more) => Math.min(1, busy + more)) : share;
+export function withBackgroundUtilisation(own: Estimates, loadOf: () => BackgroundLoad | undefined): Estimates {
   return (name) => {
     const estimate = own(name);
-    if (!estimate || (name !== 'utilisation' && name !== 'primary_utilisation')) return estimate;
+    const load = name === 'utilisation' || name === 'primary_utilisation' ? loadOf() : undefined;
+    if (!estimate || !load) return estimate;
+    const share = backgroundShare(load);
+    const plus = (flows: Estimate): Estimate =>
+      flows.value ? derive(`${flows.method}, and ${share.method}`, [flows, share], (busy, more) => Math.min(1, busy + more)) : share;
     const writers = plus(own('primary_utilisation') ?? estimate);
     return (estimate.value ?? 0) > (writers.value ?? 0) ? estimate : writers;
   };

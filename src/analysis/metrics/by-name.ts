@@ -26,6 +26,10 @@ const CALL_METRICS: ReadonlyMap<string, (calls: CallMeasure) => Estimate> = new 
   ['availability', ({ availability }) => availability],
 ]);
 
+export function isCallMetric(name: string): boolean {
+  return CALL_METRICS.has(name);
+}
+
 /** The metrics of calls. `calls` is undefined for a component without callers. */
 export function callEstimates(calls: CallMeasure | undefined): Estimates {
   return (name) => {

@@ -1,12 +1,11 @@
 // Computes the metrics of a component once, and reuses them after an edit that changes none of their inputs.
 import { lazy, memoiseByObject, withFields } from '../../base/index.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
-import type { Measurements } from '../../queueing/network/index.js';
 import { ComputationCache } from '../../catalogue/contracts/incremental/computation-cache.js';
 import { BASELINE } from '../scenarios/experiment.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { componentMetrics, type ComponentMetrics, type Run } from './component.js';
-import type { IncrementalDesign } from '../incremental-design.js';
+import { trackedRun } from './tracked-run.js';
 
 interface MetricCache {
   readonly metrics: ComputationCache<ComponentMetrics>;
@@ -42,33 +41,13 @@ export function costsOf(architecture: Architecture, metricsFor: (component: Comp
 function cachedMetrics(component: Component, place: number, run: Run): ComponentMetrics {
   const { compiled, measurements } = run;
   const { incremental } = compiled;
-  const isTracked = !isKind(component, 'backup') && !isKind(component, 'analytics_cluster') && !isKind(component, 'stream_processor');
   // Results on demand can be read after the next edit, when the cache belongs to another design.
-  if (!isTracked || run.experiment !== BASELINE || measurements.error !== undefined || !incremental?.isOf(compiled))
+  if (run.experiment !== BASELINE || measurements.error !== undefined || !incremental?.isOf(compiled))
     return componentMetrics(component, run);
   const cache = metricCacheOf(incremental.generation);
-  if (cache.latest?.run !== run) cache.latest = { run, tracked: trackedRun(run, incremental) };
+  if (cache.latest?.run !== run) cache.latest = { run, tracked: trackedRun(run, (name, entries) => incremental.track(name, entries)) };
   const { tracked } = cache.latest;
   return cache.metrics.of(place, () => componentMetrics(component, tracked));
-}
-
-function trackedRun(run: Run, incremental: IncrementalDesign): Run {
-  const lists = Object.entries(run.measurements).map(([name, list]: [string, unknown]) => [
-    name,
-    Array.isArray(list) ? incremental.track(name, list) : list,
-  ]);
-  return {
-    ...run,
-    measurements: Object.fromEntries(lists) as Measurements,
-    demands: incremental.track('demands', run.demands),
-    published: incremental.track('published', run.published),
-    held: incremental.track('held', run.held),
-    saturations: incremental.track('saturations', run.saturations),
-    background: incremental.track('background', run.background),
-    sockets: incremental.track('sockets', run.sockets),
-    transfers: incremental.track('transfers', run.transfers),
-    callRates: incremental.track('call rates', run.callRates),
-  };
 }
 
 function needsCosts(component: Component): boolean {

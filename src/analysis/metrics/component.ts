@@ -1,3 +1,4 @@
+import { lazy } from '../../base/index.js';
 import { isKind, table, isStopped, type Component, type Scenario } from '../../model/index.js';
 import type { Estimate, Experiment, Measurements, Network, StationMeasure, Transfer, Visits } from '../../queueing/network/index.js';
 import type { Measured, Outage } from '../../catalogue/contracts/behaviour.js';
@@ -15,7 +16,7 @@ import { viewOf } from '../../catalogue/contracts/view.js';
 import { derive, known, total, unknown, weighted, type Estimates } from '../../catalogue/contracts/metrics/estimate.js';
 import type { Background } from '../capacity/background.js';
 import { withBackgroundUtilisation } from './background-utilisation.js';
-import { withFallback, recordEstimates, metricsOf, callEstimates } from './by-name.js';
+import { callEstimates, isCallMetric, metricsOf, recordEstimates } from './by-name.js';
 import { stationsByRole, type Servers } from './roles.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
@@ -26,6 +27,15 @@ import { takenShareIn } from '../../catalogue/kinds/batch-runs.js';
 import type { CallRates } from '../../catalogue/contracts/call-table.js';
 import { pushTrafficAt } from '../pushes/way.js';
 import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
+import { work } from '../../base/work.js';
+import {
+  compute,
+  recordComputation,
+  recordFact,
+  recordNetworkRead,
+  type Computed,
+  type Dependencies,
+} from '../../catalogue/contracts/incremental/computation.js';
 
 /** The measurements of a run, with the values that the metrics of all components need. */
 export interface Run {
@@ -81,7 +91,35 @@ export interface ComponentMetrics {
 
 export function componentMetrics(component: Component, run: Run): ComponentMetrics {
   const { architecture } = run.compiled;
-  const { figures, billed } = componentEstimates(component, run);
+  work.components++;
+  const { estimates, price, readByKind } = componentFormulas(component, run);
+  // These inputs also decide which metrics the kind returns.
+  recordComputation(readByKind);
+  return { metrics: metricsOf(declarationOf(architecture, component)?.metrics ?? [], estimates, architecture), ...price() };
+}
+
+type Price = Omit<ComponentMetrics, 'metrics'>;
+
+interface ComponentFormulas {
+  /** Reads only the inputs of the metric that it is asked for. */
+  readonly estimates: Estimates;
+  readonly price: () => Price;
+  readonly readByKind: Dependencies;
+}
+
+export function componentFormulas(component: Component, run: Run): ComponentFormulas {
+  const measured = measuredOf(component, run);
+  const ofKind = compute(() => kindEstimates(component, measured, run));
+  const { figures, billed } = componentEstimates(component, ofKind, measured, run);
+  const price = lazy(() => componentPrice(component, figures, billed(), run));
+  const estimates: Estimates = (name) => {
+    if (name === 'saturation') return run.saturations[component.id] ?? withoutResources(figures('utilisation'));
+    return name === 'cost' ? (price().cost ?? undefined) : (figures(name) ?? ruledOut(name));
+  };
+  return { estimates, price, readByKind: ofKind.dependencies };
+}
+
+function componentPrice(component: Component, figures: Estimates, billed: Estimates, run: Run): Price {
   const written = isStopped(component) ? 0 : viewOf<'component'>(component).cost;
   const bill = written === undefined ? billOf(component, billed, run) : null;
   const cost =
@@ -91,10 +129,7 @@ export function componentMetrics(component: Component, run: Run): ComponentMetri
         ? totalOf(bill)
         : (figures('cost') ?? null);
   const charges = bill !== null ? chargesOf(component.id, bill) : [];
-  const saturation = run.saturations[component.id] ?? withoutResources(figures('utilisation'));
-  const estimates = withFallback(cost ? { cost, saturation } : { saturation }, (name) => figures(name) ?? ruledOut(name));
   return {
-    metrics: metricsOf(declarationOf(architecture, component)?.metrics ?? [], estimates, architecture),
     charges,
     cost,
     hourlyCost: isKind(component, 'external_service')
@@ -111,7 +146,7 @@ function withoutResources(utilisation: Estimate | undefined): Estimate {
 
 /** The part of a run that the behaviour of a component can read. */
 export function measuredOf(component: Component, run: Run): Measured {
-  const { compiled, measurements, demands, published, held, backlogs, transfers, callRates, background, scenario, experiment, costs } = run;
+  const { compiled, measurements, demands, published, held, transfers, callRates, background, scenario, experiment, costs } = run;
   const { owners } = compiled.network;
   const roles = compiled.roles.get(component.id);
   return {
@@ -119,8 +154,14 @@ export function measuredOf(component: Component, run: Run): Measured {
     demands,
     published,
     held,
-    backlogs,
-    logs: compiled.network.logs ?? [],
+    get backlogs() {
+      recordNetworkRead();
+      return run.backlogs;
+    },
+    get logs() {
+      recordNetworkRead();
+      return compiled.network.logs ?? [];
+    },
     callRates,
     get received() {
       return (transfers[component.id] ?? []).flatMap(({ from, to, calls, bytes }) =>
@@ -129,14 +170,25 @@ export function measuredOf(component: Component, run: Run): Measured {
     },
     callsOf: (id) => measurements.owners[compiled.roles.get(id)?.get(ownerRole()) ?? -1],
     backgroundOf: (id) => background[id],
-    flowShare: takenShareIn(compiled.architecture, compiled.network.stations, demands),
-    outages: (station) => outagesOf(station, experiment),
-    isDisrupted: (id, effects) => effectsOn(id, experiment.disruptions, compiled).some((each) => effects.includes(each)),
+    get flowShare() {
+      recordNetworkRead();
+      return takenShareIn(compiled.architecture, compiled.network.stations, demands);
+    },
+    outages: (station) => {
+      const subject = compiled.network.stations[station]?.owner;
+      if (subject !== undefined) recordFact({ type: 'outages', subject });
+      return outagesOf(station, experiment);
+    },
+    isDisrupted: (id, effects) => {
+      if (effects.includes('down')) recordFact({ type: 'outages', subject: id });
+      return effectsOn(id, experiment.disruptions, compiled).some((each) => effects.includes(each));
+    },
     scenario,
     costs,
     timeSeries: (name) => {
       const { timeline } = run;
       const values = timeline?.series[name];
+      if (values) recordFact({ type: 'timeline', subject: name.slice(name.indexOf('.') + 1, name.lastIndexOf('.')) });
       return timeline && values ? { step: timeline.step, values } : null;
     },
     flowOutages: () => (scenario ? outagesIn(compiled, measurements, scenario, experiment) : {}),
@@ -161,9 +213,9 @@ function outagesOf(station: number, { disruptions }: Experiment): readonly Outag
   );
 }
 
-/** `billed` has the mean utilisation of all machines, where `figures` has that of the busiest role. */
-function componentEstimates(component: Component, run: Run): { readonly figures: Estimates; readonly billed: Estimates } {
-  const measured = measuredOf(component, run);
+type KindEstimates = Readonly<Record<string, Estimate>>;
+
+function kindEstimates(component: Component, measured: Measured, run: Run): KindEstimates {
   const unpriced = withOpenSockets(behaviourOf(component)?.measure?.(viewOf(component), measured) ?? {}, run.sockets[component.id]);
   const priced = pricingOf(component).pricedMetrics({
     architecture: measured.architecture,
@@ -171,23 +223,39 @@ function componentEstimates(component: Component, run: Run): { readonly figures:
     component,
     metrics: recordEstimates(unpriced),
   });
-  const own = priced ? { ...unpriced, ...priced } : unpriced;
-  if (isKind(component, 'external_service')) {
-    const all = withFallback(own, callEstimates(measured.calls()));
-    return { figures: all, billed: all };
+  return priced ? { ...unpriced, ...priced } : unpriced;
+}
+
+/** `billed` has the mean utilisation of all machines, where `figures` has that of the busiest role. */
+function componentEstimates(
+  component: Component,
+  ofKind: Computed<KindEstimates>,
+  measured: Measured,
+  run: Run,
+): { readonly figures: Estimates; readonly billed: () => Estimates } {
+  const ownOr =
+    (general: Estimates): Estimates =>
+    (name) => {
+      if (!Object.hasOwn(ofKind.value, name)) return general(name);
+      recordComputation(ofKind.dependencies);
+      return ofKind.value[name];
+    };
+  const called = lazy(() => callEstimates(measured.calls()));
+  const calls: Estimates = (name) => (isCallMetric(name) ? called()(name) : undefined);
+  if (isKind(component, 'external_service') || !isKind(component, 'placed')) {
+    const all = ownOr(isKind(component, 'external_service') ? calls : () => undefined);
+    return { figures: all, billed: () => all };
   }
-  if (!isKind(component, 'placed')) return { figures: recordEstimates(own), billed: recordEstimates(own) };
-  const calls = callEstimates(measured.calls());
-  const stations = stationEstimates(component.id, run);
-  const withUtilisation = (utilisation: Estimate): Estimates => {
-    const all = withFallback(own, (name) =>
-      name === 'utilisation' ? utilisation : name === 'queue_length' ? stations.queueLength : calls(name),
+  const stations = lazy(() => stationEstimates(component.id, run));
+  const withUtilisation = (utilisation: 'utilisation' | 'meanUtilisation'): Estimates => {
+    const all = ownOr((name) =>
+      name === 'utilisation' ? stations()[utilisation] : name === 'queue_length' ? stations().queueLength : calls(name),
     );
-    const loaded = withBackgroundUtilisation(all, run.background[component.id]);
+    const loaded = withBackgroundUtilisation(all, () => run.background[component.id]);
     return isKind(component, 'data_store') ? withStoredTelemetry(component, measured, loaded) : loaded;
   };
-  const figures = withUtilisation(stations.utilisation);
-  return { figures, billed: stations.meanUtilisation === stations.utilisation ? figures : withUtilisation(stations.meanUtilisation) };
+  const figures = withUtilisation('utilisation');
+  return { figures, billed: () => (stations().meanUtilisation === stations().utilisation ? figures : withUtilisation('meanUtilisation')) };
 }
 
 /** The monthly bill of a component and of its traffic. Null for a kind without one. */

@@ -1,5 +1,5 @@
-import { withFields } from '../../base/index.js';
-import type { Architecture } from '../../model/index.js';
+import { isDeepEqual, lazy, withFields } from '../../base/index.js';
+import type { Architecture, Period } from '../../model/index.js';
 import { atDailyPeak, lastingPeak, shapesOf, type Experiment, type Measurements, type Network } from '../../queueing/network/index.js';
 import { compile, type Compiled } from '../compile.js';
 import { BASELINE } from '../scenarios/experiment.js';
@@ -21,7 +21,8 @@ import { withUnsimulatedFaults } from '../scenarios/unsimulated.js';
 import { verdictsOfRun } from '../verdict/of-run.js';
 import { plainResults } from '../../catalogue/contracts/metrics/selection.js';
 import { metricsIn } from './run-metrics.js';
-import type { RunContext } from './run.js';
+import { runOf, type Extent, type RunContext } from './run.js';
+import { factsByMetric } from './facts.js';
 
 /** Computes all metrics from the measurements of an engine, and judges the expectations. The results are plain data. */
 export function resultsOf(compiled: Compiled, raw: Measurements, context: RunContext): Results {
@@ -43,13 +44,14 @@ function judgedResults(compiled: Compiled, raw: Measurements, context: RunContex
   const loads = run ? loadsOfRun(network, experiment) : [experiment.load];
   const variants = loads.map((load) => variantsAt(compiled.design, load, solvedMetrics));
   const fit = fitRangesOf(compiled.design, variants);
+  const extentOf = (period?: Period): Extent => ({
+    load: scenario ? experiment.load : [],
+    from: period?.from ?? 0,
+    until: period?.until ?? run?.simulatedSeconds ?? null,
+  });
   const metricsAt: MetricsAt = (found, load, period) =>
-    metricsIn(
-      compiled,
-      found,
-      { ...context, experiment: load },
-      { load: scenario ? experiment.load : [], from: period?.from ?? 0, until: period?.until ?? run?.simulatedSeconds ?? null },
-    );
+    (run && found.engine === 'solver' ? solvedBeside : metricsIn)(compiled, found, { ...context, experiment: load }, extentOf(period));
+  const facts = lazy(() => factsByMetric(runOf(compiled, measurements, context, extentOf())));
   const own = settle(run ? simulatedMetrics(network, measurements, experiment, metricsAt) : metricsAt(measurements, experiment));
   // Any other load of the solver is one point of a shape.
   const metrics = run || experiment === BASELINE ? withMonthlyMetrics(own, network, measurements, experiment, metricsAt) : own;
@@ -75,12 +77,25 @@ function judgedResults(compiled: Compiled, raw: Measurements, context: RunContex
         steady: scenario ? null : (variants[0] ?? null),
         fit,
         findsCauses: context.causes !== false,
+        factsOf: (name) => facts()(name),
         arrivals,
         solvedAt,
       }),
     notes: () => [...new Set([...results.notes, ...missingNotes(results)])],
   });
   return withOriginMarks(withFitRanges(complete, fit, arrivals), architecture);
+}
+
+const lastSolved = new WeakMap<Measurements, { readonly compiled: Compiled; readonly inputs: unknown; readonly metrics: Results }>();
+
+/** The solved metrics that a simulation needs, such as those of a month. They stay the same from one replication to the next. */
+function solvedBeside(compiled: Compiled, solved: Measurements, { scenario, experiment }: RunContext, extent: Extent): Results {
+  const inputs = [scenario, experiment, extent];
+  const known = lastSolved.get(solved);
+  if (known?.compiled === compiled && isDeepEqual(known.inputs, inputs)) return known.metrics;
+  const metrics = metricsIn(compiled, solved, { scenario, experiment, seed: null, notes: [] }, extent);
+  lastSolved.set(solved, { compiled, inputs, metrics });
+  return metrics;
 }
 
 /** The highest load of a run, and its written load when that is another one. */

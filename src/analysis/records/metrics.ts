@@ -21,6 +21,11 @@ import { undeliveredAt } from './undelivered.js';
 
 const RATIOS = ['missed_own_writes', 'lost_updates', 'duplicate_effects', 'diverged_writes'] as const;
 
+/** True for the metrics that `withAnomalies` can replace. */
+export function isAnomalyMetric(name: string): boolean {
+  return [...RATIOS, 'stale_reads', 'stale_age', 'lost_writes', 'aborts'].includes(name);
+}
+
 interface Subject {
   readonly id: string;
   readonly run: Run;

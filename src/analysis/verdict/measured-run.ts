@@ -5,6 +5,8 @@ import type { MetricsAt } from '../metrics/simulated.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Variants } from '../origins/variants.js';
 import type { FitRanges } from '../origins/fit-ranges.js';
+import type { Fact } from '../../catalogue/contracts/incremental/fact.js';
+import type { MetricName } from '../metrics/facts.js';
 
 /** A run with its metrics, and what the verdicts may ask about other loads and variants of its design. */
 export interface MeasuredRun {
@@ -21,6 +23,8 @@ export interface MeasuredRun {
   readonly fit: FitRanges | null;
   /** False when nobody reads the cause of a failure. */
   readonly findsCauses: boolean;
+  /** The facts that a metric has read in the whole run. Nothing is tracked before the first call. */
+  readonly factsOf: (name: MetricName) => readonly Fact[];
   /** The calls per second that reach a component. */
   readonly arrivals: (id: string) => number;
   /** The verdicts of the solver under another load. */

@@ -199,9 +199,8 @@ export interface Measured {
   readonly published: readonly LogDemand[];
   /** The offered load of every pool. */
   readonly held: readonly Pick<Demand, 'rate' | 'work'>[];
-  /** Its reads are not tracked, so the metrics of its readers are not cached. */
+  /** A read of this, of `backlogs` or of `flowShare` depends on the whole network, and keeps a component out of the cache of metrics. */
   readonly logs: readonly Log[];
-  /** Its reads are not tracked either. */
   readonly backlogs: Backlogs;
   readonly callRates: CallRates;
   /** The traffic to the component by caller id, in the steady state. */
@@ -210,7 +209,6 @@ export interface Measured {
   callsOf(component: string): CallMeasure | undefined;
   /** The work that reaches a component outside of the flows. Undefined without any. */
   backgroundOf(component: string): BackgroundLoad | undefined;
-  /** Its reads are not tracked, so the metrics of its callers are not cached. */
   readonly flowShare: FlowShare;
   /** The outages of a station in the scenario, in the order of its events. */
   outages(station: number): readonly Outage[];

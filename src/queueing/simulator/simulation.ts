@@ -14,14 +14,12 @@ import { measuredSpan, type PlannedPeriod } from './periods.js';
 import { initialNetwork, plan, routingCost, type Plan } from './plan.js';
 import { asFluid, FluidRun } from './shortcuts/fluid/fluid-run.js';
 import { ShortcutRun } from './shortcuts/shortcut-run.js';
-import { Streams } from './kernel/random.js';
 import { PILOT_POINTS, piloted, type Piloted } from './pilot.js';
-import { prefill, type Contents } from './program/prefill.js';
-import { LARGE, largeContents } from './program/prefilled-stores.js';
+import type { Contents } from './program/prefill.js';
+import { cachedContents, LARGE, largeContents } from './program/prefilled-stores.js';
 import { PILOT, Replication } from './replication.js';
 import { samplesOf, type Sample } from './statistics/sample.js';
 import { flowProgress, type FlowProgress } from './statistics/so-far.js';
-import { seeds } from './program/seeds.js';
 import { bytesOf, scaledStores, storeSize } from './program/store-size.js';
 
 /** Maximum number of points of a timeline. */
@@ -317,7 +315,7 @@ export class Simulation {
       const name = `contents ${store.owner} ${at}`;
       const size = this.model.storeSizes[at] ?? storeSize(store);
       const changes = this.planned.changes[at];
-      if (size.entries <= LARGE) return prefill(store, rate, new Streams(seeds(this.seed, index, [name])), size, changes);
+      if (size.entries <= LARGE) return cachedContents(store, rate, this.seed, index, name, size, changes);
       const found = largeContents(store, rate, this.seed, name, size, changes);
       this.largeStoreContents.set(at, found);
       return found;

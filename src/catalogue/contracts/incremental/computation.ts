@@ -1,4 +1,5 @@
 // Incremental computation: a result is computed again only when one of the inputs that it read has changed. Between two keystrokes nearly none has.
+import type { Fact } from './fact.js';
 
 let computations = 0;
 let revision = 0;
@@ -11,6 +12,8 @@ export class Input {
   lastReader = 0;
   /** The last search that reached it, see `markInputs`. */
   lastSearch = 0;
+
+  constructor(readonly fact?: Fact) {}
 }
 
 /** The inputs that a computation read, directly or through other computations. */
@@ -120,4 +123,36 @@ export function computeNested<T>(computation: () => T): T {
 /** Records reads outside of any computation here from now on. */
 export function recordInto(dependencies: Dependencies): void {
   current = dependencies;
+}
+
+const NETWORK = Object.assign(new Input({ type: 'network' }), { changed: Infinity });
+
+/** Records a read of the network beside its tracked tables. No cache reuses the result of the running computation. */
+export function recordNetworkRead(): void {
+  recordInput(NETWORK);
+}
+
+let isCollecting = false;
+
+/** Records a fact that no cached result depends on, such as an outage. It has an effect only within `factsReadBy`. */
+export function recordFact(fact: Fact): void {
+  if (isCollecting) recordInput(new Input(fact));
+}
+
+/** Runs a computation, and returns each fact that it has read once, with those of the memoised results that it has used. */
+export function factsReadBy(computation: () => unknown): Fact[] {
+  const wasCollecting = isCollecting;
+  isCollecting = true;
+  try {
+    const reached = new Set([compute(computation).dependencies]);
+    const facts = new Map<string, Fact>();
+    // The loop also visits the computations that it adds.
+    for (const each of reached) {
+      for (const { fact } of each.inputs) if (fact) facts.set(JSON.stringify(fact), fact);
+      for (const other of each.computations) reached.add(other);
+    }
+    return [...facts.values()];
+  } finally {
+    isCollecting = wasCollecting;
+  }
 }

@@ -1,10 +1,14 @@
 import { isDeepEqual } from '../../../base/index.js';
 import { Input, recordInput } from './computation.js';
+import type { Fact } from './fact.js';
 
 /** A table or list that is built anew for every design. Each entry is an input of its own, so a reader depends only on the entries that it reads. */
 export class TrackedTable<T extends object> implements ProxyHandler<T> {
   private readonly inputs = new Map<string, Input>();
   private current: T | null = null;
+
+  /** `factAt` names the entry with a key or an index. */
+  constructor(private readonly factAt?: (key: string) => Fact | undefined) {}
 
   /** A proxy of the next table that records reads. Entries that differ from the table before it change in the given revision. */
   next(table: T, revision: number): T {
@@ -22,7 +26,7 @@ export class TrackedTable<T extends object> implements ProxyHandler<T> {
     // Methods do not change; they record what they read themselves.
     if (typeof name === 'symbol' || typeof value === 'function') return value;
     let input = this.inputs.get(name);
-    if (!input) this.inputs.set(name, (input = new Input()));
+    if (!input) this.inputs.set(name, (input = new Input(this.factAt?.(name))));
     recordInput(input);
     return value;
   }

@@ -2,19 +2,24 @@ import { UNCHANGED, type Store } from '../../network/index.js';
 import { Streams } from '../kernel/random.js';
 import { prefill, type Contents } from './prefill.js';
 import { seeds } from './seeds.js';
-import { storeSize } from './store-size.js';
+import { storeSize, type StoreSize } from './store-size.js';
 
 /** Number of entries from which on all replications start with the same content. */
 export const LARGE = 50_000;
 
-/** Maximum number of cached entries of all stores together, with 24 to 40 bytes each. */
-const MAX_ENTRIES = 4_000_000;
+/** Maximum number of cached entries of all large stores and of all others, with 24 to 40 bytes each. */
+const MAX_ENTRIES = { large: 4_000_000, small: 400_000 };
+/** Entries that a content counts as at least, for its key and its lists. */
+const LEAST_ENTRIES = 100;
 
 /**
  * Contents by age, oldest first. A report simulates the same stores under many faults, and filling a large store takes longer than
  * simulating it.
  */
-const cache: { readonly key: string; readonly contents: Contents }[] = [];
+const caches = {
+  large: { contents: new Map<string, Contents>(), free: MAX_ENTRIES.large },
+  small: { contents: new Map<string, Contents>(), free: MAX_ENTRIES.small },
+};
 
 /** Initial content of a large store for every replication and thread. Cached for simulations with the same store, load and seed. */
 export function largeContents(
@@ -25,11 +30,30 @@ export function largeContents(
   size = storeSize(store),
   changes = UNCHANGED,
 ): Contents {
-  const key = JSON.stringify([store, rate, seed, name, size.scale, changes]);
-  const known = cache.find((each) => each.key === key);
-  if (known) return known.contents;
-  const contents = prefill(store, rate, new Streams(seeds(seed, -1, [name])), size, changes);
-  cache.push({ key, contents });
-  while (cache.reduce((sum, each) => sum + each.contents.keys.length, 0) > MAX_ENTRIES) cache.shift();
+  return cachedContents(store, rate, seed, -1, name, size, changes);
+}
+
+/** Initial content of a store in one replication. The trials of a report start their replications with the same ones. */
+export function cachedContents(
+  store: Store,
+  rate: number,
+  seed: number,
+  replication: number,
+  name: string,
+  size: StoreSize,
+  changes = UNCHANGED,
+): Contents {
+  const cache = size.entries > LARGE ? caches.large : caches.small;
+  const key = JSON.stringify([store, rate, seed, replication, name, size, changes]);
+  const known = cache.contents.get(key);
+  if (known) return known;
+  const contents = prefill(store, rate, new Streams(seeds(seed, replication, [name])), size, changes);
+  cache.contents.set(key, contents);
+  cache.free -= Math.max(LEAST_ENTRIES, contents.keys.length);
+  for (const [oldest, { keys }] of cache.contents) {
+    if (cache.free >= 0) break;
+    cache.contents.delete(oldest);
+    cache.free += Math.max(LEAST_ENTRIES, keys.length);
+  }
   return contents;
 }

@@ -1,3 +1,4 @@
+import { lazy } from '../../../base/index.js';
 import type { GroupMeasure, Log, LogMeasure } from '../../network/index.js';
 import type { Engine } from '../engine.js';
 import { deliveryMeasure, type DeliverySample } from './delivery.js';
@@ -90,13 +91,19 @@ export function logMeasures(logs: readonly Log[], samples: readonly (readonly Lo
 }
 
 function groupMeasure(samples: readonly GroupSample[]): GroupMeasure {
+  const delivery = lazy(() => deliveryMeasure(samples));
   return {
     consumed: estimate(samples.map((sample) => sample.consumed)),
     lag: estimate(samples.map((sample) => sample.lag)),
     growth: estimate(samples.map((sample) => sample.growth ?? null)),
     endsBehind: samples.some((sample) => sample.endsBehind),
     wait: estimate(samples.map((sample) => sample.wait)),
-    ...deliveryMeasure(samples),
+    get latency() {
+      return delivery().latency;
+    },
+    get oldestAge() {
+      return delivery().oldestAge;
+    },
     duplicates: estimate(samples.map((sample) => sample.duplicates)),
     deadLetters: estimate(samples.map((sample) => sample.deadLetters)),
     dropped: estimate(samples.map((sample) => sample.dropped)),

@@ -1,4 +1,4 @@
-import { average } from '../../../base/index.js';
+import { average, lazy } from '../../../base/index.js';
 import {
   CAUSES,
   type CallMeasure,
@@ -106,7 +106,7 @@ export function measurementsOf(
       samples.map((sample) => sample.guards),
     ),
     ...(network.ledger && followed.length > 0 && { anomalies: anomalyMeasures(network.ledger, followed) }),
-    ...(usages.length > 0 && { usage: meanUsage(usages, estimate) }),
+    ...(usages.length > 0 && { usage: estimatedUsage(usages) }),
     timeline,
     ...faultRunsOf(samples),
     run: {
@@ -181,6 +181,8 @@ function callMeasure(samples: readonly (CallSample | undefined)[], periods = Inf
   const requests = canFail ? known.reduce((sum, { outcomes }) => sum + outcomes, 0) : 0;
   const outcome = (read: (sample: CallSample) => number | null): Estimate => outcomeEstimate(known.map(read), requests);
   const errors = Object.fromEntries(CAUSES.map((cause, index) => [cause, outcome((sample) => sample.errors[index] ?? null)]));
+  // Percentiles take most of the time, and a trial reads only those of a few flows.
+  const latency = lazy(() => withUnfinished(latencyWithTimeouts(known, periods), known, periods));
   return {
     arrivalRate: of((sample) => sample.arrivalRate),
     throughput: of((sample) => sample.throughput),
@@ -188,7 +190,9 @@ function callMeasure(samples: readonly (CallSample | undefined)[], periods = Inf
       known.map((sample) => sample.inFlight),
       periods,
     ),
-    latency: withUnfinished(latencyWithTimeouts(known, periods), known, periods),
+    get latency() {
+      return latency();
+    },
     errors: errors as Record<Cause, Estimate>,
     availability: outcome((sample) => sample.availability),
     ...timelyShare(known),
@@ -199,11 +203,28 @@ function callMeasure(samples: readonly (CallSample | undefined)[], periods = Inf
   };
 }
 
-/** The usage over all replications. `combine` gets the demands of a part. */
-function meanUsage<Demand>(usages: readonly Usage[], combine: (demands: number[]) => Demand): Usage<Demand> {
-  const over = <T>(list: keyof Usage, mean: (values: number[]) => T): T[] =>
-    (usages[0]?.[list] ?? []).map((_, index) => mean(usages.map((usage) => usage[list][index] ?? 0)));
-  return { rates: over('rates', average), demands: over('demands', combine), replicas: over('replicas', average) };
+/** The mean of some lists at each of their first places. A missing value counts as 0. */
+function meansOf(lists: readonly (readonly number[] | undefined)[], length = lists[0]?.length ?? 0): number[] {
+  const means: number[] = [];
+  for (let at = 0; at < length; at++) {
+    let sum = 0;
+    for (const list of lists) sum += list?.[at] ?? 0;
+    means.push(sum / lists.length);
+  }
+  return means;
+}
+
+/** The usage over all replications. */
+function meanUsage(usages: readonly Usage[]): Usage {
+  const [first, second] = usages;
+  if (first && !second) return first;
+  const over = (list: keyof Usage): number[] => meansOf(usages.map((usage) => usage[list]));
+  return { rates: over('rates'), demands: over('demands'), replicas: over('replicas') };
+}
+
+function estimatedUsage(usages: readonly Usage[]): Usage<Estimate> {
+  const mean = meanUsage(usages);
+  return { ...mean, demands: mean.demands.map((_, part) => estimate(usages.map(({ demands }) => demands[part] ?? 0))) };
 }
 
 function faultRunsOf(samples: readonly Sample[]): Pick<Measurements, 'faultRuns'> {
@@ -222,14 +243,7 @@ export function timelineOf(samples: readonly Sample[], step: number): Timeline |
   const [first] = samples;
   if (!first) return null;
   const steps = Math.min(...samples.map((sample) => sample.course.inFlight.length));
-  const averaged = (read: (sample: Sample) => readonly number[] | undefined): number[] => {
-    const sums = new Array<number>(steps).fill(0);
-    for (const sample of samples) {
-      const values = read(sample);
-      for (let at = 0; at < steps; at++) sums[at] = (sums[at] ?? 0) + (values?.[at] ?? 0);
-    }
-    return sums.map((sum) => sum / samples.length);
-  };
+  const averaged = (read: (sample: Sample) => readonly number[] | undefined): number[] => meansOf(samples.map(read), steps);
   return {
     step,
     ...(first.course.observed && { observed: averaged((sample) => sample.course.observed) }),
@@ -253,12 +267,7 @@ export function timelineOf(samples: readonly Sample[], step: number): Timeline |
       ...(first.course.stopped[station]?.length ? { stopped: averaged((sample) => sample.course.stopped[station]) } : {}),
     })),
     ...(first.course.usage && {
-      usage: Array.from({ length: steps }, (_, at) =>
-        meanUsage(
-          samples.flatMap(({ course }) => course.usage?.[at] ?? []),
-          average,
-        ),
-      ),
+      usage: Array.from({ length: steps }, (_, at) => meanUsage(samples.flatMap(({ course }) => course.usage?.[at] ?? []))),
     }),
     ...(first.course.traffic && {
       traffic: {
