@@ -1,4 +1,5 @@
 // Objects whose fields are computed at their first read. Spreading, cloning or serialising one reads all its fields.
+import { memoise } from './memoise.js';
 
 /** The computation of each field of an object. That of an optional field returns undefined when the field is absent. */
 export type Computations<T> = { readonly [Key in keyof T]: () => T[Key] };
@@ -7,16 +8,29 @@ type AnyComputations = Readonly<Record<string, () => unknown>>;
 
 const ON_DEMAND = Symbol('on demand');
 
-/** Computes a value at the first call, also when it is null or undefined. */
-export function deferred<T>(compute: () => T): () => T {
-  let known: { readonly value: T } | null = null;
-  return () => (known ??= { value: compute() }).value;
+interface Fields {
+  readonly known: Map<string, unknown>;
+  readonly compute: (key: string) => unknown;
 }
 
-function defineFields(keys: Iterable<string>, compute: (key: string) => unknown): object {
+/** All objects share the accessor of a key. A closure in an accessor would keep its whole run alive until a full garbage collection. */
+const accessorOf = memoise(
+  (key: string) => key,
+  (key): PropertyDescriptor => ({
+    enumerable: true,
+    get(this: { readonly [ON_DEMAND]: Fields }): unknown {
+      const { known, compute } = this[ON_DEMAND];
+      if (!known.has(key)) known.set(key, compute(key));
+      return known.get(key);
+    },
+  }),
+  10_000,
+);
+
+function defineFields(keys: Iterable<string>, compute: Fields['compute']): object {
   const target = Object.create(null) as object;
-  for (const key of keys) Object.defineProperty(target, key, { enumerable: true, get: deferred(() => compute(key)) });
-  return Object.defineProperty(target, ON_DEMAND, { value: true });
+  for (const key of keys) Object.defineProperty(target, key, accessorOf(key));
+  return Object.defineProperty(target, ON_DEMAND, { value: { known: new Map(), compute } satisfies Fields });
 }
 
 export function objectOnDemand<T extends object>(fields: Computations<T>): T {

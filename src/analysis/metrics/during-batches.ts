@@ -16,6 +16,8 @@ import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/
 /** The metrics that a slower store changes. */
 const OF_REQUESTS = /^(?:mean|p\d+|apdex|errors|availability|throughput|in_flight|queue_length|\w*lag)$/;
 
+const batchedResources = memoiseByObject((results: Results) => resourcesOf(results).filter(({ batch }) => batch));
+
 /** The network in which each station keeps the speed that jobs and backups leave. For one server that shares its time, the mean is exact. */
 export function slowedByBatches(compiled: CompiledDesign, offered: Visits): Network {
   const { network } = compiled;
@@ -40,7 +42,7 @@ export function batchRunCaveat(
   solved: () => readonly [between: Results, during: Results],
 ): Caveat | null {
   const { metric, comparison, limit, subjectKind } = expectation;
-  const all = results.scenario === null ? resourcesOf(results).filter(({ batch }) => batch) : [];
+  const all = results.scenario === null ? batchedResources(results) : [];
   if (all.length === 0) return null;
   const involved = involvedIn(architecture, expectation);
   const used = all.filter(({ component }) => involved?.has(component) !== false);

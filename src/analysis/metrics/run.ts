@@ -1,4 +1,4 @@
-import { deferred, objectOnDemand } from '../../base/index.js';
+import { lazy, objectOnDemand } from '../../base/index.js';
 import { table, type Period, type Scenario } from '../../model/index.js';
 import type { Experiment, Measurements, Omission, Visits } from '../../queueing/network/index.js';
 import { measuredBackground } from '../capacity/background.js';
@@ -34,12 +34,12 @@ export type Extent = Period & Pick<Experiment, 'load'>;
 
 /** The values that the metrics of all components share. Each is computed at its first read. */
 export function runOf(compiled: Compiled, measurements: Measurements, { scenario, experiment }: RunContext, extent: Extent): Run {
-  const load = deferred(() => offeredLoad(compiled, measurements, experiment));
+  const load = lazy(() => offeredLoad(compiled, measurements, experiment));
   const offered = (): Visits => load().offered;
-  const background = deferred(() => measuredBackground(compiled, measurements, offered()));
-  const socketPeriods = deferred(() => socketPeriodsOf({ ...experiment, load: extent.load }, compiled));
-  const sockets = deferred(() => meanSockets(socketPeriods(), extent));
-  const fullness = deferred(() =>
+  const background = lazy(() => measuredBackground(compiled, measurements, offered()));
+  const socketPeriods = lazy(() => socketPeriodsOf({ ...experiment, load: extent.load }, compiled));
+  const sockets = lazy(() => meanSockets(socketPeriods(), extent));
+  const fullness = lazy(() =>
     saturationsOf(compiled, measurements, offered(), background(), scenario ? [] : batchLoadsOf(compiled, offered()), sockets()),
   );
   return objectOnDemand<Run>({
