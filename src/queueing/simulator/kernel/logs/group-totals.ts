@@ -118,7 +118,7 @@ export class GroupTotals {
     this.cells[at] = Math.max(0, this.cells[at]! - count);
     for (let period = 0; period < this.corrections.length; period++) {
       const corrections = this.corrections[period]!;
-      corrections[at] = Math.max(corrections[at]!, this.cellsBefore.of(period, at) - this.cells[at]!);
+      corrections[at] = Math.max(corrections[at]!, this.cellsBefore.of(period, at) - this.cells[at]);
     }
   }
 
