@@ -39,7 +39,11 @@ export function runWithin(run: PreparedRun, settings: SimulationSettings, events
   return resultsOfRun(run, simulation.measurements(0), settings);
 }
 
-/** Results in which nothing is known. */
-export function withoutResult(run: PreparedRun, reason = OVER_BUDGET): Results {
-  return resultsOf(run.compiled, errorMeasurements(run.compiled.network, reason), { ...run, seed: run.options.seed });
+/** Results in which nothing is known. Without a `reason`, the budget has left out the run. */
+export function withoutResult(run: PreparedRun, reason?: string): Results {
+  const results = resultsOf(run.compiled, errorMeasurements(run.compiled.network, reason ?? OVER_BUDGET), {
+    ...run,
+    seed: run.options.seed,
+  });
+  return reason === undefined ? { ...results, absence: 'over-budget' } : results;
 }

@@ -1,5 +1,5 @@
 // The costly work of one request: its budget, threads, progress and cancellation. This file does not load the simulator.
-import { Budget, OVER_BUDGET, type Task } from '../base/budget.js';
+import { Budget, type Task } from '../base/budget.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 import { runJob, type Runtime } from './runtime.js';
@@ -59,6 +59,6 @@ export class Scheduler {
 }
 
 /** True when more events could give a result or a verdict that is missing. */
-export function isOverBudget({ error, expectations }: Results): boolean {
-  return error === OVER_BUDGET || expectations.some(({ overBudget }) => overBudget);
+export function isOverBudget({ absence, expectations }: Results): boolean {
+  return absence === 'over-budget' || expectations.some(({ overBudget }) => overBudget);
 }

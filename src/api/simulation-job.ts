@@ -17,7 +17,7 @@ export interface SimulationJob {
   /** Gives the verdicts of `solve` for the design or the scenario of the settings, or those of a trial or a probe. */
   readonly judges?: 'design' | 'trial' | 'probe';
   /**
-   * The limit of the job, which then runs in one thread. A run that does not fit has the error `OVER_BUDGET`, and an open verdict has
+   * The limit of the job, which then runs in one thread. A run that does not fit has the absence `over-budget`, and an open verdict has
    * `overBudget`. The runs that find causes come on top, and so do shortcuts that decide nothing before a full run.
    */
   readonly events?: number;

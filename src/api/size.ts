@@ -43,7 +43,7 @@ export function sizingFix(architecture: Architecture, editsOf: EditsOf, skipped 
     ...skippedSentences(skipped.all),
   ];
   const details = [...whiteboardLines(whiteboardOf(draft, contextOf)), ...remarks.map((each) => oneLine(each))];
-  return { title: SIZE_FOR_LOAD, changes: draft.edits, details };
+  return { title: SIZE_FOR_LOAD, changes: draft.edits, details, sizesDesign: true };
 }
 
 /** The change that puts the table of a fix into a comment at the end of the text, or in the place of an earlier one. */

@@ -42,6 +42,8 @@ export interface Fix {
   readonly safe?: true;
   /** True when the fix adds calls to a flow, or states or removes a fact that only a person knows. Only a person applies it, never `--fix-all`. */
   readonly interactive?: true;
+  /** True for the fix that sizes all overloaded components at once. */
+  readonly sizesDesign?: true;
 }
 
 export type Change =

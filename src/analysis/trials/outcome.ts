@@ -1,7 +1,6 @@
 // Runs the trial of a fault, and collects its verdicts.
-import { OVER_BUDGET } from '../../base/budget.js';
-import type { ExcludedWork, Results } from '../../catalogue/contracts/metrics/results.js';
-import { NOT_YET, notRun, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import type { ExcludedWork, Results, RunAbsence } from '../../catalogue/contracts/metrics/results.js';
+import { notRun, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { evaluate, holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 import type { Component, Expectation, FaultEvent, Scenario } from '../../model/index.js';
@@ -43,9 +42,9 @@ export interface TrialOutcome {
 }
 
 /** The outcome of a fault without a run. */
-export function untried(baseline: Baseline, event: FaultEvent, reason = OVER_BUDGET): TrialOutcome {
+export function untried(baseline: Baseline, event: FaultEvent, absence: RunAbsence = 'over-budget'): TrialOutcome {
   const trial = trialOf(baseline, event, reactionOf(baseline.architecture, baseline.results, event));
-  const run = notRun(baseline.results, reason);
+  const run = notRun(baseline.results, absence);
   return { event, trial, run, scales: true, ...verdictsIn(run, trial, baseline) };
 }
 
@@ -158,8 +157,8 @@ function mustRecover(flow: string, expectations: readonly Expectation[], { archi
 
 /** The reason why the metrics of a run prove nothing. Null for a complete run. */
 export function problemOf(run: Results): string | null {
-  if (run.error === OVER_BUDGET) return 'the budget has left out the run';
-  if (run.error === NOT_YET) return 'the run has not ended yet';
+  if (run.absence === 'over-budget') return 'the budget has left out the run';
+  if (run.absence === 'pending') return 'the run has not ended yet';
   const gap = runGapOf(run);
   if (!gap) return omissionsFor(null, run)[0] ?? null;
   return gap.cause === 'aborted' ? 'the run was aborted, because too much work had accumulated' : 'the run could not be simulated';

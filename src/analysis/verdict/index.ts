@@ -107,7 +107,7 @@ function measuredIn(subject: Subject, { last, end }: Answers, { seed }: Budget):
   if (last) return last.results;
   if (end.cause === 'error') return end.results;
   const nothing = errorMeasurements(subject.compiled.network, OVER_BUDGET);
-  return resultsOf(subject.compiled, nothing, { ...subject, seed });
+  return { ...resultsOf(subject.compiled, nothing, { ...subject, seed }), absence: 'over-budget' };
 }
 
 function withAnswers(results: Results, questions: readonly Question[], answers: Answers, budget: Budget): Results {

@@ -4,7 +4,7 @@ import type { Finding, Fix } from '../../model/index.js';
 import { MOST_COMPONENTS, priceTrialName } from './prices.js';
 import { variantIn, type Versions } from './versions.js';
 import { unservedUsage } from '../../features/edits/unserved-usage.js';
-import { isOverload, SIZE_FOR_LOAD } from '../../features/checks/overload-codes.js';
+import { isOverload } from '../../features/checks/overload-codes.js';
 
 interface Edit {
   readonly environment: string | null;
@@ -26,7 +26,7 @@ export async function expenseOf(
   const price = costOf(after) - costOf(before) - (usage?.amount ?? 0);
   if (awaitsCapacity && price >= 1) return 'its price is not known before the errors are fixed';
   if (!isLargeExpense(price, before)) return null;
-  const remedy = fixes.some(({ fix }) => fix.title === SIZE_FOR_LOAD)
+  const remedy = fixes.some(({ fix }) => fix.sizesDesign)
     ? 'make the listed edits, use its quick fix in the editor, or let `spandrel optimize FILE -o FILE` choose and write the sizes'
     : 'make this edit or use its quick fix in the editor';
   return `it is a large expense (${priceText({ price })}${usage ? ' without usage' : ''}); to accept it, ${remedy}`;

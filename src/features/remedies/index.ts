@@ -5,7 +5,7 @@ import { problemOf as problemIn } from '../../analysis/trials/outcome.js';
 import { withScenario } from '../../analysis/trials/trial.js';
 import { regressionsInSteps } from '../../analysis/verdict/regressions.js';
 import { answeredLater } from '../../base/answered.js';
-import { lazy, shortList } from '../../base/index.js';
+import { lazy, shortList, isDeepEqual } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { contextOf } from '../checks/context.js';
@@ -82,7 +82,7 @@ export async function withRemedies(search: Search, text: DesignText, options: Se
     retried: async (remedy, entry, prober) => {
       const option = edits.get(remedy);
       const own = option && (await verified(option, taskOf(entry, prober)));
-      return own && !prober.isCut && !own.remarks.some((each) => each.startsWith(NOT_ENOUGH)) ? own : null;
+      return own && !prober.isCut && !own.isPartial ? own : null;
     },
     least: LEAST * search.probeEvents,
     onChange: (entries, ratio) => options.onProgress?.(stateOf(entries), ratio),
@@ -99,11 +99,11 @@ async function remediesOf(task: Task, { probeEvents, entries }: Search): Promise
   const climb = async (ladder: Ladder, excused: readonly string[] = []): Promise<void> => {
     for (const option of ladder) {
       // An edit that contains a remedy adds nothing.
-      if (remedies.some(({ title }) => option.title.includes(title.replace('Set ', '')))) return;
+      if (remedies.some((each) => contains(option, task.edits.get(each)))) return;
       const remedy = hasBudget() && remedies.length < MOST_REMEDIES ? await verified(option, task, excused) : null;
       if (!remedy || task.prober.isCut) continue;
       task.edits.set(remedy, option);
-      const isPartial = remedy.remarks.some((each) => each.startsWith(NOT_ENOUGH));
+      const { isPartial } = remedy;
       (isPartial ? partial : remedies).push(remedy);
       if (!isPartial || excused.length > 0) return;
     }
@@ -127,6 +127,10 @@ async function remediesOf(task: Task, { probeEvents, entries }: Search): Promise
   if (remedies.length + partial.length === 0 && hasBudget()) await climb(await moreCapacity(task));
   const all = [...remedies, ...partial].slice(0, MOST_REMEDIES);
   return all.length > 0 || hasBudget() ? all : null;
+}
+
+function contains({ changes }: Option, part: Option | undefined): boolean {
+  return part?.changes.every((change) => changes.some((each) => isDeepEqual(each, change))) ?? false;
 }
 
 function sharePool(one: Harm, other: Harm): boolean {
@@ -233,8 +237,9 @@ async function remedyOf(
   if (regressions.some(({ after }) => after.passed === false)) return null;
   const open = regressions.map(({ scenario, after }) => `\`${scenario ?? after.text}\``);
   const fault = triggerCode(probe.trigger);
+  const limits = await limitOf(entry, stage, prober);
   const remarks = [
-    ...(await limitOf(entry, stage, prober)),
+    ...limits,
     ...unmet.map((each) => `${NOT_ENOUGH} \`${each.text}\`, because it rejects misses until the cache has filled`),
     ...rises.map((each) => `${each.text} in the scenario`),
     ...(condition === undefined ? [] : [`only if ${condition}`]),
@@ -243,7 +248,13 @@ async function remedyOf(
     ...(probe.duration > entry.probe.duration ? [`the scenario then needs \`duration: ${probe.duration}s\``] : []),
     ...(open.length > 0 ? [`its effect on ${shortList(open, 3)} is not known`] : []),
   ];
-  return { title, price: priceOfChanges(changes, before.results, stage.results), remarks, replacements: text.replacements(changes) };
+  return {
+    title,
+    price: priceOfChanges(changes, before.results, stage.results),
+    remarks,
+    ...(limits.length + unmet.length > 0 && { isPartial: true }),
+    replacements: text.replacements(changes),
+  };
 }
 
 /** Names the full length of a shortened fault, if the weakness returns with it. */

@@ -8,10 +8,12 @@ export interface Verdict {
   readonly headline: string;
   /** One sentence with the reason. Names of components and flows, and source code, are between backticks. */
   readonly sentence: string;
+  /** Set when the grade comes from an expectation that fails without a fault, or from the simulated attack. */
+  readonly cause?: 'failed-expectation' | 'denial-of-service';
 }
 
 export const GRADE_LABELS: Readonly<Record<Grade, string>> = { good: 'Good', warning: 'Review', bad: 'Fails', unrated: 'Not rated' };
 
-export function verdictOf(grade: Grade, headline: string, sentence: string): Verdict {
-  return { grade, headline, sentence };
+export function verdictOf(grade: Grade, headline: string, sentence: string, cause?: Verdict['cause']): Verdict {
+  return { grade, headline, sentence, ...(cause && { cause }) };
 }

@@ -82,7 +82,8 @@ function rate(
 ): Verdict {
   const succeeded = least ? `${metricText(least.value, 'ratio')} succeed` : 'no requests';
   const failing = firstWith(objectives, ERROR_METRICS, false);
-  if (failing) return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault${whyText(failing)}.`);
+  if (failing)
+    return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault${whyText(failing)}.`, 'failed-expectation');
   if (!worst) {
     return verdictOf(
       'unrated',

@@ -68,7 +68,7 @@ function rateCost(run: Results, cost: MetricValue, idle: readonly Idle[], object
   const headline = cost.value === null && cost.atLeast === undefined ? 'no price' : withInterval({ ...cost, ci: null, accuracy: 'fair' });
   const budgets = budgetsOf(objectives);
   const failing = budgets.find(({ passed }) => passed === false);
-  if (failing) return verdictOf('bad', headline, `\`${failing.text}\` fails${whyText(failing)}.`);
+  if (failing) return verdictOf('bad', headline, `\`${failing.text}\` fails${whyText(failing)}.`, 'failed-expectation');
   const utilisation = run.whole.efficiency?.value ?? null;
   if (run.whole.efficiency?.lacks === 'price') return verdictOf('unrated', headline, `A price is missing: ${cost.method}.`);
   if (utilisation === null) return verdictOf('unrated', headline, 'The design has no priced machines whose utilisation was measured.');

@@ -3,7 +3,6 @@ import { expectationSentence, whyText } from '../../catalogue/contracts/scenario
 import type { Finding } from '../../model/index.js';
 import { isFailedExpectation } from '../checks/index.js';
 import type { Grade, Verdict } from '../report/verdict.js';
-import { DENIAL_OF_SERVICE } from './security.js';
 import type { Aspect, FirstStep, Scorecard } from './card.js';
 import { survives } from './wording.js';
 
@@ -24,7 +23,7 @@ export function firstStepsOf(
       .filter(({ verdict }) => verdict.grade === grade)
       .flatMap(({ aspect, verdict, heldBackBy: [worst] }) => {
         // The step of a failing expectation says the same.
-        if (!worst || (aspect !== 'fault tolerance' && failing.some(({ text }) => verdict.sentence.includes(text)))) return [];
+        if (!worst || verdict.cause === 'failed-expectation') return [];
         const { component, why, file, line } = worst;
         return {
           component,
@@ -59,8 +58,8 @@ export function firstStepsOf(
   return steps.filter(({ component, problem }, index) => keys.indexOf(component ?? problem) === index).slice(0, STEPS);
 }
 
-function adviceFor(aspect: Aspect, { headline }: Verdict): string | null {
-  if (headline === DENIAL_OF_SERVICE) return 'Put a rate limit in front of it';
+function adviceFor(aspect: Aspect, { cause }: Verdict): string | null {
+  if (cause === 'denial-of-service') return 'Put a rate limit in front of it';
   return aspect === 'efficiency' ? '`spandrel optimize` searches for cheaper sizes' : null;
 }
 

@@ -1,8 +1,8 @@
 import { problemOf, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { appliesToFaults } from '../../analysis/trials/trial.js';
-import { Budget, OVER_BUDGET } from '../../base/budget.js';
+import { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { NOT_YET, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveAtPeak } from '../../analysis/solve.js';
 import { dailyPeak, shapesOf } from '../../queueing/network/index.js';
@@ -88,8 +88,8 @@ function hasDailyCurve(architecture: Architecture): boolean {
   return shapesOf(compiledOf(architecture).network).some(({ type }) => type === 'diurnal');
 }
 
-function isMissing({ error }: Results): boolean {
-  return error === OVER_BUDGET || error === NOT_YET;
+function isMissing({ absence }: Results): boolean {
+  return absence !== undefined;
 }
 
 /** The parts of a card that take many solutions. */

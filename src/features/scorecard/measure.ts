@@ -7,10 +7,10 @@ import { singleFaults } from '../../analysis/trials/single-faults.js';
 import { lengthOf } from '../../analysis/trials/timing.js';
 import { scenarioOf, withScenario, type Baseline } from '../../analysis/trials/trial.js';
 import { answeredLater } from '../../base/answered.js';
-import { OVER_BUDGET, type Budget, type Task } from '../../base/budget.js';
+import type { Budget, Task } from '../../base/budget.js';
 import { inTurns } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { NOT_YET, notRun } from '../../catalogue/contracts/metrics/run-gap.js';
+import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { ScenarioOutcome } from './card.js';
 import { judgeScenarios, unjudgedScenarios } from './scenario-runs.js';
 import { partitionRuns } from './partitions.js';
@@ -18,7 +18,7 @@ import { withVerdicts, type Simulate } from './runs.js';
 import { ATTACK, attackOn, attackSeconds } from './security.js';
 import { trialTasks } from './trials.js';
 
-/** The runs of a design so far. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
+/** The runs of a design so far. A run that is missing has an `absence`. */
 export interface Measured {
   readonly baseline: Baseline;
   readonly scenarios: readonly ScenarioOutcome[];
@@ -55,7 +55,7 @@ const SHARES = { healthy: 0.2, attack: 0.1, limit: 0.2, trials: 0.7 };
 /** The state before any run. */
 export function unmeasured(baseline: Baseline): Measured {
   const { architecture, results } = baseline;
-  const missing = notRun(results, NOT_YET);
+  const missing = notRun(results, 'pending');
   return {
     baseline,
     scenarios: unjudgedScenarios(architecture),
@@ -63,7 +63,7 @@ export function unmeasured(baseline: Baseline): Measured {
     isLimitConfirmed: false,
     healthy: missing,
     attack: attackOn(architecture).length > 0 ? missing : null,
-    trials: singleFaults(architecture).map((fault) => untried(baseline, fault, NOT_YET)),
+    trials: singleFaults(architecture).map((fault) => untried(baseline, fault, 'pending')),
     partitioned: [],
     leftOut: [],
   };
@@ -83,17 +83,17 @@ export async function measure(written: Baseline, measuring: Measuring): Promise<
     name,
     least: replicationEvents(compiledOf(baseline.architecture), run.architecture.scenarios[0] ?? null),
     run: (own) => simulate(run, own),
-    needs: ({ error }, { events }) => (error === OVER_BUDGET ? 2 * events : null),
+    needs: ({ absence }, { events }) => (absence === 'over-budget' ? 2 * events : null),
   }));
-  let trials = faults.map((fault) => untried(baseline, fault, NOT_YET));
+  let trials = faults.map((fault) => untried(baseline, fault, 'pending'));
   const report = (): void => {
-    const done = trials.filter(({ run }) => run.error !== NOT_YET).length;
+    const done = trials.filter(({ run }) => run.absence !== 'pending').length;
     const ratio = Math.max((1 + done) / (2 + trials.length), share.spent / Math.max(1, share.events));
     onMeasured({ ...faultless, trials, partitioned: [] }, Math.min(1, ratio));
   };
   report();
   const outcomes = await share.share(trialTasks(baseline, faults, share.events, simulate), (outcome, index) => {
-    if (outcome.run.error !== OVER_BUDGET) trials = trials.with(index, outcome);
+    if (outcome.run.absence !== 'over-budget') trials = trials.with(index, outcome);
     report();
   });
   // The protocol of a store gives its class in a partition. The runs only add counts, so they come last.
@@ -127,8 +127,8 @@ async function withoutFaults(
   await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
   const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
   const leftOut = [
-    ...(healthy.error === OVER_BUDGET ? ['the run without faults'] : []),
-    ...(attack?.error === OVER_BUDGET ? ['the attack'] : []),
+    ...(healthy.absence === 'over-budget' ? ['the run without faults'] : []),
+    ...(attack?.absence === 'over-budget' ? ['the attack'] : []),
     ...judged.leftOut,
   ];
   return { ...judged, healthy, attack, leftOut };
@@ -143,7 +143,7 @@ async function underAttack({ architecture }: Baseline, solved: Results, simulate
   const [first, ...others] = attackOn(architecture);
   if (!first) return null;
   // A plan does not count a surge. Most of its requests wait until the end, so this also limits the memory.
-  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, OVER_BUDGET);
+  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, 'over-budget');
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
   return simulate({ architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 }, share);
 }

@@ -140,6 +140,7 @@ function rate({ load, isLowerBound, breach, failure }: LoadLimit, solved: Result
       'bad',
       'no headroom',
       `\`${failing.text}\` already fails at ${stated}, with ${outcomeText(failing)}${whyText(failing)}.${rest}`,
+      'failed-expectation',
     );
   if (unmet[0]) return verdictOf('unrated', 'not known', `${unknownText(unmet[0].result)}${rest}`);
   if (load === null) return verdictOf('good', 'no limit found', `No expectation starts to fail up to ${MOST_LOAD} times ${stated}.`);

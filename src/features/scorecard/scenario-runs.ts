@@ -27,7 +27,8 @@ export async function judgeScenarios(
   onJudged?: (scenarios: readonly ScenarioOutcome[]) => void,
 ): Promise<{ readonly scenarios: readonly ScenarioOutcome[]; readonly leftOut: readonly string[] }> {
   const share = budget.part(SHARE * budget.left);
-  let scenarios = unjudgedScenarios(architecture);
+  const unjudged = unjudgedScenarios(architecture);
+  let scenarios = unjudged;
   const sized = withExpectations(architecture)
     .map((scenario, index) => ({ scenario, index, planned: plannedEvents(architecture, scenario.name) }))
     .sort((a, b) => a.planned - b.planned || 0);
@@ -41,7 +42,7 @@ export async function judgeScenarios(
     });
   }
   return {
-    scenarios: scenarios.map((each) => (each.problem === NOT_YET ? { ...each, problem: OVER_BUDGET } : each)),
+    scenarios: scenarios.map((each) => (unjudged.includes(each) ? { ...each, problem: OVER_BUDGET } : each)),
     leftOut: share.leftOut,
   };
 }

@@ -9,8 +9,6 @@ import { metricText } from '../report/metric-text.js';
 import { verdictOf, type Verdict } from '../report/verdict.js';
 import { computed, heldBack, measured, scored, type HeldBack, type ScoreLine, type Scored } from './card.js';
 
-export const DENIAL_OF_SERVICE = 'denial of service';
-
 /** The security rules, by the missing protection. */
 export const CONCERNS: readonly (readonly [concern: string, codes: readonly string[]])[] = [
   ['TLS', ['public/no-tls', 'trust/cleartext-between-regions']],
@@ -118,7 +116,12 @@ function rate(
   }
   if (worst && worst.share < MIN_KEPT) {
     const share = metricText(worst.share, 'ratio', 'fair');
-    return verdictOf('warning', DENIAL_OF_SERVICE, `Under ${ATTACK} times the load, \`${worst.name}\` keeps ${share} of its throughput.`);
+    return verdictOf(
+      'warning',
+      'denial of service',
+      `Under ${ATTACK} times the load, \`${worst.name}\` keeps ${share} of its throughput.`,
+      'denial-of-service',
+    );
   }
   if (gap !== null) return verdictOf('unrated', 'no findings', `The checks found no gap. The effect of an attack is not known: ${gap}.`);
   const flood = saturated === undefined ? '' : `, though ${ATTACK} times the load saturates \`${saturated}\``;

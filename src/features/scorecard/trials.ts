@@ -5,7 +5,7 @@ import { wantsRecords } from '../../analysis/records/wanted.js';
 import { fullEfforts, scaledEfforts, type Effort } from '../../analysis/trials/efforts.js';
 import { tryFault, untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { withScenario, type Baseline } from '../../analysis/trials/trial.js';
-import { OVER_BUDGET, type Budget, type Task } from '../../base/budget.js';
+import type { Budget, Task } from '../../base/budget.js';
 import { sum } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
@@ -52,7 +52,7 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
       { architecture: withScenario(architecture, scenario), scenario: scenario.name, records, events: granted, ...size },
       share,
     );
-    const isCut = run.error === OVER_BUDGET;
+    const isCut = run.absence === 'over-budget';
     if (!isCut) attempts.results = run;
     const again = granted < effort.most ? [{ ...effort, least: Math.min(effort.most, 2 * granted) }] : [];
     if (isCut) attempts.efforts = effort.isSingle ? again : larger;
@@ -64,7 +64,7 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
     const attemptsAt = (scenario: Scenario, isReplicated: boolean): Attempts => ({
       scenario,
       efforts: effortsOf(scenario, isReplicated),
-      results: notRun(baseline.results, OVER_BUDGET),
+      results: notRun(baseline.results, 'over-budget'),
     });
     const first = attemptsAt(each.trial.scenario, replicated.has(each));
     let last = first;

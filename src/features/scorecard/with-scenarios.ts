@@ -35,7 +35,7 @@ export function withScenarios(line: ScoreLine, card: Pick<Scorecard, 'scenarios'
   if (first) {
     const count = new Set(failed.map(({ name }) => name)).size;
     const failure = `The scenario \`${first.name}\` breaks \`${first.text}\`.`;
-    if (grade === 'bad') return rated(verdictOf(grade, headline, `${sentence} ${failure}`));
+    if (grade === 'bad') return rated({ ...line.verdict, sentence: `${sentence} ${failure}` });
     const rest =
       line.aspect === 'fault tolerance' && card.faults.length > 0 ? `When it loses one part at a time, the design ${headline}.` : sentence;
     return rated(verdictOf('bad', `${counted(count, 'scenario')} ${count === 1 ? 'fails' : 'fail'}`, `${failure} ${rest}`));

@@ -1,6 +1,6 @@
 // Applies edits to the text of a design and judges them, within a budget that does not depend on the clock.
 import { solveArchitecture } from '../../analysis/solve.js';
-import { OVER_BUDGET, plannedEvents, verdictsOf } from '../../analysis/verdict/index.js';
+import { plannedEvents, verdictsOf } from '../../analysis/verdict/index.js';
 import { simulateProbe } from '../../analysis/trials/probe.js';
 import { wantsRecords } from '../../analysis/records/wanted.js';
 import { charged } from '../../base/charged.js';
@@ -258,7 +258,7 @@ export class Trials {
     const run = this.probed(options, architecture);
     const { run: before = run } = this.baseline();
     const result = run.expectations[this.index];
-    this.isAtLimit ||= run.error === OVER_BUDGET;
+    this.isAtLimit ||= run.absence === 'over-budget';
     if (!result || !isMeasured(result) || risesBetween(before, run, architecture).some(({ errors }) => errors > MOST_ERRORS)) return null;
     return { ...this.trialOf(options, architecture, solved, result), run, ratio: this.ratioOfRun(run, before) };
   }

@@ -3,14 +3,15 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { EVERYTHING, type Target } from '../../model/index.js';
 import { idOf, isSameHarm, type Harm } from './harm.js';
 import { triggerCode, type Stage } from './probe.js';
-import { BUDGET_ENDED, Prober } from './prober.js';
+import { Prober } from './prober.js';
 import { weaknessOf } from './report.js';
 import { confirm, searchWeaknesses, type Entry, type SearchOptions } from './search.js';
 import { smallestOf } from './smallest.js';
 import { stageOf } from './stage.js';
 import { floodOf, mapEvents, withSeconds, type Design, type Trigger } from './triggers.js';
-import type { Coverage, WeaknessChange } from './weakness.js';
-import { INTERNAL_ERROR, SkippedCandidates } from '../../base/skipped-candidates.js';
+import type { Coverage, WeaknessChange, SearchObstacle } from './weakness.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
+import { BUDGET_ENDED, TRIAL_THREW } from './obstacles.js';
 
 /** The margin by which the old design must withstand the smallest trigger of the new one. It is one step of the search. */
 const MARGIN = { seconds: 2, load: 0.1 };
@@ -19,8 +20,8 @@ const MARGIN = { seconds: 2, load: 0.1 };
 const LEAST = 3;
 
 type OldName = (id: string) => string;
-/** A text is the reason why the old design has no verdict. */
-type Outcome = Pick<WeaknessChange, 'change' | 'before'> | string | null;
+/** An obstacle is the reason why the old design has no verdict. */
+type Outcome = Pick<WeaknessChange, 'change' | 'before'> | SearchObstacle | null;
 
 export async function weaknessChanges(
   before: Design,
@@ -37,7 +38,7 @@ export async function weaknessChanges(
     const harm = { ...entry.harm, component: oldName(component), ...(source !== undefined && { source: oldName(source) }) };
     if (mechanism === 'peak-overload')
       return found.some((each) => idOf(each.harm) === idOf(harm)) ? null : { change: 'added', before: null };
-    if (stage.load < coverage.load) return 'it does not carry the same load';
+    if (stage.load < coverage.load) return { cause: 'unhealthy', reason: 'it does not carry the same load' };
     const outcome =
       problem ?? (await inOldDesign(harm, oldTrigger(entry.screened ?? entry.probe.trigger, stage, oldName), entry, stage, own));
     return own.isCut ? BUDGET_ENDED : outcome;
@@ -56,8 +57,8 @@ export async function weaknessChanges(
   for (const [index, entry] of entries.entries()) {
     const { outcome } = outcomes[index] ?? { outcome: BUDGET_ENDED };
     const fault = triggerCode(entry.probe.trigger);
-    if (outcome === undefined) leftOut.push({ fault, reason: INTERNAL_ERROR });
-    else if (typeof outcome === 'string') leftOut.push({ fault, reason: `in the old design, ${outcome}` });
+    if (outcome === undefined) leftOut.push({ fault, ...TRIAL_THREW });
+    else if (outcome && 'cause' in outcome) leftOut.push({ fault, ...outcome, reason: `in the old design, ${outcome.reason}` });
     else if (outcome) changes.push({ ...weaknessOf(entry, after.architecture), ...outcome });
   }
   return { changes, search: { ...coverage, leftOut, ...skipped.field, events: coverage.events + prober.budget.spent } };

@@ -1,6 +1,6 @@
 // Runs probes, and counts their events against a budget.
 import { withScenario } from '../../analysis/trials/trial.js';
-import { OVER_BUDGET, type Budget } from '../../base/budget.js';
+import type { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Expectation } from '../../model/index.js';
 import { scenarioFor, type Probe } from './probe.js';
@@ -30,8 +30,6 @@ const OVERHEAD = 12_000;
 /** Events after which a probe ends without a result, or the share of a budget that is large enough for more. */
 const LARGEST = { events: 16_000_000, share: 0.1 };
 
-export const BUDGET_ENDED = 'the budget of events has ended';
-
 /** Runs one simulation at a time. `all` gives each item a prober of its own. */
 export class Prober {
   /** True when the budget has ended or prevented a run. A harm that was not seen may then exist. */
@@ -56,7 +54,7 @@ export class Prober {
     const isShort = this.budget.left < run.events;
     const results = await this.runner.simulate(run, this.budget);
     this.budget.spend(OVERHEAD * run.architecture.components.length);
-    this.isCut ||= isShort && results.error === OVER_BUDGET;
+    this.isCut ||= isShort && results.absence === 'over-budget';
     return results;
   }
 

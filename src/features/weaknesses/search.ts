@@ -2,21 +2,20 @@
 import { hasPeak } from '../../analysis/solve.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
-import { problemOf } from '../../analysis/trials/outcome.js';
-import { OVER_BUDGET } from '../../base/budget.js';
 import { sum } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { idOf, isSameHarm, type Harm } from './harm.js';
 import { harmsIn } from './harms.js';
 import { fullAmong } from './observation.js';
 import { probeOf, triggerCode, type Stage } from './probe.js';
-import { BUDGET_ENDED, Prober, type Runner } from './prober.js';
+import { Prober, type Runner } from './prober.js';
 import { ranked } from './ranking.js';
 import { smallestOf, type Smallest } from './smallest.js';
 import { stageOf, type Found } from './stage.js';
 import { secondsOf, triggersOf, withSeconds, type Design, type Trigger } from './triggers.js';
-import type { Coverage, Mechanism, Remedy } from './weakness.js';
-import { INTERNAL_ERROR, SkippedCandidates } from '../../base/skipped-candidates.js';
+import type { Coverage, Mechanism, Remedy, SearchObstacle } from './weakness.js';
+import { SkippedCandidates } from '../../base/skipped-candidates.js';
+import { BUDGET_ENDED, NOT_REACHED, obstacleIn, RUN_TOO_LARGE, TRIAL_THREW } from './obstacles.js';
 
 export interface Entry extends Found {
   readonly others: readonly Trigger[];
@@ -69,7 +68,7 @@ interface Screened {
   readonly harms: readonly Harm[];
   /** True when a fault that should change nothing fills a component. Another replication may have an outage then. */
   readonly isClose: boolean;
-  readonly problem: string | null;
+  readonly problem: SearchObstacle | null;
 }
 
 export async function searchWeaknesses(design: Design, options: SearchOptions): Promise<Search> {
@@ -86,12 +85,16 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
   const costs: number[] = [];
   const expected = Math.min(FIRST_PROBE.events, replicationEvents(compiledOf(design.architecture), null, FIRST_PROBE.seconds));
   const probeEvents = (): number => Math.max(1, costs.length > 0 ? sum(costs) / costs.length : expected);
-  const state = (reason: string): Search => {
-    const all = [...screened, ...triggers.slice(screened.length).map((trigger) => ({ trigger, problem: reason }))];
+  const state = (rest: SearchObstacle): Search => {
+    const all = [...screened, ...triggers.slice(screened.length).map((trigger) => ({ trigger, problem: rest }))];
     const tried = all.flatMap((each) => (each.problem === null ? triggerCode(each.trigger) : []));
     const leftOut = [
-      ...all.flatMap((each) => (each.problem === null ? [] : { fault: triggerCode(each.trigger), reason: each.problem })),
-      ...stage.unhealthy.map((name) => ({ fault: `any, for ${name}`, reason: `${name} is not healthy without a fault` })),
+      ...all.flatMap((each) => (each.problem === null ? [] : { fault: triggerCode(each.trigger), ...each.problem })),
+      ...stage.unhealthy.map((name) => ({
+        fault: `any, for ${name}`,
+        cause: 'unhealthy' as const,
+        reason: `${name} is not healthy without a fault`,
+      })),
     ];
     const coverage: Coverage = {
       load: stage.load,
@@ -115,14 +118,14 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
       async (trigger, own): Promise<Screened> => {
         const outcome = await skipped.attemptAsync(triggerCode(trigger), () => screen(stage, trigger, own));
         if (outcome) costs.push(own.budget.spent);
-        return outcome ?? { trigger, harms: [], isClose: false, problem: INTERNAL_ERROR };
+        return outcome ?? { trigger, harms: [], isClose: false, problem: TRIAL_THREW };
       },
       LEAST.screening * probeEvents(),
     );
     const batch = outcomes.flatMap((each) => each ?? []);
     if (batch.length === 0) break;
     screened.push(...(await record(batch, entries, stage, prober, LEAST.confirmation * probeEvents(), skipped)));
-    onProgress?.(state('the search has not reached it'), SCREENED * Math.min(1, Math.max(screened.length / triggers.length, used())));
+    onProgress?.(state(NOT_REACHED), SCREENED * Math.min(1, Math.max(screened.length / triggers.length, used())));
   }
   const open = state(BUDGET_ENDED).entries.filter(({ harm }) => harm.mechanism !== 'peak-overload');
   let done = 0;
@@ -160,7 +163,7 @@ async function screen(stage: Stage, trigger: Trigger, prober: Prober): Promise<S
   const harms = run.run ? harmsIn(seen) : [];
   const isMild = trigger.nature === 'routine' || (trigger.nature === 'machine' && trigger.events[0].target.part === 'replica');
   const isClose = isMild && harms.length === 0 && fullAmong(Object.keys(run.components), seen).length > 0;
-  return { trigger, harms, isClose, problem: run.run ? problemOf(run) : 'the run needs too many events' };
+  return { trigger, harms, isClose, problem: run.run ? obstacleIn(run) : RUN_TOO_LARGE };
 }
 
 /** Confirms the harms that are new, and adds them to the entries. */
@@ -178,9 +181,9 @@ async function record(
   };
   const confirmOrSkip = async ({ trigger }: Screened, own: Prober): ReturnType<typeof confirm> => {
     const outcome = await skipped.attemptAsync(triggerCode(trigger), () => confirm(stage, trigger, own));
-    return outcome ?? { trigger, found: [], problem: INTERNAL_ERROR };
+    return outcome ?? { trigger, found: [], problem: TRIAL_THREW };
   };
-  const problems = new Map<Trigger, string | null>();
+  const problems = new Map<Trigger, SearchObstacle | null>();
   for (;;) {
     const open = batch.filter(({ trigger, harms, isClose }) => !problems.has(trigger) && (isClose || harms.some(isNew)));
     if (open.length === 0) break;
@@ -190,7 +193,7 @@ async function record(
     const confirmed = await prober.all(suspects, confirmOrSkip, least);
     for (const [index, suspect] of suspects.entries()) {
       const outcome = confirmed[index];
-      const { trigger, found, problem } = outcome && outcome.problem !== BUDGET_ENDED ? outcome : unconfirmed(suspect, stage);
+      const { trigger, found, problem } = outcome && outcome.problem?.cause !== 'over-budget' ? outcome : unconfirmed(suspect, stage);
       problems.set(trigger, problem);
       for (const each of found.filter(({ harm }) => isNew(harm))) {
         const known = entries.get(idOf(each.harm));
@@ -217,7 +220,7 @@ export async function confirm(
   stage: Stage,
   trigger: Trigger,
   prober: Prober,
-): Promise<{ trigger: Trigger; found: Found[]; problem: string | null }> {
+): Promise<{ trigger: Trigger; found: Found[]; problem: SearchObstacle | null }> {
   let probe = probeOf(stage, trigger, PATIENCE);
   let run = await prober.run(stage.architecture, probe, stage.expectations, 'confirm');
   if (prober.isCut) return { trigger, found: [], problem: BUDGET_ENDED };
@@ -227,5 +230,5 @@ export async function confirm(
     run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
   }
   const found = (run.run ? harmsIn({ stage, probe, run }) : []).map((harm) => ({ harm, probe, isConfirmed }));
-  return { trigger, found, problem: run.error === OVER_BUDGET ? BUDGET_ENDED : problemOf(run) };
+  return { trigger, found, problem: run.absence === 'over-budget' ? BUDGET_ENDED : obstacleIn(run) };
 }

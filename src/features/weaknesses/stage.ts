@@ -2,7 +2,6 @@
 import { overloadsOf, resourcesOf } from '../../analysis/capacity/index.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveAtPeak } from '../../analysis/solve.js';
-import { problemOf } from '../../analysis/trials/outcome.js';
 import { timingOf } from '../../analysis/trials/timing.js';
 import { appliesToFaults } from '../../analysis/trials/trial.js';
 import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
@@ -14,6 +13,8 @@ import { fullAmong, lossesIn, outageIn, type Observation } from './observation.j
 import { probeOf, type Probe, type Stage } from './probe.js';
 import type { Prober } from './prober.js';
 import { faultOf, type Design } from './triggers.js';
+import { obstacleIn } from './obstacles.js';
+import type { SearchObstacle } from './weakness.js';
 
 /** A harm with the probe that shows it. */
 export interface Found {
@@ -30,7 +31,7 @@ const FULL = 0.95;
 const LOADS = [1, 0.6, 0.3, 0.1];
 
 /** `found` has the overloads without a fault. `problem` is the reason why no fault can be judged. */
-export async function stageOf(design: Design, prober: Prober): Promise<{ stage: Stage; found: Found[]; problem: string | null }> {
+export async function stageOf(design: Design, prober: Prober): Promise<{ stage: Stage; found: Found[]; problem: SearchObstacle | null }> {
   const { architecture, results } = design;
   const lead = Math.max(LEAD.least, timingOf(architecture, results, 0).at);
   const stated = architecture.expectations.filter(
@@ -38,12 +39,13 @@ export async function stageOf(design: Design, prober: Prober): Promise<{ stage: 
   );
   const peak: Stage = { ...design, at: lead + peakTimeOf(design), load: 1, users: null, expectations: [], unhealthy: [] };
   const source = componentsOf(architecture, 'users')[0] ?? componentAt(architecture, architecture.flows[0]?.origin ?? '');
-  if (!source || results.error !== undefined) return { stage: peak, found: [], problem: 'the design could not be solved' };
+  if (!source || results.error !== undefined)
+    return { stage: peak, found: [], problem: { cause: 'inconclusive', reason: 'the design could not be solved' } };
   // Outages are measured from a fault, so the run has one that changes nothing.
   const idle = probeOf({ ...peak, at: lead }, { nature: 'shock', events: [faultOf('surge', source, peak.at - lead + 60, 1)] });
   const suspects = overloadsAtPeak(design, source, { from: peak.at, until: idle.duration });
   const found: Found[] = [];
-  let [stage, problem]: [Stage, string | null] = [peak, null];
+  let [stage, problem]: [Stage, SearchObstacle | null] = [peak, null];
   for (const load of LOADS) {
     const users = load === 1 ? null : mainUsersOf(found, design);
     const expectations = [...stated, ...suspects.flatMap(({ witnesses }) => witnesses)];
@@ -51,7 +53,7 @@ export async function stageOf(design: Design, prober: Prober): Promise<{ stage: 
     const down = architecture.flows.filter(({ name }) => outageIn(run, name) > 0).map(({ name }) => name);
     const unhealthy = [...down, ...lossesIn(run).map(({ component }) => component)];
     stage = { ...peak, load, users, unhealthy, expectations: stated.filter((_, index) => run.expectations[index]?.passed !== false) };
-    problem = run.run && run.run.abortedAt === undefined ? null : `without a fault, ${problemOf(run) ?? ''}`;
+    problem = run.run && run.run.abortedAt === undefined ? null : obstacleIn(run, 'without a fault, ');
     // The solver also reports a collapse that only a trigger would start.
     const overloads = suspects.filter(
       (_, index) => (run.expectations[stated.length + index]?.value ?? Infinity) >= (load === 1 ? FULL : RELIEVED),
@@ -59,7 +61,7 @@ export async function stageOf(design: Design, prober: Prober): Promise<{ stage: 
     const own = overloads.length > 0 ? overloads : outagesAtPeak({ stage, probe: { ...idle, at: peak.at - lead }, run });
     if (load === 1) found.push(...own.map((harm) => ({ harm, probe: idle, isConfirmed: run.run !== null })));
     if (own.length === 0 || !run.run) break;
-    problem = 'the design is overloaded without a fault';
+    problem = { cause: 'unhealthy', reason: 'the design is overloaded without a fault' };
   }
   return { stage, found, problem };
 }

@@ -84,7 +84,21 @@ export interface Remedy {
   readonly price: number | null;
   /** Conditions, and expectations without a verdict. */
   readonly remarks: readonly string[];
+  /** Set when a longer fault or one of the expectations still fails. A remark names it. */
+  readonly isPartial?: true;
   readonly replacements: readonly { readonly range: Range; readonly newText: string }[];
+}
+
+/** The reason why a search has no result for a fault. */
+export interface SearchObstacle {
+  /**
+   * - `over-budget`: more events could judge the fault.
+   * - `pending`: the search is still running.
+   * - `unhealthy`: the design fails without the fault.
+   * - `inconclusive`: an engine has declined or aborted the run, or has omitted a part of the design.
+   */
+  readonly cause: 'over-budget' | 'pending' | 'unhealthy' | 'inconclusive' | 'internal-error';
+  readonly reason: string;
 }
 
 /** The extent of a search. Faults are in the syntax of the language. */
@@ -94,7 +108,7 @@ export interface Coverage {
   /** Set when a load has a shape. Otherwise the peak load is the stated one. */
   readonly hasPeak?: true;
   readonly tried: readonly string[];
-  readonly leftOut: readonly { readonly fault: string; readonly reason: string }[];
+  readonly leftOut: readonly ({ readonly fault: string } & SearchObstacle)[];
   /** The faults and fixes whose trials ended with an internal error. Absent without any. */
   readonly skipped?: readonly SkippedCandidate[];
   readonly events: number;

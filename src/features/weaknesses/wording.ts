@@ -3,7 +3,7 @@ import { counted, groupBy, wholePercent } from '../../base/index.js';
 import { formatQuantity } from '../../model/index.js';
 import { fixLine, fixText } from '../report/fix-text.js';
 import type { Coverage, Mechanism, Remedy, Weakness } from './weakness.js';
-import { INTERNAL_ERROR, skippedSentences } from '../../base/skipped-candidates.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 
 /** The entries of a short list. They get remedies. */
 export const SHOWN = 5;
@@ -70,10 +70,10 @@ export function coverageText({ tried, leftOut, load, hasPeak, skipped }: Coverag
 
 /** The number of faults without a result after an internal error. */
 export function skippedFaultsIn({ leftOut }: Coverage): number {
-  return leftOut.filter(({ reason }) => reason === INTERNAL_ERROR).length;
+  return leftOut.filter(({ cause }) => cause === 'internal-error').length;
 }
 
 /** The number of faults that more events could judge. */
 export function unsearchedIn({ leftOut }: Coverage): number {
-  return leftOut.filter(({ reason }) => /budget|too many events/.test(reason)).length;
+  return leftOut.filter(({ cause }) => cause === 'over-budget').length;
 }

@@ -1,7 +1,7 @@
 /** Reads, solves and simulates the text of a what-if. A host runs this in a thread. */
 import { createArchServices, loadArchitecture, type ArchServices, type Disk } from '../../../language/index.js';
 import { plannedEvents, simulateArchitecture, solveArchitecture, verdictsOf, wantsSimulation } from '../../analysis/index.js';
-import { OVER_BUDGET, VERDICT_EVENTS } from '../../analysis/verdict/index.js';
+import { VERDICT_EVENTS } from '../../analysis/verdict/index.js';
 import { machinesUp } from '../diagram/drawing/badges.js';
 import { graphOf } from '../diagram/graph/graph-of.js';
 import type { DiagramGraph } from '../diagram/graph/graph.js';
@@ -95,7 +95,7 @@ function simulated(architecture: Architecture, simulation: NonNullable<Evaluatio
     isSample && !isLarge
       ? simulateArchitecture(architecture, { scenario, seed, replications: 1, explains: false }, undefined, signal)
       : verdictsOf(architecture, { simulate: 'undecided', scenario, seed, signal, explains: scenario !== null && !isSample });
-  if (run.error !== undefined) return { type: 'failed', error: run.error === OVER_BUDGET ? TOO_LARGE : run.error };
+  if (run.error !== undefined) return { type: 'failed', error: run.absence === 'over-budget' ? TOO_LARGE : run.error };
   const results = isSample ? { ...run, expectations: run.expectations.map((each) => ({ ...each, passed: null })) } : run;
   const { expectations } = architecture.scenarios.find(({ name }) => name === scenario) ?? architecture;
   const judged = { ...architecture, expectations };

@@ -41,7 +41,12 @@ test('the proposed budget decides it', async () => {
 
 test('a search that the budget has ended makes the scorecard incomplete', () => {
   const complete = { ...card, budget: { ...card.budget, leftOut: [] } };
-  const search = { load: 1, tried: [], events: 0, leftOut: [{ fault: 'pause db', reason: 'the budget of events has ended' }] };
+  const search = {
+    load: 1,
+    tried: [],
+    events: 0,
+    leftOut: [{ fault: 'pause db', cause: 'over-budget' as const, reason: 'the budget of events has ended' }],
+  };
   expect(scorecardSummary(complete, String)).not.toContain('incomplete');
   expect(scorecardSummary(withWeaknesses(complete, { weaknesses: [], search }), String)).toMatch(
     /incomplete.*1 of the faults in the search for weaknesses.*--budget/s,

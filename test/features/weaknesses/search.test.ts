@@ -78,7 +78,11 @@ test('a remedy that breaks a scenario of the design is not offered', async () =>
 
 test('a small budget names the faults that it leaves out, with any number of threads', async () => {
   const alone = await searched(RETRY_STORM, 400_000);
-  expect(alone.search.leftOut).toContainEqual({ fault: 'slow api by 10x for 60s', reason: 'the budget of events has ended' });
+  expect(alone.search.leftOut).toContainEqual({
+    fault: 'slow api by 10x for 60s',
+    cause: 'over-budget',
+    reason: 'the budget of events has ended',
+  });
   expect(alone.weaknesses).toMatchObject([{ id: 'retry-storm/api' }]);
   let started = 0;
   const shuffled = await searched(RETRY_STORM, 400_000, {

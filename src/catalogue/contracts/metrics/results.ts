@@ -67,7 +67,12 @@ export interface Results extends Variant {
   readonly retryOverloads?: readonly RetryOverload[];
   /** The reason why there are no results (no such scenario, too large, cancelled); every value is null then. Absent on success. */
   readonly error?: string;
+  /** Set with `error` for a run that more events or more time would give. */
+  readonly absence?: RunAbsence;
 }
+
+/** The budget has left out a run, or a partial answer still waits for it. */
+export type RunAbsence = 'over-budget' | 'pending';
 
 export type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole'>;
 

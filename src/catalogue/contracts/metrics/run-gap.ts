@@ -1,5 +1,6 @@
 import { formatQuantity, table } from '../../../model/index.js';
-import type { Results } from './results.js';
+import type { Results, RunAbsence } from './results.js';
+import { OVER_BUDGET } from '../../../base/budget.js';
 
 /** The reason why a run of an engine has judged nothing. */
 export interface RunGap {
@@ -20,7 +21,7 @@ export interface RunGap {
 export const NOT_YET = 'The run has not ended yet.';
 
 /** Stands for a simulation that was not made. It has no values. */
-export function notRun({ architecture }: Results, error: string): Results {
+export function notRun({ architecture }: Results, absence: RunAbsence): Results {
   return {
     architecture,
     engine: 'simulator',
@@ -34,7 +35,8 @@ export function notRun({ architecture }: Results, error: string): Results {
     timeline: null,
     run: null,
     notes: [],
-    error,
+    error: absence === 'pending' ? NOT_YET : OVER_BUDGET,
+    absence,
   };
 }
 
