@@ -36,6 +36,10 @@ export interface Fix {
   /** Imperative: "Add `ttl: 5m`". */
   readonly title: string;
   readonly changes: readonly Change[];
+  /** True when the title of a rule's fix names the changed components. The checks add their names to any other title. */
+  readonly namesPlace?: true;
+  /** The words of the title before and after the names of the components. Set in a design whose equal findings are joined. */
+  readonly aroundPlace?: readonly [before: string, after: string];
   /** Lines that explain its values. */
   readonly details?: readonly string[];
   /** True when the fix can be applied without review: it takes no decision for the user and adds no cost. */

@@ -84,9 +84,7 @@ export async function simulatedReview(before: Version, after: Version, settings:
   const review = await reviewOf(before, after, { ...names, verdicts: { mode, of }, ...(scenarios && runs), ...(weaknesses && { search }) });
   // An open run of the old design counts too: without it, an expectation that the change breaks is not known to have held.
   const gaps = [...leftOut].map((scenario) => gapOf('budget', OVER_BUDGET, { scenario, blocks: ['objective', 'metric'] }));
-  const others = review.gaps.filter(
-    ({ cause, scenario, reason }) => cause !== 'not-simulated' || reason !== OVER_BUDGET || !leftOut.has(scenario),
-  );
+  const others = review.gaps.filter(({ scenario, overBudget }) => !overBudget || !leftOut.has(scenario));
   return {
     review: { ...review, gaps: [...others, ...gaps] },
     judged: judged.get(after) ?? null,

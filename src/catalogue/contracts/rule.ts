@@ -172,3 +172,8 @@ export function removeProperty(component: Component, property: string): Fix {
 export function repair(title: string, ...changes: Change[]): Fix {
   return { title, changes };
 }
+
+/** A fix whose title names the components that it changes. */
+export function placedRepair(title: string, ...changes: Change[]): Fix {
+  return { title, changes, namesPlace: true };
+}

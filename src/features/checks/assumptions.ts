@@ -81,7 +81,12 @@ export function unlessAssumed(finding: Finding, circumstances: Circumstances, ar
   if (request === null) return finding;
   const severity = finding.severity === 'hint' ? 'hint' : 'info';
   // A fix would state a value that only a person knows.
-  const fixes = finding.fixes.map(({ title, changes }) => ({ title, changes, interactive: true as const }));
+  const fixes = finding.fixes.map(({ title, changes, aroundPlace }) => ({
+    title,
+    changes,
+    ...(aroundPlace && { aroundPlace }),
+    interactive: true as const,
+  }));
   return { ...finding, severity, fixes, assumed: finding.severity, message: `Assumed: ${finding.message}. ${request}` };
 }
 

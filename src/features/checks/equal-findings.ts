@@ -1,14 +1,16 @@
 import { groupBy, shortList } from '../../base/index.js';
-import { SPELLINGS, type Architecture, type Finding } from '../../model/index.js';
+import { inOwnSpelling, type Architecture, type Finding } from '../../model/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import { titleFor } from './offered-fix.js';
 import { isQuestion } from './questions.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 
 /**
  * Joins the warnings and notes of one rule in a file with `defaults: assumed`, for people to read. Errors, questions, and the findings that a baseline or a review
  * compares, stay apart.
  */
-export function joinEqual(findings: readonly Finding[], { assumedDefaults }: Architecture, rules: readonly Rule[]): readonly Finding[] {
+export function joinEqual(findings: readonly Finding[], architecture: Architecture, rules: readonly Rule[]): readonly Finding[] {
+  const { assumedDefaults } = architecture;
   if (!assumedDefaults) return findings;
   const files = new Set(assumedDefaults.map(({ file }) => file));
   const titles = new Map(rules.filter((rule) => !isQuestion(rule)).map(({ code, title }) => [code, title]));
@@ -29,10 +31,10 @@ export function joinEqual(findings: readonly Finding[], { assumedDefaults }: Arc
         ({ fixes }) => fixes[0] && titleFor(fixes[0], '') === titleFor(fix, '') && fixes[0].changes.every((each) => each.change === 'set'),
       );
     const changes = new Map(group.flatMap(({ fixes }) => fixes[0]?.changes ?? []).map((change) => [JSON.stringify(change), change]));
-    const property = hasSameFix && fix.changes[0]?.change === 'set' ? fix.changes[0].property : undefined;
-    // The title has the spelling of the components.
-    const alias = SPELLINGS.find((each) => each.property === property && fix?.title.includes(`\`${each.alias}:`))?.alias;
-    const request = property === undefined ? 'Confirm it for each' : `Confirm \`${alias ?? property}\` of each`;
+    const setting = hasSameFix && fix.changes[0]?.change === 'set' ? fix.changes[0] : undefined;
+    const changed = setting && componentAt(architecture, setting.component);
+    const property = changed ? inOwnSpelling(changed, setting.property, setting.value)[0] : undefined;
+    const request = property === undefined ? 'Confirm it for each' : `Confirm \`${property}\` of each`;
     const message = `${titles.get(code) ?? ''}: ${places}`;
     return [
       {

@@ -207,7 +207,7 @@ function findingsOf(rule: Rule, context: RuleContext): Finding[] {
   const { on } = rule;
   const subjects: readonly Subject[] = on === null ? [null] : viewsOf(context.architecture, on);
   for (subject of subjects) rule.check(isAssuming && subject ? recording(subject, read) : subject, context, found);
-  return onceForBothRegions(findings, context.architecture);
+  return onceForBothRegions(findings, context.architecture, (design) => findingsOf(rule, contextOf(design, context.results)));
 }
 
 const assumes = selector((architecture) => assumptionsOf(architecture).length > 0);

@@ -35,26 +35,27 @@ const FACTS: ReadonlyMap<string, Fact> = new Map([
   ['concurrency_limit', { ...QUOTA, kinds: ['external_service'] }],
 ]);
 
-export function offeredFix(fix: Fix, isSafe: boolean, context: RuleContext): Fix {
-  const title = fix.title + placeOf(fix);
-  const [condition] = fix.changes.flatMap((change) => conditionOf(change, context) ?? []);
-  if (condition !== undefined) return { ...fix, title: `${title}, if ${condition}`, interactive: true };
-  if (fix.changes.some((change) => isPlaceholder(change) || replacesChoice(change, context))) return { ...fix, title, interactive: true };
-  return { ...fix, title, ...(isSafe && !fix.interactive && { safe: true }) };
+export function offeredFix({ namesPlace, ...own }: Fix, isSafe: boolean, context: RuleContext): Fix {
+  const [condition] = own.changes.flatMap((change) => conditionOf(change, context) ?? []);
+  const ending = condition === undefined ? '' : `, if ${condition}`;
+  const fix: Fix = {
+    ...own,
+    title: own.title + (namesPlace ? '' : placeOf(own)) + ending,
+    ...(context.architecture.assumedDefaults && { aroundPlace: [own.title, ending] }),
+  };
+  if (condition !== undefined || fix.changes.some((change) => isPlaceholder(change) || replacesChoice(change, context)))
+    return { ...fix, interactive: true };
+  return isSafe && !fix.interactive ? { ...fix, safe: true } : fix;
 }
 
-/** The title of a fix for one component, with other words in the place of its name. */
-export function titleFor({ title, changes: [change] }: Fix, place: string): string {
-  const own = change && 'component' in change ? ` on ${change.component}` : '';
-  const at = title.lastIndexOf(own);
-  return at < 0 ? `${title} ${place}` : `${title.slice(0, at)} ${place}${title.slice(at + own.length)}`;
+/** The title of a fix, with other words in the place of the names of its components. */
+export function titleFor({ title, aroundPlace: [before, after] = [title, ''] }: Fix, place: string): string {
+  return `${before} ${place}${after}`;
 }
 
-/** Empty when the title names a changed component. */
-function placeOf({ title, changes }: Fix): string {
+function placeOf({ changes }: Fix): string {
   const ids = [...new Set(changes.flatMap((change) => ('component' in change ? change.component : [])))];
-  const named = [...title.replaceAll(/`[^`]*`/g, '').matchAll(/\b(?:on|to|in|of|Bypass) ([^\s,]+)/g)].map(([, name]) => name);
-  return ids.length === 0 || ids.some((id) => named.includes(id)) ? '' : ` on ${shortList(ids, 3)}`;
+  return ids.length === 0 ? '' : ` on ${shortList(ids, 3)}`;
 }
 
 /** True for a value that a person has yet to replace. */

@@ -100,5 +100,5 @@ function placement(design: Architecture): Fix[] {
     ...(places.size > 0 ? [`\`${place}\` on ${shortList([...places.keys()], 2)}`] : []),
     ...(users.size > 0 ? [`\`from: { ${location}: 100% }\` on ${shortList([...users], 2)}`] : []),
   ];
-  return [{ title: `Add ${parts.join('; ')}`, changes, interactive: true }];
+  return [{ title: `Add ${parts.join('; ')}`, changes, namesPlace: true, interactive: true }];
 }

@@ -20,7 +20,10 @@ export function fixesOf(protections: readonly Protection[], architecture: Archit
     const { name, title, edit } = protection;
     const changes = changesOf(protection, { architecture });
     const details = [`Cost: ${TRADE_OFFS[name].cost}`, `Risk: ${TRADE_OFFS[name].risk}`];
-    return changes.length > 0 ? { title, changes, details, ...(edit.type !== 'property' && { interactive: true }) } : [];
+    if (changes.length === 0) return [];
+    return edit.type === 'property'
+      ? { title: `Set \`${edit.property}: ${edit.value}\``, changes, details }
+      : { title, changes, details, namesPlace: true, interactive: true };
   });
 }
 

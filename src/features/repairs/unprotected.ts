@@ -4,6 +4,7 @@ import { diagnosisOf } from '../../analysis/protections/observed.js';
 import type { Protection } from '../../analysis/protections/protection.js';
 import type { AnomalyFigures } from '../../catalogue/contracts/metrics/anomalies.js';
 import type { Architecture } from '../../model/index.js';
+import { isDeepEqual } from '../../base/index.js';
 
 /** The protections of each place with an anomaly. A run has one example, and the rules add the like calls of other flows. */
 export function unprotectedAt(
@@ -16,6 +17,8 @@ export function unprotectedAt(
   const foreseen = hazardsAt(component, metric, architecture).map((hazard) => protectionsOf(hazard, architecture));
   if (!observed) return foreseen;
   // The run has left out the repairs that do not help against its faults.
-  const useless = observed.protections.map(({ title }) => title).filter((title) => own.repairs?.every((each) => each.title !== title));
-  return [observed.protections, ...foreseen].map((each) => each.filter(({ title }) => !useless.includes(title)));
+  const useless = observed.protections.filter(({ name }) => own.repairs?.every((each) => each.name !== name));
+  return [observed.protections, ...foreseen].map((all) =>
+    all.filter((each) => !useless.some((other) => isDeepEqual(each.edit, other.edit))),
+  );
 }

@@ -11,6 +11,8 @@ export interface Section {
   readonly rows: readonly (readonly Cell[])[];
   /** The index of a column with the addresses of links. */
   readonly addresses?: number;
+  /** Set for a table that starts open in a format that folds its details. */
+  readonly isOpen?: true;
 }
 
 /** The content of a report, independent of its format. */

@@ -32,5 +32,5 @@ function listOf(names: readonly string[]): string | null {
 export function assumedErrorGaps(added: readonly FindingChange[]): Gap[] {
   return added
     .filter(({ assumed, suppressed }) => assumed === 'error' && suppressed === null)
-    .map(({ message }) => gapOf('assumed', message, { blocks: ['finding'] }));
+    .map(({ code, message }) => gapOf('assumed', message, { rule: code, blocks: ['finding'] }));
 }

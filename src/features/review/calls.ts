@@ -10,6 +10,8 @@ export interface FlatCall {
   readonly to: string;
   readonly operation: string | null;
   readonly endpoint?: string;
+  /** The outcome of the outer call on which this one is made. */
+  readonly on?: 'miss' | 'failure';
   readonly settings: CallSettings;
   /** Calls for each request of the caller, from the `repeat` and percentage blocks around it. */
   readonly times: number;
@@ -39,7 +41,7 @@ export function flatCalls(flow: Flow, names: Names, design?: Architecture): Flat
     const call = flatCall(design ? withRetries(row.call, design) : row.call, positionOf(row, names), names);
     const key = callText({ ...call, times: 1 });
     const equal = calls.get(key);
-    calls.set(key, equal ? { ...equal, times: equal.times + call.times } : call);
+    calls.set(key, equal ? { ...equal, times: equal.times + call.times } : { ...call, ...(row.part !== 'handler' && { on: row.part }) });
   }
   return [...calls.values()];
 }

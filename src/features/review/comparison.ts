@@ -1,4 +1,4 @@
-import type { Severity } from '../../model/index.js';
+import type { Severity, CallMode } from '../../model/index.js';
 import type { ExcludedWork, MetricValue, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
 import type { Coverage, WeaknessChange } from '../weaknesses/weakness.js';
 
@@ -54,6 +54,13 @@ export interface Edit extends Place {
   /** The flows that contain a call. */
   readonly flows: readonly string[];
   readonly properties: readonly PropertyChange[];
+  /** A removed or changed call as the old design has it. `on` is the event on which it is made. */
+  readonly formerCall?: {
+    readonly mode: CallMode;
+    readonly operation: string | null;
+    readonly endpoint?: string;
+    readonly on?: 'miss' | 'failure';
+  };
 }
 
 /** A property, or a field of a record (`scaling.max`), with its values as the language writes them. Null stands for no value. */
@@ -189,6 +196,8 @@ export interface Consequence {
   readonly subjects: readonly string[];
   /** The metric of an objective or of a changed value. */
   readonly metric?: string;
+  /** For an added finding, its rule and its severity without assumptions. */
+  readonly finding?: Pick<FindingChange, 'code' | 'severity'>;
   readonly text: string;
 }
 

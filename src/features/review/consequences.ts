@@ -113,17 +113,22 @@ function objective(each: ObjectiveChange): Ranked[] {
 }
 
 /** The text of the consequence of an added finding. */
-export function addedFindingText({ code: rule, message, suppressed }: FindingChange): string {
+function addedFindingText({ code: rule, message, suppressed }: FindingChange): string {
   return `${message} (${code(rule)}${suppressed === null ? '' : ', suppressed'})`;
 }
 
 function finding(change: FindingChange, direction: Direction): Ranked[] {
-  const { code: rule, severity, component, suppressed } = change;
+  const { code: rule, severity, assumed, component, suppressed } = change;
   if (severity === 'hint' || (direction === 'better' && severity === 'info')) return [];
   const rank = severity === 'info' ? 'remark' : suppressed === null ? severity : 'warning';
   const text =
     direction === 'better' ? `${code(rule)} is resolved${component === null ? '' : ` for ${code(component)}`}` : addedFindingText(change);
-  return [ranked(rank, 'finding', direction, [component], text)];
+  return [
+    {
+      ...ranked(rank, 'finding', direction, [component], text),
+      ...(direction === 'worse' && { finding: { code: rule, severity: assumed ?? severity } }),
+    },
+  ];
 }
 
 function scenarios({ edits }: Comparison): Ranked[] {

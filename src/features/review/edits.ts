@@ -190,14 +190,21 @@ function callEditsIn(flows: readonly string[], before: readonly FlatCall[], afte
       if (!former) continue;
       old.delete(former);
       current.delete(call);
-      edits.push(edit('changed', call, callChanges(former, call)));
+      edits.push({ ...edit('changed', call, callChanges(former, call)), formerCall: formerCallOf(former) });
     }
   }
   return [
     ...edits.filter(isEdit),
     ...[...current].map((call) => edit('added', call, changed('when', null, call.settings.when ?? null))),
-    ...[...old].map((call) => edit('removed', call, changed('when', call.settings.when ?? null, null))),
+    ...[...old].map((call) => ({
+      ...edit('removed', call, changed('when', call.settings.when ?? null, null)),
+      formerCall: formerCallOf(call),
+    })),
   ];
+}
+
+function formerCallOf({ settings: { mode }, operation, endpoint, on }: FlatCall): NonNullable<Edit['formerCall']> {
+  return { mode, operation, ...(endpoint !== undefined && { endpoint }), ...(on && { on }) };
 }
 
 const CALL_SETTINGS: Readonly<Record<keyof CallSettings, Dimension>> = {

@@ -36,6 +36,12 @@ export interface Gap {
   /** The expectation, for `undecided` and `noise`. */
   readonly objective: string | null;
   readonly reason: string;
+  /** Set for `noise` when the run has too few replications. */
+  readonly isRunShort?: true;
+  /** Set for `not-simulated` when the budget has left out the run. */
+  readonly overBudget?: true;
+  /** The code of the finding, for `assumed`. */
+  readonly rule?: string;
   /** The topics in which the gap can hide harm. A condition of a policy about one of them counts as met. */
   readonly blocks: readonly Topic[];
 }
@@ -68,8 +74,10 @@ export function hides(gaps: readonly Gap[], topics: readonly Topic[]): boolean {
 /** The gap of two runs of an engine. One of the old design alone blocks nothing, so that its repair can pass. */
 export function runGaps(before: Results | null, after: Results): Gap[] {
   const [was, is] = [before && runGapOf(before), runGapOf(after)];
-  if (is) return [gapOf(is.cause, is.reason, { ...is, blocks: is.cause === 'unsolved' ? SOLVED_TOPICS : ['objective', 'metric'] })];
-  return was ? [gapOf(was.cause, was.reason, { scenario: after.scenario, version: 'before' })] : [];
+  const budget: Partial<Gap> = (is ? after : before)?.absence === 'over-budget' ? { overBudget: true } : {};
+  if (is)
+    return [gapOf(is.cause, is.reason, { ...is, ...budget, blocks: is.cause === 'unsolved' ? SOLVED_TOPICS : ['objective', 'metric'] })];
+  return was ? [gapOf(was.cause, was.reason, { ...budget, scenario: after.scenario, version: 'before' })] : [];
 }
 
 /** Relative difference up to which two throughputs count as the same load. */
@@ -97,11 +105,10 @@ export function priceGaps(before: Results, after: Results, { components }: Match
   return [];
 }
 
-export const TOO_SHORT = 'the run is too short';
 export const UNREADABLE = 'the old version could not be read';
 
 /** A gap as a clause. */
-export function gapText({ cause, version, scenario, objective, reason }: Gap): string {
+export function gapText({ cause, version, scenario, objective, isRunShort }: Gap): string {
   const name = scenario === null ? null : code(scenario);
   const subject = `${code(objective ?? '')}${name === null ? '' : ` in scenario ${name}`}`;
   switch (cause) {
@@ -115,9 +122,7 @@ export function gapText({ cause, version, scenario, objective, reason }: Gap): s
     case 'assumed':
       return 'it adds an error if its assumptions are right';
     case 'noise':
-      return reason.startsWith(TOO_SHORT)
-        ? `the run is too short to decide ${subject}`
-        : `${subject} is too near to its limit to be decided`;
+      return isRunShort ? `the run is too short to decide ${subject}` : `${subject} is too near to its limit to be decided`;
     case 'skipped':
       return `scenario ${name ?? ''} was not simulated`;
     case 'budget':

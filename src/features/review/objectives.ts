@@ -6,7 +6,7 @@ import { boundOf, canonical, SAME_NAMES, subjectOf, type Bound, type Names } fro
 import type { ObjectiveChange, Outcome } from './comparison.js';
 import type { Label } from './design.js';
 import { placeOf } from './edits.js';
-import { gapOf, TOO_SHORT, type Gap } from './gaps.js';
+import { gapOf, type Gap } from './gaps.js';
 
 /** Expectations with the run that evaluated them. Those of a scenario have no run until it is simulated. */
 export interface Expected {
@@ -70,12 +70,12 @@ const FEWEST_REPLICATIONS = 3;
 export function objectiveGaps(before: Expected, after: Expected, scenario: string | null, names: Names, isSimulated: boolean): Gap[] {
   const { current, formers } = paired(before, after, names);
   const isShort = (after.results?.run?.replications ?? Infinity) < FEWEST_REPLICATIONS;
-  const noise = `${isShort ? `${TOO_SHORT}: ` : ''}the old design can give the same value with another seed`;
+  const noise = `${isShort ? 'the run is too short: ' : ''}the old design can give the same value with another seed`;
   return current.flatMap((objective): Gap[] => {
     const { expectation, result, passed } = objective;
     const former = formers.get(objective);
     const about = { scenario, objective: expectation.text };
-    if (former && isNoise(former, objective)) return [gapOf('noise', noise, about)];
+    if (former && isNoise(former, objective)) return [gapOf('noise', noise, { ...about, ...(isShort && { isRunShort: true }) })];
     if (!result || passed !== null) return [];
     const reason = result.reason ?? 'the value is unknown';
     // An assumed limit is no promise, unless it was one before.

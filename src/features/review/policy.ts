@@ -1,6 +1,5 @@
 import { parseQuantity } from '../../model/index.js';
 import type { Comparison, Consequence, FindingChange, Topic } from './comparison.js';
-import { addedFindingText } from './consequences.js';
 import { costRatio } from './cost.js';
 import { ALL_TOPICS, BREAKING_TOPICS, hides } from './gaps.js';
 import type { Review } from './review.js';
@@ -69,14 +68,13 @@ export function withoutFindings(review: Review, isExempt: (finding: Pick<Finding
   if (!comparison) return review;
   const { findings, consequences } = comparison;
   const exempt = findings.added.filter(({ code, severity, assumed }) => isExempt({ code, severity: assumed ?? severity }));
-  const texts = new Set(exempt.map(addedFindingText));
   return {
     ...review,
-    gaps: gaps.filter(({ cause, reason }) => cause !== 'assumed' || !exempt.some(({ message }) => message === reason)),
+    gaps: gaps.filter(({ rule }) => rule === undefined || !isExempt({ code: rule, severity: 'error' })),
     comparison: {
       ...comparison,
       findings: { ...findings, added: findings.added.filter((each) => !exempt.includes(each)) },
-      consequences: consequences.filter(({ text }) => !texts.has(text)),
+      consequences: consequences.filter(({ finding }) => !finding || !isExempt(finding)),
     },
   };
 }

@@ -39,7 +39,7 @@ export function sectionsOf({ errors, status, comparison, gaps }: Review): { read
   const all = comparison
     ? {
         verdicts: [objectives(comparison), risks(comparison), findings(comparison)],
-        details: [metrics(comparison), cost(comparison), edits(comparison), invalid],
+        details: [{ ...metrics(comparison), isOpen: true as const }, cost(comparison), edits(comparison), invalid],
       }
     : { verdicts: [], details: [invalid] };
   const filled = (sections: readonly Section[]): Section[] => sections.filter(({ rows }) => rows.length > 0);

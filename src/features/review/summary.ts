@@ -80,7 +80,10 @@ function isRepetition(consequence: Consequence, all: readonly Consequence[]): bo
   const others = all.filter((each) => each !== consequence && each.subjects[0] === subjects[0]);
   if (topic === 'metric') return others.some((each) => each.topic === 'objective' && each.metric === metric);
   // The rule about reserves ends its message with the reason of the fault.
-  if (topic === 'finding') return all.some((each) => each.topic === 'fault' && consequence.text.includes(each.text.replace(/^.*?: /, '')));
+  if (topic === 'finding')
+    return (
+      consequence.finding?.code === 'reliability/no-reserve' && others.some((each) => each.topic === 'fault' && each.direction === 'worse')
+    );
   const earlier = others.filter((each) => all.indexOf(each) < all.indexOf(consequence));
   const isExplained = earlier.some((each) => each.topic === 'fault' || each.topic === 'finding');
   return topic === 'safeguard' && isExplained && !others.some((each) => each.topic === 'safeguard');

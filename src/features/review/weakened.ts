@@ -67,10 +67,10 @@ function firesLater(before: Component, after: Component, { matching }: Sides): b
   return was.key === is.key && isLooser(is, was);
 }
 
-function weakenedCall({ name, change, properties, components: [from = '', to = ''] }: Edit): string[] {
-  const isFallback = properties.some(({ before }) => before?.startsWith('on failure') === true);
+function weakenedCall({ name, change, properties, formerCall, components: [from = '', to = ''] }: Edit): string[] {
+  const isFallback = formerCall?.on === 'failure';
   if (change === 'removed' && isFallback) return [`\`${from}\` no longer falls back to \`${to}\` when a call fails`];
-  const isSource = properties.some(({ before }) => before?.startsWith('on miss') === true);
+  const isSource = formerCall?.on === 'miss';
   if (change === 'removed' && isSource) return [`\`${from}\` no longer asks \`${to}\` after a cache miss`];
   if (change !== 'changed') return [];
   return properties.flatMap(({ name: setting, before, after }) => {
@@ -109,20 +109,18 @@ function isOn(text: string | null): boolean {
 const GUARDS = ['waf', 'api_gateway', 'identity_provider'];
 
 /** The effect of a removed call whose callee is still there. */
-function lostCall({ name, flows, components: [, to = ''] }: Edit, { before, after }: Sides): string[] {
+function lostCall({ formerCall, flows, components: [, to = ''] }: Edit, { after }: Sides): string[] {
   const callee = componentAt(after, to);
-  if (!callee) return [];
-  const [, arrow, operation = null] = /([-~]>) [^:]*(?:: (.*))?$/.exec(name) ?? [];
-  const named = before.flows.flatMap((flow) => callsIn(flow)).filter((call) => call.endpoint === operation);
-  // The callee may have had another name.
-  const { operation: access } = named.find((call) => call.to === to) ?? named[0] ?? { operation };
+  if (!callee || !formerCall) return [];
+  const [operation, access] = [calledName(formerCall), formerCall.operation];
+  const wasAsync = formerCall.mode === 'async';
   const isChange = operation !== null && access !== null && !['read', 'query', 'scan'].includes(access);
   return after.flows.flatMap((flow) => {
     if (!flows.includes(flow.name)) return [];
     const left = callsIn(flow).filter((call) => call.to === to);
     if (GUARDS.some((kind) => isKind(callee, kind))) return left.length === 0 ? `requests of \`${flow.name}\` bypass \`${to}\`` : [];
-    if (arrow === '~>' && left.length === 0) return `\`${to}\` no longer gets the messages of \`${flow.name}\``;
-    if (arrow === '~>' && left.every(({ mode }) => mode === 'sync')) return `\`${flow.name}\` now waits for \`${to}\` and fails with it`;
+    if (wasAsync && left.length === 0) return `\`${to}\` no longer gets the messages of \`${flow.name}\``;
+    if (wasAsync && left.every(({ mode }) => mode === 'sync')) return `\`${flow.name}\` now waits for \`${to}\` and fails with it`;
     const isLost = isChange && !left.some((call) => calledName(call) === operation);
     return isLost ? `\`${to}\` no longer gets the operation \`${operation}\` of \`${flow.name}\`` : [];
   });

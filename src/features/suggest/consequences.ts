@@ -61,5 +61,7 @@ export function newErrorsOf(trial: Trial, written: Trial): string[] {
       (each) => each.severity === 'error' && !isFailedExpectation(each) && !trial.overloaded.includes(each.component ?? ''),
     );
   const errors = errorsOf(trial);
-  return errors.length === 0 ? [] : findingConditions(trial.architecture, errors, errorsOf(written)).map(({ text }) => text);
+  return errors.length === 0
+    ? []
+    : findingConditions(trial.architecture, errors, written.architecture, errorsOf(written)).map(({ text }) => text);
 }

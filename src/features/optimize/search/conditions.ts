@@ -1,10 +1,12 @@
 import { expectationSentence } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { isDeepEqual } from '../../../base/index.js';
-import type { Architecture, Expectation, Finding } from '../../../model/index.js';
+import type { Architecture, Expectation, Finding, Span } from '../../../model/index.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { infiniteText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { metricOf } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { metricText } from '../../report/metric-text.js';
+import { componentAt } from '../../../catalogue/contracts/view.js';
+import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 
 /** A requirement on a design, with the distance of one design from it. */
 export interface Condition {
@@ -152,19 +154,37 @@ export function strainConditions(results: Results, before: Results, overloaded: 
   });
 }
 
-/** A condition for each finding that `before` does not have. Findings are the same when they have the same rule and name the same things. */
-export function findingConditions(architecture: Architecture, findings: readonly Finding[], before: readonly Finding[]): Condition[] {
-  const names = new Set([...architecture.components, ...architecture.flows, ...architecture.scenarios].map(({ name }) => name));
-  const keyOf = ({ code, component, message }: Finding): string =>
-    `${code} ${component ?? [...new Set(message.split(/\W+/))].filter((word) => names.has(word)).join()}`;
+/** Identifies a finding in all versions of a design: by its component, or else by the call or the statement that it points at. */
+function findingKey({ code, component, source }: Finding, { components, flows, scenarios }: Architecture): string {
+  if (component !== undefined) return `${code} ${component}`;
+  const offset = ({ line, character }: Span['start']): number => line - source.start.line || character - source.start.character;
+  const isAround = ({ source: { file, start, end } }: { readonly source: Span }): boolean =>
+    file === source.file && offset(start) <= 0 && offset(end) > 0;
+  const call = flows.flatMap(callsIn).find((each) => isAround(each) || each.written?.some(isAround));
+  if (call) return `${code} ${call.from},${call.to}`;
+  return `${code} ${components.findLast(isAround)?.id ?? [...flows, ...scenarios].find(isAround)?.name ?? ''}`;
+}
+
+/** Memory for all data leaves the `iops` of a volume unused, which is no loss. */
+function isUnusedIops({ code, component = '', source }: Finding, architecture: Architecture): boolean {
+  const iops = componentAt(architecture, component)?.written.findLast(({ name }) => name === 'iops');
+  return code === 'component/no-effect' && isDeepEqual(iops?.source, source);
+}
+
+/** A condition for each finding that the `written` design does not have. `before` are the findings of that design. */
+export function findingConditions(
+  architecture: Architecture,
+  findings: readonly Finding[],
+  written: Architecture,
+  before: readonly Finding[],
+): Condition[] {
   const known = new Map<string, number>();
-  for (const finding of before) known.set(keyOf(finding), (known.get(keyOf(finding)) ?? 0) + 1);
+  for (const key of before.map((each) => findingKey(each, written))) known.set(key, (known.get(key) ?? 0) + 1);
   return findings.flatMap((finding): Condition[] => {
-    const key = keyOf(finding);
+    const key = findingKey(finding, architecture);
     const left = known.get(key) ?? 0;
     known.set(key, left - 1);
-    // Memory for all data leaves the `iops` of a volume unused, which is no loss.
-    if (left > 0 || (finding.code === 'component/no-effect' && finding.message.startsWith('`iops`'))) return [];
+    if (left > 0 || isUnusedIops(finding, architecture)) return [];
     return [
       {
         key,

@@ -113,7 +113,7 @@ export class Judge {
   }
 
   checks(design: Architecture, results: Results): Condition[] {
-    return findingConditions(design, this.findingsOf(design, results), this.findings);
+    return findingConditions(design, this.findingsOf(design, results), this.written, this.findings);
   }
 
   /** The conditions that a design violates, in all stages. */

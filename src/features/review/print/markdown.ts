@@ -60,7 +60,7 @@ function body({ review, picture }: Illustrated): string[] {
   const { comparison } = review;
   return [
     ...verdicts.map((section) => `**${section.title}**\n\n${table(section)}`),
-    ...details.map((section) => folded(`${section.title} (${section.rows.length})`, table(section), section.title === 'Metrics')),
+    ...details.map((section) => folded(`${section.title} (${section.rows.length})`, table(section), section.isOpen ?? false)),
     ...(picture === null ? [] : [folded('Diagram', `\`\`\`mermaid\n${picture}\`\`\``, true)]),
     ...(comparison ? [`<sub>${notesOf(review).map(inline).join(' ')}</sub>`] : []),
   ];

@@ -1,7 +1,7 @@
 import type { Architecture, Fix } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { unusedName } from '../../../contracts/design-index.js';
-import { repair } from '../../../contracts/rule.js';
+import { placedRepair } from '../../../contracts/rule.js';
 import { componentAt } from '../../../contracts/view.js';
 import { brokersFor } from './brokers.js';
 import { engineOf } from './engines/index.js';
@@ -16,7 +16,7 @@ export function deadLetterFix(queue: View<'message_queue'>, architecture: Archit
     `engine: ${queue.engine}`,
     ...new Map(inherited.map((each) => [each.name, `${each.name}: ${each.text}`])).values(),
   ];
-  return repair(
+  return placedRepair(
     `Add the dead-letter queue \`${name}\` to ${queue.id}`,
     { change: 'set', component: queue.id, property: 'dead_letter', value: name },
     {
