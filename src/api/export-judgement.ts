@@ -2,7 +2,7 @@
 import type { Plan } from '../catalogue/aws-resources/plan.js';
 import { NO_PREVIOUS_EXPORT } from '../catalogue/plan-parts/previous-export.js';
 import type { AsDeployed } from '../features/export/differences/as-deployed.js';
-import { namingNotes, type Judgement } from '../features/export/differences/index.js';
+import { explainedValues, type Judgement } from '../features/export/differences/index.js';
 import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';
 import type { Decisions, Draft } from '../features/export/index.js';
 import type { Architecture } from '../model/index.js';
@@ -58,10 +58,10 @@ function valuesOf(
   // A folder counts only when its history changes the resources or the notes.
   const hasHistory = previous !== null && inEmptyFolder(design) !== outputOf(design);
   const history = hasHistory ? [previous, decisions?.notDeployed, decisions?.acceptLoss] : null;
-  const notes = namingNotes(design, draft);
+  const explained = explainedValues(design, draft);
   const unbuilt = new Set(plan?.unbuilt?.map(({ component }) => component));
-  return storedAnswer('unused values', [design], { target, system, choices, history, notes, unbuilt }, async () => {
-    const trials = unusedValues(design, hasHistory ? outputOf : inEmptyFolder, notes, unbuilt);
+  return storedAnswer('unused values', [design], { target, system, choices, history, explained, unbuilt }, async () => {
+    const trials = unusedValues(design, hasHistory ? outputOf : inEmptyFolder, explained, unbuilt);
     let step = trials.next();
     for (; !step.done; step = trials.next()) await advance(runtime, 'checking which stated values the export ignores', step.value);
     return step.value;

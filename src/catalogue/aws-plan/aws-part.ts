@@ -45,6 +45,7 @@ export function awsPart(design: Architecture): AwsPart {
     notes.push({
       component: component.id,
       message: `${names}, so the export leaves ${isLeftOut ? 'it' : 'that part'} out.`,
+      properties: lost,
       warning: 'action',
     });
     return isLeftOut ? [] : { ...component, properties, written: component.written.filter(({ name }) => name in properties) };

@@ -1,7 +1,7 @@
 import { isKind, systemAt, systemsOf, type Architecture, type Component } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
 import type { Origin, Plan, Unbuilt } from '../aws-resources/plan.js';
-import type { PlanNote } from '../plan-parts/note.js';
+import { noteContent, type PlanNote } from '../plan-parts/note.js';
 import type { Edge } from '../plan-parts/traffic-edge.js';
 import { isExisting } from '../contracts/existing.js';
 import { componentAt } from '../contracts/view.js';
@@ -70,8 +70,8 @@ export class Border {
       // A web ACL is a part of the load balancer or distribution behind it, in whichever system that is.
       wafsBefore: (id) => context.wafsBefore(id).filter((waf) => this.unbuilt.get(waf)?.reason !== 'existing' || !hides(waf)),
       // The kind would give another reason for a hidden component.
-      note: (about, message, warning) => {
-        if (![...hidden].some((id) => message.includes(`\`${id}\``))) context.note(about, message, warning);
+      note: (about, message, warning, harm) => {
+        if (!hidden.has(noteContent(message).lacks ?? '')) context.note(about, message, warning, harm);
       },
     };
   }
@@ -109,10 +109,8 @@ export class Border {
     };
   }
 
-  /** True for a note on a component or a system beyond the border, or on a flow that is measured there. */
-  private concernsOthers({ component, message }: PlanNote): boolean {
-    if (this.design.flows.some(({ name }) => name === component) && [...this.unbuilt.keys()].some((id) => message.includes(`at \`${id}\``)))
-      return true;
+  /** True for a note on a component or a system beyond the border. */
+  private concernsOthers({ component }: PlanNote): boolean {
     return systemAt(this.design, component)?.members.every((id) => this.unbuilt.has(id)) ?? this.outside({ component }) !== undefined;
   }
 

@@ -11,7 +11,7 @@ import {
   type Plan,
   type RegionPlan,
 } from '../aws-resources/plan.js';
-import type { PlanNote } from '../plan-parts/note.js';
+import { explaining, noteContent, type PlanNote, type NoteText } from '../plan-parts/note.js';
 import { viewOf, viewsOf } from '../contracts/view.js';
 import { accessRules } from './access-rules.js';
 import { alarmsOf, type FalseAlarms } from './alarms.js';
@@ -100,7 +100,7 @@ class Planner {
     const part = awsPart(this.design);
     const { architecture, traffic, entries } = withEntries(part.architecture, trafficOf(part.architecture));
     this.architecture = architecture;
-    for (const { component, message, warning } of part.notes) this.noteAbout(component, message, warning);
+    for (const { component, warning, ...content } of part.notes) this.noteAbout(component, content, warning);
     for (const [gateway, id] of entries)
       this.note(
         gateway,
@@ -260,10 +260,10 @@ class Planner {
     if (copies.size === 0) return [];
     const other = new Planner(withOverridesInPrimary(this.whole), this.kept, this.falseAlarms);
     const { planned } = other.writtenRegions();
-    for (const { component, message, warning } of other.notes) {
+    for (const { component, message, properties, warning } of other.notes) {
       const copy = copies.get(component);
       if (copy && !this.notes.some((each) => each.component === component && each.message === message))
-        this.noteAbout(copy.id, message, warning);
+        this.noteAbout(copy.id, properties ? explaining(properties, message) : message, warning);
     }
     return planned;
   }
@@ -280,10 +280,13 @@ class Planner {
     if (this.built.get(component.id) && operationOf(component).replacesService)
       this.note(
         component,
-        `The export builds a managed service although ${isSet(component, 'managed') ? '`managed` is `off`' : 'it has an `instance`'}. Its metrics and \`cost()\` are those of your own machines.`,
+        explaining(
+          ['managed', 'instance'],
+          `The export builds a managed service although ${isSet(component, 'managed') ? '`managed` is `off`' : 'it has an `instance`'}. Its metrics and \`cost()\` are those of your own machines.`,
+        ),
         'action',
       );
-    for (const { message } of unsupportedProperties(component, kind)) this.note(component, message);
+    for (const { property, message } of unsupportedProperties(component, kind)) this.note(component, explaining([property], message));
   }
 
   private region(site: Sites['all'][number], alarms: readonly AlarmPlan[]): RegionPlan {
@@ -483,9 +486,10 @@ class Planner {
     this.noteAbout(component.id, message, warning, harm);
   };
 
-  private readonly noteAbout = (component: string, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void => {
-    if (!this.notes.some((note) => note.component === component && note.message === message))
-      this.notes.push({ component, message, ...(warning && { warning }), ...(harm && { harm }) });
+  private readonly noteAbout = (component: string, text: NoteText, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void => {
+    const content = noteContent(text);
+    if (!this.notes.some((note) => note.component === component && note.message === content.message))
+      this.notes.push({ component, ...content, ...(warning && { warning }), ...(harm && { harm }) });
   };
 
   /** The notes in the order of the design, so that the same design gives the same export. */

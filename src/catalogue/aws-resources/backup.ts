@@ -3,6 +3,7 @@ import { isKind, type Component } from '../../model/index.js';
 import type { BackupPlan } from './managed-services.js';
 import type { PlannedResource, PlanContext } from './cloud-kind.js';
 import { isInMemory } from '../contracts/deployment/in-memory.js';
+import { explaining, lacking } from '../plan-parts/note.js';
 
 /** The input of a backup plan, from a `backup` or a `disaster_recovery` component. */
 interface BackupRequest {
@@ -45,7 +46,8 @@ export function planBackup(request: BackupRequest, context: PlanContext): Planne
   const start = request.window?.start ?? START;
   const copyTo = request.copyTo ? context.regionCode(request.copyTo) : null;
   const isSameRegion = copyTo !== null && copyTo === context.placeOf(first).code;
-  if (isSameRegion) context.note(component, '`copy_to` is the region of the backups themselves, so there are no copies.');
+  if (isSameRegion)
+    context.note(component, explaining(['copy_to'], '`copy_to` is the region of the backups themselves, so there are no copies.'));
   if (request.lock) context.note(component, 'Backups are locked in governance mode: users with the permission can still unlock the vault.');
   const startMinutes = Math.max(MIN_WINDOW, Math.round((request.window?.length ?? Math.min(LENGTH, request.every)) / 60));
   if (request.window && startMinutes * 60 !== request.window.length)
@@ -77,7 +79,7 @@ export function isCopyable(component: Component, context: PlanContext): boolean 
 function isSupported(each: Component, component: Component, context: PlanContext): boolean {
   if (isCopyable(each, context)) return true;
   const reason = context.managed(each) || isKind(each, 'cache') || isInMemory(each) ? 'is not supported by AWS Backup' : 'is not exported';
-  context.note(component, `\`${each.id}\` ${reason}, so it is not backed up.`);
+  context.note(component, lacking(each.id, `\`${each.id}\` ${reason}, so it is not backed up.`));
   return false;
 }
 

@@ -3,7 +3,7 @@ import type { View } from '../contracts/behaviour.js';
 import type { KindName, Properties } from '../contracts/generated/kinds.js';
 import type { ManagedPlan } from './managed-services.js';
 import type { BalancerPlan, DomainPlan, Origin, RegionResource } from './plan.js';
-import type { PlanNote } from '../plan-parts/note.js';
+import { explaining, type PlanNote, type NoteText } from '../plan-parts/note.js';
 import { type EarlierSize, type Extra } from '../plan-parts/previous-export.js';
 import type { Edge } from '../plan-parts/traffic-edge.js';
 import type { StoreSettings, StoreType } from '../plan-parts/exported-stores.js';
@@ -95,7 +95,7 @@ export interface PlanContext {
   /** Creates a unique key for a part of a component. */
   newKey(name: string): string;
   /** Adds a note on a difference between the design and AWS. */
-  note(component: Component, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void;
+  note(component: Component, message: NoteText, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void;
   readonly find: (id: string | undefined) => Component | null;
   /** Connections to a component, and from it. */
   callsTo(id: string): readonly Edge[];
@@ -139,7 +139,7 @@ export function cloudKind<K extends KindName>(kind: CloudKind<K>): CloudKind & {
 /** Adds a note that AWS chooses the zone of a single-zone service, so `zone` has no effect. */
 export function noteZone(component: Component, service: string, context: PlanContext): void {
   if (typeof component.properties.zone === 'number')
-    context.note(component, `It runs in one zone. ${service} chooses it, so \`zone\` has no effect.`);
+    context.note(component, explaining(['zone'], `It runs in one zone. ${service} chooses it, so \`zone\` has no effect.`));
 }
 
 /** The zones of a service that needs at least two: its own, or all of the network if the design has fewer. */

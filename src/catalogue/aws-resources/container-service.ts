@@ -15,6 +15,7 @@ import { isInMemory } from '../contracts/deployment/in-memory.js';
 import { DEFAULT_TASK, machineOf, taskSizeOfType, requestedTaskSize, type TaskSize } from '../plan-parts/container-sizes.js';
 import { isScheduled, processOf } from '../plan-parts/process.js';
 import { planSpot } from './spot-capacity.js';
+import { explaining } from '../plan-parts/note.js';
 
 type ServiceView = View<'web_server'> | View<'app_server'>;
 
@@ -116,7 +117,10 @@ function sizeOf(view: ServiceView, context: PlanContext): TaskSize {
   const lacksAccelerator = isAccelerated(view.instance);
   context.note(
     view.component,
-    `Its \`instance\` is not in the EC2 families C, M or R, so it runs on Fargate with ${size.cpu / 1024} vCPU and ${size.memory / 1024} GiB per task${lacksAccelerator ? ', without a GPU or another accelerator' : ''}. Its metrics and \`cost()\` are those of the instance type, not of this export.`,
+    explaining(
+      ['instance'],
+      `Its \`instance\` is not in the EC2 families C, M or R, so it runs on Fargate with ${size.cpu / 1024} vCPU and ${size.memory / 1024} GiB per task${lacksAccelerator ? ', without a GPU or another accelerator' : ''}. Its metrics and \`cost()\` are those of the instance type, not of this export.`,
+    ),
     lacksAccelerator ? 'action' : undefined,
   );
   return size;

@@ -6,6 +6,7 @@ import { plainType } from '../providers/aws/instance-types.js';
 import { awsOffer } from '../providers/aws/offers.js';
 import type { PlanContext } from './cloud-kind.js';
 import { wasServiceType } from './released-types.js';
+import { explaining } from '../plan-parts/note.js';
 
 /** The machine types of a managed service. */
 interface ServiceTypes {
@@ -35,7 +36,8 @@ export function exportedType(component: Component, types: ServiceTypes, context:
   const wanted = type ?? '';
   const earlier = offer.nameOf(offer.sizes.find(({ memory }) => (memory ?? 0) >= earlierMemory)?.type ?? wanted);
   const chosen = earlier !== wanted && context.keeps(component, 'size') ? earlier : wanted;
-  if (written !== null && !isType) context.note(component, `Its \`instance\` is not ${what}, so \`${chosen}\` is used.`);
+  if (written !== null && !isType)
+    context.note(component, explaining(['instance'], `Its \`instance\` is not ${what}, so \`${chosen}\` is used.`));
   if (isTooSmall)
     context.note(component, `It needs more than the largest default type, \`${wanted}\`. Add machines, or write \`instance\`.`);
   return chosen;

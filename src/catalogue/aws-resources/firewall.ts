@@ -5,6 +5,7 @@ import { viewOf } from '../contracts/view.js';
 import type { PlanContext } from './cloud-kind.js';
 import { accessOf } from './permissions.js';
 import { SIZE_LIMITS } from './size-limits.js';
+import { explaining } from '../plan-parts/note.js';
 
 /** Managed rule groups of AWS against common attacks and known bad inputs, such as Log4Shell (CKV_AWS_192). */
 export const MANAGED_RULES = ['AWSManagedRulesCommonRuleSet', 'AWSManagedRulesKnownBadInputsRuleSet'];
@@ -80,7 +81,10 @@ function clientsOf(
   }
   context.note(
     component,
-    `\`rate_limit\` is not exported, because the WAF would count all clients behind \`${proxy.id}\` as a few. Limit them where they enter.`,
+    explaining(
+      ['rate_limit'],
+      `\`rate_limit\` is not exported, because the WAF would count all clients behind \`${proxy.id}\` as a few. Limit them where they enter.`,
+    ),
     'action',
   );
   return null;

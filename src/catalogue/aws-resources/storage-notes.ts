@@ -1,6 +1,7 @@
 import type { View } from '../contracts/behaviour.js';
 import type { BlockStorageProperties } from '../contracts/generated/kinds.js';
 import { isWritten, type PlanContext } from './cloud-kind.js';
+import { explaining } from '../plan-parts/note.js';
 
 type Storage = View<'object_storage'> | View<'file_storage'> | View<'block_storage'>;
 type Lifecycle = BlockStorageProperties['lifecycle'];
@@ -36,7 +37,10 @@ export function noteStorage(view: Storage, context: PlanContext): void {
   if (view.public && isWritten(view.component, 'public'))
     context.note(view.component, 'Storage is never public: only callers with permission can access it.');
   if (view.key_rotation !== undefined)
-    context.note(view.component, 'AWS rotates the KMS key of the region every year; `key_rotation` has no effect.');
+    context.note(
+      view.component,
+      explaining(['key_rotation'], 'AWS rotates the KMS key of the region every year; `key_rotation` has no effect.'),
+    );
   if (view.encryption === 'none' && isWritten(view.component, 'encryption'))
     context.note(view.component, 'It is encrypted although `encryption` is `none`.');
 }

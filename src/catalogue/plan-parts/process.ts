@@ -3,6 +3,7 @@ import { isKind, type Component } from '../../model/index.js';
 import type { Properties } from '../contracts/generated/kinds.js';
 import { viewOf } from '../contracts/view.js';
 import type { DesignContext } from './context.js';
+import { explaining } from './note.js';
 
 /** The start, the probe and the rollout of a server, as the design states them. */
 export type Process = Pick<Properties['app_server'], 'startup' | 'liveness' | 'rollout'>;
@@ -25,7 +26,8 @@ export function processOf(component: Component, context: DesignContext): { reado
         `Its \`${property}\` cannot reach \`${to}\`, so its tasks keep restarting. Add the connection \`${id} -> ${to}\`, which gets an address and permissions.`,
         'broken',
       );
-  if (!hasService && (liveness ?? rollout)) context.note(component, 'A scheduled task has neither `liveness` nor `rollout`.');
+  if (!hasService && (liveness ?? rollout))
+    context.note(component, explaining(['liveness', 'rollout'], 'A scheduled task has neither `liveness` nor `rollout`.'));
   const process = { ...(startup !== undefined && { startup }), ...(liveness && { liveness }), ...(rollout && { rollout }) };
   return hasService && Object.keys(process).length > 0 ? { process } : {};
 }

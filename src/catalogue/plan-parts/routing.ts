@@ -1,6 +1,6 @@
 // The target of each request at a proxy, for all exports.
 import { isKind, type Component } from '../../model/index.js';
-import type { PlanNote } from './note.js';
+import type { PlanNote, NoteText } from './note.js';
 import {
   isPortable,
   matchOf,
@@ -16,7 +16,7 @@ import {
 import type { EdgeCall } from './traffic-edge.js';
 
 /** Adds a note on the proxy. */
-export type Note = (message: string, warning?: PlanNote['warning']) => void;
+export type Note = (message: NoteText, warning?: PlanNote['warning']) => void;
 
 /** A component behind a proxy. */
 export interface Destination {

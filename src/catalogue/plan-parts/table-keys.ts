@@ -1,5 +1,6 @@
 import type { View } from '../contracts/behaviour.js';
 import type { DesignContext } from './context.js';
+import { explaining } from './note.js';
 
 export interface TableKey {
   readonly name: string;
@@ -22,7 +23,7 @@ export function keysOf(
     if (name === undefined || (name !== '' && name.length <= KEY_LENGTH && name !== taken)) return name;
     context.note(
       view.component,
-      `\`${property}\` is not exported: each key needs its own name, of 1 to ${KEY_LENGTH} characters.`,
+      explaining([property], `\`${property}\` is not exported: each key needs its own name, of 1 to ${KEY_LENGTH} characters.`),
       'action',
     );
     return undefined;
@@ -33,6 +34,6 @@ export function keysOf(
   };
   const name = nameOf('sort_key', partitionKey.name);
   if (view.sort_key === undefined && view.sort_key_type !== undefined)
-    context.note(view.component, '`sort_key_type` has no effect without `sort_key`.');
+    context.note(view.component, explaining(['sort_key_type'], '`sort_key_type` has no effect without `sort_key`.'));
   return { partitionKey, sortKey: name === undefined ? null : { name, type: KEY_TYPES[view.sort_key_type ?? 'string'] } };
 }

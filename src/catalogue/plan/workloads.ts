@@ -4,7 +4,7 @@ import { programOf } from '../contracts/program.js';
 import { viewOf } from '../contracts/view.js';
 import { healthCheckOf } from '../kinds/edge/load_balancer/settings.js';
 import type { DesignContext } from '../plan-parts/context.js';
-import type { PlanNote } from '../plan-parts/note.js';
+import { noteContent, type PlanNote } from '../plan-parts/note.js';
 import { isScheduled, processOf } from '../plan-parts/process.js';
 import { linksOf } from './links.js';
 import type { HealthCheck, Link, NeutralPlan, Part, Workload } from './types.js';
@@ -17,7 +17,7 @@ export function workloadOf(part: Part, plan: Omit<NeutralPlan, 'workloads'>): Wo
     callsTo: (id) => plan.parts.get(id)?.incoming ?? [],
     callsFrom: (id) => plan.parts.get(id)?.outgoing ?? [],
     note: ({ id }, message, warning) => {
-      notes.push({ component: id, message, ...(warning && { warning }) });
+      notes.push({ component: id, ...noteContent(message), ...(warning && { warning }) });
     },
   };
   const balancers = incoming.flatMap(({ from }) => plan.entries.get(from ?? '')?.component ?? []);

@@ -40,6 +40,8 @@ export interface Exported extends Variant {
 export interface Draft {
   readonly target: ExportTarget;
   readonly exported: Exported;
+  /** The notes on the values of the design, as data. */
+  readonly noted: readonly PlanNote[];
   /** Null for a target that deploys nothing. */
   readonly protects: Protects | null;
   /** Null for a target other than AWS. */
@@ -72,6 +74,7 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     losses = [],
     kept = null,
     plan = null,
+    noted = plan?.notes ?? [],
     planOf,
     deployment,
     protects = null,
@@ -86,6 +89,7 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
   return {
     target,
     protects,
+    noted,
     exported: hasContainers ? withUpgrade(architecture, built, previous, decisions) : built,
     plan,
     deployment,

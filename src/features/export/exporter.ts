@@ -24,6 +24,8 @@ export interface ExportRequest {
 export interface TargetExport {
   readonly files: readonly ExportFile[];
   readonly notes: readonly string[];
+  /** The notes on the values of the design, as data. A target with a `plan` has them there. */
+  readonly noted?: readonly PlanNote[];
   readonly warnings?: readonly PlanNote[];
   readonly losses?: readonly DataLoss[];
   readonly kept?: PreviousExport | null;

@@ -1,17 +1,21 @@
-import type { PlanNote } from '../../catalogue/plan-parts/note.js';
+import { noteContent, noteLine, type NoteText, type PlanNote } from '../../catalogue/plan-parts/note.js';
 
 /** Collects the notes of an export, each once. */
 export class Notes {
   readonly notes: string[] = [];
+  /** The same notes as data. */
+  readonly noted: PlanNote[] = [];
   /** The notes that are also warnings. */
   readonly warnings: PlanNote[] = [];
   private readonly seen = new Set<string>();
 
-  readonly note = (component: string, message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void => {
-    const text = `${component}: ${message}`;
-    if (this.seen.has(text)) return;
-    this.seen.add(text);
-    this.notes.push(text);
-    if (warning) this.warnings.push({ component, message, warning, ...(harm && { harm }) });
+  readonly note = (component: string, text: NoteText, warning?: PlanNote['warning'], harm?: PlanNote['harm']): void => {
+    const note: PlanNote = { ...noteContent(text), component, ...(warning && { warning }), ...(harm && { harm }) };
+    const line = noteLine(note);
+    if (this.seen.has(line)) return;
+    this.seen.add(line);
+    this.notes.push(line);
+    this.noted.push(note);
+    if (warning) this.warnings.push(note);
   };
 }

@@ -122,7 +122,7 @@ export function takeOver(plan: Plan, activationOf: (region: RegionPlan) => strin
         activationOf(region),
         ...promotionSteps(region, primary),
         ...remainingCalls(region),
-        `${primary === 'the primary region' ? 'The primary region' : primary} is out of date afterwards. Failing back works the same way: decide which data is correct, and rebuild what was lost.`,
+        `${from?.code ?? 'The primary region'} is out of date afterwards. Failing back works the same way: decide which data is correct, and rebuild what was lost.`,
       ]
         .map((step, index) => `${index + 1}. ${step}`)
         .join('\n'),

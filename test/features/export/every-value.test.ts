@@ -36,8 +36,9 @@ async function silent(subject: string, values: readonly (readonly [string, reado
   const architecture = await design(write(lines()));
   const found: string[] = [];
   for (const target of EXPORT_TARGETS) {
-    const { exported, outputOf } = draftOf(architecture, target, null);
-    const { unused, untried } = completed(unusedValues(architecture, outputOf, exported.notes));
+    const { exported, noted, outputOf } = draftOf(architecture, target, null);
+    const explained = noted.flatMap(({ component, properties = [] }) => properties.map((name) => ({ subject: component, name })));
+    const { unused, untried } = completed(unusedValues(architecture, outputOf, explained));
     expect(untried).toBe(0);
     const own = shown(architecture, target);
     const changes = async (name: string, texts: string[]): Promise<boolean> => {

@@ -4,7 +4,6 @@ import { keysIn } from '../../../catalogue/aws-resources/connected.js';
 import type { StandInImage } from '../../../catalogue/aws-resources/plan-parts.js';
 import type { ConnectedPlan, Plan, RegionPlan } from '../../../catalogue/aws-resources/plan.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { Architecture } from '../../../model/index.js';
 import { programsOf, type ProgramPlan } from '../application/aws-endpoints.js';
 import type { Tool } from '../edits/stores.js';
@@ -27,9 +26,8 @@ export function withStandIns(
   const { files, notes } = standInFiles(design, { platform: 'aws', prefixOf });
   const image = { repository: `${plan.project}-stand-in`, version: digest(JSON.stringify(files)).slice(0, 12) };
   const regions = plan.regions.map((region) => withoutImitated(played(region, design, { ...image, region: region.code })));
-  const own = notes.map((note): PlanNote => ({ component: note.replace(/: .*/s, ''), message: note.replace(/^.*?: /, '') }));
   return {
-    plan: { ...plan, regions, notes: [...standInSteps({ ...plan, regions }, tool), ...plan.notes, ...own] },
+    plan: { ...plan, regions, notes: [...standInSteps({ ...plan, regions }, tool), ...plan.notes, ...notes] },
     files: tool === 'terraform' ? [...files, pushScript(regions)] : files,
   };
 }

@@ -38,7 +38,7 @@ function projectFiles(
   isTrial: boolean,
   shrink = 1,
 ): ComposeExport {
-  const { notes, warnings, note } = new Notes();
+  const { notes, noted, warnings, note } = new Notes();
   const keepsFew = shrink === 1 && keepsEarlier(previous, KEEPS_FEW);
   const architecture = onOneMachine(design, shrink, keepsFew, note);
   const plan = neutralPlan(architecture, hosts);
@@ -96,6 +96,7 @@ function projectFiles(
     protects: protectsInCompose(proxies),
     deployment: () => deploymentOf(design, project),
     notes,
+    noted,
     warnings,
     kept: {
       ...NO_PREVIOUS_EXPORT,

@@ -23,6 +23,7 @@ export interface ComposeNames {
 export interface ComposeExport {
   readonly files: ExportFile[];
   readonly notes: string[];
+  readonly noted?: readonly PlanNote[];
   readonly warnings?: PlanNote[];
   readonly losses?: DataLoss[];
   /** The same export of another design, with these names. */

@@ -7,6 +7,7 @@ import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture, Component } from '../../../model/index.js';
 import type { Notes } from '../notes.js';
 import { isApplication } from '../software.js';
+import { explaining } from '../../../catalogue/plan-parts/note.js';
 
 /** The replicas of all programs that fit into the memory of a laptop. */
 const MAX_PROCESSES = 48;
@@ -32,7 +33,10 @@ export function onOneMachine(design: Architecture, shrink: number, keepsFew: boo
   for (const { id } of design.components.filter((each) => isApplication(each) && scalingRangeOf(each)))
     note(
       id,
-      `It does not scale here: the number of its replicas stays ${replicasOf(componentAt(small, id))}. Raise \`replicas\` for more.`,
+      explaining(
+        ['replicas'],
+        `It does not scale here: the number of its replicas stays ${replicasOf(componentAt(small, id))}. Raise \`replicas\` for more.`,
+      ),
     );
   if (fits(small) && !keepsFew) return small;
   const factors = [1, 10, 100, 1000, 10_000].flatMap((power) => [2 * power, 5 * power, 10 * power]);

@@ -16,5 +16,5 @@ export function addStandIns(project: Project, image: string): void {
   if (files.length === 0) return;
   project.files.push(...files);
   project.services['stand-in--image'] = { image, build: `./${STAND_IN.folder}`, pull_policy: 'build', deploy: { replicas: 0 } };
-  for (const note of notes) project.note(note.slice(0, note.indexOf(': ')), note.slice(note.indexOf(': ') + 2));
+  for (const note of notes) project.note(note.component, note);
 }

@@ -1,4 +1,4 @@
-import type { Harm } from '../../../catalogue/plan-parts/note.js';
+import type { Harm, PlanNote } from '../../../catalogue/plan-parts/note.js';
 
 /** A difference between the design and its deployment that the user must see first. */
 export interface Consequence {
@@ -7,6 +7,8 @@ export interface Consequence {
   readonly harm: Harm;
   /** Whole sentences. */
   readonly message: string;
+  /** The notes that the message contains. A host does not show them again. */
+  readonly restates?: readonly PlanNote[];
   /** False for a manual step, for an inherited default, for an alarm that fires without a fault, and for a cost that is small, or that an expectation allows. */
   readonly isBlocking: boolean;
 }

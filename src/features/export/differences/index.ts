@@ -31,10 +31,13 @@ const SKIPPED: Consequence = {
 
 const UNFINISHED = '**Warning.** The export had not finished comparing these files with the design. If it has ended, export again.';
 
-/** The sentences of an export that can name a value. */
-export function namingNotes(design: Architecture, { exported, plan, protects }: Draft): string[] {
+/** The values that a note or the list of protections accounts for. */
+export function explainedValues(design: Architecture, { noted, plan, protects }: Draft): Stated[] {
   const protections = protects ? protectionsOf(plan ? design : withoutStandbys(design), protects) : [];
-  return [...exported.notes, ...protections.map(({ component, text }) => `${component.id}: ${text}`)];
+  return [
+    ...noted.flatMap(({ component, properties = [] }) => properties.map((name) => ({ subject: component, name }))),
+    ...protections.map(({ component, property }) => ({ subject: component.id, name: property })),
+  ];
 }
 
 /** Adds the differences from the design to an export and to its README. Missing protections and broken flows need no judgement. */
@@ -57,6 +60,7 @@ export function withDifferences(
         about: 'inherited',
         harm,
         message: `\`${component}\`: ${message}`,
+        restates: [{ component, message }],
         isBlocking: false,
       })),
     ...requiredSteps(design, exported.warnings),
@@ -64,6 +68,7 @@ export function withDifferences(
       about: warning === 'broken' ? 'flow' : 'unknown',
       harm,
       message: `\`${component}\`: ${message}`,
+      restates: [{ component, message }],
       isBlocking: true,
     })),
     ...(judged?.consequences ?? (plan ? brokenFlows(allGapsOf(design, plan)) : [])),

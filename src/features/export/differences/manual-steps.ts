@@ -17,6 +17,7 @@ export function requiredSteps(design: Architecture, warnings: readonly PlanNote[
         about: 'flow',
         harm,
         message: `\`${component}\` needs a manual step${flows.length > 0 ? `, or ${effect}` : ''}: ${message}`,
+        restates: [{ component, message }],
         isBlocking: false,
       };
     });

@@ -1,5 +1,5 @@
 // The order in which every host shows the differences of an export.
-import type { Harm, PlanNote } from '../../../catalogue/plan-parts/note.js';
+import { noteLine, type Harm, type PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { DataLoss } from '../edits/data-loss.js';
 import type { Consequence } from './consequence.js';
 
@@ -25,7 +25,8 @@ interface Differences {
 
 /** The losses, consequences and warnings in one list. A warning that is also a consequence appears once. */
 export function rankedDifferences({ consequences = [], losses, warnings }: Differences): Difference[] {
-  const others = warnings.filter(({ component, message }) => !isAmong(consequences, component, message));
+  const restated = new Set(restatedBy(consequences).map(noteLine));
+  const others = warnings.filter((each) => !restated.has(noteLine(each)));
   return byHarm<Difference>([
     ...losses.map((each) => ({ ...each, is: 'loss', harm: 'data' }) as const),
     ...consequences.map((each) => ({ ...each, is: 'consequence' }) as const),
@@ -35,13 +36,10 @@ export function rankedDifferences({ consequences = [], losses, warnings }: Diffe
 
 /** The notes that `rankedDifferences` lacks. */
 export function furtherNotes({ consequences = [], warnings, notes }: Differences): string[] {
-  const warned = new Set(warnings.map(({ component, message }) => `${component}: ${message}`));
-  return notes.filter((note) => {
-    const colon = note.indexOf(': ');
-    return !warned.has(note) && !isAmong(consequences, note.slice(0, colon), note.slice(colon + 2));
-  });
+  const shown = new Set([...warnings, ...restatedBy(consequences)].map(noteLine));
+  return notes.filter((note) => !shown.has(note));
 }
 
-function isAmong(consequences: readonly Consequence[], component: string, message: string): boolean {
-  return consequences.some((each) => each.message.endsWith(`: ${message}`) && each.message.includes(`\`${component}\``));
+function restatedBy(consequences: readonly Consequence[]): PlanNote[] {
+  return consequences.flatMap(({ restates = [] }) => restates);
 }

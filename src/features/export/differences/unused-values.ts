@@ -37,18 +37,17 @@ export interface UnusedValues {
   readonly untried: number;
 }
 
-/** `outputOf` gives an export as text. A value that one of the `notes` names needs no further note. It yields its progress before each trial. */
+/** `outputOf` gives an export as text. An `explained` value needs no further note. It yields its progress before each trial. */
 export function* unusedValues(
   design: Architecture,
   outputOf: (design: Architecture) => string,
-  notes: readonly string[],
+  explained: readonly Stated[],
   unbuilt: ReadonlySet<string> = new Set(),
 ): Generator<number, UnusedValues> {
   const read = new Set<string>();
   const own = outputOf(recorded(design, read));
-  const notesOf = groupBy(notes, (note) => note.slice(0, note.indexOf(':')));
-  const isNoted = ({ subject, name }: Stated): boolean =>
-    notesOf.get(subject)?.some((note) => note.includes(`\`${name}\``) || note.includes(`\`${name}:`)) === true;
+  const bySubject = groupBy(explained, ({ subject }) => subject);
+  const isNoted = ({ subject, name }: Stated): boolean => bySubject.get(subject)?.some((each) => each.name === name) === true;
   let [left, untried] = [BUDGET, 0];
   const differs = (other: Architecture): boolean => {
     left -= design.components.length;

@@ -9,14 +9,15 @@ import { usersOf, type Users } from './load.js';
 import { DEFAULTS, script } from './script.js';
 import { thresholdsOf, type Threshold } from './thresholds.js';
 import type { Exporter } from '../exporter.js';
+import { Notes } from '../notes.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 
 export const k6Exporter: Exporter = (architecture, { decisions }) => k6Files(withoutStandbys(architecture), decisions.shrink);
 
 /** A load test for k6: the flows of a design in steps of load, with its expectations as thresholds. */
-export function k6Files(design: Architecture, shrink = 1): { files: ExportFile[]; notes: string[] } {
+export function k6Files(design: Architecture, shrink = 1): { files: ExportFile[]; notes: string[]; noted: PlanNote[] } {
   const architecture = shrunk(design, shrink);
-  const notes: string[] = [];
-  const note = (subject: string, message: string): void => void notes.push(`${subject}: ${message}`);
+  const { notes, noted, note } = new Notes();
   if (shrink > 1)
     note(architecture.name, `The load is divided by ${shrink}. Send it to a system from \`spandrel export compose --shrink ${shrink}\`.`);
   const users = usersOf(architecture, note);
@@ -29,7 +30,7 @@ export function k6Files(design: Architecture, shrink = 1): { files: ExportFile[]
     { path: 'load-test.js', text: script(users, thresholds, { latency, shrink, unchecked: unchecked.map(({ text }) => text) }) },
     { path: 'README.md', text: readme(architecture, users, thresholds, latency, notes) },
   ];
-  return { files, notes };
+  return { files, notes, noted };
 }
 
 function flowRows(users: Users): string[][] {

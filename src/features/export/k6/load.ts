@@ -4,6 +4,7 @@ import { callsOf } from '../../../catalogue/contracts/call-graph.js';
 import { flowShares } from '../../../catalogue/contracts/primitives/traffic-source.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';
 import { lastingPeak, mean } from '../../../queueing/network/index.js';
+import { explaining, type NoteText } from '../../../catalogue/plan-parts/note.js';
 
 /** The default timeout of k6, in seconds. */
 const TIMEOUT = 60;
@@ -25,7 +26,7 @@ export type Users = { readonly name: string; readonly flows: readonly Request[] 
   | { readonly count: number; readonly think: number }
 );
 
-type Note = (subject: string, message: string) => void;
+type Note = (subject: string, message: NoteText) => void;
 
 /** The users that the test plays. Each difference from the design gets a note. */
 export function usersOf(architecture: Architecture, note: Note): Users[] {
@@ -41,9 +42,18 @@ export function usersOf(architecture: Architecture, note: Note): Users[] {
     }
     const rate = load.rate * lastingPeak(load.shape);
     if (load.shape.type !== 'flat')
-      note(view.id, `The test has steps in place of its \`shape\`. 100% is the highest load that lasts, ${formatQuantity(rate, 'rate')}.`);
+      note(
+        view.id,
+        explaining(
+          ['shape'],
+          `The test has steps in place of its \`shape\`. 100% is the highest load that lasts, ${formatQuantity(rate, 'rate')}.`,
+        ),
+      );
     if (load.arrivals.type !== 'poisson')
-      note(view.id, 'The arrivals of the test are Poisson. Remove `arrivals` while you calibrate with its results.');
+      note(
+        view.id,
+        explaining(['arrivals'], 'The arrivals of the test are Poisson. Remove `arrivals` while you calibrate with its results.'),
+      );
     return [{ name: view.id, rate, flows }];
   });
   const sent = new Set(played.flatMap(({ flows }) => flows.map(({ name }) => name)));

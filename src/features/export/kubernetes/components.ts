@@ -64,7 +64,7 @@ function addProgram(clusters: Clusters, planned: Workload): void {
   const workload = application({ ...planned, runs: modeOf(clusters, planned) }, context);
   const running = clusters.isStandIn(planned) ? asStandIn(workload, planned.component) : workload;
   clusters.workloads.set(planned.id, clusters.earlier.withHeldReplicas(running, context));
-  for (const { message, warning } of planned.notes) context.note(message, warning);
+  for (const note of planned.notes) context.note(note, note.warning);
   if (planned.incoming.some(({ from, flows }) => from === null && flows.length > 0))
     context.note('It has no address for users. Put a load balancer in front of it.', 'broken');
 }

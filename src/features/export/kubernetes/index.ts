@@ -23,7 +23,7 @@ export const kubernetesExporter: Exporter = (architecture, { previous, decisions
   );
 
 function manifestsOf(clusters: Clusters, isTrial: boolean, standInFiles?: StandInFiles): KubernetesExport {
-  const { plan, earlier, notes, warnings, note } = clusters;
+  const { plan, earlier, notes, noted, warnings, note } = clusters;
   const { architecture } = plan;
   const { paths, namespace } = earlier;
   addComponents(clusters);
@@ -53,6 +53,7 @@ function manifestsOf(clusters: Clusters, isTrial: boolean, standInFiles?: StandI
       ...closed.map(({ component, message }) => `${component}: ${message}`),
       ...notes,
     ],
+    noted,
     warnings: [...closed, ...warnings],
     kept: {
       ...NO_PREVIOUS_EXPORT,

@@ -21,6 +21,7 @@ const OWN_NAMES = ['namespace', 'kustomization', 'network_policies', 'pod_monito
 export interface KubernetesExport {
   readonly files: ExportFile[];
   readonly notes: string[];
+  readonly noted?: readonly PlanNote[];
   readonly warnings?: PlanNote[];
   readonly losses?: DataLoss[];
   /** The same export of another design, with these names. */

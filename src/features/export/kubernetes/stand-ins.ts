@@ -35,7 +35,7 @@ export function standInFolder(clusters: Clusters, standInFiles: StandInFiles): E
     platform: 'kubernetes',
     prefixOf: (id) => (isReached(id) ? parts.get(id)?.name : undefined),
   });
-  clusters.notes.push(...notes);
+  for (const note of notes) clusters.note(note.component, note);
   clusters.note(
     architecture.name,
     `Build the folder \`${STAND_IN.folder}\` as an image, push it, and run \`kustomize edit set image ${IMAGE}=IMAGE\`. Repeat this with a new tag after each export.`,

@@ -12,7 +12,7 @@ export function ruleGroups(
   architecture: Architecture,
   server: View<'prometheus'> | undefined,
   jobs: readonly string[],
-  note: (message: string) => void,
+  note: (id: string, message: string) => void,
 ): [name: string, rules: TestedRule[]][] {
   const isOwn = (condition: Condition): boolean => {
     const alert = viewAt(architecture, condition.alert ?? undefined, 'alert');
@@ -24,7 +24,8 @@ export function ruleGroups(
       const rules = rulesOf(condition);
       if (!rules)
         note(
-          `${condition.name}: No time series measures \`${condition.metric}\`${'system' in condition.labels ? ' of a system' : ''}, so there is no alert rule for \`${condition.text}\`.`,
+          condition.name,
+          `No time series measures \`${condition.metric}\`${'system' in condition.labels ? ' of a system' : ''}, so there is no alert rule for \`${condition.text}\`.`,
         );
       return (rules ?? []).map((tested) => ({ condition, tested }));
     });
@@ -41,7 +42,7 @@ export function ruleGroups(
 export function alertmanagerConfig(
   architecture: Architecture,
   view: View<'alertmanager'> | undefined,
-  note: (message: string) => void,
+  note: (id: string, message: string) => void,
 ): Configuration {
   const conditions = conditionsOf(architecture);
   const seconds = (value: number | undefined, fallback: number): string => `${Math.max(1, Math.round(value ?? fallback))}s`;
@@ -60,7 +61,7 @@ export function alertmanagerConfig(
           ...(architecture.environment !== undefined && { equal: ['environment'] }),
         },
       ];
-    note(`${view?.id ?? ''}: \`${source}\` inhibits \`${target}\`, but not both have an alert rule, so there is no inhibition.`);
+    note(view?.id ?? '', `\`${source}\` inhibits \`${target}\`, but not both have an alert rule, so there is no inhibition.`);
     return [];
   });
   const groups = view?.group_by && view.group_by.length > 0 ? view.group_by.filter((label) => /^[a-z_]\w*$/i.test(label)) : ['alertname'];

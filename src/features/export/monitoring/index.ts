@@ -14,9 +14,11 @@ import { dashboard } from './dashboard.js';
 import type { Job } from './jobs.js';
 import { prometheusFiles } from './prometheus.js';
 import { SERIES, type TestedRule } from './rules.js';
-import { folderOf, sentenceNote, toolFiles, type MonitoringSite } from './tools.js';
+import { folderOf, toolFiles, type MonitoringSite } from './tools.js';
 import type { Exporter } from '../exporter.js';
 import { protectsTools } from './protections.js';
+import { Notes } from '../notes.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 
 export const monitoringExporter: Exporter = (architecture) => ({
   ...monitoringFiles(withoutStandbys(architecture)),
@@ -24,17 +26,17 @@ export const monitoringExporter: Exporter = (architecture) => ({
 });
 
 /** The configuration of the tools of a design, for hosts that are named after its components. */
-export function monitoringFiles(architecture: Architecture): { files: ExportFile[]; notes: string[] } {
-  const notes = new Set<string>();
+export function monitoringFiles(architecture: Architecture): { files: ExportFile[]; notes: string[]; noted: PlanNote[] } {
+  const { notes, noted, note } = new Notes();
   const files = monitoringOf({
     architecture,
     hostOf: (component, role) => partHost(host(component), role),
-    note: (id, message) => notes.add(`${id}: ${message}`),
+    note,
     readForward: new Set(),
     onVolume: new Set(),
     assumesTools: true,
   });
-  return { files, notes: [...notes] };
+  return { files, notes, noted };
 }
 
 /** The files of each tool. Prometheus, Alertmanager, Grafana and the Collector have files even when the design lacks them. */
@@ -54,8 +56,7 @@ export function monitoringOf(site: MonitoringSite): ExportFile[] {
     ...prometheusFiles(view, site),
   }));
   for (const server of servers) add(server.view?.component, server.files);
-  if (lacks('alertmanager'))
-    files.push({ path: 'alertmanager.yml', text: yaml(alertmanagerConfig(architecture, undefined, sentenceNote(site))) });
+  if (lacks('alertmanager')) files.push({ path: 'alertmanager.yml', text: yaml(alertmanagerConfig(architecture, undefined, site.note)) });
   if (lacks('grafana')) files.push({ path: 'grafana/dashboard.json', text: json(dashboard(architecture)) });
   if (lacks('otel_collector')) files.push({ path: 'otel-collector.yml', text: yaml(collectorConfig(undefined, site)) });
   for (const component of architecture.components) {

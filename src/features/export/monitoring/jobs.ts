@@ -24,7 +24,7 @@ export function collectorJob(name: string, host: string): Job {
 }
 
 /** A job for each collector, and for each component that emits metrics. */
-export function jobsOf(architecture: Architecture, hostOf: HostOf, note: (message: string) => void): Job[] {
+export function jobsOf(architecture: Architecture, hostOf: HostOf, note: (id: string, message: string) => void): Job[] {
   return architecture.components.flatMap((component): Job[] => {
     const job = { name: component.id, host: hostOf(component), forwards: false };
     if (isKind(component, 'otel_collector')) return [collectorJob(job.name, job.host)];
@@ -34,7 +34,8 @@ export function jobsOf(architecture: Architecture, hostOf: HostOf, note: (messag
     if (typeof metrics === 'number') return [{ ...job, port: metrics, servedBy: 'the software itself' }];
     if (metrics) return [{ ...job, host: partHost(job.host, 'exporter'), port: metrics.port, servedBy: `\`${metrics.image}\`` }];
     note(
-      `${component.id}: It is not scraped, because the export knows no metrics endpoint for it. Send its metrics to the collector, or add a job.`,
+      component.id,
+      `It is not scraped, because the export knows no metrics endpoint for it. Send its metrics to the collector, or add a job.`,
     );
     return [];
   });

@@ -9,14 +9,14 @@ import { yaml } from '../text.js';
 import { ruleGroups } from './alerting.js';
 import { collectorJob, discovery, jobsOf, scrapeConfig, type Job } from './jobs.js';
 import type { TestedRule } from './rules.js';
-import { sentenceNote, type MonitoringSite } from './tools.js';
+import type { MonitoringSite } from './tools.js';
 
 type Server = View<'prometheus'> | undefined;
 
 /** The files of a server, with the jobs and rules in them. Without a view, it has the defaults. */
 export function prometheusFiles(server: Server, site: MonitoringSite): { files: ExportFile[]; jobs: Job[]; rules: TestedRule[] } {
   const { architecture } = site;
-  const note = sentenceNote(site);
+  const { note } = site;
   const all = jobsOf(architecture, (component) => site.hostOf(component) ?? '', note);
   const named = server?.scrapes && [...server.scrapes, ...exportersTo(server.id, architecture).map(({ id }) => id)];
   const own = all.filter(({ name }) => named?.includes(name) ?? true);

@@ -74,7 +74,7 @@ export function toolFiles(tool: Exclude<Tool, 'prometheus'>, component: Componen
     case 'thanos':
       return file(objectStoreConfig(bucket ?? THANOS_BLOCKS));
     case 'alertmanager':
-      return file(alertmanagerConfig(architecture, viewOf<typeof tool>(component), sentenceNote(site)));
+      return file(alertmanagerConfig(architecture, viewOf<typeof tool>(component), site.note));
     case 'grafana': {
       const view = viewOf<typeof tool>(component);
       const datasources = dataSources(view, site);
@@ -86,12 +86,4 @@ export function toolFiles(tool: Exclude<Tool, 'prometheus'>, component: Componen
       ];
     }
   }
-}
-
-/** Takes notes of the form `name: message`. */
-export function sentenceNote({ note }: TelemetrySite): (sentence: string) => void {
-  return (sentence) => {
-    const end = sentence.indexOf(': ');
-    note(sentence.slice(0, end), sentence.slice(end + 2));
-  };
 }

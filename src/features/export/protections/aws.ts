@@ -35,8 +35,9 @@ export function protectsOnAws(design: Architecture, plan: Plan): Protects {
     if (protection.name === 'standby') return null;
     const finding = find(protection);
     if (finding !== false) return finding === true ? 'export' : finding;
-    const start = new RegExp(`^\`${protection.property}[\`:]`);
-    const note = plan.notes.find(({ component, message }) => component === protection.component.id && start.test(message));
+    const note = plan.notes.find(
+      ({ component, properties }) => component === protection.component.id && properties?.includes(protection.property),
+    );
     return note ? { refusal: note.message } : refused(protection, 'its service on AWS has no such setting');
   };
 }

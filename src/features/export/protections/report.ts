@@ -19,6 +19,7 @@ export function refusalsOf(protections: readonly CoveredProtection[]): Consequen
     about: 'protection',
     harm: all[0]?.harm ?? 'exposure',
     message: `${namesOf(all)}: ${refusal}`,
+    restates: all.map(({ component }) => ({ component: component.id, message: refusal })),
     isBlocking: true,
   }));
 }

@@ -9,6 +9,8 @@ import type { StandInTarget } from './target.js';
 import { noteFlows } from './unplayed.js';
 import { STAND_IN } from './layout.js';
 import { isStandIn } from './workloads.js';
+import { Notes } from '../notes.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 
 export type { StandInTarget } from './target.js';
 
@@ -20,11 +22,11 @@ const OF_RDS = ['postgres', 'mysql', 'mongodb'];
 const WITH_LOGIN = [...OF_RDS, 'redis', 'redis-queue', 'rabbitmq'];
 
 /** The folder of the stand-in program. It is empty when every program has an `image`. Each note starts with the ID of a component. */
-export function standInFiles(architecture: Architecture, target: StandInTarget): { files: ExportFile[]; notes: string[] } {
+export function standInFiles(architecture: Architecture, target: StandInTarget): { files: ExportFile[]; notes: PlanNote[] } {
   const standIns = architecture.components.filter((each) => isStandIn(each) && target.prefixOf(each.id) !== undefined);
   if (standIns.length === 0) return { files: [], notes: [] };
-  const notes = new Set<string>();
-  const scene = sceneOf(architecture, target, (id, message) => notes.add(`${id}: ${message}`));
+  const { noted, note } = new Notes();
+  const scene = sceneOf(architecture, target, note);
   const services = servicesOf(standIns, scene);
   noteFlows(scene);
 
@@ -53,7 +55,7 @@ export function standInFiles(architecture: Architecture, target: StandInTarget):
     text,
     ...(name in PROGRAM && { isLibrary: true }),
   }));
-  return { files, notes: [...notes] };
+  return { files, notes: noted };
 }
 
 function dockerfile(trustsRds: boolean): string {

@@ -9,6 +9,7 @@ import type { Architecture, Component } from '../../../model/index.js';
 import type { Visits } from '../../../queueing/network/index.js';
 import { clientOf, hostOf } from './clients.js';
 import type { StandInTarget } from './target.js';
+import type { NoteText } from '../../../catalogue/plan-parts/note.js';
 
 /** A design with its offered load, in a target. */
 export interface Scene extends StandInTarget {
@@ -22,7 +23,7 @@ export interface Scene extends StandInTarget {
   readonly clientOf: (component: Component) => string | undefined;
   /** True when the targets give a program the variables of a component. */
   readonly isLinked: (from: Component, to: Component) => boolean;
-  readonly note: (id: string, message: string) => void;
+  readonly note: (id: string, message: NoteText) => void;
 }
 
 export function sceneOf(architecture: Architecture, target: StandInTarget, note: Scene['note']): Scene {

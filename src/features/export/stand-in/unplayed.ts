@@ -8,6 +8,7 @@ import { isProxy } from './clients.js';
 import type { Link } from './program/service.js';
 import type { Scene } from './scene.js';
 import { isStandIn } from './workloads.js';
+import { explaining } from '../../../catalogue/plan-parts/note.js';
 
 function words(text: string): ReadonlySet<string> {
   return new Set(text.split(/\s+/));
@@ -47,7 +48,7 @@ export function noteProperties(self: Component, { note }: Scene): void {
   const names = statedOf(self).filter(
     (name) => !DEPLOYED.has(name) && !PLAYED.has(name) && !(name === 'timeout' && isKind(self, 'function')),
   );
-  if (names.length > 0) note(self.id, `Its stand-in does not play ${listed(names)}.`);
+  if (names.length > 0) note(self.id, explaining(names, `Its stand-in does not play ${listed(names)}.`));
   if (self.properties.scaling !== undefined)
     note(self.id, 'Its stand-in leaves the processor idle, so it never reaches a CPU target of autoscaling.');
 }
@@ -70,7 +71,7 @@ export function noteCallee(self: Component, callee: Component, { id, client, cap
       `${isOutside ? 'Stand-ins imitate it, and never call it.' : `The stand-in of ${self.id} has no client or no way to it, and imitates it.`}${limits}`,
     );
     const ignored = isApplication(callee) ? statedOf(callee).filter((name) => !DEPLOYED.has(name) && !IMITATED.has(name)) : [];
-    if (ignored.length > 0) note(id, `The imitation does not play its ${listed(ignored)}.`);
+    if (ignored.length > 0) note(id, explaining(ignored, `The imitation does not play its ${listed(ignored)}.`));
     return;
   }
   if (isApplication(callee) || isProxy(callee)) return;
@@ -83,7 +84,7 @@ export function noteCallee(self: Component, callee: Component, { id, client, cap
       (name === 'delivery' && delivery === 'exactly_once') ||
       (name === 'dead_letter' && !(client === 'sqs' && scene.platform !== 'containers')),
   );
-  if (names.length > 0) note(id, `Stand-ins do not play its ${listed(names)}.`);
+  if (names.length > 0) note(id, explaining(names, `Stand-ins do not play its ${listed(names)}.`));
   if (client === 'kinesis' && queue?.consumer && !(scene.platform === 'aws' && isKind(self, 'function')))
     note(self.id, `Its stand-in does not read the stream ${id}. Only Lambda delivers its records.`);
 }

@@ -1,6 +1,7 @@
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { softwareOf, type Software } from '../software.js';
+import type { NoteText } from '../../../catalogue/plan-parts/note.js';
 
 /** The kinds whose programs handle telemetry. */
 const TOOLS = [
@@ -51,7 +52,7 @@ export interface TelemetrySite {
   readonly architecture: Architecture;
   /** Null for a component that is not reachable without a login. Thanos has a second host, which receives samples. */
   readonly hostOf: (component: Component, role?: 'receive') => string | null;
-  readonly note: (id: string, message: string) => void;
+  readonly note: (id: string, message: NoteText) => void;
 }
 
 /** An S3 bucket. The programs read its keys from `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`. */

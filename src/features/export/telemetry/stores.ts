@@ -3,6 +3,7 @@ import type { View } from '../../../catalogue/contracts/behaviour.js';
 import { MIB } from '../software.js';
 import { connections } from './routes.js';
 import { duration, OTLP_RECEIVER, PORTS, type Bucket, type Configuration, type Peer, type TelemetrySite } from './site.js';
+import { explaining } from '../../../catalogue/plan-parts/note.js';
 
 const DAY = 86_400;
 
@@ -84,7 +85,13 @@ export function jaegerConfig(view: View<'jaeger'>, site: TelemetrySite, data: st
         },
       };
     if (api !== 'elastic-bulk') return undefined;
-    site.note(view.id, `Its \`retention\` is not exported: delete old indices of \`${component.id}\` with jaeger-es-index-cleaner.`);
+    site.note(
+      view.id,
+      explaining(
+        ['retention'],
+        `Its \`retention\` is not exported: delete old indices of \`${component.id}\` with jaeger-es-index-cleaner.`,
+      ),
+    );
     return { elasticsearch: { server_urls: [`http://${host}:${port}`] } };
   };
   const badger = { ephemeral: false, directories: { keys: `${data}/keys`, values: `${data}/values` }, ttl: { spans: retention } };

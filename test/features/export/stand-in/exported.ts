@@ -5,6 +5,7 @@ import path from 'node:path';
 import { standInFiles, type StandInTarget } from '../../../../src/features/export/stand-in/index.js';
 import type { Service } from '../../../../src/features/export/stand-in/program/service.js';
 import { design } from '../design.js';
+import { noteLine } from '../../../../src/catalogue/plan-parts/note.js';
 
 /** The stand-ins of a design, in a target that runs all components. */
 export async function exported(text: string, platform: StandInTarget['platform'] = 'containers') {
@@ -15,7 +16,14 @@ export async function exported(text: string, platform: StandInTarget['platform']
     mkdirSync(path.join(folder, 'stand-in/clients'), { recursive: true });
     for (const file of files) writeFileSync(path.join(folder, file.path), file.text);
   };
-  return { architecture, files, notes, textOf, write, services: JSON.parse(textOf('services.json') ?? '[]') as Service[] };
+  return {
+    architecture,
+    files,
+    notes: notes.map(noteLine),
+    textOf,
+    write,
+    services: JSON.parse(textOf('services.json') ?? '[]') as Service[],
+  };
 }
 
 /** Starts an exported stand-in on a free port. `url` is empty when it exits before it is ready. */

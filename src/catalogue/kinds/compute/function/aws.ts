@@ -7,6 +7,7 @@ import type { FunctionPlan } from '../../../aws-resources/managed-services.js';
 import { engineOfComponent } from '../../engine-registry.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
 import { ASYNC_RETRIES, invokesAsynchronously } from '../../../contracts/async-invocation.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 export const functionOnAws = cloudKind<'function'>({
   kind: 'function',
@@ -62,7 +63,10 @@ function planFunction(view: View<'function'>, context: PlanContext): PlannedReso
   if (timeout !== view.timeout)
     context.note(component, `Lambda supports timeouts of 1 s to 15 min, in whole seconds: ${timeout} s instead of ${view.timeout} s.`);
   if (view.runtime !== undefined)
-    context.note(component, '`runtime` is not exported: the container image of the function contains its runtime.');
+    context.note(
+      component,
+      explaining(['runtime'], '`runtime` is not exported: the container image of the function contains its runtime.'),
+    );
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A function is not reachable from the internet. Place an API gateway in front of it.');
   // Reserved concurrency reduces the concurrency of all other functions. A new account has 1000, and Lambda leaves at least 100 unreserved.

@@ -3,6 +3,7 @@ import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-
 import type { SchedulePlan } from '../../../aws-resources/managed-services.js';
 import { cronFields, intervalOf } from '../../../contracts/cron.js';
 import { isScheduled } from '../../../plan-parts/process.js';
+import { lacking } from '../../../plan-parts/note.js';
 
 export const scheduleOnAws = cloudKind<'schedule'>({
   kind: 'schedule',
@@ -27,7 +28,10 @@ function planSchedule(view: View<'schedule'>, context: PlanContext): PlannedReso
     if (is === 'function' || is === 'queue' || (context.isBuilt(target, 'service') && isScheduled(target, context))) return true;
     context.note(
       component,
-      `EventBridge schedules reach functions, SQS queues, and containers without other callers. \`${target.id}\` is none of these, so it is not started.`,
+      lacking(
+        target.id,
+        `EventBridge schedules reach functions, SQS queues, and containers without other callers. \`${target.id}\` is none of these, so it is not started.`,
+      ),
       'broken',
     );
     return false;

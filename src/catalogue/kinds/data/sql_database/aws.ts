@@ -22,6 +22,7 @@ import { exportedType } from '../../../aws-resources/exported-type.js';
 import { acksOf } from '../../../contracts/deployment/acks.js';
 import { insertsOf } from '../../../contracts/metrics/storage-growth.js';
 import { capacityRangeOf } from '../../../contracts/deployment/capacity-range.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 type Database = View<'sql_database'>;
 
@@ -138,7 +139,10 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
   if (source && view.replication_factor > 1)
     context.note(
       component,
-      'Its `replication_factor` adds one standby in another zone. A database that follows another one has no read replicas.',
+      explaining(
+        ['replication_factor'],
+        'Its `replication_factor` adds one standby in another zone. A database that follows another one has no read replicas.',
+      ),
     );
   if (source && acksOf(view) !== 1)
     context.note(component, 'RDS replicates between regions asynchronously, so no write waits for this replica.');
@@ -228,7 +232,10 @@ function readersOf(view: Database, { followers, standbys }: Roles, context: Plan
   if (engineOf(view).aws.enterprise && view.read_from === 'primary') {
     context.note(
       component,
-      'Its `replication_factor` adds one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
+      explaining(
+        ['replication_factor'],
+        'Its `replication_factor` adds one standby in another zone. No flow reads from them, and read replicas of SQL Server need the Enterprise Edition.',
+      ),
     );
     return 0;
   }

@@ -2,6 +2,7 @@ import { isWritten, type PlanContext } from '../../../aws-resources/cloud-kind.j
 import type { GatewayPlan } from '../../../aws-resources/managed-services.js';
 import type { Note } from '../../../plan-parts/routing.js';
 import type { View } from '../../../contracts/behaviour.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 /** The authorizer of all routes. Only a public gateway without `authentication` has none. */
 export function authorizationOf(view: View<'api_gateway'>, context: PlanContext, note: Note): GatewayPlan['authorization'] {
@@ -12,7 +13,12 @@ export function authorizationOf(view: View<'api_gateway'>, context: PlanContext,
       'action',
     );
     if (authentication !== 'none')
-      note(`\`authentication: ${authentication}\` is not exported, because its routes use IAM and can have only one authorizer.`);
+      note(
+        explaining(
+          ['authentication'],
+          `\`authentication: ${authentication}\` is not exported, because its routes use IAM and can have only one authorizer.`,
+        ),
+      );
     return { by: 'iam' };
   }
   switch (authentication) {
@@ -31,7 +37,10 @@ export function authorizationOf(view: View<'api_gateway'>, context: PlanContext,
     case 'mtls':
     case 'api_key':
       note(
-        `\`authentication: ${authentication}\` is exported as IAM authorization, because the endpoint of an HTTP API does not support it. Clients must sign their requests.`,
+        explaining(
+          ['authentication'],
+          `\`authentication: ${authentication}\` is exported as IAM authorization, because the endpoint of an HTTP API does not support it. Clients must sign their requests.`,
+        ),
       );
       return { by: 'iam' };
     case 'none':

@@ -5,6 +5,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { viewOf } from '../../../contracts/view.js';
 import { peakRateAt, roundUp } from '../../../contracts/primitives/rate-limit.js';
 import { isDeepEqual } from '../../../../base/index.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 /**
  * Quota of an account for all gateways of a region (docs.aws.amazon.com/apigateway/latest/developerguide/limits.html). The export always contains a
@@ -17,7 +18,10 @@ export function throttleOf(view: View<'api_gateway'>, context: PlanContext): Gat
   if (typeof limit === 'object')
     context.note(
       view.component,
-      '`rate_limit` is not exported, because an HTTP API has no limit per client. A `waf` and a `cdn` in front of it can have one.',
+      explaining(
+        ['rate_limit'],
+        '`rate_limit` is not exported, because an HTTP API has no limit per client. A `waf` and a `cdn` in front of it can have one.',
+      ),
     );
   if (typeof limit === 'number') return limitedTo(limit, view);
   const { code } = context.placeOf(view.component);

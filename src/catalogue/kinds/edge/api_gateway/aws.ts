@@ -12,6 +12,7 @@ import { answersPreflights, authorizationOf } from './aws-authorization.js';
 import { withParameterNames } from './aws-parameters.js';
 import { throttleOf } from './aws-throttle.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
+import { explaining, lacking } from '../../../plan-parts/note.js';
 
 type Gateway = View<'api_gateway'>;
 
@@ -75,9 +76,9 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
     return null;
   }
   if (view.tls === 'passthrough')
-    context.note(component, '`tls: passthrough` is exported as `terminate`, because API Gateway reads the requests.');
+    context.note(component, explaining(['tls'], '`tls: passthrough` is exported as `terminate`, because API Gateway reads the requests.'));
   if (typeof view.rate_limit === 'number' && routes.some(({ matches }) => matches.length > 0))
-    note('`rate_limit` applies to each route of an HTTP API, so more requests pass in total.');
+    note(explaining(['rate_limit'], '`rate_limit` applies to each route of an HTTP API, so more requests pass in total.'));
   return {
     as: 'managed',
     plan: {
@@ -101,7 +102,10 @@ function targetsOf({ id, component }: Gateway, context: PlanContext, note: Note)
     if (!callee || isKind(callee, 'identity_provider') || isKind(callee, 'waf')) return [];
     const balancer = context.balancer(callee);
     if ((!balancer && context.managed(callee)?.is !== 'function') || context.placeOf(callee).key !== context.placeOf(component).key) {
-      note(`It has no route to \`${to}\`, because that is not an exported load balancer or function in its region.`, warningFor(calls));
+      note(
+        lacking(to, `It has no route to \`${to}\`, because that is not an exported load balancer or function in its region.`),
+        warningFor(calls),
+      );
       return [];
     }
     if (balancer?.certificate) {

@@ -10,6 +10,7 @@ import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { keyHeadersOf, loginsAt, privateFlowsOf } from './aws-cache-key.js';
 import { cachedPathsOf, uncachedPathsOf } from './aws-cached-paths.js';
 import { isChange } from '../../../contracts/data-calls.js';
+import { lacking } from '../../../plan-parts/note.js';
 
 type Cdn = View<'cdn'>;
 
@@ -101,7 +102,7 @@ function sourcesOf(view: Cdn, context: PlanContext, note: Note): Source[] {
     const calls = [...fetches(id), ...(id === view.origin ? implied : [])];
     const source = { id, name: kebab(slug(component.name)), calls, component, isStatedDefault: id === view.origin };
     const refuse = (reason: string): [] => {
-      note(`\`${id}\` is not an origin of CloudFront, because ${reason}.`, 'action');
+      note(lacking(id, `\`${id}\` is not an origin of CloudFront, because ${reason}.`), 'action');
       return [];
     };
     const balancer = context.balancer(component);

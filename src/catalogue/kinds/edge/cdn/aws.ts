@@ -3,6 +3,7 @@ import { firewallOf } from '../../../aws-resources/firewall.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import { originsOf } from './aws-origins.js';
 import { accessOf } from '../../../aws-resources/permissions.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 type Cdn = View<'cdn'>;
 
@@ -55,7 +56,10 @@ function planCdn(view: Cdn, context: PlanContext): PlannedResource {
     );
   notePublishers(view, context);
   if (view.tls !== 'terminate' && isWritten(component, 'tls'))
-    context.note(component, `\`tls: ${view.tls}\` is exported as \`terminate\`, because CloudFront reads the requests.`);
+    context.note(
+      component,
+      explaining(['tls'], `\`tls: ${view.tls}\` is exported as \`terminate\`, because CloudFront reads the requests.`),
+    );
   const ttl = Math.min(MAX_TTL, Math.max(0, Math.round(view.ttl)));
   if (ttl !== view.ttl)
     context.note(component, `CloudFront supports TTLs of up to a year, in whole seconds: ${ttl} s instead of ${view.ttl} s.`);

@@ -8,6 +8,7 @@ import { entries } from '../../../contracts/view.js';
 import { engineOfComponent } from '../../engine-registry.js';
 import { flowsOf } from '../../../plan-parts/proxy-calls.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
+import { explaining, lacking } from '../../../plan-parts/note.js';
 
 type Dns = View<'dns'>;
 type Routing = RecordPlan['routing'];
@@ -156,7 +157,13 @@ function failover(view: Dns, context: PlanContext): Answer[] {
   const [primary] = exportedTargets([view.primary ?? view.targets?.[0] ?? ''], view.component, context);
   const [secondary] = exportedTargets([view.secondary ?? view.targets?.[1] ?? ''], view.component, context);
   if (!primary || !secondary)
-    context.note(view.component, 'Failover needs a `primary` and a `secondary` that are exported load balancers, gateways or CDNs.');
+    context.note(
+      view.component,
+      explaining(
+        ['primary', 'secondary'],
+        'Failover needs a `primary` and a `secondary` that are exported load balancers, gateways or CDNs.',
+      ),
+    );
   return [
     ...(primary ? [{ target: primary, routing: { policy: 'failover', role: 'PRIMARY' } as const }] : []),
     ...(secondary && secondary !== primary ? [{ target: secondary, routing: { policy: 'failover', role: 'SECONDARY' } as const }] : []),
@@ -216,7 +223,10 @@ function exportedTargets(ids: readonly string[], component: Component, context: 
     const target = context.find(id);
     if (target && canBeTarget(target, context)) return [target];
     if (id !== '')
-      context.note(component, `\`${id}\` has no DNS record, because it is not an exported load balancer, \`api_gateway\` or \`cdn\`.`);
+      context.note(
+        component,
+        lacking(id, `\`${id}\` has no DNS record, because it is not an exported load balancer, \`api_gateway\` or \`cdn\`.`),
+      );
     return [];
   });
 }

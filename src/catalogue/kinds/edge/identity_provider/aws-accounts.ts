@@ -3,6 +3,7 @@ import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { UsersPlan } from '../../../aws-resources/managed-services.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { isSet } from '../../../contracts/stated.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 type Provider = View<'identity_provider'>;
 
@@ -23,7 +24,8 @@ export function accountsOf(view: Provider, context: PlanContext): Pick<UsersPlan
 
 function signUpOf({ id, component, sign_up: signUp }: Provider, context: PlanContext): UsersPlan['signUp'] {
   if (context.isPrivate(id)) {
-    if (signUp === 'open') context.note(component, '`sign_up: open` is not exported, because the provider is private.', 'action');
+    if (signUp === 'open')
+      context.note(component, explaining(['sign_up'], '`sign_up: open` is not exported, because the provider is private.'), 'action');
     return 'closed';
   }
   if (isSet(component, 'sign_up')) return signUp;

@@ -2,6 +2,7 @@ import { isKind } from '../../../../model/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { BalancerPlan } from '../../../aws-resources/plan.js';
 import type { View } from '../../../contracts/behaviour.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 type Balancer = View<'load_balancer'>;
 
@@ -16,7 +17,10 @@ export function signInOf(view: Balancer, listener: BalancerPlan['listener'], con
   if (obstacle !== null) {
     context.note(
       component,
-      `\`authentication: ${authentication}\` is not exported, because ${obstacle}. The application has to authenticate requests.`,
+      explaining(
+        ['authentication'],
+        `\`authentication: ${authentication}\` is not exported, because ${obstacle}. The application has to authenticate requests.`,
+      ),
     );
     return null;
   }

@@ -14,6 +14,7 @@ import { hasMutualTls, signInOf } from './aws-sign-in.js';
 import { engineOf } from './engines/index.js';
 import { healthCheckOf, layerOf } from './settings.js';
 import { routedOnAws } from '../../../aws-resources/kept-routes.js';
+import { explaining, lacking } from '../../../plan-parts/note.js';
 
 type Balancer = View<'load_balancer'>;
 
@@ -144,7 +145,10 @@ function listenerOf(view: Balancer, open: boolean, context: PlanContext): Balanc
   const secure = open || view.tls !== 'none';
   if (layerOf(view) === 'l7') {
     if (view.tls === 'passthrough')
-      context.note(view.component, '`tls: passthrough` is exported as `terminate`, because a layer 7 balancer reads the requests.');
+      context.note(
+        view.component,
+        explaining(['tls'], '`tls: passthrough` is exported as `terminate`, because a layer 7 balancer reads the requests.'),
+      );
     return secure ? { port: 443, protocol: 'HTTPS' } : { port: 80, protocol: 'HTTP' };
   }
   if (view.tls === 'passthrough') return { port: 443, protocol: 'TCP' };
@@ -164,7 +168,10 @@ function servicesBehind({ id, component }: Balancer, context: PlanContext, note:
     if (!service || isKind(service, 'identity_provider') || isKind(service, 'waf')) return [];
     if (isService(service) && context.placeOf(service).key === context.placeOf(component).key)
       return { id: to, name: kebab(slug(service.name)), calls, service };
-    note(`It does not forward to \`${to}\`, because that is not a web or application server in its region.`, warningFor(calls));
+    note(
+      lacking(to, `It does not forward to \`${to}\`, because that is not a web or application server in its region.`),
+      warningFor(calls),
+    );
     return [];
   });
 }
@@ -173,7 +180,7 @@ function withSplit(view: Balancer, behind: readonly Behind[], note: Note): reado
   const weighted = withWeights(behind, view.split);
   const count = weighted.filter(({ weight }) => weight !== undefined).length;
   if (count <= MAX_GROUPS) return weighted;
-  note(`\`split\` is not exported for ${count} services, because AWS supports at most ${MAX_GROUPS}.`);
+  note(explaining(['split'], `\`split\` is not exported for ${count} services, because AWS supports at most ${MAX_GROUPS}.`));
   return behind;
 }
 
@@ -246,7 +253,10 @@ function distributionOf(
     if (refused)
       context.note(
         view.component,
-        '`sticky` is not exported with `tls: reencrypt` on layer 4. AWS supports it with `tls: terminate` and `tls: passthrough`.',
+        explaining(
+          ['sticky'],
+          '`sticky` is not exported with `tls: reencrypt` on layer 4. AWS supports it with `tls: terminate` and `tls: passthrough`.',
+        ),
       );
     return { algorithm: null, stickiness: sticky && !refused ? 'source_ip' : null };
   }
@@ -286,7 +296,10 @@ function healthOf(view: Balancer, version: TargetPlan['version'], context: PlanC
 function noFirewall(view: Balancer, context: PlanContext): null {
   const [waf] = context.wafsBefore(view.id).flatMap((id) => context.find(id) ?? []);
   if (view.rate_limit !== undefined || waf?.properties.rate_limit !== undefined)
-    context.note(view.component, '`rate_limit` is not exported, because AWS limits the request rate only on layer 7.');
+    context.note(
+      view.component,
+      explaining(['rate_limit'], '`rate_limit` is not exported, because AWS limits the request rate only on layer 7.'),
+    );
   return null;
 }
 
@@ -294,7 +307,10 @@ function noteFixedSettings(view: Balancer, context: PlanContext): void {
   const { component } = view;
   if (view.drain > MAX_DRAIN) context.note(component, `AWS drains a target for at most ${MAX_DRAIN} s instead of ${view.drain} s.`);
   if (view.weights !== undefined && view.algorithm !== 'weighted_round_robin')
-    context.note(component, '`weights` are not exported, because only `algorithm: weighted_round_robin` uses them.');
+    context.note(
+      component,
+      explaining(['weights'], '`weights` are not exported, because only `algorithm: weighted_round_robin` uses them.'),
+    );
 }
 
 function describeBalancer(built: PlannedResource): string | null {

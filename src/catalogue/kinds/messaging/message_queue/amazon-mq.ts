@@ -3,6 +3,7 @@ import type { BrokerPlan } from '../../../aws-resources/managed-services.js';
 import { machineSizeOf } from '../../../contracts/deployment/machine.js';
 import { plainType } from '../../../providers/aws/instance-types.js';
 import type { Queue } from './engine.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 /** AMQP over TLS, the only protocol of the broker. */
 export const AMQPS_PORT = 5671;
@@ -28,11 +29,17 @@ export function planBroker(view: Queue, context: PlanContext): BrokerPlan {
   const wanted = machineSizeOf(component);
   const { type, disk } = TYPES.find(({ cores }) => cores >= (wanted.cores ?? 2)) ?? LARGEST;
   if (view.instance !== undefined && plainType(view.instance) !== type)
-    context.note(component, `Its \`instance\` is not a type of Amazon MQ for RabbitMQ 4, so \`mq.${type}\` is used.`);
+    context.note(
+      component,
+      explaining(['instance'], `Its \`instance\` is not a type of Amazon MQ for RabbitMQ 4, so \`mq.${type}\` is used.`),
+    );
   const storage = nodes === 1 ? SINGLE_DISK : disk;
   context.note(
     component,
-    `\`storage\` is not exported: each node has ${storage} GiB. \`cost()\` has the price of your own machines, not that of Amazon MQ.`,
+    explaining(
+      ['storage'],
+      `\`storage\` is not exported: each node has ${storage} GiB. \`cost()\` has the price of your own machines, not that of Amazon MQ.`,
+    ),
   );
   context.note(component, 'The application declares its exchanges and queues, with their retention, replication and dead letters.');
   context.note(component, 'With Terraform, the state contains its password. Amazon MQ sets the password only when it creates the broker.');

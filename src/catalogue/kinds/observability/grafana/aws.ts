@@ -1,5 +1,6 @@
 import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { lacking } from '../../../plan-parts/note.js';
 
 export const grafanaOnAws = cloudKind<'grafana'>({
   kind: 'grafana',
@@ -24,7 +25,8 @@ function planDashboards(view: View<'grafana'>, context: PlanContext): PlannedRes
   const metrics = sources.filter((each) => context.managed(each)?.is === 'metrics');
   const reads = metrics.filter((each) => context.placeOf(each).key === here);
   for (const each of metrics)
-    if (!reads.includes(each)) context.note(component, `\`${each.id}\` is in another region. Add it to the workspace manually.`);
+    if (!reads.includes(each))
+      context.note(component, lacking(each.id, `\`${each.id}\` is in another region. Add it to the workspace manually.`));
   context.note(
     component,
     'Users sign in with IAM Identity Center, which the account needs. Assign them to the workspace after the deployment.',

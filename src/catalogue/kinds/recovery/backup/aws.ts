@@ -1,6 +1,7 @@
 import type { View } from '../../../contracts/behaviour.js';
 import { planBackup } from '../../../aws-resources/backup.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 export const backupOnAws = cloudKind<'backup'>({
   kind: 'backup',
@@ -22,7 +23,10 @@ function plan(view: View<'backup'>, context: PlanContext): PlannedResource {
   if (view.kind === 'full' && isWritten(component, 'kind'))
     context.note(
       component,
-      '`kind: full` is not exported. The service decides which backups are full, and most are incremental after the first one.',
+      explaining(
+        ['kind'],
+        '`kind: full` is not exported. The service decides which backups are full, and most are incremental after the first one.',
+      ),
     );
   return planBackup(
     {

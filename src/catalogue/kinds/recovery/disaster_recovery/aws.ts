@@ -2,6 +2,7 @@ import { isKind } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { isCopyable, planBackup } from '../../../aws-resources/backup.js';
 import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 export const disasterRecoveryOnAws = cloudKind<'disaster_recovery'>({
   kind: 'disaster_recovery',
@@ -35,7 +36,10 @@ function plan(view: View<'disaster_recovery'>, context: PlanContext): PlannedRes
   const primary = context.find(view.primary);
   const secondary = context.find(view.secondary);
   if (!primary || !secondary) {
-    context.note(component, 'It is not exported, because it needs a `primary` and a `secondary` region.');
+    context.note(
+      component,
+      explaining(['primary', 'secondary'], 'It is not exported, because it needs a `primary` and a `secondary` region.'),
+    );
     return null;
   }
   const home = context.regionCode(primary);

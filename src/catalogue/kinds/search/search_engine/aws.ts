@@ -7,6 +7,7 @@ import { exportedType } from '../../../aws-resources/exported-type.js';
 import { SEARCH_MASTER } from '../../../aws-resources/offerings.js';
 import { plainType } from '../../../providers/aws/instance-types.js';
 import { hasSearchVolume, searchLimits } from '../../../providers/aws/search-nodes.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 export const searchEngineOnAws = cloudKind<'search_engine'>({
   kind: 'search_engine',
@@ -62,7 +63,13 @@ function planSearch(view: View<'search_engine'>, context: PlanContext): PlannedR
   if (view.public && isWritten(component, 'public'))
     context.note(component, 'A search engine is not reachable from the internet. It is in the isolated subnets.');
   if (isWritten(component, 'replication_factor'))
-    context.note(component, '`replication_factor` is set by the application when it creates an index. The number of nodes is `nodes`.');
+    context.note(
+      component,
+      explaining(
+        ['replication_factor'],
+        '`replication_factor` is set by the application when it creates an index. The number of nodes is `nodes`.',
+      ),
+    );
   const instance = instanceOf(view, context);
   const limits = searchLimits(plainType(instance));
   const place = context.placeOf(component);

@@ -2,6 +2,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import { AWS_DECIDES, APPLICATION_DECIDES, transitionsOf, noteStorage } from '../../../aws-resources/storage-notes.js';
 import type { FileSystemPlan } from '../../../aws-resources/managed-services.js';
+import { explaining } from '../../../plan-parts/note.js';
 
 export const fileStorageOnAws = cloudKind<'file_storage'>({
   kind: 'file_storage',
@@ -70,8 +71,13 @@ function planFiles(view: View<'file_storage'>, context: PlanContext): PlannedRes
     context.note(component, `EFS supports at most ${MAX_THROUGHPUT} MiB/s of provisioned throughput instead of ${wanted}.`);
   // docs.aws.amazon.com/efs/latest/ug/storage-classes.html
   const elastic = archived !== null && wanted !== null;
-  if (elastic) context.note(component, '`bandwidth` is not exported, because EFS archives files only with elastic throughput.');
-  if (view.snapshots) context.note(component, '`snapshots` is exported as daily backups with a retention of 35 days.');
+  if (elastic)
+    context.note(
+      component,
+      explaining(['bandwidth'], '`bandwidth` is not exported, because EFS archives files only with elastic throughput.'),
+    );
+  if (view.snapshots)
+    context.note(component, explaining(['snapshots'], '`snapshots` is exported as daily backups with a retention of 35 days.'));
   const plan: FileSystemPlan = {
     is: 'files',
     origin: context.originOf(component),

@@ -6,6 +6,7 @@ import { classField } from '../storage-class.js';
 import { acksOf } from '../../../../catalogue/contracts/deployment/acks.js';
 import type { Values } from '../../../../catalogue/plan/deployed-design.js';
 import { keptBytes, keptNumber } from '../kept-fields.js';
+import { explaining } from '../../../../catalogue/plan-parts/note.js';
 
 const OPERATOR: Operator = {
   name: 'CloudNativePG',
@@ -104,12 +105,15 @@ function noteDifferences(view: Database, context: Context): void {
   const { note } = context;
   if (engineOfComponent(view.component)?.sharedStorage)
     note(
-      'It is PostgreSQL here, with its own `storage` and `acks` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
+      explaining(
+        ['storage', 'acks', 'managed'],
+        'It is PostgreSQL here, with its own `storage` and `acks` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
+      ),
     );
   noteShards(view.shards, context);
   if (view.follows !== undefined) note(`It is an independent database here, and does not replicate \`${view.follows}\`.`, 'broken');
   if (view.write_to !== 'primary') note('It has one primary here.');
-  if (view.pooler) note('`pooler` is not exported: add a Pooler of CloudNativePG.');
+  if (view.pooler) note(explaining(['pooler'], '`pooler` is not exported: add a Pooler of CloudNativePG.'));
   if (view.backup)
     note(
       'Its backups are daily volume snapshots, which need a default VolumeSnapshotClass and never expire. Point-in-time recovery needs a WAL archive as well.',

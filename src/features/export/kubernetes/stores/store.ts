@@ -1,6 +1,6 @@
 import { declaredMachine, machineFor } from '../../../../catalogue/providers/infrastructure.js';
 import { providerOf, type Component } from '../../../../model/index.js';
-import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
+import { explaining, type PlanNote, type NoteText } from '../../../../catalogue/plan-parts/note.js';
 import { viewOf } from '../../../../catalogue/contracts/view.js';
 import type { KubernetesObject, Labels, Named, PodSize, Running } from '../objects.js';
 import { machineSizeOf } from '../../../../catalogue/contracts/deployment/machine.js';
@@ -15,7 +15,7 @@ export interface Context {
   readonly named: Named & { readonly id: string };
   /** Number of zones in its region; null without a region. */
   readonly zones: number | null;
-  readonly note: (message: string, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
+  readonly note: (message: NoteText, warning?: PlanNote['warning'], harm?: PlanNote['harm']) => void;
   /** Its deployed objects. */
   readonly earlier: readonly AppliedText[];
   /** True if its volumes need a storage class that encrypts. */
@@ -98,7 +98,10 @@ export function spreadOut(matchLabels: Labels): object[] {
 export function noteShards(shards: number, { note }: Context): void {
   if (shards > 1)
     note(
-      `It has one shard here instead of ${shards}, which gets all requests and all data. Size it without \`shards\`, or write \`managed: on\` and run it outside the cluster.`,
+      explaining(
+        ['shards', 'managed'],
+        `It has one shard here instead of ${shards}, which gets all requests and all data. Size it without \`shards\`, or write \`managed: on\` and run it outside the cluster.`,
+      ),
       'broken',
     );
 }

@@ -113,8 +113,8 @@ export function alertmanager(context: ToolContext): ToolParts {
   const { named, site, note } = context;
   const pods = { alertmanager: named.name };
   const configSecret = `${named.name}--config`;
-  const config = alertmanagerConfig(site.architecture, viewOf<'alertmanager'>(context.component), (message) => {
-    note(message.replace(`${named.id}: `, ''));
+  const config = alertmanagerConfig(site.architecture, viewOf<'alertmanager'>(context.component), (_, message) => {
+    note(message);
   });
   note(`Its receivers have only names. Add their addresses in \`${named.name}.yaml\`.`);
   return {

@@ -12,6 +12,7 @@ import { OWN_USER } from '../workload.js';
 import { release } from './charts.js';
 import type { ToolContext, ToolParts } from './tool.js';
 import { classField } from '../storage-class.js';
+import { explaining } from '../../../../catalogue/plan-parts/note.js';
 
 const POD_LOGS = '/var/log/pods';
 /** The folder of buffers and file positions. The chart of Fluentd mounts its volume here. */
@@ -41,7 +42,13 @@ function podsOf(
   const isAgent = loggers.length > 0;
   const memory = BASE.memory + (view.buffer_on === 'memory' ? Math.ceil((buffers * view.buffer) / MIB) : 0);
   const size = isAgent ? { cpu: BASE.cpu, memory } : { ...machine, memory: Math.max(machine.memory, memory) };
-  if (isAgent) note('It reads the logs of pods, so each node has one replica with its own `buffer`. A full buffer blocks no program.');
+  if (isAgent)
+    note(
+      explaining(
+        ['buffer'],
+        'It reads the logs of pods, so each node has one replica with its own `buffer`. A full buffer blocks no program.',
+      ),
+    );
   const values = {
     // Only root can read the logs of a node.
     ...(isAgent

@@ -12,6 +12,7 @@ import { invokesFunctions } from '../aws-usage.js';
 import { USUAL_RECEIVES, type Queue, type QueueEngine } from '../engine.js';
 import { KAFKA_CONSUMER_CONFIGS, KAFKA_SIZING, KAFKA_TOPIC_CONFIGS } from '../sources.js';
 import { exportedType } from '../../../../aws-resources/exported-type.js';
+import { explaining } from '../../../../plan-parts/note.js';
 
 /** The folder in which Kafka stores messages. */
 const KAFKA_DATA = '/var/lib/kafka/data';
@@ -172,7 +173,8 @@ function planCluster(view: Queue, context: PlanContext, topics: readonly Queue[]
 function topicOf(view: Queue, zones: readonly string[], context: PlanContext): TopicPlan {
   const { component } = view;
   for (const name of ['key', 'ordered', 'delivery']) {
-    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publishers and consumers of Kafka.`);
+    if (isWritten(component, name))
+      context.note(component, explaining([name], `\`${name}\` is up to the publishers and consumers of Kafka.`));
   }
   const previous = context.previous(component, 'topic');
   const supported = Math.min(zones.length, Math.max(2, Math.round(view.replication_factor)));

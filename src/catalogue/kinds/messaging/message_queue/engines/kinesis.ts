@@ -9,6 +9,7 @@ import { MANAGED_QUEUE, USUAL_RECEIVES, type Queue, type QueueEngine } from '../
 import { kafka } from './kafka.js';
 import { KINESIS_QUOTAS } from '../sources.js';
 import { isKind } from '../../../../../model/index.js';
+import { explaining } from '../../../../plan-parts/note.js';
 
 const MIB = 2 ** 20;
 const HOUR = 3600;
@@ -66,12 +67,17 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
   const hours = Math.min(8760, Math.max(24, wanted));
   if (hours !== wanted) context.note(component, `Kinesis supports retention times of 24 h to a year: ${hours} h instead of ${wanted} h.`);
   if (view.compression !== 'none')
-    context.note(component, '`compression` is a setting of the publisher, because Kinesis does not compress records.');
+    context.note(
+      component,
+      explaining(['compression'], '`compression` is a setting of the publisher, because Kinesis does not compress records.'),
+    );
   for (const name of ['replicas', 'zones', 'zone', 'replication_factor', 'min_in_sync', 'storage', 'instance', 'delivery']) {
-    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to Kinesis, which has three replicas in three zones.`);
+    if (isWritten(component, name))
+      context.note(component, explaining([name], `\`${name}\` is up to Kinesis, which has three replicas in three zones.`));
   }
   for (const name of ['key', 'ordered']) {
-    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to the publisher, which sets the key of each record.`);
+    if (isWritten(component, name))
+      context.note(component, explaining([name], `\`${name}\` is up to the publisher, which sets the key of each record.`));
   }
   if (invokesFunctions(view, context))
     context.note(component, 'Lambda sends the position of a skipped record to a dead-letter queue with an alarm.');

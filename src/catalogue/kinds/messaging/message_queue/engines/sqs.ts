@@ -11,6 +11,7 @@ import { subscribersOf } from '../subscribers.js';
 import type { Estimate } from '../../../../../queueing/network/index.js';
 import { MAX_BATCH, safeVisibility, VISIBILITY } from '../visibility.js';
 import { isKind } from '../../../../../model/index.js';
+import { explaining } from '../../../../plan-parts/note.js';
 
 const MIB = 2 ** 20;
 const HOUR = 3600;
@@ -107,11 +108,14 @@ function plan(view: Queue, context: PlanContext): ManagedPlan {
   if (retention !== view.retention)
     context.note(component, `SQS supports retention times of a minute to 14 days: ${retention} s instead of ${view.retention} s.`);
   if (view.partitions > 1 && isWritten(component, 'partitions'))
-    context.note(component, '`partitions` is not exported, because SQS has no partitions.');
+    context.note(component, explaining(['partitions'], '`partitions` is not exported, because SQS has no partitions.'));
   if (view.compression !== 'none')
-    context.note(component, '`compression` is a setting of the publisher, because SQS does not compress messages.');
+    context.note(
+      component,
+      explaining(['compression'], '`compression` is a setting of the publisher, because SQS does not compress messages.'),
+    );
   for (const name of ['replicas', 'zones', 'zone', 'replication_factor', 'min_in_sync', 'storage', 'instance']) {
-    if (isWritten(component, name)) context.note(component, `\`${name}\` is up to SQS, which has no instances.`);
+    if (isWritten(component, name)) context.note(component, explaining([name], `\`${name}\` is up to SQS, which has no instances.`));
   }
   if (isFifo(view))
     context.note(
