@@ -1,9 +1,10 @@
 import { firstOf, type FirstFinding } from '../features/checks/first-findings.js';
 import type { Configuration } from '../features/checks/index.js';
-import { TRACED_HEADING, type TracedFlow } from '../features/import/telemetry/observations.js';
+import type { TracedFlow } from '../features/import/telemetry/observations.js';
 import { check } from './check.js';
 import { open } from './open.js';
 import { reproductionOf, type Reproduction } from './reproduction.js';
+import type { ImportProposal } from './import.js';
 
 /** Checks a new import, and compares it with its traces. Equal findings are joined, as in its diagram. */
 export async function firstFindings(
@@ -20,8 +21,8 @@ export async function firstFindings(
 }
 
 /** Puts the findings after the first line of the summary of an import, and after the facts of its traces. */
-export function summaryWith(findings: readonly FirstFinding[], summary: readonly string[], design: string): readonly string[] {
+export function summaryWith(findings: readonly FirstFinding[], { summary, imported }: ImportProposal, design: string): readonly string[] {
   const lines = findings.map(({ line, message, code }) => `  ${design}:${line}  ${message}  ${code}`);
-  const start = summary[2] === TRACED_HEADING ? summary.indexOf('', 2) : 1;
+  const start = imported.traced.headlines.length > 0 ? summary.indexOf('', 2) : 1;
   return lines.length === 0 ? summary : summary.toSpliced(start, 0, '', 'Findings from stated facts', ...lines);
 }

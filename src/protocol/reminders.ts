@@ -10,7 +10,7 @@ export function isReminder({ data }: Published): boolean {
   return data?.reminder === true;
 }
 
-/** The titles of the fixes, the best first. The title of each code action starts with one. */
+/** The titles of the fixes, the best first. */
 export function fixTitles({ data }: Published): string[] {
   return data?.fixes?.map(({ title }) => title) ?? [];
 }

@@ -36,10 +36,12 @@ export function fixRules(request: ActionRequest): CodeAction[] {
 
 /** The same as a quick fix, when the cursor is at a finding and the file has more findings of that rule. */
 export function fixSameRule(request: ActionRequest): CodeAction[] {
-  const here = new Set(diagnosticsOf(request).flatMap(({ range, code }) => (touches(range, request.range) ? [String(code)] : [])));
-  return [...fixesByRule(request)].flatMap(([code, fixes]) =>
-    here.has(code) && fixes.length > 1 ? combinedAction(request, `Fix all \`${code}\``, CodeActionKind.QuickFix, fixes) : [],
-  );
+  const here = diagnosticsOf(request).filter(({ range }) => touches(range, request.range));
+  return [...fixesByRule(request)].flatMap(([code, fixes]) => {
+    const diagnostics = here.filter((each) => each.code === code);
+    if (diagnostics.length === 0 || fixes.length < 2) return [];
+    return combinedAction(request, `Fix all \`${code}\``, CodeActionKind.QuickFix, fixes).map((action) => ({ ...action, diagnostics }));
+  });
 }
 
 /** Fixes the error at the cursor together with all equal ones, and with all errors that have a single fix. */
@@ -62,11 +64,18 @@ export function fixSameError(request: ActionRequest): CodeAction[] {
   ];
 }
 
-/** Equal mistakes have the same wrong word, or the same advice about a form, such as "an operation follows a colon". */
-function mistakeOf({ code, message, range }: Diagnostic, { document }: ActionRequest): string {
-  const text = typeof message === 'string' ? message : message.value;
-  const advice = text.replace(/`[^`]*`/g, '').replace(/^.*; /, '');
-  return `${String(code)} ${advice.startsWith('did you mean') ? document.textDocument.getText(range) : advice}`;
+/** The fixes of equal mistakes remove and add the same words and signs, such as a misspelt name or the colon before an operation. */
+function mistakeOf(diagnostic: Diagnostic, { document }: ActionRequest): string {
+  const balance = new Map<string, number>();
+  const count = (code: string, sign: number): void => {
+    for (const token of code.match(/[a-z_]\w*|[^\s\d]/gi) ?? []) balance.set(token, (balance.get(token) ?? 0) + sign);
+  };
+  for (const change of textFix(diagnostic)?.changes ?? []) {
+    if (change.change === 'replace') count(document.textDocument.getText(change.source), -1);
+    count('text' in change ? change.text : change.property, 1);
+  }
+  const difference = [...balance].flatMap(([token, added]) => (added === 0 ? [] : `${added > 0 ? '+' : '-'}${token}`));
+  return [diagnostic.code, ...difference.sort()].join(' ');
 }
 
 function diagnosticsOf({ document }: ActionRequest): readonly Diagnostic[] {

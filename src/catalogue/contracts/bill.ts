@@ -37,6 +37,8 @@ export interface BillLine {
   readonly price: Price;
   /** True for machines with a fixed hourly price, whatever their load. */
   readonly hired: boolean;
+  /** Set for a charge by request whose quantity follows the number of machines, and not the load. */
+  readonly followsSize?: true;
 }
 
 /** The bill of a component. An item without a price is a text with the reason. */
@@ -115,7 +117,7 @@ function methodOf(bill: readonly BillLine[]): string {
 const priceText = memoiseByObject(({ usd, per, date }: Price) => `$${Number(usd.toPrecision(6))} per ${per} (${date})`);
 
 export function chargesOf(component: string, bill: Bill): Charge[] {
-  return pricedLines(bill).flatMap(({ what, quantity, price, hired }) => {
+  return pricedLines(bill).flatMap(({ what, quantity, price, hired, followsSize }) => {
     const number = quantity.value ?? 0;
     if (number === 0) return [];
     return [
@@ -127,6 +129,7 @@ export function chargesOf(component: string, bill: Bill): Charge[] {
         price: price.usd,
         amount: number * price.usd,
         hired,
+        ...(followsSize && { followsSize }),
         source: price.source,
         date: price.date,
       },

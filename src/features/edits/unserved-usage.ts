@@ -15,9 +15,8 @@ export function unservedUsage(before: Results, after: Results): UnservedUsage | 
   if (!Object.values(before.components).some(({ resources = [] }) => resources.some((each) => isOverloaded(each)))) return null;
   const rises = new Map<string, number>();
   const add = ({ bill = [] }: Results, sign: number): void => {
-    for (const { component, what, unit, amount } of bill) {
-      // Each replica writes checkpoints, so their number follows the sizes.
-      if (what.includes('checkpoints')) continue;
+    for (const { component, what, unit, amount, followsSize } of bill) {
+      if (followsSize) continue;
       const name = `${component} (${what})`;
       // A new charge for bytes can come from the edit, such as the traffic to replicas in other zones.
       if (unit.startsWith('million ') || (unit === 'GB' && (sign < 0 || rises.has(name))))

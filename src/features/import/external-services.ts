@@ -68,6 +68,7 @@ export class ExternalServices {
     const name = provider ?? (alias === undefined ? companyOf(host) : address.host.replace(/\..*/, ''));
     const service = ensure(this.found, provider ?? host, () => ({
       ...externalService(name, `runs at ${host}`),
+      knownBy: 'address' as const,
       scope: host.replace(/\..*/, ''),
     }));
     if (!service.aliases.includes(host)) service.aliases.push(host);

@@ -48,6 +48,13 @@ export interface Component {
   guessed: boolean;
   /** Its description in the source, such as an image or the address of a resource. */
   readonly origin: string;
+  /**
+   * The evidence behind `origin`, where later steps need it. An `address`, a `variable` and `client-spans` belong to a caller. `telemetry`
+   * is that of the component itself, and an `operator` runs a custom resource of Kubernetes.
+   */
+  knownBy?: 'address' | 'variable' | 'client-spans' | 'telemetry' | 'container' | 'chart' | 'operator';
+  /** For a queue, the name of the Redis container that stores its jobs. */
+  jobsIn?: string;
   /** Where a source defines it, as `path` or `path:line`. */
   place?: string | undefined;
   /** The folder of its source code. */

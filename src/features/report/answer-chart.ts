@@ -68,10 +68,7 @@ export function answerChart(expectation: ExpectationResult, results: Results): A
     const isWithin = isLowerLimit(expectation) ? worst > limit : worst < limit;
     if (passed === false && (more.limit?.axis === 'value' ? isWithin : worst === 0)) return null;
     const exceedsPeak = metric === 'p99' && charted === metric && (expectation.value ?? 0) > VISIBLY * worst;
-    // The verdict has the true maximum, and the line only samples.
-    const isSampled = metric === 'oldest_age' && charted === metric;
-    const extreme = isSampled ? rest.extreme.replace(/^peak .* at /, 'peak at ') : rest.extreme;
-    return { ...rest, extreme, ...(exceedsPeak && { note: ABOVE_PEAK }), ...more };
+    return { ...rest, ...(exceedsPeak && { note: ABOVE_PEAK }), ...more };
   };
   if (metric === 'availability' || metric === 'errors') {
     const waiting = waitingNote(expectation, results);
@@ -119,7 +116,9 @@ function chartOf(metric: string, expectation: ExpectationResult, results: Result
   const { value, at } = judged.reduce((worst, each) => ((isLowest ? each.value < worst.value : each.value > worst.value) ? each : worst));
   const text = metricText(value, unit, isLargeCount(value, unit) ? 'simulated' : 'fair');
   const isFlat = judged.every((each) => each.value === value);
-  const extreme = isFlat ? `constant at ${text}` : `${isLowest ? 'lowest' : 'peak'} ${text} at ${metricText(at, 's')}`;
+  // The verdict has the true maximum, and the line only samples.
+  const peak = metric === 'oldest_age' && metric === expectation.metric ? 'peak' : `peak ${text}`;
+  const extreme = isFlat ? `constant at ${text}` : `${isLowest ? `lowest ${text}` : peak} at ${metricText(at, 's')}`;
   return {
     metric,
     title,

@@ -2,6 +2,7 @@ import type { Metrics, Results } from '../../catalogue/contracts/metrics/results
 import { rangeOrValue } from './metric-text.js';
 import { bodyLines, type Section } from './sections.js';
 import type { TextFormat } from './text.js';
+import { likelyText } from '../../catalogue/contracts/metrics/value-text.js';
 
 export const LIKELY_NOTE =
   'A range rests on a default, and about half of real systems fall in it. To narrow it, give the component a measured time, such as `time: 5ms`.';
@@ -12,9 +13,10 @@ function hasRange(metrics: Metrics | undefined): boolean {
 
 /** True when a text has one of the ranges of some metrics. Rounding can make the ends of a range equal. */
 export function showsRange(text: string, metrics: Metrics | undefined): boolean {
-  return Object.values(metrics ?? {}).some((figure) => {
-    const range = figure.likely ? rangeOrValue(figure) : '';
-    return / to | or more/.test(range) && text.replaceAll('\\', '').includes(range);
+  return Object.values(metrics ?? {}).some(({ likely, unit }) => {
+    if (!likely) return false;
+    const range = likelyText(likely, unit);
+    return range !== likelyText([likely[0], likely[0]], unit) && text.replaceAll('\\', '').includes(range);
   });
 }
 

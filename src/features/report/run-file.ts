@@ -164,6 +164,7 @@ const ResultsShape = v.object({
         price: number,
         amount: number,
         hired: v.optional(v.boolean(), false),
+        followsSize: v.exactOptional(v.literal(true)),
         source: Text,
         date: Text,
       }),

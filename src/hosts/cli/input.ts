@@ -29,6 +29,6 @@ export async function readInput(name: string, host: Host): Promise<Input> {
 
 function readable(read: DecodedText | Unreadable, label: string): DecodedText {
   if (!('error' in read)) return read;
-  if (read.error !== 'is a directory') throw new CommandError(`${label} ${read.error}`);
+  if (!read.isDirectory) throw new CommandError(`${label} ${read.error}`);
   throw new CommandError(`${label} is a directory; name its files, for example ${label.replace(/\/$/, '')}/*.arch`);
 }

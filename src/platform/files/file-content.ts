@@ -14,6 +14,7 @@ export interface Unreadable {
   readonly error: string;
   /** True when the file does not exist. */
   readonly missing: boolean;
+  readonly isDirectory?: true;
 }
 
 /** Decodes the bytes of a text file, within the size limit. */

@@ -25,6 +25,6 @@ export async function withFirstFindings(proposal: ImportProposal, folder: string
     ...proposal,
     findings: findings.map((each) => ({ ...each, file: design })),
     reproduction,
-    summary: [...summaryWith(findings, proposal.summary, design), ...reproductionLines(reproduction)],
+    summary: [...summaryWith(findings, proposal, design), ...reproductionLines(reproduction)],
   };
 }

@@ -23,7 +23,7 @@ export function readReferencedFile(file: string): Promise<{ readonly text: strin
 async function readChecked<T>(file: string, pipes: boolean, read: () => Promise<T | Unreadable>): Promise<T | Unreadable> {
   try {
     const stats = await stat(file);
-    if (stats.isDirectory()) return { error: 'is a directory', missing: false };
+    if (stats.isDirectory()) return { error: 'is a directory', missing: false, isDirectory: true };
     if (!stats.isFile() && !pipes) return { error: 'is not a regular file', missing: false };
     return await read();
   } catch (error) {

@@ -327,6 +327,8 @@ export interface Charge {
   readonly amount: number;
   /** True for machines that are paid by the hour. Their cost is the same when they are idle. */
   readonly hired: boolean;
+  /** Set for a charge by request whose quantity follows the number of machines, and not the load. */
+  readonly followsSize?: true;
   readonly source: string;
   readonly date: string;
 }

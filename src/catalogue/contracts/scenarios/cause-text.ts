@@ -228,6 +228,12 @@ function routeText({ chance, miss, fallback, repeated, parallel }: Route = {}): 
   ].join('');
 }
 
+/** The faults to which a cause itself ascribes its effect. Its sentence names them. */
+function faultsNamedBy(cause: VerdictCause): string[] {
+  const parts = cause.type === 'latency' ? cause.delays : [cause.type === 'errors' ? cause.failure : cause];
+  return parts.flatMap((part) => ('fault' in part ? part.fault : []));
+}
+
 function faultsText(faults: readonly string[]): string {
   return `the ${faults.length > 1 ? 'faults' : 'fault'} ${listed(faults.map((fault) => `"${fault}"`))}`;
 }
@@ -245,6 +251,7 @@ export function causeText(cause: VerdictCause, value: number | null = null): str
   const isUntimed = cause.type === 'fault' && !cause.slowest;
   if (isUntimed && others.length === 0) return main;
   const text = (isUntimed ? others : [main, ...others]).join('; ');
-  const faults = during.faults.filter((fault) => !text.includes(`"${fault}"`));
+  const named = faultsNamedBy(cause);
+  const faults = during.faults.filter((fault) => !named.includes(fault));
   return `${window}, ${faults.length > 0 ? `with ${faultsText(faults)}, ` : ''}${text}`;
 }

@@ -7,7 +7,7 @@ import type { MetricValue, Results } from '../../../catalogue/contracts/metrics/
 import { ALL_FLOWS, type Comparison } from '../calibration.js';
 import { atLevel, predict, type Prediction } from '../fit/index.js';
 import type { Observation } from '../levels.js';
-import { WITH_FAILURES, type MeasuredLevel } from '../match/loads.js';
+import type { MeasuredLevel } from '../match/loads.js';
 import type { Pair } from './drift.js';
 import { errorBudget, type Objective } from './objectives.js';
 import type { Budget } from '../../../base/budget.js';
@@ -99,7 +99,11 @@ function simulatedValue(
   return error <= MAX_ERROR * scale ? { value, error, isPrecise: error <= PRECISE * scale } : undefined;
 }
 
-function pairOf({ source, load, flaw, architecture }: LevelCase, observation: Observation, { value, error }: Designed): Pair {
+function pairOf(
+  { source, load, flaw, flawsOnlyTimes, architecture }: LevelCase,
+  observation: Observation,
+  { value, error }: Designed,
+): Pair {
   const { metric, figure } = observation;
   const unit: Comparison['unit'] = metric === 'throughput' ? '1/s' : metric === 'mean' || /^p\d/.test(metric) ? 's' : 'ratio';
   const measured = {
@@ -120,7 +124,7 @@ function pairOf({ source, load, flaw, architecture }: LevelCase, observation: Ob
   if (error === null)
     return { ...measured, designed, decided: { verdict: 'unknown', reason: 'neither the solver nor a simulation has a reliable value' } };
   // Failed requests among the times do not distort their own count.
-  const isExcused = flaw !== null && !(flaw === WITH_FAILURES && metric === 'errors');
+  const isExcused = flaw !== null && !(flawsOnlyTimes && metric === 'errors');
   return { ...measured, designed, modelError: error, ...(isExcused && { excuse: flaw }) };
 }
 

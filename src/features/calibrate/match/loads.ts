@@ -24,6 +24,8 @@ export interface MeasuredLevel {
   readonly replicas: ReadonlyMap<string, number>;
   /** The reason why no steady state need have the figures of the period. Null when there is none. */
   readonly flaw: string | null;
+  /** Set when the flaw is that failed requests are among the latencies. */
+  readonly flawsOnlyTimes?: true;
 }
 
 /** The component whose rate gives the load of a source that has no requests of users, with its designed rate. */
@@ -38,7 +40,6 @@ const FEWEST = 20;
 const FEW_FAILURES = 0.01;
 /** A failure within this share of the mean latency of an answer took no service. */
 const FAST_FAILURE = 0.05;
-export const WITH_FAILURES = 'the times include failed requests';
 const LATENCIES = ['mean', 'p50', 'p90', 'p95', 'p99'] as const;
 
 /** The measured component that is nearest to the users. */
@@ -89,6 +90,8 @@ export function levelsOf(
     const constantValues = settings.length > 0 && { settings: Object.fromEntries(settings) };
     const load: Load | null = users === undefined ? rates && { value: rate, unit: 'rate' } : { value: users, unit: 'users' };
     const used = periods.map(({ period }) => period);
+    const flaw = flawOf(used, source, index);
+    const isDistorted = used.some(({ includesFailures, errors }) => includesFailures && (errors?.value ?? 0) > FEW_FAILURES);
     return {
       level: {
         source: publicName(summary.source),
@@ -106,7 +109,9 @@ export function levelsOf(
           of.type === 'component' && replicas >= 1 ? [[of.name, Math.round(replicas)]] : [],
         ),
       ),
-      flaw: flawOf(used, source, index) ?? partial,
+      ...(flaw === null && isDistorted
+        ? { flaw: 'the times include failed requests', flawsOnlyTimes: true as const }
+        : { flaw: flaw ?? partial }),
     };
   }).filter(({ level }) => level.observations.length > 0);
 }
@@ -137,9 +142,7 @@ function flawOf(periods: readonly Period[], { measurements, flows, total, strayS
   const hasStrays = requestsIn([...flows.values()], index) !== total?.periods[index]?.requests;
   if (measurements.sampled) return 'sampled traces do not show the load';
   if (flows.size > 0 && hasStrays && strayShare.value > FEW_STRAYS) return 'a part of the load matches no flow';
-  if (periods.some(({ unsteady }) => unsteady)) return 'the period is not steady';
-  const isDistorted = periods.some(({ includesFailures, errors }) => includesFailures && (errors?.value ?? 0) > FEW_FAILURES);
-  return isDistorted ? WITH_FAILURES : null;
+  return periods.some(({ unsteady }) => unsteady) ? 'the period is not steady' : null;
 }
 
 /** The rate of each flow in a period. A load test sends only its own requests; in production, other flows follow the measured ones. */

@@ -3,9 +3,9 @@ import {
   fullnessOf,
   fullnessText,
   isFallingBehind,
-  OVERLOADED,
   resourceWord,
   shortFullnessText,
+  FULLEST,
 } from '../../../catalogue/contracts/metrics/fullness.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
 import { DIGITS_OF, DIMENSION_OF } from '../../../catalogue/contracts/metrics/units.js';
@@ -106,7 +106,8 @@ function resourceLabel({ heat, hasOtherHeat, measured }: Pick<DiagramNode, 'heat
 
 /** The word for the percentage of the heat bar, as in hints and tables. Empty when the bar shows no saturation. */
 export function heatWord(node: DiagramNode): string {
-  return node.heat && !node.hasOtherHeat && !heatLabel(node).includes(OVERLOADED) ? resourceLabel(node) || 'load' : '';
+  const saysOverloaded = Math.max(loadOf(node) ?? 0, node.loadBefore ?? 0) >= FULLEST;
+  return node.heat && !node.hasOtherHeat && !saysOverloaded ? resourceLabel(node) || 'load' : '';
 }
 
 /** Smallest value that gets a heat bar. */

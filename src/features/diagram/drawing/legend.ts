@@ -5,7 +5,7 @@ import { drawChangeSign } from './draw-change.js';
 import { drawArrow, drawLine } from './draw-edge.js';
 import { drawSupport } from './draw-marks.js';
 import { keepsDetails } from './draw-zoomed-out.js';
-import { machinesText } from './machines-text.js';
+import { machinesText, showsStandbys } from './machines-text.js';
 import { busiestOf } from '../graph/busiest.js';
 import { titleOf } from '../graph/summary.js';
 import type { Box } from '../layout/geometry.js';
@@ -128,7 +128,7 @@ function entriesOf(graph: DiagramGraph, theme: Theme): Entry[] {
   });
   const cards = graph.nodes.filter(({ container }) => !container);
   const isSlowed = cards.some(({ badges: [badge] }) => badge?.title === 'mean' && badge.level === 'busy');
-  const withStandbys = cards.find((node) => machinesText(node).includes('+'));
+  const withStandbys = cards.find(showsStandbys);
   const hidden = busiestOf(graph)
     .hidden.slice(0, 1)
     .map((node) => sign(heatLabel(node), `${fitted(titleOf(node), 120, FONT.label)}, the busiest, has no card`));

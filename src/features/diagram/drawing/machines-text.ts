@@ -14,6 +14,11 @@ export function machinesText({ machines, standbys = 0, scaling, measured, isMana
   return standbys > 0 ? ` ×${machines - standbys}+${standbys}` : ` ×${machines}`;
 }
 
+/** True when `machinesText` counts the standbys apart. */
+export function showsStandbys({ machines, standbys = 0, scaling, isManaged, isOutdated }: Counted): boolean {
+  return !isManaged && !isOutdated && !scaling && (machines ?? 0) > 1 && standbys > 0;
+}
+
 /** The widest result of `machinesText` for any metrics. */
 export function widestMachinesText(node: Counted): string {
   return node.scaling ? rangeText(node.scaling) : machinesText(node);

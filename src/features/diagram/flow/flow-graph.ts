@@ -34,7 +34,9 @@ export function flowGraph(graph: DiagramGraph, flow: string): DiagramGraph {
       // The flow uses none of its parts.
       if (node.container) return { ...node, container: false };
       const isOfOtherFlow = node.id === summary?.origin && node.problem === 'objective' && summary.verdict !== 'fails';
-      return isOfOtherFlow ? { ...node, problem: null, description: node.description.replace(/, expectation: .* fails/, '') } : node;
+      return isOfOtherFlow
+        ? { ...node, problem: null, description: node.description.replace(`, ${node.problemText ?? 'an expectation fails'}`, '') }
+        : node;
     });
   const title = graph.flowTitles?.find(([name]) => name === flow)?.[1] ?? flow;
   // Pins belong to the picture of all flows.

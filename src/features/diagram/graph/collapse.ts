@@ -73,6 +73,7 @@ export function cardOf(
     ...(hottest?.hasOtherHeat && { hasOtherHeat: true }),
     ...(hottest?.assumed && { assumed: hottest.assumed }),
     ...(hottest?.heatText === undefined ? {} : { heatText: hottest.heatText }),
+    ...(hottest?.loadBefore !== undefined && { loadBefore: hottest.loadBefore }),
     ...(changed?.change === undefined ? {} : { change: changed.change }),
     ...(marked > 0 && !place.mark ? { mark: { change: 'changed', text: marked === 1 ? '1 change' : `${marked} changes` } } : {}),
     ...(down > 0 ? { machinesDown: down } : {}),

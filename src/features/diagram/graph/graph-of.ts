@@ -114,11 +114,12 @@ export function graphOf(architecture: Architecture, { results, findings, view: n
         },
         ...tagsOf(component),
         problem: problem?.kind ?? null,
+        ...(problem && { problemText: `${problem.kind === 'objective' ? 'expectation' : problem.kind}: ${problem.message}` }),
       };
       return {
         ...node,
         ...placementOf(architecture, component, replicas === undefined ? node.machines : Math.round(replicas)),
-        description: describe(node, place === null ? null : titleOf(place), problem, callsOf([...(callees.get(component.id) ?? [])])),
+        description: describe(node, place === null ? null : titleOf(place), callsOf([...(callees.get(component.id) ?? [])])),
       };
     });
   const flowTitles = architecture.flows.flatMap(({ name: flow, title }) => (title === null ? [] : [[flow, title] as const]));
@@ -205,12 +206,7 @@ function callsOf(callees: readonly string[]): string | null {
 }
 
 /** Text alternative of a node: "Shop API, app server, 20 machines, in virginia, saturation 61% (cpu), p99 28ms, calls Orders." */
-function describe(
-  node: Omit<DiagramNode, 'description'>,
-  place: string | null,
-  problem: DescribedProblem | null,
-  calls: string | null,
-): string {
+function describe(node: Omit<DiagramNode, 'description'>, place: string | null, calls: string | null): string {
   return [
     node.title ?? node.name,
     kindWords(node.kind),
@@ -222,7 +218,7 @@ function describe(
     ...describeSaturation(node),
     ...node.badges.map((badge) => `${badge.title} ${badge.text}`),
     ...(node.assumed ? ['the numbers rest on assumptions'] : []),
-    ...(problem ? [`${problem.kind === 'objective' ? 'expectation' : problem.kind}: ${problem.message}`] : []),
+    ...(node.problemText === undefined ? [] : [node.problemText]),
     ...(calls === null ? [] : [calls]),
   ].join(', ');
 }

@@ -99,6 +99,8 @@ export interface DiagramNode {
   readonly heat: number | null;
   /** Label of the heat bar; the saturation in percent when absent. */
   readonly heatText?: string;
+  /** The saturation in the file, when `heatText` compares it with that of a what-if. */
+  readonly loadBefore?: number | null;
   /** Set when the heat bar shows another metric than saturation. */
   readonly hasOtherHeat?: true;
   /** Set when the metrics rest on assumptions. */
@@ -115,6 +117,8 @@ export interface DiagramNode {
   readonly isAside?: true;
   /** The worst problem of the component. */
   readonly problem: Problem | null;
+  /** The part of the description that states the problem. Absent when its message is not shown. */
+  readonly problemText?: string | undefined;
   /** Tags as "team: payments"; absent without tags. */
   readonly tags?: readonly string[];
   /** Text alternative of the node, for the tooltip and for assistive technology. */

@@ -20,7 +20,7 @@ export function withHidden(graph: DiagramGraph, { metrics, findings }: Hidden): 
       ...(metrics && { badges: [], heat: null, measured: NOT_MEASURED }),
       ...(findings && { problem: null, ...marks }),
     };
-    return { ...shown, description: describe(shown) };
+    return { ...shown, problemText: undefined, description: describe(shown) };
   });
   return { ...graph, nodes, edges: metrics ? graph.edges.map((edge) => ({ ...edge, rate: null, errors: null })) : graph.edges };
 }

@@ -151,7 +151,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     const name = [node.title ?? node.name, kindWords(node.kind)];
     // The latency of a source would mix its flows.
     if (!timeline || (timeline.utilisation.length === 0 && sources.has(node.id))) {
-      const blank: DiagramNode = { ...withoutMetrics(node), problem, description: [...name, ...faults].join(', ') };
+      const blank: DiagramNode = { ...withoutMetrics(node), problem, problemText: undefined, description: [...name, ...faults].join(', ') };
       const flows = sources.get(node.id)?.filter((flow) => errors.get(flow) != null) ?? [];
       const slowest = Math.max(0, ...flows.map((flow) => p99.get(flow) ?? 0));
       const failed = { worst: worstOf(flows), all: flows.length > 1 ? (timeline?.errors?.[point] ?? null) : worstOf(flows) };

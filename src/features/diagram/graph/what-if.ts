@@ -39,10 +39,10 @@ export function withWhatIf(file: DiagramGraph, changed: DiagramGraph, captions: 
 }
 
 function compared(old: DiagramNode, now: DiagramNode): DiagramNode {
-  const { machines, standbys, scaling, placement, machinesDown, measured, problem, description } = now;
+  const { machines, standbys, scaling, placement, machinesDown, measured, problem, problemText, description } = now;
   const { standbys: _, ...kept } = old;
   const counts = { machines, ...(standbys && { standbys }), ...(scaling && { scaling }), ...(machinesDown && { machinesDown }) };
-  const node = { ...kept, ...counts, ...(placement && { placement }), measured, problem, description };
+  const node = { ...kept, ...counts, ...(placement && { placement }), measured, problem, problemText, description };
   if (!hasMetrics(old)) return node;
   const heat = old.heat === null ? null : (now.heat ?? 0);
   const [heatBefore, heatNow] = [old, now].map(loadOf).map((ratio) => (ratio === null ? '–' : shortFullnessText(ratio))) as [
@@ -63,7 +63,7 @@ function compared(old: DiagramNode, now: DiagramNode): DiagramNode {
   return {
     ...node,
     heat,
-    ...(heatText !== null && { heatText }),
+    ...(heatText !== null && { heatText, loadBefore: loadOf(old) }),
     badges: shown ? [shown, ...others] : [],
     description: inFile.length === 0 ? description : `${description}; in the file ${inFile.join(' and ')}`,
   };

@@ -105,8 +105,8 @@ export function backendsOf({ spec, namespace }: Manifest, resolve: Resolve): Pod
     .flatMap((backend) => resolve(text(at(backend, 'name') ?? at(backend, 'host') ?? backend), text(backend, 'namespace') || namespace));
 }
 
-export function isIngressController({ kind, origin }: Component): boolean {
-  return kind === 'load_balancer' && /^image .*(?:ingress|traefik)/.test(origin);
+export function isIngressController({ kind, knownBy, origin }: Component): boolean {
+  return kind === 'load_balancer' && knownBy === 'container' && /ingress|traefik/.test(origin);
 }
 
 /** The name of the proxy that an entry shares with others. The controllers of AWS and Google create a balancer for each Ingress or group. */

@@ -34,7 +34,8 @@ export class ExternalStores {
     const software = softwareAt(host, address, setting.key);
     if (!software || !(isStore(software) || isQueue(software))) return undefined;
     let store = this.bySetting.get(setting) ?? this.byHost.get(host);
-    if (!store) this.byHost.set(host, (store = classified(address.host.replace(/\..*/, ''), `runs at ${host}`, software)));
+    if (!store)
+      this.byHost.set(host, (store = { ...classified(address.host.replace(/\..*/, ''), `runs at ${host}`, software), knownBy: 'address' }));
     if (store.kind === software.kind && !store.properties.has('engine')) set(store, 'engine', software.engine);
     this.bySetting.set(setting, store);
     return store;

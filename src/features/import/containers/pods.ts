@@ -140,6 +140,7 @@ function isProxy(container: unknown): boolean {
 function operated(manifest: Manifest, [, software, ...suffixes]: (typeof OPERATORS)[number], cluster: Cluster): Pods {
   const { name, kind, group, spec } = manifest;
   const component = classified(name, `${kind} of ${group}`, softwareOf(software));
+  component.knownBy = 'operator';
   const pools = cluster
     .all('KafkaNodePool')
     .filter(

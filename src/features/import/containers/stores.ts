@@ -124,6 +124,7 @@ export function withJobQueues({ components, calls }: System, source: 'containers
       'message_queue',
       source === 'cloud' ? redis.origin : `jobs in ${redis.name}`,
     );
+    if (source !== 'cloud') queue.jobsIn = redis.name;
     set(queue, 'engine', 'redis');
     set(queue, 'replicas', machinesSetFor(redis), doubtAboutMachines([redis]));
     for (const [name, own] of replaced.has(redis) ? QUEUE_PROPERTIES : []) {

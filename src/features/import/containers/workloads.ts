@@ -75,6 +75,7 @@ export function containerComponent(
   component.aliases.push(
     ...settings.filter(({ key }) => /^(?:OTEL_SERVICE_NAME|JAEGER_SERVICE_NAME|DD_SERVICE)$/.test(key)).map(({ value }) => value),
   );
+  component.knownBy = 'container';
   component.image = image || undefined;
   component.settings = settings;
   setDuty(component, duty);

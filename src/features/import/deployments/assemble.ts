@@ -108,7 +108,7 @@ function stageFolderOf(folder: string): string {
 function serves(cloud: readonly Component[], cluster: readonly Component[], isSameStage: boolean): boolean {
   const programs = new Set(cluster.filter(isProgram).map(({ name }) => stemOf(name)));
   if (cloud.some((each) => isProgram(each) && programs.has(stemOf(each.name)))) return false;
-  const isOutside = ({ origin }: Component): boolean => origin.startsWith('runs at');
+  const isOutside = ({ knownBy }: Component): boolean => knownBy === 'address';
   const stores = cluster.filter((each) => isStore(each) && (isOutside(each) || each.kind !== 'cache'));
   const alike = stores.filter((store) => cloud.some(({ kind }) => kind === store.kind));
   return isSameStage || stores.length === 0 || alike.some(isOutside) || (alike.length === 0 && cloud.some(isStore));

@@ -17,7 +17,7 @@ export function withCloudStores(system: System): System {
     system.components.filter((each) => isStore(each) || isQueue(each)),
     ({ kind }) => kind,
   ).values()) {
-    const host = only(alike.filter(({ origin }) => origin.startsWith('runs at')));
+    const host = only(alike.filter(({ knownBy }) => knownBy === 'address'));
     const store = only(alike.filter((each) => /\b(?:aws_|azurerm_|google_|module\.|AWS::)/.test(each.origin) && !called.has(each)));
     if (host && store && (engineOf(host) ?? engineOf(store)) === (engineOf(store) ?? engineOf(host))) twins.set(host, store);
   }
@@ -39,8 +39,7 @@ export function addLaptopStores({ components, calls }: System, { others, sources
   const stores = (laptop?.components ?? []).filter((each) => isStore(each) || isQueue(each));
   // A store that only a variable shows does not account for several.
   const isShort = ({ kind }: Component): boolean =>
-    only(components.filter((each) => each.kind === kind))?.origin.startsWith('known only') === true &&
-    stores.filter((each) => each.kind === kind).length > 1;
+    only(components.filter((each) => each.kind === kind))?.knownBy === 'variable' && stores.filter((each) => each.kind === kind).length > 1;
   const missing = stores.filter((each) => (!known.has(each.kind) && !known.has(engineOf(each))) || isShort(each));
   if (missing.length === 0 || !components.some(isProgram)) return;
   const names = shortList(unique(missing.map(({ name }) => name)), 4);

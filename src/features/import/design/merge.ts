@@ -75,7 +75,9 @@ export function mergeSystems(systems: readonly System[], notes: Notes): System {
       unsized,
     );
   const joined = withCloudStores({ components, calls, routes });
-  const unseen = joined.components.filter((each) => family(each) === 'data' && /^(?:client spans|runs at)/.test(each.origin));
+  const unseen = joined.components.filter(
+    (each) => family(each) === 'data' && (each.knownBy === 'client-spans' || each.knownBy === 'address'),
+  );
   if (unseen.length > 0)
     notes.questions.add(
       'value',

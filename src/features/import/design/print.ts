@@ -149,14 +149,15 @@ class Printer {
     if (system && !isSource(component)) properties.unshift({ line: `system: ${this.name(system)}`, note: undefined });
     if (region !== undefined && !isSource(component) && !isExternal(component))
       properties.unshift({ line: `in: ${this.name(region)}`, note: undefined });
-    const remark = [origin.replace(/^(?:module\.[^.]+\.)+(?=module\.)/, ''), guessed && kind !== 'app_server' ? 'kind assumed' : '']
+    const isKindAssumed = guessed && kind !== 'app_server';
+    const remark = [origin.replace(/^(?:module\.[^.]+\.)+(?=module\.)/, ''), isKindAssumed ? 'kind assumed' : '']
       .filter(Boolean)
       .join('; ');
     const inline = properties.length === 0 ? head : `${head} { ${properties.map(({ line }) => line).join('  ')} }`;
     const [note] = properties.flatMap((each) => each.note ?? []);
     if (note === undefined && inline.length <= 115) return [commented(inline, remark)];
-    if (properties.length === 1 && !inline.includes('\n') && inline.length <= WIDTH && /^(?:traces|service graph)?$/.test(remark))
-      return [commented(inline, note)];
+    const isRemarkMinor = remark === '' || (component.knownBy === 'telemetry' && !isKindAssumed);
+    if (properties.length === 1 && !inline.includes('\n') && inline.length <= WIDTH && isRemarkMinor) return [commented(inline, note)];
     return [commented(`${head} {`, remark), ...indented(properties.map((each) => commented(each.line, each.note))), '}'];
   }
 

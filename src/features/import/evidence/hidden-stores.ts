@@ -113,6 +113,7 @@ export function hiddenStores(programs: readonly Program[], { components, calls }
           : (bySource.get(source) ??
             ensure(added, `${applicationOf(from)} ${name}`, () => ({
               ...classified(name, `known only by ${key}`, software),
+              knownBy: 'variable' as const,
               guessed: software.engine === undefined,
               scope: from.name,
               region: from.region,

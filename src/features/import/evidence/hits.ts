@@ -24,7 +24,8 @@ const MESSAGE = /\b(?:log\w*|print\w*|console|raise|throw|help\w*|placeholder|ex
 const NO_REQUEST = /(?:^|_)(?:eureka|discovery|origin|whitelist|allowlist|csp|swagger|springdoc|authorization_uri)(?:_|$)/;
 
 /** The name of a resource of a cloud is no host name. */
-const hasHostName = ({ image, origin }: Component): boolean => image !== undefined || /^jobs in | of \S+$/.test(origin);
+const hasHostName = ({ image, jobsIn, knownBy }: Component): boolean =>
+  image !== undefined || jobsIn !== undefined || knownBy === 'operator';
 
 /** `within` narrows the search of source code to some files. */
 export function hitsOf(

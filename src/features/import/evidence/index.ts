@@ -53,9 +53,9 @@ export class EvidenceSearch {
     this.setCapacities(programs, result, notes);
     if (!this.fruitful) askAboutGaps(programs, result, files.repository, notes);
     this.fruitful ??= new Set(hits.map(({ line }) => line.path));
-    for (const [limit, path] of files.repository.stops) {
+    for (const [limit, { path, skipped }] of files.repository.stops) {
       const problem = `the search for calls reached its limit of ${limit} at ${path}`;
-      if (limit.endsWith('one file')) notes.leftOut.add(problem);
+      if (skipped === 'file') notes.leftOut.add(problem);
       else notRead(notes, problem, 'calls may be missing, so name the folders of the deployment and its programs');
     }
     return result;
@@ -70,8 +70,7 @@ export class EvidenceSearch {
     const found: Call[] = [];
     for (const hit of pairs.flatMap((same) => same.slice(0, 1))) {
       const { from, to, line, strength } = hit;
-      const isKnown = (call: Call): boolean =>
-        call.to === to ? !call.isAssumed || strength !== 'stated' : call.to.origin === `jobs in ${to.name}`;
+      const isKnown = (call: Call): boolean => (call.to === to ? !call.isAssumed || strength !== 'stated' : call.to.jobsIn === to.name);
       if (outgoing.get(from)?.some(isKnown) || (isQueue(to) && incoming.get(from)?.some((call) => call.from === to))) continue;
       // The key tells the use of a Redis. Other keys could be parts of a secret.
       const use = to.kind === 'cache' ? /broker|cache|session/.exec(line.key)?.[0] : undefined;
@@ -115,9 +114,9 @@ export class EvidenceSearch {
 function withCalls(system: System, added: readonly Call[]): System {
   const byTarget = groupBy(added, ({ to }) => to);
   const calls = [...system.calls.filter(({ from, to }) => !byTarget.get(to)?.some((call) => call.from === from)), ...added];
-  const origins = new Set(system.components.map(({ origin }) => origin));
+  const jobStores = new Set(system.components.map(({ jobsIn }) => jobsIn));
   const isOpen = (cache: Component): boolean =>
-    byTarget.has(cache) && !origins.has(`jobs in ${cache.name}`) && /^(?:image|built|known) /.test(cache.origin);
+    byTarget.has(cache) && !jobStores.has(cache.name) && (cache.knownBy === 'container' || cache.knownBy === 'variable');
   const isSettled = ({ to }: Call): boolean => to.kind === 'cache' && !isOpen(to);
   if (!added.some(({ to }) => to.kind === 'cache' && isOpen(to))) return { ...system, calls };
   const queued = withJobQueues({ ...system, calls: calls.filter((call) => !isSettled(call)) });

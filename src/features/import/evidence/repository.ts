@@ -16,7 +16,7 @@ export class Repository {
   /** The folders that the user named. */
   readonly roots: readonly string[];
   /** The first place that each limit kept from the search. */
-  readonly stops = new Map<string, string>();
+  readonly stops = new Map<string, { readonly path: string; readonly skipped: 'file' | 'rest' }>();
   /** The roots, and the folders of the named files. */
   private readonly folders: readonly string[];
   private readonly left = { ...LIMITS };
@@ -41,7 +41,7 @@ export class Repository {
   /** False when the limit is reached. */
   spend(limit: keyof typeof LIMITS, amount: number, path: string): boolean {
     this.left[limit] -= amount;
-    if (this.left[limit] < 0) this.stop(LIMITS[limit], limit, path);
+    if (this.left[limit] < 0) this.stop(LIMITS[limit], limit, path, 'rest');
     return this.left[limit] >= 0;
   }
 
@@ -74,14 +74,14 @@ export class Repository {
         for (const chunk of this.disk.chunks(path)) if ((content += chunk).length > MAX_LENGTH) break;
         this.spend('characters', content.length, path);
         if (content.length <= MAX_LENGTH) return content.replace(/\r\n?/g, '\n');
-        this.stop(MAX_LENGTH, 'characters in one file', path);
+        this.stop(MAX_LENGTH, 'characters in one file', path, 'file');
         return '';
       });
     });
   }
 
-  private stop(amount: number, unit: string, path: string): void {
-    ensure(this.stops, `${amount} ${unit}`, () => path);
+  private stop(amount: number, unit: string, path: string, skipped: 'file' | 'rest'): void {
+    ensure(this.stops, `${amount} ${unit}`, () => ({ path, skipped }));
   }
 
   private folderAround(path: string): string | undefined {
@@ -98,7 +98,7 @@ export class Repository {
   }
 
   private tree(folder: string, depth: number): readonly string[] {
-    if (depth > MAX_DEPTH) this.stop(MAX_DEPTH, 'nested folders', folder);
+    if (depth > MAX_DEPTH) this.stop(MAX_DEPTH, 'nested folders', folder, 'rest');
     return ensure(this.trees, folder, () =>
       (depth > MAX_DEPTH ? [] : this.list(folder)).flatMap(({ name, isFolder }) => {
         const path = folder === '.' ? name : `${folder}/${name}`;

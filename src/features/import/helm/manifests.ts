@@ -188,6 +188,7 @@ export function withChart(pods: Pods): Pods {
   const { component } = pods;
   const { machines, shards = 1, isStated } = sizeOf(unit.chart, unit.values, unit.part !== '', unit.repository ?? '');
   Object.assign(component, { origin: `chart ${unit.chart}${isProgram(component) ? '; assumed from its values' : ''}` });
+  component.knownBy = 'chart';
   for (const name of ['acks', 'replication_factor', 'master_eligible', 'replicas']) component.properties.delete(name);
   setMachines(component, machines, isStated ? undefined : assumed('the usual default of the chart'));
   if (/^(?:sql|document)_/.test(component.kind) && switchOf(at(unit.values, 'backup')) === true) set(component, 'backup', 'on');

@@ -50,8 +50,11 @@ export function readServiceGraph(documents: readonly Document[], notes: Notes): 
       name === ''
         ? newComponent('clients', 'users', 'callers outside of the graph')
         : !isDatabase && isPublicHost(name)
-          ? externalService(name, 'service graph')
-          : classified(name, 'service graph', isDatabase ? (softwareOf(name) ?? { kind: 'sql_database' }) : undefined),
+          ? { ...externalService(name, 'service graph'), knownBy: 'telemetry' as const }
+          : {
+              ...classified(name, 'service graph', isDatabase ? (softwareOf(name) ?? { kind: 'sql_database' }) : undefined),
+              knownBy: 'telemetry' as const,
+            },
     );
   const edges = [...groupBy(values, (sample) => `${endOf(sample, 'client', 'source')}\n${endOf(sample, 'server', 'destination')}`)].flatMap(
     ([ends, all]) => {

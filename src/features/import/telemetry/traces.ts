@@ -145,9 +145,10 @@ class TracedNames implements Naming {
 
   componentOf(target: string | Peer): Component {
     if (typeof target === 'string')
-      return ensure(this.byName, `service ${target}`, () =>
-        classified(target, 'traces', this.sources.has(target) ? { kind: 'users' } : undefined),
-      );
+      return ensure(this.byName, `service ${target}`, () => ({
+        ...classified(target, 'traces', this.sources.has(target) ? { kind: 'users' } : undefined),
+        knownBy: 'telemetry' as const,
+      }));
     const { type, name, system, host } = target;
     if (type === 'service' && this.services.has(name)) return this.componentOf(name);
     return ensure(this.byName, `${type} ${name} ${system}`, () => {
@@ -158,6 +159,7 @@ class TracedNames implements Naming {
         `client spans for ${system}`,
         softwareOf(system) ?? { kind: type === 'queue' ? 'message_queue' : 'sql_database' },
       );
+      component.knownBy = 'client-spans';
       component.aliases.push(host);
       return component;
     });
@@ -178,8 +180,9 @@ class TracedNames implements Naming {
 
 /** A service that only the spans of its callers show. */
 function untracedService(host: string): Component {
-  if (isPublicHost(host)) return externalService(host, 'client spans');
+  if (isPublicHost(host)) return { ...externalService(host, 'client spans'), knownBy: 'client-spans' };
   const service = classified(host, 'client spans');
+  service.knownBy = 'client-spans';
   service.aliases.push(host.replace(/\..*/, ''));
   return service;
 }

@@ -15,13 +15,13 @@ export type FileSource = (question: FileQuestion) => Promise<unknown>;
 
 type Uri = Parameters<Files['readFile']>[0];
 
-export const OUTSIDE = 'is outside the open folders; open a folder that contains it';
+export const OUTSIDE: FileFailure = { error: 'is outside the open folders; open a folder that contains it', isOutside: true };
 
 export function clientSource(connection: Connection, options: () => ClientOptions): FileSource {
   return async ({ method, uri }) => {
     const { files, readsFiles } = options();
     if (files) return fromTexts(Object.entries(files), { method, uri });
-    if (readsFiles !== true) return { error: OUTSIDE };
+    if (readsFiles !== true) return OUTSIDE;
     return connection.sendRequest(method, { uri }).catch((error: unknown): FileFailure => ({
       error: `cannot be read: ${error instanceof Error ? error.message : String(error)}`,
     }));
@@ -67,7 +67,7 @@ function partsOf(uri: string): readonly string[] | null {
 /** Reads from a source, in some folders only. */
 function within(source: FileSource, folders: () => readonly string[]) {
   const ask = async (method: FileQuestion['method'], uri: string): Promise<unknown> =>
-    folders().some((folder) => pathBelow(folder, uri)) ? source({ method, uri }) : { error: OUTSIDE };
+    folders().some((folder) => pathBelow(folder, uri)) ? source({ method, uri }) : OUTSIDE;
   return {
     read: (uri: string) => ask(READ_FILE, uri) as Promise<ReadFileResult>,
     list: (uri: string) => ask(READ_FOLDER, uri) as Promise<ReadFolderResult>,
@@ -90,7 +90,7 @@ export function clientDisk(source: FileSource, folders: readonly string[]): Disk
 /** The files of a source in some folders, for the language server. */
 export function clientFiles(source: FileSource, folders: () => readonly string[]): Files {
   const { read, list } = within(source, folders);
-  const failure = ({ error }: FileFailure): ReadError => new ReadError(error, error === OUTSIDE);
+  const failure = ({ error, isOutside }: FileFailure): ReadError => new ReadError(error, isOutside);
   const readDirectory: Files['readDirectory'] = async (uri) => {
     const entries = await list(uri.toString());
     if ('error' in entries) throw failure(entries);

@@ -63,7 +63,7 @@ async function inside(uri: Uri, folders: readonly string[]): Promise<string> {
           file,
           folders.flatMap((folder) => pathOfUri(folder) ?? []),
         );
-  if (real === null) throw new ReadError(OUTSIDE, true);
+  if (real === null) throw new ReadError(OUTSIDE.error, true);
   if (typeof real !== 'string') throw failure(real);
   return real;
 }

@@ -3,7 +3,6 @@ import type { Disk } from '../../../../language/index.js';
 import type { Elk } from '../../../features/diagram/index.js';
 import { drawBlock } from '../../../ui/markdown/draw-block.js';
 import type { Ask, Runner } from '../../../platform/workers/jobs.js';
-import { OUTSIDE } from '../files/client-files.js';
 import { LAYOUT_SCRIPT, type PreviewJob } from '../../../ui/markdown/thread-messages.js';
 
 interface Platform {
@@ -29,7 +28,7 @@ export function markdownRunner({ diskOf, startEngine }: Platform): Runner {
     };
     const configuration = async (uri: string) => {
       const text = await read(uri);
-      return typeof text === 'object' && text.error === OUTSIDE ? undefined : text;
+      return typeof text === 'object' && text.isOutside ? undefined : text;
     };
     const drawing = await drawBlock(job, { read, list: disk.list, configuration }, await (engine ??= start(ask)));
     // The search for a configuration also tries the folders above, which need no watcher.

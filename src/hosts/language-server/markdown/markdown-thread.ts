@@ -26,7 +26,7 @@ serveJobs(
     startEngine,
     diskOf: (source, folders) => {
       const paths = folders.flatMap((folder) => pathOfUri(folder) ?? []);
-      return localOrClientDisk(diskWithin(paths, { error: OUTSIDE }), clientDisk(source, folders));
+      return localOrClientDisk(diskWithin(paths, OUTSIDE), clientDisk(source, folders));
     },
   }),
 );

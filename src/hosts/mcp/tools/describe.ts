@@ -36,7 +36,8 @@ export async function describe({ topic }: Input<'describe'>, manual: URL): Promi
 async function kindAdvice(word: string): Promise<string> {
   if (!/^\w{1,100}$/.test(word)) return '';
   const { findings } = await open({ uri: 'file:///topic.arch', text: `${word} x` });
-  return /; did you mean .*/.exec(findings.find(({ code }) => code === 'unknown-kind')?.message ?? '')?.[0] ?? '';
+  const unknown = findings.find(({ code, fixes }) => code === 'unknown-kind' && fixes.length > 0);
+  return unknown?.message.replace(/^[^;]*/, '') ?? '';
 }
 
 /** Removes the front matter of a skill and the note on a generated page. */

@@ -55,7 +55,7 @@ export class Checklist implements vscode.Disposable {
     for (let reminder = await this.#pick(document); reminder; reminder = await this.#pick(document)) {
       const { version } = document;
       const options = { title: reminder.message, placeHolder: 'Choose a fix' };
-      const choice = await vscode.window.showQuickPick(choicesFor(reminder, document), options);
+      const choice = await vscode.window.showQuickPick(choicesFor(reminder, document, this.server), options);
       if (!choice?.edit) {
         await choice?.leave?.();
         return;
@@ -109,16 +109,15 @@ function entryOf(reminder: vscode.Diagnostic): Entry {
   return { label: plain(reminder.message), detail: plain(detail), reminder };
 }
 
-async function choicesFor(reminder: vscode.Diagnostic, document: vscode.TextDocument): Promise<Choice[]> {
+async function choicesFor(reminder: vscode.Diagnostic, document: vscode.TextDocument, server: Server): Promise<Choice[]> {
   const { range, code } = reminder;
   const { commands, window } = vscode;
-  const kind = vscode.CodeActionKind.QuickFix.value;
-  const actions = await commands.executeCommand<vscode.CodeAction[]>('vscode.executeCodeActionProvider', document.uri, range, kind);
+  const actions = await server.quickFixes(document, reminder);
+  const isSame = (other: vscode.Diagnostic): boolean => other.range.isEqual(range) && other.message === reminder.message;
   const rule = typeof code === 'object' ? code : null;
-  const fixes = [...fixTitles(reminder), ...(rule ? [`Fix all \`${rule.value}\``] : [])].flatMap((start) => {
-    const action = actions.find(({ title }) => title.startsWith(start));
-    return action?.edit ? { label: `$(lightbulb) ${plain(action.title)}`, edit: action.edit } : [];
-  });
+  const fixes = actions.flatMap(({ title, edit, diagnostics }) =>
+    edit && diagnostics?.some(isSame) ? { label: `$(lightbulb) ${plain(title)}`, edit } : [],
+  );
   const place = { selection: range, viewColumn: editorOf(document)?.viewColumn ?? vscode.ViewColumn.Active };
   return [
     ...fixes,

@@ -55,7 +55,6 @@ export function HoverCard({ hovered: { node, edge, box }, titleOf, playback }: H
 
 function Component({ node, playback }: { readonly node: DiagramNode; readonly playback: RunPlayback | null }): JSX.Element {
   const { saturation, utilisation, latency, ownTime = null, errors, cost } = node.measured;
-  const finding = node.description.search(node.problem === 'objective' ? /(?:expectation|objective): / : `${node.problem ?? ''}: `);
   const timeline = playback?.components.find(({ id }) => id === node.id);
   return (
     <>
@@ -79,7 +78,7 @@ function Component({ node, playback }: { readonly node: DiagramNode; readonly pl
       {timeline?.lag ? <SparkLine name="lag" values={timeline.lag} /> : null}
       {timeline && timeline.queue.length > 0 ? <SparkLine name="queue" values={timeline.queue} /> : null}
       {node.contents === undefined ? null : <span class="what">{`Double-click to show its ${node.contents} components.`}</span>}
-      {node.problem === null || finding < 0 ? null : <span class={`problem ${node.problem}`}>{node.description.slice(finding)}</span>}
+      {node.problem === null || node.problemText === undefined ? null : <span class={`problem ${node.problem}`}>{node.problemText}</span>}
     </>
   );
 }

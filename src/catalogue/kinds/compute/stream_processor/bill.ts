@@ -16,8 +16,10 @@ export function streamBill(view: Processor, usage: Usage): Bill {
     [metricOrZero(usage, 'instances'), metricOrZero(usage, 'checkpoint_time')],
     (count, writing) => (1 + (state.value ? count * serversOf(view) : 0)) / Math.max(writing, intervalOf(view, usage.architecture)),
   );
+  const puts = new BillBuilder(usage).events('writes of checkpoints', 's3.put', writes).bill();
   return [
     ...replicas,
-    ...new BillBuilder(usage).storage('the last checkpoint', 's3.hot', state).events('writes of checkpoints', 's3.put', writes).bill(),
+    ...new BillBuilder(usage).storage('the last checkpoint', 's3.hot', state).bill(),
+    ...puts.map((line) => (typeof line === 'string' ? line : { ...line, followsSize: true as const })),
   ];
 }
