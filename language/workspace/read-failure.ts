@@ -5,8 +5,8 @@ import type { LangiumDocuments, URI } from 'langium';
 export interface ReadFailure {
   /** The reason, as the continuation of a sentence that begins with the path. */
   readonly error: string;
-  /** Set for a file outside the open folders. */
-  readonly isOutside?: true;
+  /** True for a file outside the open folders. */
+  readonly isOutside?: boolean;
 }
 
 /** Thrown by a file system when a file cannot be read. Any other error means that the file does not exist. */

@@ -3,8 +3,8 @@
 /** A file or folder that exists and cannot be read. The text continues a sentence that begins with its name. */
 export interface FileFailure {
   readonly error: string;
-  /** Set for a file outside the open folders. */
-  readonly isOutside?: true;
+  /** True for a file outside the open folders. */
+  readonly isOutside?: boolean;
 }
 
 /** The text of a file, or null when it does not exist. The text of an image is `data:;base64,` and its bytes. */

@@ -12,16 +12,52 @@ const SENTENCES = new RegExp(`(?:^|_)(?:${NOUNS})s$`, 'i');
 const PROSE = /[a-z`:] [a-z`]/i;
 
 const SEARCHES = new Set(['includes', 'startsWith', 'endsWith', 'indexOf', 'lastIndexOf', 'match', 'matchAll', 'search']);
-const MAY_MATCH = new RegExp(NOUNS, 'i');
+/** Only a file in which a statement has both a noun and a test is parsed. That saves most of the time. */
+const HINTS = [
+  new RegExp(NOUNS, 'i'),
+  new RegExp(`\\.(?:${[...SEARCHES].join('|')}|test|exec|has)\\(|== (?:[A-Z\`]|'[^']* )|['\`A-Z] [!=]=|switch`),
+];
 
-/** Folders and files in which such names hold other texts: those of other tools, or identifiers. */
+/** Folders in which such names hold other texts: those of other tools, or identifiers. */
 const OTHER_TEXTS: readonly string[] = [
-  //OTHER
+  'language/services/completion/',
+  'src/features/calibrate/read/',
+  'src/features/import/drawings/',
+  'src/features/import/telemetry/',
+  'src/features/import/terraform/',
 ];
 
 /** The expressions that may read a sentence, by their files. */
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
-  //ALLOWED
+  // Identifiers, and texts of the user or of other tools.
+  'language/lowering/omissions/calls.ts': ['OF_THE_MESSAGE.includes'],
+  'src/catalogue/aws-resources/origin.ts': ['/^aws:/i'],
+  'src/catalogue/kinds/recovery/disaster_recovery/checks.ts': ['what !== RESTORING'],
+  'src/features/checks/configuration.ts': ['/end of input/'],
+  'src/features/export/monitoring/alerting.ts': ['.test(label)'],
+  'src/features/export/terraform/existing.ts': ['label.startsWith(region.key)'],
+  'src/features/export/terraform/moves.ts': ['label.startsWith(`${key}_`)'],
+  'src/features/export/terraform/protection.ts': ["'_certificate'"],
+  'src/features/import/aws/system.ts': ['.test(proof.note)'],
+  'src/features/import/clouds/system.ts': ['/public|base|site|'],
+  'src/features/import/containers/compose.ts': ["'traefik.'"],
+  'src/features/import/containers/kubernetes.ts': ['.test(labels[0]'],
+  'src/features/import/containers/stores.ts': ['/cache|session/'],
+  'src/features/import/containers/workloads.ts': ['.test(label)'],
+  'src/features/import/evidence/folders.ts': ['title.includes(name)'],
+  'src/features/review/matching.ts': ["'to reference'"],
+  'src/hosts/cli/design-output.ts': ['label === STDIN'],
+  'src/hosts/cli/review/api.ts': ['rate limit\\b/'],
+  'src/hosts/vscode/panels/design-panel.ts': ["startsWith('[')"],
+  // The baseline of an earlier release has only messages.
+  'src/hosts/cli/baseline-rules.ts': ['WORDS_OF_2922A3A5'],
+  // An error of Chevrotain has the expected token only in its message, and a tab of changes in VS Code has only its label.
+  'language/validation/syntax.ts': ["'Expected `}`'", 'UNMATCHED_BRACE', 'ONLY_IN_BODY'],
+  'src/hosts/vscode/calibrate/calibration-panel.ts': ['preview?.label.startsWith'],
+  // These decide only how the sentence itself is shown: its first words, its capital and its links.
+  'src/catalogue/contracts/metrics/missing-notes.ts': ['NOT_MEASURED'],
+  'src/features/checks/index.ts': ['when|writes)'],
+  'src/ui/panels/results/report/scorecard.tsx': ['verdict.sentence.includes'],
 };
 
 /** True when the name of an expression says that it is a sentence, or an item of a list of sentences. */
@@ -71,7 +107,7 @@ function isMatch(node: ts.Node): boolean {
 /** The matches of sentences in the code of a file, as `file:line: code`. An `allowed` expression that the file lacks is reported too. */
 export function sentenceMatches(file: string, text: string, allowed: readonly string[] = []): string[] {
   const found = allowed.filter((code) => !text.includes(code)).map((code) => `${file}: the exception for ${code} is unused`);
-  if (!MAY_MATCH.test(text)) return found;
+  if (!text.split(';\n').some((statement) => HINTS.every((hint) => hint.test(statement)))) return found;
   const options = { languageVersion: ts.ScriptTarget.Latest, jsDocParsingMode: ts.JSDocParsingMode.ParseNone };
   const source = ts.createSourceFile(file, text, options, true);
   const visit = (node: ts.Node): void => {

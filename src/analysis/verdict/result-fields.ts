@@ -45,6 +45,7 @@ const FORMS: Readonly<Record<CaveatType, Form>> = {
   'separate-peaks': { reason: 'only', clears: SOLVER_ERROR },
   distorted: { reason: 'only' },
   'short-run': { reason: 'first' },
+  'one-replication': { reason: 'first' },
   collapse: { reason: 'last' },
   'not-run': { reason: 'only' },
   export: { reason: 'only' },

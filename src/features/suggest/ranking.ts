@@ -71,7 +71,7 @@ export function isComplete(judged: Judged): boolean {
 
 function isEnoughIn(result: ExpectationResult | undefined, { design, trials }: Judge): boolean {
   if (result?.passed !== null) return result?.passed === true;
-  const isUnstated = result.ignored !== undefined || result.assumed !== undefined || result.reason === ONE_RUN;
+  const isUnstated = result.ignored !== undefined || result.assumed !== undefined || result.caveats?.includes('one-replication') === true;
   return isUnstated && [result.value, ...(result.ci ?? [])].every((value) => trials.ratioIn(design.architecture, { value }) < 1);
 }
 
@@ -134,7 +134,7 @@ export async function judgedOf(candidate: Candidate, judge: Judge): Promise<Judg
     if (name !== null && name !== scenario && verdicts.some((each) => each.overBudget && !isMeasured(each))) notChecked.push(name);
     else
       for (const [at, is] of verdicts.entries()) {
-        if (is.passed === true || is === after || is.reason === ONE_RUN) continue;
+        if (is.passed === true || is === after || is.caveats?.includes('one-replication') === true) continue;
         const was = trials.verdictsBefore(name).expectations[at]?.passed;
         if (is.passed === false ? was !== false : was === true) breaks.push({ scenario: name, after: is });
       }
@@ -183,7 +183,7 @@ const ONE_RUN = 'the budget allows only one replication';
 /** One replication has no confidence interval, so it passes nothing. */
 function withoutPasses(run: Results): Results {
   const open = (each: ExpectationResult): ExpectationResult =>
-    rejudge(each, { type: 'short-run', effect: 'opens', text: ONE_RUN, details: { accuracy: 'rough' } });
+    rejudge(each, { type: 'one-replication', effect: 'opens', text: ONE_RUN, details: { accuracy: 'rough' } });
   return { ...run, expectations: run.expectations.map((each) => (each.passed === false ? each : open(each))) };
 }
 

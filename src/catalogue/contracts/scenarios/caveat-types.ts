@@ -18,6 +18,7 @@ export const CAVEAT_TYPES = [
   'separate-peaks',
   'distorted',
   'short-run',
+  'one-replication',
   'collapse',
   'not-run',
   'export',

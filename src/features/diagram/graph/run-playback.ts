@@ -195,6 +195,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
       // The other badges hold metrics of the whole run, so they are left out.
       badges: hasMetrics(node) ? [badge] : [],
       problem,
+      problemText: undefined,
       description: [...name, ...state, ...faults].join(', '),
     };
   };

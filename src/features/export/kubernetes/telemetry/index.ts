@@ -79,7 +79,14 @@ export function telemetryOf(running: readonly Running[], around: Surroundings): 
 /** The alerts of the design, for the Prometheus that the cluster has already. */
 function rulesForAnyServer({ architecture, contextOf }: Surroundings): KubernetesObject[] {
   const [alert] = componentsOf(architecture, 'alert');
-  return alert ? ruleObjects({ name: 'design' }, ruleGroups(architecture, undefined, [], contextOf(alert).note)) : [];
+  return alert
+    ? ruleObjects(
+        { name: 'design' },
+        ruleGroups(architecture, undefined, [], (id, message) => {
+          contextOf(alert).note(`${id}: ${message}`);
+        }),
+      )
+    : [];
 }
 
 /** The namespaces and the host names of the tools in a cluster. */

@@ -87,7 +87,12 @@ export function prometheus(context: ToolContext): ToolParts {
       server('Prometheus', context, pods, view.storage, spec),
       service(named, pods, PORTS.prometheus),
       ...(sidecar ? [peerService(named, [PORTS.thanosGrpc], { pods })] : []),
-      ...ruleObjects(metadata(named), ruleGroups(architecture, view, scrapes, note)),
+      ...ruleObjects(
+        metadata(named),
+        ruleGroups(architecture, view, scrapes, (id, message) => {
+          note(`${id}: ${message}`);
+        }),
+      ),
     ],
     pods,
     port: PORTS.prometheus,
