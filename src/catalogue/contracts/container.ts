@@ -25,7 +25,7 @@ export interface Software {
   /** Folder of the data in the container; null when nothing is stored. */
   readonly data: string | null;
   /** Differences from the design. */
-  readonly notes: readonly string[];
+  readonly notes: readonly (string | { readonly message: string; readonly properties: readonly string[] })[];
 }
 
 /** A program that reads the state of software at a host, and serves it as Prometheus metrics. */

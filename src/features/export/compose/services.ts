@@ -10,6 +10,7 @@ import { capacityOf } from '../../../catalogue/kinds/data/cache/capacity.js';
 import type { Workload } from '../../../catalogue/plan/types.js';
 import { standInVariables } from '../stand-in/workloads.js';
 import { variableName } from '../application/contract.js';
+import { explaining, type NoteText } from '../../../catalogue/plan-parts/note.js';
 
 /** The part of a Compose service that the export writes. */
 export interface ComposeService {
@@ -59,7 +60,7 @@ export interface ComponentContainer {
   /** True if it runs a program of the user, not standard software. */
   readonly own: boolean;
   /** Differences from the design. */
-  readonly notes: readonly string[];
+  readonly notes: readonly NoteText[];
 }
 
 /** CPUs that every machine for development has. */
@@ -105,6 +106,7 @@ export function storeContainer(component: Component, key: string): ComponentCont
   const software = softwareOf(withLimitedMemory(component), key);
   if (!software) return null;
   const { image, ready, needsRoot, metrics, port, data, notes } = software;
+  const size = isInMemory(component) ? 'storage' : 'capacity';
   const host = key.replaceAll('_', '-');
   return {
     service: {
@@ -126,7 +128,7 @@ export function storeContainer(component: Component, key: string): ComponentCont
     notes:
       withLimitedMemory(component) === component
         ? notes
-        : [`It has 512 MiB of memory here instead of its \`${isInMemory(component) ? 'storage' : 'capacity'}\`.`, ...notes],
+        : [explaining([size], `It has 512 MiB of memory here instead of its \`${size}\`.`), ...notes],
   };
 }
 

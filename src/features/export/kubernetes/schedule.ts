@@ -2,6 +2,7 @@ import { cronFields, intervalOf } from '../../../catalogue/contracts/cron.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import type { Part } from '../../../catalogue/plan/types.js';
 import type { KubernetesObject, Metadata } from './objects.js';
+import { explaining, type NoteText } from '../../../catalogue/plan-parts/note.js';
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
@@ -29,12 +30,12 @@ export interface Timing {
   readonly retries: number;
 }
 
-export function timingOf({ component, outgoing }: Part, note: (message: string) => void): Timing {
+export function timingOf({ component, outgoing }: Part, note: (message: NoteText) => void): Timing {
   const view = viewOf<'schedule'>(component);
   const wanted = intervalOf(view, note);
   const { expression, seconds } = cronOf(wanted, view.at);
   if (seconds !== wanted) note(`Cron runs it every ${seconds / MINUTE} min instead of every ${Number((wanted / MINUTE).toFixed(2))} min.`);
-  if (view.jitter > 0) note('`jitter` is not exported: all requests of a run are sent at once.');
+  if (view.jitter > 0) note(explaining(['jitter'], '`jitter` is not exported: all requests of a run are sent at once.'));
   const retries = outgoing.flatMap(({ calls }) => calls.map(({ options }) => options.retries ?? 0));
   return { expression, seconds, skipsOverlap: view.overlap === 'skip', retries: Math.max(0, ...retries) };
 }

@@ -38,7 +38,13 @@ export const rabbitmq: QueueEngine = {
     ...((consumer_timeout ?? max_receives ?? max_message_size) === undefined
       ? {}
       : {
-          notes: ['`consumer_timeout`, `max_receives` and `max_message_size` are not exported: set them in the configuration of RabbitMQ.'],
+          notes: [
+            {
+              message:
+                '`consumer_timeout`, `max_receives` and `max_message_size` are not exported: set them in the configuration of RabbitMQ.',
+              properties: ['consumer_timeout', 'max_receives', 'max_message_size'],
+            },
+          ],
         }),
   }),
   kubernetes: 'RabbitMQ Cluster Operator',
