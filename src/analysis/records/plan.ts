@@ -1,4 +1,5 @@
 // The calls whose records a simulation follows.
+import { memoiseByObject } from '../../base/index.js';
 import { callsOf, changedCall } from '../../catalogue/contracts/call-graph.js';
 import { isChange } from '../../catalogue/contracts/data-calls.js';
 import { selector } from '../../catalogue/contracts/selector.js';
@@ -91,9 +92,13 @@ function flowPlanOf(flow: Flow, all: readonly Site[], first: number, architectur
   const nestings = nestingIn(flow, scoped);
   const nestingOf = ({ call }: Site): Nesting => nestings.get(call) ?? { scopes: [], siblings: [], times: 1 };
   const groups = sameRecordsIn(sites, architecture);
+  const keysOf = memoiseByObject((group: readonly Site[]) => ({
+    space: keySpaceOf(group, architecture),
+    keyDepth: group.some(({ call }) => call.options.record) ? 0 : commonLoopDepth(group.map(nestingOf)),
+  }));
   const calls = sites.map((site, index): FollowedCall => {
     const group = groups.get(site) ?? [];
-    const space = keySpaceOf(group, architecture);
+    const { space, keyDepth } = keysOf(group);
     const nesting = nestingOf(site);
     const isLease = leaseOf(site.call, architecture) !== undefined;
     const isCopy = !isLease && copyingCaches(architecture).has(site.store);
@@ -109,7 +114,7 @@ function flowPlanOf(flow: Flow, all: readonly Site[], first: number, architectur
       isCopy,
       nesting,
       lease: leases.get(site),
-      keyDepth: group.some(({ call }) => call.options.record) ? 0 : commonLoopDepth(group.map(nestingOf)),
+      keyDepth,
       repetition: repetitionOf(site, architecture),
       shield: shield ? { depth: nestingOf(shield).scopes.length + 1, times: nesting.times / nestingOf(shield).times } : null,
       repeats: owner === site && site.isWrite && !isLease && !isQueue(site) ? repeatedSteps(site, group, nesting.siblings) : null,
@@ -136,8 +141,11 @@ function scopedCalls(sites: readonly Site[], architecture: Architecture): CallSt
 
 /** The read, the steps up to the write that change nothing, and the write. */
 function repeatedSteps(write: Site, group: readonly Site[], siblings: readonly FlowStep[]): FlowStep[] | null {
-  const reads = group.filter((each) => !each.isWrite && each.store === write.store && precedes(each, write));
-  const read = write.call.options.conditional === true ? reads.at(-1) : reads.findLast((each) => isIsolated(each, write));
+  const isConditional = write.call.options.conditional === true;
+  if (!isConditional && !transactionOf(write)) return null;
+  const read = group.findLast(
+    (each) => !each.isWrite && each.store === write.store && precedes(each, write) && (isConditional || isIsolated(each, write)),
+  );
   if (!read) return null;
   const from = siblings.indexOf(read.call);
   const between = from < 0 ? [] : siblings.slice(from + 1, siblings.indexOf(write.call));

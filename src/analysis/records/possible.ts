@@ -9,7 +9,7 @@ import { isKind, type Architecture, type Component } from '../../model/index.js'
 import { lags, mergesLater } from '../sites/stores.js';
 import { sameRecordOf, sitesOf, type Site } from '../sites/sites.js';
 import { freshnessOf, sitesByStore } from './cache-reads.js';
-import { besides, isQueue, isStore } from './program-order.js';
+import { dataCallsOf, isQueue, isStore } from './program-order.js';
 import { openCasesAt } from './proofs/index.js';
 import type { OpenCase } from './proofs/open-case.js';
 import { sourcesOfCaches } from './same-records.js';
@@ -67,12 +67,17 @@ export function missingCause(id: string, metric: AnomalyMetric, architecture: Ar
   return read ? `the time until a synchronous replica of ${read.call.to} shows a write that it has acknowledged` : null;
 }
 
+/** The writes of own data to caches that also have copies. */
+const mixedWritesOf = selector((architecture) =>
+  dataCallsOf(architecture).filter((each) => writesOwnData(each.call, architecture) && !isCompared(each, architecture)),
+);
+
 /** A cache with copies that gets the record of one of some writes as its own data. */
 function mixedCacheOf(sites: readonly Site[], architecture: Architecture): string | undefined {
   return sites
     .filter((site) => site.call.options.record !== undefined && site.isWrite && (isStore(site) || isQueue(site)))
-    .flatMap((site) => besides(site, architecture).filter((each) => sameRecordOf(each, site) === 'stated'))
-    .find((each) => writesOwnData(each.call, architecture) && !isCompared(each, architecture))?.store;
+    .flatMap((site) => mixedWritesOf(architecture).filter((each) => each.flow === site.flow && sameRecordOf(each, site) === 'stated'))[0]
+    ?.store;
 }
 
 /** True when a flow of a component calls a store that gets batches. */

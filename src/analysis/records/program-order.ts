@@ -45,8 +45,13 @@ export function isSentOff({ call, parent }: Site): boolean {
 
 /** The calls that lead to one call and not to another one, the nearest first. */
 export function wayTo(site: Site, from: Site): Site[] {
-  const shared = pathOf(from);
-  return pathOf(site).filter((each) => !shared.includes(each));
+  const way: Site[] = [];
+  for (let at: Site | null = site; at && !isOnPathOf(at, from); at = at.parent) way.push(at);
+  return way;
+}
+
+function isOnPathOf(site: Site, end: Site): boolean {
+  return site === end || (end.parent !== null && isOnPathOf(site, end.parent));
 }
 
 /** True when nothing on the way to `other` waits for a call. */

@@ -56,16 +56,18 @@ function announces(put: Site, write: Site): boolean {
 
 /** For each of the calls of a flow, those with the same record, in their order. Calls with different datasets never share one. */
 export function sameRecordsIn(sites: readonly Site[], architecture: Architecture): ReadonlyMap<Site, readonly Site[]> {
-  const groups = new Map<Site | undefined, readonly Site[]>(sites.map((site) => [site, [site]]));
+  const groups = new Map<Site | undefined, Site[]>(sites.map((site) => [site, [site]]));
   const join = (one: Site | undefined, other: Site | undefined, isPresumed = false): void => {
     const [first, second] = [groups.get(one), groups.get(other)];
     if (!first || !second || first === second) return;
-    const all = [...first, ...second].toSorted((a, b) => a.index - b.index);
-    if (new Set(all.flatMap(({ call }) => call.options.record ?? [])).size > 1) return;
+    if (new Set([first, second].flatMap((group) => datasetOf(group) ?? [])).size > 1) return;
     // A presumption must not change a hit ratio.
     if (isPresumed && first.some(isCache) && second.some(isCache)) return;
-    for (const site of all) groups.set(site, all);
+    const [larger, smaller] = first.length < second.length ? [second, first] : [first, second];
+    larger.push(...smaller);
+    for (const site of smaller) groups.set(site, larger);
   };
+  const lockingReads = sites.filter(isLockingRead);
   for (const site of sites) {
     const { record, conditional } = site.call.options;
     if (record !== undefined)
@@ -75,11 +77,18 @@ export function sameRecordsIn(sites: readonly Site[], architecture: Architecture
       );
     for (const source of sourcesOfCaches(architecture).get(site) ?? []) join(site, source);
     if (!site.isWrite) continue;
-    const reads = sites.filter((each) => !each.isWrite && each.store === site.store && precedes(each, site));
-    join(site, partnerOf(site, conditional === true ? reads : reads.filter(isLockingRead))?.site);
+    const reads = (conditional === true ? sites : lockingReads).filter(
+      (each) => !each.isWrite && each.store === site.store && precedes(each, site),
+    );
+    join(site, partnerOf(site, reads)?.site);
   }
   for (const site of sites) join(presumedPartnerOf(site, sites, architecture), site, true);
+  for (const group of new Set(groups.values())) group.sort((a, b) => a.index - b.index);
   return new Map(sites.map((site) => [site, groups.get(site) ?? []]));
+}
+
+function datasetOf(group: readonly Site[]): string | undefined {
+  return group.find(({ call }) => call.options.record !== undefined)?.call.options.record;
 }
 
 /** Without a `record`, a run presumes that a handler updates the record that it has read, and that a read of a replica concerns the last write. */
@@ -115,7 +124,7 @@ export function keysNameOf({ callee }: Site): string {
 
 /** The records of the calls with one key: those of their dataset, else of their cache, else of their store. */
 export function keySpaceOf(group: readonly Site[], architecture: Architecture): KeySpace {
-  const [named] = group.flatMap(({ call }) => call.options.record ?? []);
+  const named = datasetOf(group);
   const cache = group.find(
     (site) => isCache(site) && !leaseOf(site.call, architecture) && (named === undefined || named === keysNameOf(site)),
   );

@@ -22,7 +22,11 @@ export interface Lineage {
 
 export const lineagesOf = selector((architecture): ReadonlyMap<Site, Lineage> => {
   const all = dataCallsOf(architecture).filter((site) => isCompared(site, architecture) && !undoingCallsOf(architecture).has(site));
-  const lineages = groupsOf(all, () => null).flatMap((writes) => writes.map((write) => lineageOf(write, writes, architecture)));
+  const lineages = groupsOf(all, () => null).flatMap((writes) => {
+    // Only the writes to two systems can diverge.
+    const compared = new Set(writes.map(({ store }) => store)).size > 1 ? writes : [];
+    return writes.map((write) => lineageOf(write, compared, architecture));
+  });
   return new Map(lineages.map((each) => [each.write, each]));
 });
 

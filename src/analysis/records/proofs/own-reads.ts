@@ -1,4 +1,6 @@
 // Proofs that a read sees the writes of its request.
+import { groupBy } from '../../../base/index.js';
+import { selector } from '../../../catalogue/contracts/selector.js';
 import type { Architecture } from '../../../model/index.js';
 import { pathOf, precedes, sameRecordOf, separationOf, transactionOf, type Site } from '../../sites/sites.js';
 import { lags } from '../../sites/stores.js';
@@ -10,7 +12,7 @@ import { loopsOf } from '../nesting.js';
 import { besides, dataCallsOf, endsBefore, expects, isCache, isDetached, isStore, wayTo } from '../program-order.js';
 import { changesCache, presumedPartnerOf, sourcesOfCaches } from '../same-records.js';
 import { firstStoreOf } from '../second-stores.js';
-import { evidenceOf, type OpenCase } from './open-case.js';
+import { distinctCases, evidenceOf, type OpenCase } from './open-case.js';
 
 export function openOwnReads(architecture: Architecture): OpenCase[] {
   return dataCallsOf(architecture).flatMap((read) => {
@@ -21,16 +23,30 @@ export function openOwnReads(architecture: Architecture): OpenCase[] {
     const writes = besides(read, architecture).filter(
       (each) => each.isWrite && stores.includes(each.store) && sameRecordOf(each, named) !== null,
     );
+    if (writes.length === 0) return [];
     const presumed = presumedPartnerOf(read, writes, architecture);
-    return writes.flatMap((write): OpenCase | [] => {
-      const isAtSource = write.store === read.store && !lags(read, architecture);
-      if (isAtSource ? !expects(read, write) || followsCommit(read, write, architecture) : comesFirst(read, write, architecture)) return [];
-      const cache = load && viewAt(architecture, read.store, 'cache');
-      const isStale = cache && precedes(write, read) && freshnessOf(cache, architecture) === null;
-      return { metric: 'missed_own_writes', site: read, record: isStale ? 'certain' : evidenceOf(write, named, write === presumed) };
-    });
+    const isCurrent = !lags(read, architecture);
+    const cache = load && viewAt(architecture, read.store, 'cache');
+    const mayBeStale = cache && freshnessOf(cache, architecture) === null;
+    return distinctCases(
+      { metric: 'missed_own_writes', site: read },
+      writes,
+      (write) => (mayBeStale && precedes(write, read) ? 'certain' : evidenceOf(write, named, write === presumed)),
+      (write) =>
+        write.store === read.store && isCurrent
+          ? expects(read, write) && !followsCommit(read, write, architecture)
+          : !comesFirst(read, write, architecture),
+    );
   });
 }
+
+/** The calls of each flow that repeat their reads after a conflict. */
+const conditionalCallsByFlow = selector((architecture) =>
+  groupBy(
+    dataCallsOf(architecture).filter(({ call }) => call.options.conditional === true),
+    ({ flow }) => flow,
+  ),
+);
 
 /** True when a read has ended before a write begins, and no loop, conflict or repetition makes it again. */
 function comesFirst(read: Site, write: Site, architecture: Architecture): boolean {
@@ -38,10 +54,8 @@ function comesFirst(read: Site, write: Site, architecture: Architecture): boolea
   const sharesKey = sameRecordOf(read, write) === 'stated';
   if (sharesKey && loopsOf(read).some((loop) => loopsOf(write).includes(loop))) return false;
   const readsAgain = (each: Site): boolean =>
-    each.call.options.conditional === true &&
-    precedes(read, each) &&
-    (each === write ? loopsOf(write).length > 0 || !arrivesOnce(write, architecture) : !endsBefore(each, write));
-  if (besides(read, architecture).some(readsAgain)) return false;
+    precedes(read, each) && (each === write ? loopsOf(write).length > 0 || !arrivesOnce(write, architecture) : !endsBefore(each, write));
+  if (conditionalCallsByFlow(architecture).get(read.flow)?.some(readsAgain)) return false;
   if (shared.some((each) => isResent(each, write, architecture))) return false;
   return endsBefore(read, write) || (separationOf(read, write) === 'exclusive' && read.index < write.index);
 }
@@ -49,7 +63,8 @@ function comesFirst(read: Site, write: Site, architecture: Architecture): boolea
 function followsCommit(read: Site, write: Site, architecture: Architecture): boolean {
   const transaction = transactionOf(write);
   if (transaction && transaction === transactionOf(read)) return true;
-  const carriers = wayTo(read, write).flatMap(({ call }) => carriersOf(architecture).get(call) ?? []);
+  const all = carriersOf(architecture);
+  const carriers = all.size === 0 ? [] : wayTo(read, write).flatMap(({ call }) => all.get(call) ?? []);
   if (carriers.some(({ commit }) => commit === commitOf(write))) return true;
   // A message that a write stores leaves with that write.
   const start = carriers.at(-1)?.write ?? read;
