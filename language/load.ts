@@ -1,5 +1,6 @@
-import { DocumentState, URI } from 'langium';
+import { DefaultLangiumDocuments, DocumentState, URI, type LangiumDocuments } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
+import { lazy } from '../src/base/index.js';
 import type { Catalogue, Change, Variant } from '../src/model/index.js';
 import type { LanguageContext } from './context.js';
 import type { LoadResult } from './lowering/architectures.js';
@@ -47,7 +48,7 @@ export function loadArchitecture(services: ArchServices, source: Source, disk: D
 /**
  * Translates changes of a design into text edits, by the URI of the file. Null when a change refers to something that the text does not
  * contain, when two changes edit the same text, and when one would take a calculation or a constant out of the text without
- * `mayLoseExpressions`.
+ * `mayLoseExpressions`. It keeps the syntax trees of its design, and stays valid after later loads.
  */
 export type EditsOf = (
   changes: readonly Change[],
@@ -106,8 +107,9 @@ async function load<T>(
     await builder.build(opened, { validation: false });
     await services.arch.files.load(opened, { file: async (at) => disk.read(at.toString()), folder });
     const result = services.arch.architectures.of(document, variant);
+    const loaded = snapshotOf(services);
     return await use(result, (changes, options) => {
-      const planned = planEdit(changes, result.architecture, documents);
+      const planned = planEdit(changes, result.architecture, loaded());
       if (!planned || (planned.lostExpressions.length > 0 && !options?.mayLoseExpressions)) return null;
       return new Map(Object.entries(planned.edit.changes ?? {}));
     });
@@ -118,6 +120,16 @@ async function load<T>(
     }
     services.arch.cache.clear();
   }
+}
+
+/** The documents that the services have now. All references of a built document are resolved, so its tree needs the services no more. */
+function snapshotOf({ shared }: ArchServices): () => LangiumDocuments {
+  const all = shared.workspace.LangiumDocuments.all.toArray();
+  return lazy(() => {
+    const snapshot = new DefaultLangiumDocuments(shared);
+    for (const document of all) snapshot.addDocument(document);
+    return snapshot;
+  });
 }
 
 const initialized = new WeakSet<ArchServices>();

@@ -1,24 +1,7 @@
-import {
-  createArchServices,
-  loadArchitecture,
-  withArchitecture,
-  type ArchServices,
-  type Disk,
-  type EditsOf,
-  type LoadResult,
-  type Source,
-} from '../../language/index.js';
-import { LIBRARY } from '../catalogue/contracts/generated/library.js';
+import { loadArchitecture, withArchitecture, type Disk, type EditsOf, type LoadResult, type Source } from '../../language/index.js';
+import { languageServices } from '../features/edits/opened-design.js';
 
-let services: ArchServices | undefined;
-
-/**
- * The language services of this thread. Building the parser and linking the library take ten times as long as loading a small design, so all
- * loads share them. Loads run one after another: a load must not wait for a later one.
- */
-export function languageServices(): ArchServices {
-  return (services ??= createArchServices({ library: LIBRARY }));
-}
+export { languageServices };
 
 /** Reads a design and its imports, in the variant of the source. The architecture is null when the text has errors. */
 export function open(source: Source, disk?: Disk): Promise<LoadResult> {

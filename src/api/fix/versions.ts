@@ -1,15 +1,19 @@
 import { applyEdits, type Disk, type EditsOf, type Source } from '../../../language/index.js';
-import { open, whileOpen } from '../open.js';
+import { open } from '../open.js';
+import { openForEdits, type OpenedDesign } from '../../features/edits/opened-design.js';
 import type { Configuration } from '../../features/checks/index.js';
 import type { Architecture, Fix } from '../../model/index.js';
 import { check, type Checked } from '../check.js';
 import { loadVariants, type InEnvironment } from '../variants.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+import { solveOnDemand } from '../../analysis/solve.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { regressionsOfFixes, type ReportedRegression } from './regressions.js';
 import type { Budget } from '../../base/budget.js';
 import { withSizingFix } from '../sized-findings.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
+
+/** Variants of texts whose syntax trees stay in memory. A round edits one text in many ways. */
+const MOST_OPEN = 4;
 
 /** The base design and all environments of a text. */
 export type Variants = readonly InEnvironment<Checked>[];
@@ -23,6 +27,7 @@ export class Versions {
   readonly skipped = new SkippedCandidates();
   private readonly checked = new Map<string, Variants>();
   private readonly compared = new Map<string, readonly ReportedRegression[]>();
+  private recent: readonly { readonly text: string; readonly environment: string | null; readonly design: OpenedDesign }[] = [];
 
   constructor(
     readonly uri: string,
@@ -34,15 +39,15 @@ export class Versions {
   ) {}
 
   async variantsOf(text: string): Promise<Variants> {
-    const { uri, disk, configuration } = this;
+    const { configuration } = this;
     const known = this.checked.get(text);
     if (known) return known;
     const options = configuration && { configuration };
-    const { variants } = await loadVariants({}, async (variant) =>
-      this.sizes
-        ? whileOpen({ uri, text, variant }, disk, (loaded, editsOf) => withSizingFix(check(loaded, options), editsOf))
-        : check(await open({ uri, text, variant }, disk), options),
-    );
+    const { variants } = await loadVariants({}, async ({ environment = null }) => {
+      const opened = await this.opened(text, environment);
+      const checked = check(opened, options);
+      return this.sizes ? withSizingFix(checked, opened.editsOf) : checked;
+    });
     for (const { loaded } of variants) this.skipped.include(loaded.skipped);
     this.checked.set(text, variants);
     return variants;
@@ -54,8 +59,9 @@ export class Versions {
   }
 
   /** Calls `use` while changes can be translated into text edits. */
-  withEdits<T>(text: string, environment: string | null, use: (design: Architecture | null, editsOf: EditsOf) => T): Promise<T> {
-    return whileOpen(this.sourceOf(text, environment), this.disk, ({ architecture }, editsOf) => use(architecture, editsOf));
+  async withEdits<T>(text: string, environment: string | null, use: (design: Architecture | null, editsOf: EditsOf) => T): Promise<T> {
+    const { architecture, editsOf } = await this.opened(text, environment);
+    return use(architecture, editsOf);
   }
 
   async edited(text: string, environment: string | null, fixes: readonly Fix[]): Promise<string> {
@@ -63,10 +69,10 @@ export class Versions {
     return applyEdits(text, edits?.get(this.uri) ?? []);
   }
 
-  /** Null when the text has errors after the fixes. */
+  /** The results on demand. Null when the text has errors after the fixes. */
   async solvedWith(text: string, environment: string | null, fixes: readonly Fix[]): Promise<Results | null> {
     const { architecture } = await open(this.sourceOf(await this.edited(text, environment, fixes), environment), this.disk);
-    return architecture && solveArchitecture(architecture);
+    return architecture && solveOnDemand(architecture);
   }
 
   /** The regressions of all variants between two texts. */
@@ -81,6 +87,16 @@ export class Versions {
     }
     this.compared.set(key, regressions);
     return regressions;
+  }
+
+  private async opened(text: string, environment: string | null): Promise<OpenedDesign> {
+    const entry = this.recent.find((each) => each.text === text && each.environment === environment) ?? {
+      text,
+      environment,
+      design: await openForEdits(this.sourceOf(text, environment), this.disk),
+    };
+    this.recent = [entry, ...this.recent.filter((each) => each !== entry)].slice(0, MOST_OPEN);
+    return entry.design;
   }
 
   private sourceOf(text: string, environment: string | null): Source {

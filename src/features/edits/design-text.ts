@@ -1,15 +1,6 @@
-import {
-  applyEdits,
-  createArchServices,
-  loadArchitecture,
-  withArchitecture,
-  type ArchServices,
-  type Disk,
-  type LoadResult,
-  type Source,
-} from '../../../language/index.js';
+import { applyEdits, loadArchitecture, type Disk, type LoadResult, type Source } from '../../../language/index.js';
 import { normalSettings, type Architecture, type Change, type Finding, type Range, type Variant } from '../../model/index.js';
-import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
+import { languageServices, openForEdits } from './opened-design.js';
 
 /** A replacement in the text of a design. */
 export interface Replacement {
@@ -35,55 +26,48 @@ export interface DesignText {
   replacementsIn(environment: string, changes: readonly Change[]): Promise<readonly Replacement[]>;
 }
 
-/** The services that load changed texts, for all designs. */
-let forChanges: ArchServices | undefined;
-
 /**
  * Reads a design and calls `use` while it can be edited. A text with errors goes to `onErrors`.
  * `setsImported` also allows changes of properties in imported files. The caller must then apply the changes, not their replacements.
  */
-export function withDesignText<T>(
+export async function withDesignText<T>(
   source: Source,
   disk: Disk,
   use: (design: DesignText) => Promise<T>,
   onErrors: (errors: readonly Finding[]) => T,
   { setsImported = false }: { readonly setsImported?: boolean } = {},
 ): Promise<T> {
-  // Services of its own hold the design as written for the whole time.
-  const others = (forChanges ??= createArchServices({ library: LIBRARY }));
-  return withArchitecture(createArchServices({ library: LIBRARY }), source, disk, ({ architecture, findings }, editsOf) => {
-    if (!architecture) return onErrors(findings.filter(({ severity }) => severity === 'error'));
-    const allowedEdits = (changes: readonly Change[]): ReturnType<typeof editsOf> => {
-      const edits = editsOf(changes, { mayLoseExpressions: true });
-      const isAnywhere = setsImported && changes.every((change) => 'property' in change);
-      return isAnywhere || [...(edits?.keys() ?? [])].every((file) => file === architecture.file) ? edits : null;
+  const { architecture, findings, editsOf } = await openForEdits(source, disk);
+  if (!architecture) return onErrors(findings.filter(({ severity }) => severity === 'error'));
+  const allowedEdits = (changes: readonly Change[]): ReturnType<typeof editsOf> => {
+    const edits = editsOf(changes, { mayLoseExpressions: true });
+    const isAnywhere = setsImported && changes.every((change) => 'property' in change);
+    return isAnywhere || [...(edits?.keys() ?? [])].every((file) => file === architecture.file) ? edits : null;
+  };
+  const replacements = (changes: readonly Change[]): readonly Replacement[] => {
+    const edits = allowedEdits(changes);
+    if (!edits) throw new Error('The changes overlap, or one is outside of the file');
+    return edits.get(architecture.file) ?? [];
+  };
+  const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
+  const loadEdited = (changes: readonly Change[], variant: Variant): Promise<LoadResult> => {
+    const edits = setsImported ? allowedEdits(changes) : null;
+    const read: Disk['read'] = async (file) => {
+      const [text, own] = [await disk.read(file), edits?.get(file)];
+      return own && typeof text === 'string' ? applyEdits(text, own) : text;
     };
-    const replacements = (changes: readonly Change[]): readonly Replacement[] => {
-      const edits = allowedEdits(changes);
-      if (!edits) throw new Error('The changes overlap, or one is outside of the file');
-      return edits.get(architecture.file) ?? [];
-    };
-    const edited = (changes: readonly Change[]): string => applyEdits(source.text, replacements(changes));
-    const loadEdited = (changes: readonly Change[], variant: Variant): Promise<LoadResult> => {
-      const edits = setsImported ? allowedEdits(changes) : null;
-      const read: Disk['read'] = async (file) => {
-        const [text, own] = [await disk.read(file), edits?.get(file)];
-        return own && typeof text === 'string' ? applyEdits(text, own) : text;
-      };
-      return loadArchitecture(others, { ...source, text: edited(changes), variant }, { ...disk, read });
-    };
-    return use({
-      architecture,
-      canEdit: (changes) => allowedEdits(changes) !== null,
-      losesExpression: (changes) => editsOf(changes) === null,
-      replacements,
-      edited,
-      load: (changes, set = []) =>
-        loadEdited(changes, { ...source.variant, set: normalSettings([...(source.variant?.set ?? []), ...set]) }),
-      loadIn: async (environment, changes) => (await loadEdited(changes, { environment })).architecture,
-      replacementsIn: (environment, changes) =>
-        withArchitecture(others, { ...source, variant: { environment } }, disk, (_, own) => own(changes)?.get(architecture.file) ?? []),
-    });
+    return loadArchitecture(languageServices(), { ...source, text: edited(changes), variant }, { ...disk, read });
+  };
+  return use({
+    architecture,
+    canEdit: (changes) => allowedEdits(changes) !== null,
+    losesExpression: (changes) => editsOf(changes) === null,
+    replacements,
+    edited,
+    load: (changes, set = []) => loadEdited(changes, { ...source.variant, set: normalSettings([...(source.variant?.set ?? []), ...set]) }),
+    loadIn: async (environment, changes) => (await loadEdited(changes, { environment })).architecture,
+    replacementsIn: async (environment, changes) =>
+      (await openForEdits({ ...source, variant: { environment } }, disk)).editsOf(changes)?.get(architecture.file) ?? [],
   });
 }
 
