@@ -49,7 +49,7 @@ export async function checkEnvironments<Row>(
   const own = base ? knownPart(chosen, base.architecture) : chosen;
   const skipped = new SkippedCandidates();
   const checkIn = async (variant: Variant): Promise<InEnvironment<Checked & { readonly rows: Omit<Listed<Row>, 'environments'>[] }>> => {
-    const loaded = await checkText({ ...source, variant }, disk, options, (checked, editsOf) => {
+    const { editsOf: editsInText, ...loaded } = await checkText({ ...source, variant }, disk, options, (checked, editsOf) => {
       const rows = [...checked.findings.map((finding) => ({ finding, suppression: null })), ...checked.suppressed].map(
         ({ finding, suppression }) => ({
           ...finding,
@@ -57,11 +57,11 @@ export async function checkEnvironments<Row>(
           row: rowOf(finding, editsOf, checked),
         }),
       );
-      return { ...checked, rows };
+      return { ...checked, rows, editsOf };
     });
     skipped.include(loaded.skipped);
     const priced = loaded.findings.flatMap(({ fixes }) => fixes.slice(0, options.pricedFixes ?? 0));
-    const prices = priced.length > 0 ? await pricesOf(priced, { ...source, variant }, disk, skipped) : new Map<never, never>();
+    const prices = await pricesOf(priced, { ...source, variant }, disk, skipped, { ...loaded, editsOf: editsInText });
     return { environment: variant.environment ?? null, loaded: { ...loaded, rows: loaded.rows.map((row) => ({ ...row, prices })) } };
   };
   const first = await checkIn(own);

@@ -1,14 +1,19 @@
-// The prices of fixes. Each needs the edited design to be read and solved, so no rule computes one.
-import { applyEdits, type Disk, type Source } from '../../../language/index.js';
-import { open, whileOpen } from '../open.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+// The prices of fixes. A price needs the bill of the edited design, so no rule computes one.
+import { applyEdits, type Disk, type EditsOf, type Source } from '../../../language/index.js';
+import { open } from '../open.js';
+import { compiledOf } from '../../analysis/compile.js';
+import { solveOnDemand } from '../../analysis/solve.js';
+import { groupBy, isDeepEqual } from '../../base/index.js';
+import { openForEdits, type OpenedDesign } from '../../features/edits/opened-design.js';
 import { priceOfChanges } from '../../features/edits/price.js';
-import type { Fix } from '../../model/index.js';
+import type { Architecture, Fix } from '../../model/index.js';
 import type { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** Components of all edited designs that one request solves, and the fixes that get a price in a design of any size. */
 export const MOST_COMPONENTS = 1000;
 const FEWEST_FIXES = 1;
+/** Fewer equal fixes are not worth a test together, which is in vain when one of them has an effect. */
+const SMALLEST_GROUP = 4;
 
 /** Dollars a month by fix, or null when the price is not known. Earlier fixes have priority. Safe fixes and those of text errors have no entry. */
 export async function pricesOf(
@@ -16,31 +21,66 @@ export async function pricesOf(
   source: Source,
   disk: Disk,
   skipped: SkippedCandidates,
+  /** The design of the source, when the caller has read it. */
+  opened?: OpenedDesign,
 ): Promise<ReadonlyMap<Fix, number | null>> {
   const unsafe = fixes.filter(({ safe }) => !safe);
   if (unsafe.length === 0) return new Map();
-  const { design, planned } = await whileOpen(source, disk, ({ architecture }, editsOf) => ({
-    design: architecture,
-    planned: unsafe
-      .slice(0, Math.max(FEWEST_FIXES, MOST_COMPONENTS / (architecture?.components.length ?? 1)))
-      .map((fix) => ({ fix, edits: editsOf(fix.changes, { mayLoseExpressions: true }) })),
-  }));
+  const { architecture: design, editsOf } = opened ?? (await openForEdits(source, disk));
   if (!design) return new Map();
-  const before = solveArchitecture(design);
+  const before = solveOnDemand(design);
+  const { bill } = before;
   const prices = new Map<Fix, number | null>(unsafe.map((fix) => [fix, null]));
-  for (const { fix, edits } of planned) {
-    if (!edits) continue;
-    const read: Disk['read'] = async (uri) => {
-      const content = await disk.read(uri);
-      return typeof content === 'string' ? applyEdits(content, edits.get(uri) ?? []) : content;
-    };
-    await skipped.attemptAsync(priceTrialName(fix), async () => {
-      const text = applyEdits(source.text, edits.get(design.file) ?? []);
-      const { architecture } = await open({ ...source, text }, { ...disk, read });
-      if (architecture) prices.set(fix, priceOfChanges(fix.changes, before, solveArchitecture(architecture)));
-    });
-  }
+  const isNeutral: NeutralityTest = async (group) => {
+    const changes = group.flatMap((fix) => fix.changes);
+    const edits = editsOf(changes, { mayLoseExpressions: true });
+    const edited = edits && (await editedDesign(source, disk, design.file, edits));
+    if (!edited) return false;
+    const hasSameNetwork = isDeepEqual(compiledOf(design).network, compiledOf(edited).network);
+    if (group.length > 1 && !hasSameNetwork) return false;
+    const after = solveOnDemand(edited);
+    const isSame = hasSameNetwork && isDeepEqual(bill, after.bill) && priceOfChanges([], before, after) === 0;
+    if (isSame || group.length === 1) for (const fix of group) prices.set(fix, priceOfChanges(fix.changes, before, after));
+    return isSame;
+  };
+  const priced = unsafe.slice(0, Math.max(FEWEST_FIXES, MOST_COMPONENTS / design.components.length));
+  for (const alike of groupBy(priced, editKeyOf).values())
+    await testInGroups(alike, async (group) => (await skipped.attemptAsync(priceTrialName(group[0]), () => isNeutral(group))) ?? false);
   return prices;
+}
+
+/** Applies fixes together. True when they change neither the network nor a line of the bill, which prices all of them. One fix always gets its price. */
+type NeutralityTest = (fixes: readonly [Fix, ...Fix[]]) => Promise<boolean>;
+
+/** Tests fixes together, or else one by one. After a neutral one, each half of the others gets a new chance together. */
+async function testInGroups(fixes: readonly Fix[], isNeutral: NeutralityTest): Promise<void> {
+  const [first, ...others] = fixes;
+  if (!first || (fixes.length >= SMALLEST_GROUP && (await isNeutral([first, ...others])))) return;
+  for (const [at, fix] of fixes.entries()) {
+    if (!(await isNeutral([fix]))) continue;
+    const middle = Math.ceil((at + 1 + fixes.length) / 2);
+    await testInGroups(fixes.slice(at + 1, middle), isNeutral);
+    return testInGroups(fixes.slice(middle), isNeutral);
+  }
+}
+
+/** Equal for fixes that write the same text, at any place. */
+function editKeyOf({ changes }: Fix): string {
+  return JSON.stringify(changes, ['change', 'property', 'value', 'text']);
+}
+
+/** Null when the text has errors after the edits. `file` is the key of the source among them. */
+async function editedDesign(
+  source: Source,
+  disk: Disk,
+  file: string,
+  edits: NonNullable<ReturnType<EditsOf>>,
+): Promise<Architecture | null> {
+  const read: Disk['read'] = async (uri) => {
+    const content = await disk.read(uri);
+    return typeof content === 'string' ? applyEdits(content, edits.get(uri) ?? []) : content;
+  };
+  return (await open({ ...source, text: applyEdits(source.text, edits.get(file) ?? []) }, { ...disk, read })).architecture;
 }
 
 /** The name of a price among the skipped candidates. */

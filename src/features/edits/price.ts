@@ -9,11 +9,15 @@ export function costOf({ whole }: Results): number {
 /** The difference that changes make to the monthly bill. Null when an edited or a new component has no price. */
 export function priceOfChanges(changes: readonly Change[], before: Results, after: Results): number | null {
   const isEdited = (id: string): boolean => changes.some((change) => 'component' in change && change.component === id);
-  const lacksPrice = Object.entries(after.components).some(
-    ([id, { metrics }]) =>
-      (metrics.cost?.value === null) !== (before.components[id]?.metrics.cost?.value === null) ||
-      (metrics.cost?.value === null && isEdited(id)),
-  );
+  // A total has a value only when all of its parts have one.
+  const isComplete = [before, after].every(({ whole }) => typeof whole.cost?.value === 'number');
+  const lacksPrice =
+    !isComplete &&
+    Object.entries(after.components).some(
+      ([id, { metrics }]) =>
+        (metrics.cost?.value === null) !== (before.components[id]?.metrics.cost?.value === null) ||
+        (metrics.cost?.value === null && isEdited(id)),
+    );
   if (lacksPrice || before.error !== undefined || after.error !== undefined) return null;
   return Math.round(100 * (costOf(after) - costOf(before))) / 100 || 0;
 }
