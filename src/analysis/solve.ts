@@ -53,9 +53,23 @@ export function hasLastingPeak(architecture: Architecture): boolean {
 
 /** Solves a design at the peak of each of its loads, after autoscaling. */
 export function solveAtPeak(architecture: Architecture, peakOf: (shape: LoadShape) => number = lastingPeak): Results {
-  const compiled = compiledOf(architecture);
+  return solvedAtPeakBy(resultsOf, compiledOf(architecture), peakOf, {});
+}
+
+/** The results for one step of a search: on demand, and without the causes of failures. With `peakOf`, they are those of `solveAtPeak`. */
+export function solveCandidate(architecture: Architecture, peakOf?: (shape: LoadShape) => number): Results {
+  const options = { causes: false } as const;
+  return peakOf ? solvedAtPeakBy(resultsOnDemand, compiledOf(architecture), peakOf, options) : solveOnDemand(architecture, options);
+}
+
+function solvedAtPeakBy(
+  derive: typeof resultsOf,
+  compiled: Compiled,
+  peakOf: (shape: LoadShape) => number,
+  options: Pick<RunContext, 'causes'>,
+): Results {
   const experiment: Experiment = { load: shapesOf(compiled.network).map((shape) => peakOf(shape)), disruptions: [] };
-  return resultsOf(compiled, solveOnce(compiled.network, experiment), { scenario: null, experiment, seed: null, notes: [] });
+  return derive(compiled, solveOnce(compiled.network, experiment), { ...options, scenario: null, experiment, seed: null, notes: [] });
 }
 
 /** The figures of a solved design with every daily curve at its peak. Without such a curve, they are the results themselves. */

@@ -12,7 +12,7 @@ import { sized } from '../features/edits/sized.js';
 import { WHITEBOARD_TITLE, whiteboardLines } from '../features/report/whiteboard-text.js';
 import { declarationAt, settingText, type Architecture, type Change, type Fix } from '../model/index.js';
 import { unservedUsage } from '../features/edits/unserved-usage.js';
-import { solveArchitecture } from '../analysis/solve.js';
+import { solveCandidate } from '../analysis/solve.js';
 import { SkippedCandidates, skippedSentences } from '../base/skipped-candidates.js';
 
 /** The sizes of all components, with the table of their arithmetic in `details`. Null when no size of this file helps. */
@@ -32,7 +32,7 @@ export function sizingFix(architecture: Architecture, editsOf: EditsOf, skipped 
     ([id, own]) =>
       `Edit of ${id}: ${own.map(({ property, value }) => settingText(declarationAt(architecture, id), property, value)).join(', ')}`,
   );
-  const usage = unservedUsage(solveArchitecture(architecture), draft.solved());
+  const usage = unservedUsage(solveCandidate(architecture), draft.solved());
   const remarks = [
     ...edits,
     ...(usage ? [`${usage.text}.`] : []),

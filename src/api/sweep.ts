@@ -8,7 +8,7 @@ import { storedWithEditable } from './editable.js';
 import { InvalidOption, Refusal } from './refusal.js';
 import { advance, type Runtime } from './runtime.js';
 import { plannedRuns, type SimulateOptions } from './simulate.js';
-import { solve } from './solve.js';
+import { solveCandidate } from '../analysis/solve.js';
 import { Scheduler } from './scheduler.js';
 
 export interface SweepOptions extends Pick<SimulateOptions, 'subject' | 'scenario' | 'seed' | 'replications' | 'duration' | 'warmup'> {
@@ -54,7 +54,7 @@ async function measure(plan: SweepPlan, shard: Shard, scheduler: Scheduler, runt
   const resultsOf = async (architecture: Architecture, share: Budget): Promise<Results> =>
     simulation
       ? scheduler.run({ architecture, settings: { ...simulation, explains: false }, threads }, share)
-      : solve(architecture).results;
+      : solveCandidate(architecture);
   let done = 0;
   const tasks = Array.from({ length: count }, (_, own) => ({
     name: `design ${own + 1}`,

@@ -6,7 +6,7 @@ import { metricsByPlace, withRanges, type LikelyRanges, type MetricRanges } from
 import type { FitRange, Metrics, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { guessesIn, type Guess } from '../../catalogue/kinds/default-values.js';
 import { dailyPeak } from '../../queueing/network/index.js';
-import { solveArchitecture, solveAtPeak } from '../solve.js';
+import { solveCandidate } from '../solve.js';
 import { changeOf, defaultVariants, ENDS, valueAt } from './default-variants.js';
 import { factorRange } from './fit-ranges.js';
 
@@ -40,18 +40,21 @@ export function likelyRangesOf(design: Architecture, results: Results, signal?: 
   const guesses = guessesIn(design);
   // The range of a fit is in the results already.
   const unfitted = { ...design, components: design.components.map(withoutFit) };
-  const variants = defaultVariants(unfitted, results.run?.atDailyPeak ? (other) => solveAtPeak(other, dailyPeak) : solveArchitecture);
+  const variants = defaultVariants(unfitted, results.run?.atDailyPeak ? (other) => solveCandidate(other, dailyPeak) : solveCandidate);
   const alternatives = groupsOf(guesses, Math.min(MAX_GROUPS, Math.floor(BUDGET / design.components.length))).flatMap((group) =>
     ENDS.map((end) => guesses.map((each) => changeOf(each, group.includes(each) ? valueAt(each, end) : each.centre))),
   );
-  const solved: Results[] = [];
+  const solved: Results['expectations'][] = [];
+  const tables: Map<string, Metrics>[] = [];
   const isSolved = [results, ...results.expectations].every(({ engine }) => engine === 'solver');
   const centres = guesses.filter(({ centre, value }) => centre !== value).map((each) => changeOf(each, each.centre));
   for (const changes of [[], centres, ...alternatives]) {
     if (signal?.aborted === true) return null;
-    solved.push(changes.length === 0 && isSolved ? results : variants.with(changes));
+    const variant = changes.length === 0 && isSolved ? results : variants.with(changes);
+    // A variant reuses the metrics of the previous one only until the next is compiled.
+    tables.push(metricsByPlace(variant));
+    solved.push(variant.expectations);
   }
-  const tables = solved.map(metricsByPlace);
   const deadlines = new Map(design.flows.map((flow) => [`flow ${flow.name}`, deadlineOf(flow)]));
   const rangesOf = (metrics: Metrics, place: string): MetricRanges =>
     Object.entries(metrics).flatMap(([name, metric]) => {
@@ -69,7 +72,7 @@ export function likelyRangesOf(design: Architecture, results: Results, signal?: 
       rangeOf(
         each.metric ?? '',
         each,
-        solved.map(({ expectations }) => expectations[at]),
+        solved.map((expectations) => expectations[at]),
         deadlines.get(`flow ${each.subject ?? ''}`),
       ),
     ),

@@ -4,7 +4,7 @@ import { defaultsIn, type RangedDefault } from '../../catalogue/kinds/default-va
 import type { ExpectationResult, Results, TurningPoint } from '../../catalogue/contracts/metrics/results.js';
 import { holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { involvedIn } from '../capacity/involved.js';
-import { solveArchitecture } from '../solve.js';
+import { solveCandidate } from '../solve.js';
 import { isUnmoved } from './reach.js';
 import { changeOf, defaultVariants, ENDS, valueAt, type End } from './default-variants.js';
 
@@ -112,7 +112,7 @@ function pointOf(input: RangedDefault): TurningPoint {
 
 function proberOf(architecture: Architecture, signal: Options['signal']): Probe {
   const budget = Math.max(1 + ENDS.length, Math.min(MAX_SOLVES, BUDGET / architecture.components.length));
-  const variants = defaultVariants(architecture, solveArchitecture);
+  const variants = defaultVariants(architecture, solveCandidate);
   return (values) =>
     variants.within(
       signal?.aborted === true ? 0 : budget,

@@ -51,7 +51,7 @@ export function withCheapestClasses(start: Draft, fitting: Fitting): Draft {
     });
     const least = Math.min(...ranked.map(({ flaw }) => flaw));
     const costOf = (draft: Draft): number =>
-      skipped.attempt(nameOf(draft.changes), draft.solved)?.components[id]?.metrics.cost?.value ?? Infinity;
+      skipped.attempt(nameOf(draft.changes), () => draft.solved().components[id]?.metrics.cost?.value) ?? Infinity;
     const best = ranked
       .flatMap(({ draft, flaw }) => (flaw <= least + 1e-6 ? draft : []))
       .reduce((kept, each) => (costOf(each) < costOf(kept) * (1 - WORTH) ? each : kept));

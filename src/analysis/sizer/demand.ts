@@ -5,7 +5,7 @@ import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import type { Architecture, Scenario } from '../../model/index.js';
 import { lastingPeak, mean, shapesOf, sourceRates, visits } from '../../queueing/network/index.js';
 import { worstLoadsOf } from '../capacity/worst-moment.js';
-import { hasLastingPeak, solveAtPeak } from '../solve.js';
+import { hasLastingPeak, solveCandidate } from '../solve.js';
 import type { Draft } from './draft.js';
 import type { Load } from './steps.js';
 import { allAdmitted } from '../callers/socket-limits.js';
@@ -15,7 +15,7 @@ export type ContextOf = (architecture: Architecture, results: Results | null) =>
 /** The solved draft with each source at its highest lasting rate. */
 export function atPeak({ design, solved }: Draft, contextOf: ContextOf): RuleContext {
   if (!hasLastingPeak(design)) return contextOf(design, solved());
-  return withPeakRates(contextOf(design, solveAtPeak(design)));
+  return withPeakRates(contextOf(design, solveCandidate(design, lastingPeak)));
 }
 
 /** Seconds between two requests of a user from which the answers hardly change the rate. */

@@ -15,14 +15,14 @@ import {
   type Fields,
   type Value,
 } from '../../model/index.js';
-import { solveArchitecture } from '../solve.js';
+import { solveCandidate } from '../solve.js';
 import { has } from '../../catalogue/contracts/declarations.js';
 
 export type SizeChange = Extract<Change, { readonly change: 'set' }>;
 
 export class Draft {
   readonly design: Architecture;
-  readonly solved: () => Results = lazy(() => solveArchitecture(this.design));
+  readonly solved: () => Results = lazy(() => solveCandidate(this.design));
 
   /** `changes` has one entry for each property of a statement. */
   constructor(

@@ -1,6 +1,6 @@
 // The remedies of weaknesses. Each is applied to the text, and run against its scenario and the expectations of the design.
 import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+import { solveOnDemand } from '../../analysis/solve.js';
 import { problemOf as problemIn } from '../../analysis/trials/outcome.js';
 import { withScenario } from '../../analysis/trials/trial.js';
 import { regressionsInSteps } from '../../analysis/verdict/regressions.js';
@@ -198,7 +198,7 @@ async function remedyOf(
   const { events } = entry.probe.trigger;
   // No fault names an added replica, so it would only escape from the scenario.
   if (isRebuild(events) && rebuildOf(events[0].target.component, architecture).length > events.length) return null;
-  const stage = { ...before, architecture, results: solveArchitecture(architecture) };
+  const stage = { ...before, architecture, results: solveOnDemand(architecture) };
   const errorsIn = ({ results }: Design, flow: string): number => results.flows[flow]?.errors?.value ?? 0;
   if (servedFlows(architecture).some(({ name }) => errorsIn(stage, name) > errorsIn(before, name) + MORE_ERRORS)) return null;
   const probe = probeAfter(entry.probe, stage);

@@ -1,5 +1,5 @@
 // Applies edits to the text of a design and judges them, within a budget that does not depend on the clock.
-import { solveArchitecture } from '../../analysis/solve.js';
+import { solveOnDemand } from '../../analysis/solve.js';
 import { OVER_BUDGET, plannedEvents, verdictsOf } from '../../analysis/verdict/index.js';
 import { simulateProbe } from '../../analysis/trials/probe.js';
 import { wantsRecords } from '../../analysis/records/wanted.js';
@@ -234,7 +234,7 @@ export class Trials {
 
   private screened(options: readonly Option[], architecture: Architecture): Trial | null {
     const { scenario, events } = this.settings;
-    const solved = solveArchitecture(architecture);
+    const solved = solveOnDemand(architecture);
     const expectation = expectationsIn(architecture, scenario)[this.index];
     const addedErrors = (flow: string): number =>
       (solved.flows[flow]?.errors?.value ?? 0) - (this.written.solved.flows[flow]?.errors?.value ?? 0);

@@ -1,5 +1,5 @@
 import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
-import { solveArchitecture } from '../../analysis/solve.js';
+import { solveCandidate } from '../../analysis/solve.js';
 import { isDeepEqual } from '../../base/index.js';
 import { fieldText, variantOf, writtenAs, type Architecture, type Variant } from '../../model/index.js';
 import type { MetricValue, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
@@ -110,7 +110,7 @@ export async function planSweep(
     const unused = findings.find(({ code, source }) => code === 'unused-setting' && isDeepEqual(source, place));
     if (unused) return `--vary ${name}: ${unused.message}`;
   }
-  const solved = solveArchitecture(architecture);
+  const solved = solveCandidate(architecture);
   const columns: Column[] = [];
   for (const name of new Set(metrics.length > 0 ? metrics : usualMetrics(architecture))) {
     const column = columnOf(name, solved, typeof simulation?.scenario === 'string');

@@ -10,13 +10,15 @@ export interface LikelyRanges {
   readonly expectations: readonly (FitRange | null)[];
 }
 
-/** Replaces the metrics of every subject. A place is the same in all results of a design. */
-function mapMetrics(results: Results, change: (metrics: Metrics, place: string) => Metrics): Results {
+/** The fields with the changed metrics of every subject. A place is the same in all results of a design. */
+function mapMetrics(
+  results: Results,
+  change: (metrics: Metrics, place: string) => Metrics,
+): Pick<Results, 'flows' | 'locations' | 'components' | 'systems' | 'whole'> {
   const { flows, locations, components, systems, whole } = results;
   const each = (tables: Results['flows'], prefix: string): Results['flows'] =>
     mapTable(tables, (metrics, name) => change(metrics, `${prefix} ${name}`));
   return {
-    ...results,
     flows: each(flows, 'flow'),
     ...(locations && { locations: mapTable(locations, (places, flow) => each(places, `flow ${flow}`)) }),
     components: mapTable(components, (own, id) => ({
@@ -41,6 +43,7 @@ export function metricsByPlace(results: Results): Map<string, Metrics> {
 export function withRanges(results: Results, ranges: LikelyRanges | null): Results {
   if (!ranges) return results;
   return {
+    ...results,
     ...mapMetrics(results, (metrics, place) => ranged(metrics, ranges.metrics.get(place))),
     expectations: rangedVerdicts(results.expectations, ranges),
   };

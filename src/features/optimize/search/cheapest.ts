@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import type { Severities } from '../../checks/index.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Obstacle } from '../answer.js';
@@ -99,7 +99,7 @@ function giveUp(space: Space, stuck: Candidate, missed: readonly Condition[], un
 }
 
 export function overBudget(space: Space, { choice }: Candidate): Obstacle[] {
-  const { expectations } = solveArchitecture(space.designOf(choice));
+  const { expectations } = solveCandidate(space.designOf(choice));
   return space.architecture.expectations.flatMap((expectation, index): Obstacle[] => {
     const result = expectations[index];
     if (!isBudget(expectation) || result?.passed !== false) return [];

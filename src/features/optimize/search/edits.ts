@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import { groupBy, memoiseByObject } from '../../../base/index.js';
 import type { Change } from '../../../model/index.js';
 import type { MetricValue, Results } from '../../../catalogue/contracts/metrics/results.js';
@@ -20,8 +20,8 @@ export function editsOf(
   limits: ReadonlyMap<number, string>,
 ): { readonly edit: Edit; readonly changes: Change[] }[] {
   const written = space.at(space.written);
-  const before = solveArchitecture(space.architecture);
-  const solved = memoiseByObject(({ choice }: Candidate): Results => solveArchitecture(space.designOf(choice)));
+  const before = solveCandidate(space.architecture);
+  const solved = memoiseByObject(({ choice }: Candidate): Results => solveCandidate(space.designOf(choice)));
   const after = solved(design);
   const changed = space.variables.flatMap((variable, index) => {
     const to = design.choice[index] ?? variable.written;

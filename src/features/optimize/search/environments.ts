@@ -1,5 +1,5 @@
 /** The environments that inherit the edits of a base design. */
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import { isDeepEqual, listed, oneLine } from '../../../base/index.js';
 import { asWritten, ownName, type Architecture, type Change } from '../../../model/index.js';
 import { runGapOf } from '../../../catalogue/contracts/metrics/run-gap.js';
@@ -98,8 +98,8 @@ function withOldConstants(text: string, before: Architecture, after: Architectur
 
 /** The first requirement that an environment misses with the edits, unless it misses it by as much without them. */
 function lossOf(before: Architecture, after: Architecture, { judge: base }: Space): string | null {
-  const solved = solveArchitecture(before);
-  if (runGapOf(solved) ?? runGapOf(solveArchitecture(after))) return 'it cannot be solved';
+  const solved = solveCandidate(before);
+  if (runGapOf(solved) ?? runGapOf(solveCandidate(after))) return 'it cannot be solved';
   const { judge } = spaceOf(before, variablesOf(before, solved), base.headroom, base.severities);
   const missed = new Map(judge.violations(before).map(({ type, key, ratio }) => [`${type} ${key}`, ratio]));
   const worse = judge.violations(after).find(({ type, key, ratio }) => ratio > (missed.get(`${type} ${key}`) ?? -1));

@@ -1,6 +1,6 @@
 import { compiledOf } from '../../../analysis/compile.js';
 import { atLoad } from '../../../analysis/capacity/at-load.js';
-import { solveArchitecture, solveAtPeak } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import { contextOf } from '../../checks/context.js';
 import { applySeverities, checkArchitecture, isFailedExpectation, type Severities } from '../../checks/index.js';
 import { formatQuantity, type Architecture, type Finding } from '../../../model/index.js';
@@ -48,7 +48,7 @@ export class Judge {
     this.factor = headroom * peak;
     const load = peak > 1 ? 'the peak load' : 'the load';
     this.higher = { type: 'headroom', words: headroom === 1 ? ` at ${load}` : ` at ${formatQuantity(headroom, 'number')} times ${load}` };
-    this.solved = solveArchitecture(written);
+    this.solved = solveCandidate(written);
     this.findings = this.findingsOf(written, this.solved);
     this.overloaded = this.findings.flatMap((each) => (each.code === 'scenario/overload' ? componentsOf(each, written) : []));
     this.solvedHigher = this.solveHigher(written, this.solved);
@@ -90,7 +90,7 @@ export class Judge {
 
   /** Solves a design with headroom on the peak of each source. `results` are those at the load as written. */
   solveHigher(design: Architecture, results: Results): Results {
-    return this.factor === 1 ? results : solveAtPeak(atLoad(design, this.headroom), highestPeak);
+    return this.factor === 1 ? results : solveCandidate(atLoad(design, this.headroom), highestPeak);
   }
 
   withHeadroom(design: Architecture, results: Results): Condition[] {
@@ -118,7 +118,7 @@ export class Judge {
 
   /** The conditions that a design violates, in all stages. */
   violations(design: Architecture): Condition[] {
-    const results = solveArchitecture(design);
+    const results = solveCandidate(design);
     return [
       ...this.atLoad(design, results),
       ...this.checks(design, results),

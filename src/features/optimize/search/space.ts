@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import { systemAt, type Architecture } from '../../../model/index.js';
 import { callsOf } from '../../../catalogue/contracts/call-graph.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
@@ -157,7 +157,7 @@ export class Space {
   private solve(choice: Choice): { readonly design: Architecture; readonly results: Results } {
     this.solves++;
     const design = this.designOf(choice);
-    return { design, results: solveArchitecture(design) };
+    return { design, results: solveCandidate(design) };
   }
 
   private flowsOf({ flows }: Results): ChartedFlow[] {

@@ -1,4 +1,4 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { expectationSentence } from '../../../catalogue/contracts/scenarios/expectation-text.js';
@@ -106,7 +106,7 @@ export class Verification {
 
   /** The expectations outside of scenarios that a simulation of a design refutes. It needs no run when formulas settle all of them. */
   async refuted(choice: Choice): Promise<Obstacle[]> {
-    const isSettled = solveArchitecture(this.space.designOf(choice)).expectations.every(
+    const isSettled = solveCandidate(this.space.designOf(choice)).expectations.every(
       ({ passed, provisional }) => passed === true && !provisional,
     );
     if (isSettled && !this.runs.has(keyOf(choice, null))) return [];
