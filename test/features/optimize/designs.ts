@@ -2,7 +2,7 @@ import { simulateArchitecture, simulateUntilCertain } from '../../../src/analysi
 import type { Answer } from '../../../src/features/optimize/answer.js';
 import { withDesignText, type DesignText } from '../../../src/features/edits/design-text.js';
 import { optimize, type OptimizeSettings } from '../../../src/features/optimize/optimize.js';
-import type { Steps } from '../../../src/features/optimize/search/search.js';
+import type { Steps } from '../../../src/features/optimize/search/space.js';
 
 const FOLDER = 'file:///designs/';
 

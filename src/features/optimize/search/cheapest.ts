@@ -4,8 +4,8 @@ import type { Architecture } from '../../../model/index.js';
 import type { Obstacle } from '../answer.js';
 import { isBudget, valueText, type Condition } from './conditions.js';
 import { Judge } from './judge.js';
-import { Search, type Steps } from './search.js';
-import { Space, type Candidate } from './space.js';
+import { Search } from './search.js';
+import { Space, type Candidate, type Steps } from './space.js';
 import { designMaker, type Choice, type Variable } from '../../edits/variables.js';
 import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
 

@@ -1,9 +1,7 @@
-import type { Condition } from './conditions.js';
-import { CENT, isSkipped, moved, type Candidate, type Move, type Space } from './space.js';
-import type { Variable } from '../../edits/variables.js';
-
-/** A search that pauses after each design, so that its caller can report progress and stop it. */
-export type Steps<T> = Generator<void, T>;
+import { FAR, type Condition } from './conditions.js';
+import { CENT, isSkipped, moved, type Candidate, type Move, type Space, type Steps } from './space.js';
+import { StepPrices } from './step-prices.js';
+import type { Choice, Variable } from '../../edits/variables.js';
 
 /** An exchange must save this share of the cost of the components that have sizes. Less is not worth two edits. */
 const WORTH = 0.002;
@@ -15,18 +13,28 @@ const PROGRESS = 1e-3;
  * component, so one run of the solver tests a move for every component.
  */
 export class Search {
+  private readonly prices: StepPrices;
+
   constructor(
     private readonly space: Space,
     /** Runs of the solver after which no further exchange is tried. */
     private readonly budget: number,
-  ) {}
+  ) {
+    this.prices = new StepPrices(space);
+  }
 
   /** Lowers the sizes, then exchanges one size for others while that saves money. `start` must pass. */
   *cheapest(start: Candidate): Steps<Candidate> {
-    let best = yield* this.descend(start);
+    let best = yield* this.descend(start, [...start.choice.keys()], false);
     for (let isImproved = true; isImproved;) {
       isImproved = false;
-      for (const { variable, by } of this.exchanges(best)) {
+      if (this.space.solves >= this.budget) break;
+      const exchanges = this.exchanges(best);
+      const { choice } = best;
+      const raises = exchanges.flatMap(({ variable, by }) => (by > 0 ? (this.moveBy(choice, variable, by) ?? []) : []));
+      yield* this.prices.measure(best, raises);
+      this.space.dearer.length = 0;
+      for (const { variable, by } of exchanges) {
         if (this.space.solves >= this.budget) break;
         const found = yield* this.exchange(best, variable, by);
         if (!found || !this.isBetter(found, best)) continue;
@@ -51,14 +59,20 @@ export class Search {
     const { space } = this;
     let current = start;
     let last = { variable: -1, stride: 1 };
+    // An exchange tries no move again that has done nothing against the same violations.
+    const useless = new Set<string>();
     while (!space.passes(current) && current.cost < limit) {
       const violations = space.violations(current);
       const stage = current.stages.findIndex((conditions) => conditions.some((each) => violations.includes(each)));
+      const problem = violations.map(({ key, ratio }) => `${key} ${ratio >= FAR}`).join();
       let step: { readonly next: Candidate; readonly move: Move; readonly worth: number } | null = null;
       for (const moves of this.repairs(current, violations, fixed, last)) {
         for (const move of moves) {
+          const attempt = `${move.variable} ${move.to} ${problem}`;
+          if (useless.has(attempt) || current.cost + this.prices.leastOf(current.choice, move) >= limit) continue;
           const next = space.at(moved(current.choice, [move]));
           const gain = next.cost < limit ? this.gain(current, next, stage) : 0;
+          if (gain <= PROGRESS && gain > -PROGRESS && fixed >= 0) useless.add(attempt);
           const worth = gain / Math.max(CENT, next.cost - current.cost);
           if (gain > PROGRESS && worth > (step?.worth ?? 0)) step = { next, move, worth };
           yield;
@@ -113,21 +127,20 @@ export class Search {
     return excess(before, stage) - excess(after, stage);
   }
 
-  /** Bisects all variables at once, one for each component at a time. `first` tries one step before, for designs that are nearly tight. */
-  private *descend(start: Candidate, fixed = -1, isTight = false): Steps<Candidate> {
+  /** Bisects the `free` variables at once, one for each component at a time. `isTight` tries one step before, for designs that are nearly tight. */
+  private *descend(start: Candidate, free: readonly number[], isTight: boolean): Steps<Candidate> {
     const { variables } = this.space;
     // The lowest index of each variable that has not failed.
-    const lowest = start.choice.map((index, variable) => (variable === fixed ? index : 0));
+    const lowest = start.choice.map((index, variable) => (free.includes(variable) ? 0 : index));
     const isProbed = variables.map(() => !isTight);
     let current = start;
     for (;;) {
-      const busy = new Set<string>();
-      const moves = variables.flatMap(({ components }, variable): Move[] => {
+      const open = variables.flatMap((_, variable): Move[] => {
         const [low = 0, high = 0] = [lowest[variable], current.choice[variable]];
-        if (low >= high || components.some((id) => busy.has(id))) return [];
-        for (const id of components) busy.add(id);
+        if (low >= high) return [];
         return [{ variable, to: isProbed[variable] ? Math.floor((low + high) / 2) : high - 1 }];
       });
+      const moves = this.space.onePerComponent(open);
       if (moves.length === 0) return current;
       current = yield* this.admit(current, moves);
       for (const { variable, to } of moves) {
@@ -173,14 +186,33 @@ export class Search {
 
   /** Moves one variable, repairs the design with the others, and lowers what is then too large. */
   private *exchange(best: Candidate, variable: number, by: number): Steps<Candidate | null> {
-    const to = (best.choice[variable] ?? 0) + by;
-    if (this.space.variables[variable]?.sizes[to] === undefined) return null;
-    const start = this.space.at(moved(best.choice, [{ variable, to }]));
+    const move = this.moveBy(best.choice, variable, by);
+    if (!move) return null;
+    const choice = moved(best.choice, [move]);
+    if (this.prices.cannotPay(best, move, this.shrinkable(best.choice, choice, variable))) {
+      this.space.dearer.push(choice);
+      return null;
+    }
+    const start = this.space.at(choice);
     yield;
     if (by < 0 && start.cost > best.cost - CENT) return null;
     // A repair may cost more than the step saves, because it can make room for other savings.
     const repaired = yield* this.repair(start, variable, best.cost + Math.abs(best.cost - start.cost));
-    return this.space.passes(repaired) ? yield* this.descend(repaired, variable, true) : null;
+    return this.space.passes(repaired)
+      ? yield* this.descend(repaired, this.shrinkable(best.choice, repaired.choice, variable), true)
+      : null;
+  }
+
+  /** Null when the variable has no such size. */
+  private moveBy(choice: Choice, variable: number, by: number): Move | null {
+    const to = (choice[variable] ?? 0) + by;
+    return this.space.variables[variable]?.sizes[to] ? { variable, to } : null;
+  }
+
+  /** The variables apart from `fixed` that have a smaller size, and share a flow with one that has changed. */
+  private shrinkable(before: Choice, after: Choice, fixed: number): number[] {
+    const near = new Set(after.flatMap((index, variable) => (index === before[variable] ? [] : this.space.neighboursOf(variable))));
+    return [...near].filter((variable) => variable !== fixed && (after[variable] ?? 0) > 0);
   }
 
   /** Moves each variable towards its written size while that costs nothing, so that no edit is larger than its savings need. */

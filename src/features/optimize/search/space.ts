@@ -25,6 +25,9 @@ export interface Candidate {
   readonly stages: (readonly Condition[])[];
 }
 
+/** A search that pauses after each design, so that its caller can report progress and stop it. */
+export type Steps<T> = Generator<void, T>;
+
 const STAGES = 3;
 
 /** The condition that a design misses when its trial throws. */
@@ -41,10 +44,15 @@ export class Space {
   readonly designOf: (choice: Choice) => Architecture;
   /** Number of times that the solver has run. */
   solves = 0;
+  /** Designs with one larger size that the search has ruled out by their prices. They can still be faster. */
+  readonly dearer: Choice[] = [];
   private readonly known = new Map<string, Candidate>();
   private last: { readonly candidate: Candidate; readonly design: Architecture; readonly results: Results } | null = null;
   /** The components that each flow calls, and that the flows of each source call. */
   private readonly called = new Map<string, Set<string>>();
+  /** The same sets for the flows that call a component, by its id. */
+  private readonly paths = new Map<string, ReadonlySet<string>[]>();
+  private readonly neighbours: (readonly number[] | undefined)[] = [];
 
   constructor(
     readonly architecture: Architecture,
@@ -59,6 +67,8 @@ export class Space {
     for (const { name, origin, steps } of architecture.flows) {
       const ids = [...callsOf(steps)].map(({ to }) => to);
       for (const subject of [name, origin]) this.called.set(subject, new Set([...(this.called.get(subject) ?? []), ...ids]));
+      const path = new Set(ids);
+      for (const id of path) this.paths.set(id, [...(this.paths.get(id) ?? []), path]);
     }
   }
 
@@ -138,10 +148,26 @@ export class Space {
   reaches({ subject }: Pick<Condition, 'subject'>, { components }: Variable): boolean {
     if (subject === null) return true;
     const own = this.called.get(subject);
-    const paths = own
-      ? [own]
-      : this.architecture.flows.flatMap(({ name }) => this.called.get(name) ?? []).filter((ids) => ids.has(subject));
+    const paths = own ? [own] : (this.paths.get(subject) ?? []);
     return paths.length === 0 || paths.some((ids) => components.some((id) => ids.has(id)));
+  }
+
+  /** The variables that share a flow with one, which is among them. A component outside of all flows counts as part of each. */
+  neighboursOf(index: number): readonly number[] {
+    const own = this.variables[index];
+    const meets = (one: Variable, other: Variable): boolean => one.components.some((subject) => this.reaches({ subject }, other));
+    return (this.neighbours[index] ??= this.variables.flatMap((other, at) => (own && (meets(own, other) || meets(other, own)) ? at : [])));
+  }
+
+  /** The first move of each component. */
+  onePerComponent(moves: readonly Move[]): Move[] {
+    const busy = new Set<string>();
+    return moves.filter(({ variable }) => {
+      const { components = [] } = this.variables[variable] ?? {};
+      if (components.some((id) => busy.has(id))) return false;
+      for (const id of components) busy.add(id);
+      return true;
+    });
   }
 
   private runStage(candidate: Candidate, stage: number): readonly Condition[] {
