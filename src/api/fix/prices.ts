@@ -4,6 +4,7 @@ import { open } from '../open.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveOnDemand } from '../../analysis/solve.js';
 import { groupBy, isDeepEqual } from '../../base/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { openForEdits, type OpenedDesign } from '../../features/edits/opened-design.js';
 import { priceOfChanges } from '../../features/edits/price.js';
 import type { Architecture, Fix } from '../../model/index.js';
@@ -40,13 +41,19 @@ export async function pricesOf(
     if (group.length > 1 && !hasSameNetwork) return false;
     const after = solveOnDemand(edited);
     const isSame = hasSameNetwork && isDeepEqual(bill, after.bill) && priceOfChanges([], before, after) === 0;
-    if (isSame || group.length === 1) for (const fix of group) prices.set(fix, priceOfChanges(fix.changes, before, after));
+    // A stated cost has no line in the bill, and two changed ones can cancel each other in the total.
+    if (group.length > 1 && !(isSame && isDeepEqual(costsOf(before), costsOf(after)))) return false;
+    for (const fix of group) prices.set(fix, priceOfChanges(fix.changes, before, after));
     return isSame;
   };
   const priced = unsafe.slice(0, Math.max(FEWEST_FIXES, MOST_COMPONENTS / design.components.length));
   for (const alike of groupBy(priced, editKeyOf).values())
     await testInGroups(alike, async (group) => (await skipped.attemptAsync(priceTrialName(group[0]), () => isNeutral(group))) ?? false);
   return prices;
+}
+
+function costsOf({ components }: Results): (number | undefined)[] {
+  return Object.values(components).map(({ metrics: { cost } }) => cost?.value ?? cost?.atLeast);
 }
 
 /** Applies fixes together. True when they change neither the network nor a line of the bill, which prices all of them. One fix always gets its price. */
