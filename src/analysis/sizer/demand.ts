@@ -1,5 +1,5 @@
 // The loads that a design is sized for.
-import { lazy } from '../../base/index.js';
+import { lazy, memoiseByObject } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import type { Architecture, Scenario } from '../../model/index.js';
@@ -35,9 +35,9 @@ export function withPeakRates(context: RuleContext): RuleContext {
 }
 
 /** The loads in the surges of the scenarios that expect something, after autoscaling. Their faults do not count. */
-export function surgeLoads(context: RuleContext): Load[] {
-  return context.architecture.scenarios
+export const surgeLoads = memoiseByObject((context: RuleContext): readonly Load[] =>
+  context.architecture.scenarios
     .map((scenario): Scenario => ({ ...scenario, events: scenario.events.filter(({ fault }) => fault === 'surge') }))
     .filter(({ expectations, events, load }) => expectations.length > 0 && (events.length > 0 || load.some(({ factor }) => factor > 1)))
-    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting'));
-}
+    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting')),
+);

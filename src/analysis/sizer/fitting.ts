@@ -1,5 +1,5 @@
 // Repeats the steps of all resources until each one has room.
-import { groupBy } from '../../base/index.js';
+import { groupBy, memoiseByObject } from '../../base/index.js';
 import { isOverloaded, saturationOf } from '../../catalogue/contracts/metrics/resource.js';
 import { FAULT_UTILISATION, USUAL_GOAL, type Goal } from '../../catalogue/contracts/reserve.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
@@ -93,10 +93,10 @@ export class Fitting {
   }
 
   /** The offered load of a draft. It includes the requests that an overload holds back on their way. */
-  unsolved({ design }: Draft): RuleContext {
+  readonly unsolved = memoiseByObject(({ design }: Draft): RuleContext => {
     const context = { ...this.host.contextOf(design, this.base.solved()), results: null };
     return loadTypeOf(context) === 'patient' ? withPeakRates(context) : context;
-  }
+  });
 
   /** The resources that miss their goals: machines before the pools on them, and then the fullest first. */
   shortages(draft: Draft, context: RuleContext, targets: Targets = new Map()): Shortage[] {

@@ -10,6 +10,7 @@ import { isLargeExpense } from '../edits/price.js';
 import { contextOf } from '../checks/context.js';
 import type { Architecture, Change, Expectation } from '../../model/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import type { DesignText } from '../edits/design-text.js';
 import { overloadsOf, saturationOf } from '../../analysis/capacity/index.js';
@@ -33,6 +34,9 @@ const [MOST_TRIALS, FEWEST_TRIALS, CHARACTERS] = [160, 12, 2_000_000];
 const IN_SCENARIO = { one: 1 / 4, all: 3 / 4, alternatives: 1 / 6 };
 /** Factor on the ratio of a scenario for each failing expectation and each harmed flow. */
 const PENALTY = 1.3;
+
+/** The search reads no timeline, stories or notes of a tried edit. */
+const SCREENED: ResultSelection = { flows: 'all', components: 'all', systems: 'all', parts: ['whole', 'locations'] };
 
 export interface TrialSettings {
   readonly scenario: string | null;
@@ -283,7 +287,9 @@ export class Trials {
       const records = wantsRecords(architecture, architecture.scenarios.find(({ name }) => name === scenario) ?? null);
       const single = this.needsShortcuts
         ? null
-        : charged(own, IN_SCENARIO.one * events, (most) => simulateProbe(architecture, { scenario, seed, records }, most));
+        : charged(own, IN_SCENARIO.one * events, (most) =>
+            simulateProbe(architecture, { scenario, seed, records, select: SCREENED }, most),
+          );
       if (single && (options.length > 0 || single.expectations.some(isMeasured))) return [single, own.spent];
       const run = charged(own, events / 2, (most) => verdictsOf(architecture, { simulate: 'all', scenario, seed, events: most }));
       return [run, own.spent];
