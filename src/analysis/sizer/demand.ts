@@ -1,11 +1,11 @@
 // The loads that a design is sized for.
-import { lazy } from '../../base/index.js';
+import { lazy, memoiseByObject } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import type { Architecture, Scenario } from '../../model/index.js';
 import { lastingPeak, mean, shapesOf, sourceRates, visits } from '../../queueing/network/index.js';
 import { worstLoadsOf } from '../capacity/worst-moment.js';
-import { hasLastingPeak, solveAtPeak } from '../solve.js';
+import { hasLastingPeak, solveCandidate } from '../solve.js';
 import type { Draft } from './draft.js';
 import type { Load } from './steps.js';
 import { allAdmitted } from '../callers/socket-limits.js';
@@ -15,7 +15,7 @@ export type ContextOf = (architecture: Architecture, results: Results | null) =>
 /** The solved draft with each source at its highest lasting rate. */
 export function atPeak({ design, solved }: Draft, contextOf: ContextOf): RuleContext {
   if (!hasLastingPeak(design)) return contextOf(design, solved());
-  return withPeakRates(contextOf(design, solveAtPeak(design)));
+  return withPeakRates(contextOf(design, solveCandidate(design, lastingPeak)));
 }
 
 /** Seconds between two requests of a user from which the answers hardly change the rate. */
@@ -35,9 +35,9 @@ export function withPeakRates(context: RuleContext): RuleContext {
 }
 
 /** The loads in the surges of the scenarios that expect something, after autoscaling. Their faults do not count. */
-export function surgeLoads(context: RuleContext): Load[] {
-  return context.architecture.scenarios
+export const surgeLoads = memoiseByObject((context: RuleContext): readonly Load[] =>
+  context.architecture.scenarios
     .map((scenario): Scenario => ({ ...scenario, events: scenario.events.filter(({ fault }) => fault === 'surge') }))
     .filter(({ expectations, events, load }) => expectations.length > 0 && (events.length > 0 || load.some(({ factor }) => factor > 1)))
-    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting'));
-}
+    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting')),
+);
