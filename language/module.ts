@@ -37,6 +37,7 @@ import { ArchDocumentFactory } from './workspace/documents.js';
 import { ArchWorkspaceManager } from './workspace/library.js';
 import { ResultCache } from './workspace/result-cache.js';
 import { ArchServiceRegistry } from './workspace/service-registry.js';
+import { ArchDocuments } from './workspace/document-list.js';
 
 /** Services of this language in addition to Langium's own. */
 export interface ArchAddedServices {
@@ -71,6 +72,7 @@ export function archSharedModule(context: LanguageContext): Module<LangiumShared
     workspace: {
       WorkspaceManager: (services) => new ArchWorkspaceManager(services, context),
       DocumentBuilder: (services) => new ArchDocumentBuilder(services),
+      LangiumDocuments: (services) => new ArchDocuments(services),
       LangiumDocumentFactory: (services) => new ArchDocumentFactory(services),
     },
   };

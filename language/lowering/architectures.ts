@@ -28,6 +28,7 @@ import { SetConstants } from './set-constants.js';
 import { applySuppressions } from './suppressions.js';
 import { validPartOf } from './valid-part.js';
 import { checkEndpoints } from '../validation/endpoints.js';
+import { LinkedCache } from '../workspace/links.js';
 
 /** The result of loading a file: its architecture, or the errors that prevent one. */
 export interface LoadResult {
@@ -68,6 +69,8 @@ export class Architectures {
   /** The environment that an editor shows, for all files that have it. Files must be built again after a change. */
   chosenEnvironment: string | null = null;
   private readonly statementCache = new StatementCache();
+  private readonly environments = new LinkedCache<readonly Environment[]>();
+  private readonly fileChecks = new LinkedCache<{ hasPassed: boolean }>();
   private readonly lastShown = new WeakMap<ArchDocument, { readonly environment: string | undefined; readonly loaded: Loaded }>();
 
   constructor(private readonly services: Services) {}
@@ -83,8 +86,8 @@ export class Architectures {
 
   /** The environments of a file and of its imports, also while they have errors. */
   environmentsOf(document: ArchDocument): readonly Environment[] {
-    const { cache, symbolProvider } = this.services;
-    return cache.get('environments', document, () => environmentsOf([...symbolProvider.of(document).documents.slice(1), document]));
+    const { symbolProvider } = this.services;
+    return this.environments.get(document, () => environmentsOf([...symbolProvider.of(document).documents.slice(1), document]));
   }
 
   shownVariant(document: ArchDocument): Variant {
@@ -152,8 +155,13 @@ export class Architectures {
     checkNameConflicts(documents, symbols.documents.length > 0 ? symbols.library : [], otherFindings);
     for (const each of documents) {
       checkKinds(each, symbols, kinds, otherFindings);
+      // When all names are known, these checks do not depend on the importing file.
+      const checks = this.fileChecks.get(each, () => ({ hasPassed: false }));
+      if (checks.hasPassed) continue;
+      const before = otherFindings.count;
       checkNames(each, { symbols, kinds, types, scopes }, otherFindings);
       checkBodies(each, scopes, kinds, otherFindings);
+      checks.hasPassed = otherFindings.count === before && !otherFindings.isFull && !each.references.some(({ error }) => error);
     }
     checkEndpoints(documents, scopes, otherFindings);
     checkEnvironments(document, documents, variant, otherFindings);

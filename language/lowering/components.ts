@@ -38,6 +38,7 @@ import { applyWorkload } from './workloads.js';
 import { standbyRegionIn } from '../references/standbys.js';
 import { defaultName, keyIn, spellingIn } from '../references/spellings.js';
 import { referredValue, withoutAliases } from './spellings.js';
+import { isEmptyEnvironment } from '../references/environments.js';
 
 /** Maximum number of components after composites are expanded. Composites within composites multiply. */
 const MAX_COMPONENTS = 100_000;
@@ -53,11 +54,15 @@ const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKin
   return setByKind.length > 0 ? { setByKind } : {};
 });
 
+const nestedComponentsOf = memoiseByObject(({ members }: Component): readonly Component[] => members.filter(isComponent));
+
 /** All components of an architecture, in source order. A composite comes before its inner components. */
 export class Components implements ComponentIds {
   readonly ofUnknownKind: Component[] = [];
   readonly instances: ComponentInstance[] = [];
   readonly overrides: Overrides;
+  /** False when a declared component is left out. */
+  isComplete = true;
   private readonly byId = new Map<string, ComponentInstance>();
   private readonly originals = new Map<string, string>();
   private readonly lowered = new Map<string, Lowered>();
@@ -79,10 +84,14 @@ export class Components implements ComponentIds {
   /** The values found during that evaluation. Without them, properties that each use the next one twice would take exponential time. */
   private readonly propertyValues = new Map<string, Value | undefined>();
 
+  private readonly isCacheableKind = memoiseByObject(
+    (kind: KindTable): boolean => !isComposite(kind) && this.context.statementCache.isFixed(kind) && dependentDefaultsOf(kind).length === 0,
+  );
+
   constructor(private readonly context: LoweringContext) {
     this.compositeProperties = new CompositeProperties(context.report);
     for (const document of context.documents) {
-      for (const element of document.parseResult.value.elements) if (isComponent(element)) this.add(element, null, null, []);
+      for (const element of document.parseResult.value.elements) if (element.$type === 'Component') this.add(element, null, null, []);
     }
     this.overrides = new Overrides(context, this);
   }
@@ -240,12 +249,21 @@ export class Components implements ComponentIds {
     return this.lowered.get(id)?.properties[name];
   }
 
+  /** The component that contains another one. Available when the components are lowered. */
+  placeOf({ container }: Lowered): Lowered | undefined {
+    return container === null ? undefined : this.lowered.get(container);
+  }
+
   private add(node: Component, parent: Owner, outer: ComponentInstance | null, expandedKinds: readonly KindDeclaration[]): void {
     const kind = node.kind?.ref;
     const id = idPrefix(parent) + (node.name ?? '');
     if (!kind && !parent) this.ofUnknownKind.push(node);
-    if (!kind || node.name === undefined || this.byId.has(id)) return;
+    if (!kind || node.name === undefined || this.byId.has(id)) {
+      this.isComplete &&= isEmptyEnvironment(node);
+      return;
+    }
     if (this.instances.length >= MAX_COMPONENTS) {
+      this.isComplete = false;
       this.context.report.error('too-many', `The architecture has more than ${MAX_COMPONENTS} components`, { node, property: 'name' });
       return;
     }
@@ -271,8 +289,9 @@ export class Components implements ComponentIds {
         property: 'kind',
       });
     }
-    const nested = instance.kind.lineage.some(({ name = '' }) => CANNOT_CONTAIN.includes(name)) && node.members.find(isComponent);
-    if (nested) {
+    const members = nestedComponentsOf(node);
+    const nested = members[0];
+    if (nested && instance.kind.lineage.some(({ name = '' }) => CANNOT_CONTAIN.includes(name))) {
       this.context.report.error('wrong-kind', `\`${id}\` cannot contain components: it is ${withArticle(kind.name ?? '')}`, {
         node: nested,
         property: 'name',
@@ -280,7 +299,7 @@ export class Components implements ComponentIds {
     }
     // A kind that contains itself is reported at its declaration.
     if (expandedKinds.includes(kind)) return;
-    for (const member of node.members) if (isComponent(member)) this.add(member, parent, instance, expandedKinds);
+    for (const member of members) this.add(member, parent, instance, expandedKinds);
     for (const inner of instance.kind.components.values()) {
       // A nested inner component is added with the component around it.
       if (isKindDeclaration(inner.$container)) this.add(inner, instance, null, [...expandedKinds, kind]);
@@ -293,15 +312,8 @@ export class Components implements ComponentIds {
     const { statementCache, constants, report } = this.context;
     const system = nestedIn ? null : this.placingSystem(instance);
     const container = system ? `in ${this.containerOf(system) ?? ''} ${this.zoneOf(system) ?? ''}` : (nestedIn?.id ?? null);
-    const isCacheable =
-      parent === null &&
-      !this.overrides.changes('component', instance.id) &&
-      !isComposite(kind) &&
-      statementCache.isFixed(kind) &&
-      dependentDefaultsOf(kind).length === 0;
-    const known = isCacheable
-      ? (statementCache.get(node, container, constants, (each) => this.isCurrent(each)) as Lowered | undefined)
-      : undefined;
+    const isCacheable = parent === null && !this.overrides.changes('component', instance.id) && this.isCacheableKind(kind);
+    const known = isCacheable ? (statementCache.get(node, container, constants, this) as Lowered | undefined) : undefined;
     if (known) return known;
     this.defaultsOf(kind);
     const before = report.count + this.globalReads;

@@ -1,6 +1,6 @@
 import { isDeepEqual, memoiseByObject } from '../../src/base/index.js';
 import { IMAGE_FILE, type Value } from '../../src/model/index.js';
-import { AstUtils, type AstNode } from 'langium';
+import { AstUtils, type AstNode, type LangiumDocument } from 'langium';
 import type { Component, Constant, Flow, KindDeclaration, Text } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
 import { visitNodes, visitReferences } from '../references/visit.js';
@@ -8,6 +8,7 @@ import type { ConstantValue, ConstantValues } from '../types/evaluation-context.
 import { literalOfConstant } from '../types/expression-results.js';
 import { DATA_FILE } from '../workspace/data-files.js';
 import { isLibrary } from '../workspace/library.js';
+import { linksOf } from '../workspace/links.js';
 
 /** A name in a statement, its target, and the kind of the target. */
 interface ResolvedName {
@@ -25,6 +26,17 @@ interface CachedStatement {
   readonly container: string | null;
   readonly names: readonly ResolvedName[];
   readonly value: unknown;
+  readonly document: LangiumDocument;
+  /** The links of the file when the position and the names were last found valid. Null for a statement that uses a constant. */
+  links: object | null;
+}
+
+/** The components of the design that is being lowered. */
+interface DesignComponents {
+  /** False when a declared component is left out, such as the second one with a name. */
+  readonly isComplete: boolean;
+  /** True if a component is the one that its name refers to. */
+  isCurrent(component: Component): boolean;
 }
 
 /**
@@ -39,25 +51,21 @@ export class StatementCache {
   private readonly known = new WeakMap<Component | Flow, CachedStatement>();
   private readonly isOfLibrary = memoiseByObject((kind: KindDeclaration) => isLibrary(AstUtils.getDocument(kind).uri));
 
-  /**
-   * The cached result of a statement, if it is still valid. `isCurrent` returns true for a component that is the one that its name refers
-   * to.
-   */
-  get(
-    statement: Component | Flow,
-    container: string | null,
-    constants: ConstantValues,
-    isCurrent: (component: Component) => boolean,
-  ): unknown {
+  /** The cached result of a statement, if it is still valid. */
+  get(statement: Component | Flow, container: string | null, constants: ConstantValues, components: DesignComponents): unknown {
     const known = this.known.get(statement);
     if (known?.container !== container) return undefined;
+    const links = linksOf(known.document);
+    if (links && links === known.links && components.isComplete) return known.value;
     const start = statement.$cstNode?.range.start;
     if (start?.line !== known.line || start.character !== known.character) return undefined;
     for (const { reference, target, kind, constant } of known.names) {
       if (reference.ref !== target) return undefined;
       if (constant !== undefined && !isDeepEqual(constant, contentOf(constants.valueOf(target as Constant)))) return undefined;
-      if (target?.$type === 'Component' && !((target as Component).kind?.ref === kind && isCurrent(target as Component))) return undefined;
+      if (target?.$type === 'Component' && !((target as Component).kind?.ref === kind && components.isCurrent(target as Component)))
+        return undefined;
     }
+    if (known.names.every(({ constant }) => constant === undefined)) known.links = links;
     return known.value;
   }
 
@@ -65,7 +73,9 @@ export class StatementCache {
   store(statement: Component | Flow, container: string | null, constants: ConstantValues, value: unknown): void {
     const start = statement.$cstNode?.range.start;
     const names = start && this.namesIn(statement, constants);
-    if (names) this.known.set(statement, { line: start.line, character: start.character, container, names, value });
+    if (!names) return;
+    const document = AstUtils.getDocument(statement);
+    this.known.set(statement, { line: start.line, character: start.character, container, names, value, document, links: null });
   }
 
   /** True if the members of a kind cannot change, because all its ancestors belong to the library. */

@@ -118,9 +118,7 @@ function connectionsOf({ connection, owner }: LooseConnection, components: Compo
 function lowerCached(flow: AstFlow, context: LoweringContext, components: Components): Flow | null {
   const { statementCache, constants, report } = context;
   const isCacheable = components.callsAreFixed && !components.overrides.changes('flow', flow.name ?? '');
-  const known = isCacheable
-    ? (statementCache.get(flow, null, constants, (each) => components.isCurrent(each)) as Flow | undefined)
-    : undefined;
+  const known = isCacheable ? (statementCache.get(flow, null, constants, components) as Flow | undefined) : undefined;
   if (known) return known;
   const before = report.count + components.globalReads;
   const lowered = lowerFlow(flow, null, context, components);

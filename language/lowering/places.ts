@@ -11,9 +11,16 @@ const MAX_PLACES_DEEP = 100;
 
 /** Reports places that do not exist, and components that are placed in themselves. */
 export function checkPlaces(lowered: readonly Component[], context: LoweringContext, components: Components): void {
-  checkNesting(lowered, context);
+  if (lowered.some((component) => isTooDeep(component, components))) checkNesting(lowered, context);
   for (const path of components.zones) targetOf(path, context, components);
   for (const component of lowered) checkZone(component, context, components);
+}
+
+/** Also true inside a cycle of containers. */
+function isTooDeep(component: Component, components: Components): boolean {
+  let place: Component | undefined = component;
+  for (let depth = 0; place && depth < MAX_PLACES_DEEP; depth++) place = components.placeOf(place);
+  return place !== undefined;
 }
 
 /** Reports a component that is placed in itself, directly or not, and containers that are nested too deeply. */

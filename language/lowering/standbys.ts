@@ -26,7 +26,7 @@ const RECORDS = ['secondary', 'targets'];
 
 export function lowerStandbys(written: Architecture, context: LoweringContext, components: Components): Architecture {
   const design = withStandbys(written, overridesIn(components));
-  const copies = new Map(design.components.flatMap((each) => (each.standby ? [[each.id, each] as const] : [])));
+  const copies = new Map(design.components.filter(({ standby }) => standby).map((each) => [each.id, each]));
   components.addDerived(copies.values());
   const absent = new Map<string, Path>();
   for (const [path, { region, original }] of components.standbyPaths) {

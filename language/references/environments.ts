@@ -1,4 +1,5 @@
 import type { AstNode } from 'langium';
+import { memoiseByObject } from '../../src/base/index.js';
 import type { Component, Document, Environment, Path } from '../generated/ast.js';
 
 /** The declaration of an environment in one file. The parser cannot tell one without content from a component. */
@@ -15,9 +16,15 @@ export function isEmptyEnvironment(node: AstNode): boolean {
 }
 
 /** The environments that a file declares, in source order. */
-export function environmentsIn({ elements }: Document): EnvironmentBlock[] {
-  return elements.filter((each): each is EnvironmentBlock => each.$type === 'Environment' || isEmptyEnvironment(each));
+export function environmentsIn(root: Document): EnvironmentBlock[] {
+  return possibleEnvironments(root).filter((each) => each.$type === 'Environment' || isEmptyEnvironment(each));
 }
+
+const possibleEnvironments = memoiseByObject(({ elements }: Document): readonly EnvironmentBlock[] =>
+  elements.filter(
+    (each): each is EnvironmentBlock => each.$type === 'Environment' || (each.$type === 'Component' && mayBeEnvironment(each)),
+  ),
+);
 
 /** The statements of an environment. */
 export function changesIn(block: EnvironmentBlock): Environment['members'] {

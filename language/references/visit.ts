@@ -12,8 +12,10 @@ export const referencesIn = memoiseByObject((statement: AstNode): readonly Refer
 });
 
 /** Every reference in a file, in the order of the text. */
-export function* referencesOf({ elements }: Document): Iterable<ReferenceInfo> {
-  for (const element of elements) yield* referencesIn(element);
+export function referencesOf({ elements }: Document): readonly ReferenceInfo[] {
+  const references: ReferenceInfo[] = [];
+  for (const element of elements) for (const info of referencesIn(element)) references.push(info);
+  return references;
 }
 
 /**

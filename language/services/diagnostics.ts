@@ -19,13 +19,21 @@ export function ruleUri(code: string): string {
   return libraryUri(`rules/${code}.md`).toString();
 }
 
+/** The design diagnostics of a text. */
+interface Published {
+  readonly text: string;
+  readonly design: readonly Diagnostic[];
+  /** Those that last in a later text. An edit leaves the texts of the other files as they are. */
+  later?: { readonly text: string; readonly design: readonly Diagnostic[] };
+}
+
 /**
  * The diagnostics of a file in an editor: findings of the language, findings of the design rules with a link to their explanation, and
  * findings in imported files, which are shown at the import. The design findings of a part are those of its design.
  */
 export class EditorValidator extends ArchValidator {
   /** The most recent design diagnostics of each file, with the text that they belong to. They are shown until new ones are available. */
-  private readonly published = new WeakMap<LangiumDocument, { readonly text: string; readonly design: readonly Diagnostic[] }>();
+  private readonly published = new WeakMap<LangiumDocument, Published>();
   /** The messages about the last valid part that was checked. Absent once the text has no errors. */
   private readonly ofValidPart = new WeakMap<LangiumDocument, ReadonlySet<Diagnostic['message']>>();
   /** The most recent errors of environments that are not shown, with their text. */
@@ -73,9 +81,12 @@ export class EditorValidator extends ArchValidator {
           new Set(toDiagnostics(findingsFor(document, partial, this.documents), true).map(({ message }) => message)),
         );
       const current = this.ofValidPart.get(document);
-      const lasting =
-        before?.design.filter(({ code, message }) => !insight.isVerdict(String(code)) && current?.has(message) !== false) ?? [];
-      const shifted = before ? shiftDiagnostics(lasting, before.text, text, document.uri.toString()) : [];
+      if (before && before.later?.text !== text) {
+        const lasting = before.design.filter(({ code }) => !insight.isVerdict(String(code)));
+        before.later = { text, design: shiftDiagnostics(lasting, before.text, text, document.uri.toString()) };
+      }
+      const later = before?.later?.design ?? [];
+      const shifted = current ? later.filter(({ message }) => current.has(message)) : later;
       // While a word is incomplete, the diagnostics of the rest of the design stay visible.
       if (!architecture) return [...own, ...shifted];
       const early = insight.earlyFindings?.(architecture);

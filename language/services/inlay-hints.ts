@@ -38,6 +38,7 @@ export class ArchInlayHints implements InlayHintProvider {
         ? null
         : new Set([...architecture.components, ...(architecture.systems ?? [])].map(({ id }) => id));
     const visit = (node: AstNode): void => {
+      if (!overlaps(node, range)) return;
       if (isEnvironment(node) && node.name === architecture.environment && !partial) node.members.forEach(visit);
       if (isOverride(node)) add(hintAnchor(node), insight.hint(architecture, componentIdOf(node.target) ?? ''));
       if (!isComponent(node)) return;
@@ -48,6 +49,7 @@ export class ArchInlayHints implements InlayHintProvider {
       for (const member of node.members) visit(member);
     };
     for (const element of (document as ArchDocument).parseResult.value.elements) {
+      if (!overlaps(element, range)) continue;
       visit(element);
       const scenario = isScenario(element) ? element : null;
       for (const each of scenario?.expectations ?? (isExpectation(element) ? [element] : [])) {
@@ -93,6 +95,10 @@ function toInlayHint(
     tooltip: { kind: 'markdown', value: tooltip },
     paddingLeft: true,
   };
+}
+
+function overlaps({ $cstNode }: AstNode, { start, end }: InlayHintParams['range']): boolean {
+  return $cstNode !== undefined && $cstNode.range.start.line <= end.line && $cstNode.range.end.line >= start.line;
 }
 
 function within({ line }: Position, { start, end }: { start: Position; end: Position }): boolean {

@@ -1,6 +1,6 @@
 import { DocumentState, URI, type LangiumDocument } from 'langium';
 import type { Diagnostic } from 'vscode-languageserver';
-import { isDeepEqual } from '../../src/base/index.js';
+import { haveSameElements, isDeepEqual } from '../../src/base/index.js';
 import { isPart, partsOf } from '../workspace/designs.js';
 import type { ArchLanguageServices } from './all-services.js';
 
@@ -13,7 +13,7 @@ export async function publish(document: LangiumDocument, services: ArchLanguageS
   const before = document.diagnostics ?? [];
   document.diagnostics = diagnostics;
   // Most edits leave the findings of most parts as they are.
-  if (isPart(document) && isDeepEqual(before.toSorted(byPlace), diagnostics.toSorted(byPlace))) return;
+  if (isPart(document) && areEqual(before, diagnostics)) return;
   await services.shared.lsp.Connection?.sendDiagnostics({ uri: document.uri.toString(), diagnostics });
 }
 
@@ -32,6 +32,10 @@ export function publishPartsWithDesigns(services: ArchLanguageServices): void {
 
 export function isValidated({ state }: LangiumDocument): boolean {
   return state === DocumentState.Validated;
+}
+
+function areEqual(one: readonly Diagnostic[], other: readonly Diagnostic[]): boolean {
+  return haveSameElements(one, other) || isDeepEqual(one.toSorted(byPlace), other.toSorted(byPlace));
 }
 
 function byPlace(a: Diagnostic, b: Diagnostic): number {

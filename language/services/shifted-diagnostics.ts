@@ -9,12 +9,16 @@ import { LineMap } from './line-map.js';
  */
 export function shiftDiagnostics(diagnostics: readonly Diagnostic[], before: string, after: string, file: string): Diagnostic[] {
   const lines = new LineMap(before, after);
-  return diagnostics.flatMap((diagnostic) => {
-    const range = lines.shift(diagnostic.range);
-    if (!range) return [];
-    const fixes = fixesOf(diagnostic).flatMap((fix) => shiftFix(fix, lines, file) ?? []);
-    return [{ ...diagnostic, range, data: { ...(diagnostic.data as object), fixes } }];
-  });
+  return diagnostics.map((diagnostic) => shiftDiagnostic(diagnostic, lines, file)).filter((each) => each !== null);
+}
+
+function shiftDiagnostic(diagnostic: Diagnostic, lines: LineMap, file: string): Diagnostic | null {
+  const range = lines.shift(diagnostic.range);
+  if (!range) return null;
+  const replacesText = fixesOf(diagnostic).some(({ changes }) => changes.some(({ change }) => change === 'replace'));
+  if (!replacesText) return range === diagnostic.range ? diagnostic : { ...diagnostic, range };
+  const fixes = fixesOf(diagnostic).flatMap((fix) => shiftFix(fix, lines, file) ?? []);
+  return { ...diagnostic, range, data: { ...(diagnostic.data as object), fixes } };
 }
 
 /** Null when the fix replaces text that has changed, or text of another file, which can have changed as well. */

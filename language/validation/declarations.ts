@@ -50,9 +50,8 @@ export function checkNameConflicts(documents: readonly ArchDocument[], library: 
     ] as const) {
       for (const own of tables) {
         for (const [name, node] of own) {
-          if (isEmptyEnvironment(node)) continue;
           const first = known.get(name);
-          if (first && !isAddedKind(first)) reportConflict(node, first, report);
+          if (first && !isAddedKind(first) && !isEmptyEnvironment(first)) reportConflict(node, first, report);
           else known.set(name, node);
         }
       }

@@ -11,17 +11,13 @@ import { didYouMean, oneOf } from '../types/describe.js';
 import { isSlip } from '../vocabulary/words.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { replacementFix, type Report, type Where } from './report.js';
+import { LinkedCache } from '../workspace/links.js';
 
 export function checkEndpoints(documents: readonly ArchDocument[], scopes: ArchScopeProvider, report: Report): void {
-  const entries: Entry[] = [];
-  const hops: Hop[] = [];
-  for (const { parseResult } of documents) {
-    for (const { container, property } of referencesOf(parseResult.value)) {
-      if (property === 'key' && isEntry(container) && (container.operation || isEndpoint(container))) entries.push(container);
-      else if (property === 'operation' && isHop(container)) hops.push(container);
-    }
-  }
+  const uses = documents.map((each) => usesByFile.get(each, () => usesIn(each)));
+  const entries = uses.flatMap((each) => each.entries);
   if (entries.length === 0) return;
+  const hops = uses.flatMap((each) => each.hops);
   const called = new Set<AstNode | undefined>(hops.map(({ operation }) => operation?.ref));
   const unknown = hops.filter(({ operation }) => !operation?.ref);
   for (const entry of entries) {
@@ -39,6 +35,24 @@ export function checkEndpoints(documents: readonly ArchDocument[], scopes: ArchS
       reportUnused(entry, table, nearest(name, wanted) ?? slip, report);
     }
   }
+}
+
+/** The entries of a file that declare an endpoint or name an operation, and its calls that name one of them. */
+interface EndpointUses {
+  readonly entries: readonly Entry[];
+  readonly hops: readonly Hop[];
+}
+
+const usesByFile = new LinkedCache<EndpointUses>();
+
+function usesIn({ parseResult }: ArchDocument): EndpointUses {
+  const entries: Entry[] = [];
+  const hops: Hop[] = [];
+  for (const { container, property } of referencesOf(parseResult.value)) {
+    if (property === 'key' && isEntry(container) && (container.operation || isEndpoint(container))) entries.push(container);
+    else if (property === 'operation' && isHop(container)) hops.push(container);
+  }
+  return { entries, hops };
 }
 
 /** The sentence that shows how to declare the unknown name of a call. Empty for a typing error. `before` is the advice that it follows. */

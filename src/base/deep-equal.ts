@@ -9,12 +9,12 @@ export function isDeepEqual(one: unknown, other: unknown, isIgnored?: (value: ob
     return true;
   }
   if (isIgnored?.(one)) return isIgnored(other);
-  const [first, second] = [one as Record<string, unknown>, other as Record<string, unknown>];
+  const first = one as Record<string, unknown>;
+  const second = other as Record<string, unknown>;
   const names = Object.keys(first);
-  return (
-    names.length === Object.keys(second).length &&
-    names.every((name) => Object.hasOwn(second, name) && isDeepEqual(first[name], second[name], isIgnored))
-  );
+  if (names.length !== Object.keys(second).length) return false;
+  for (const name of names) if (!Object.hasOwn(second, name) || !isDeepEqual(first[name], second[name], isIgnored)) return false;
+  return true;
 }
 
 export function haveSameElements(one: readonly unknown[], other: readonly unknown[]): boolean {

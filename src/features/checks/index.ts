@@ -95,8 +95,7 @@ import { onceForBothRegions } from './standby-findings.js';
 
 /** Applies the severities of a configuration to findings, and keeps their order. */
 export function applySeverities(findings: readonly Finding[], severities: Severities): Finding[] {
-  const rules = new Set(RULES.map(({ code }) => code));
-  return withSeverities(findings, severities, (code) => rules.has(code));
+  return withSeverities(findings, severities, (code) => CODES.includes(code));
 }
 
 /** Joins the equal findings of a design with `defaults: assumed`. */
