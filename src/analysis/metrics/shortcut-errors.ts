@@ -1,11 +1,13 @@
 // Widens the intervals of a run that has simulated only some of the requests.
+import { withEntries, withFields } from '../../base/index.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { ExpectationResult, Figures, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
-import { table, type Expectation } from '../../model/index.js';
+import type { Expectation } from '../../model/index.js';
 import { hasVisibilityTimeout, type Measurements, type Network } from '../../queueing/network/index.js';
 import { calmSeconds } from '../scenarios/recovery.js';
 import { combineMetrics } from './figures.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 
 /** Error of a sampled value as a ratio: the load of a skip differs that much from its sample on average. */
 const SAMPLING_ERROR = 0.02;
@@ -59,8 +61,9 @@ export function withShortcutErrors(
       : ofScale + size * SAMPLING_ERROR * (1 - simulatedTime);
     return { ...own, ci: [value < 0 ? low - error : Math.max(0, low - error), Math.min(isShare ? 1 : Infinity, high + error)] };
   };
-  const within = (figures: Figures, others: Figures | undefined): Figures =>
-    combineMetrics(figures, others, (name, own, other, component) => {
+  const within = <Own extends Figures>(figures: Own, others: Figures | undefined): Own =>
+    combineMetrics(figures, (name, own, same, component) => {
+      const other = others && same(others);
       if (own.value === 0 && cannotLose(name, component, network)) return own;
       const { unbounded, ...bounded } = own;
       if (unbounded && scale > 1 && !other?.unbounded) return { ...bounded, method: 'two scaled systems disagree' };
@@ -69,17 +72,13 @@ export function withShortcutErrors(
         ...(own.withTimeouts && { withTimeouts: widened(name, own.unit, own.withTimeouts, other?.withTimeouts ?? other) }),
       };
     });
-  const { peak, periods, locations } = results;
   const asFlows = (flows: Figures['flows'] = {}): Figures => ({ flows, components: {}, whole: {} });
-  const places = table<Figures['flows']>();
-  for (const [flow, own] of Object.entries(locations ?? {})) places[flow] = within(asFlows(own), asFlows(coarser?.locations?.[flow])).flows;
-  return {
-    ...results,
-    ...within(results, coarser),
-    ...(locations && { locations: places }),
-    ...(peak && { peak: within(peak, coarser?.peak) }),
-    ...(periods && { periods: periods.map((each, index) => ({ ...each, ...within(each, coarser?.periods?.[index]) })) }),
-  };
+  return withFields(within(results, coarser), {
+    locations: () =>
+      results.locations && withEntries(results.locations, (own, flow) => within(asFlows(own), asFlows(coarser?.locations?.[flow])).flows),
+    peak: () => results.peak && within(results.peak, coarser?.peak),
+    periods: () => results.periods?.map((each, index) => within(each, coarser?.periods?.[index])),
+  });
 }
 
 /** Errors of the fluid model that its replications do not show, as ratios: of a wait that chance may cause, of another time, of the misses of a cache, and of the rest. */
@@ -135,17 +134,24 @@ function rangeOf(name: string, value: number, step: number): readonly [number, n
   return [value - error, value + error];
 }
 
-/** Names the shortcut behind a verdict. A limit within the widened interval leaves it open. */
-export function withShortcut<Verdict extends ExpectationResult>(verdict: Verdict, expectation: Expectation, results: Results): Verdict {
-  const facts = results.run?.shortcut;
-  if (!facts) return verdict;
-  const named = {
-    ...verdict,
-    shortcut: { scale: facts.scale, simulatedTime: facts.simulatedTime, ...(facts.fluid && { fluid: facts.fluid }) },
-  };
-  if (verdict.passed !== null && isForbiddenLoss(expectation, verdict.value ?? 0)) return { ...named, reason: null };
+/** Names the shortcut behind an estimate. Its interval says nothing about a loss that must never occur. */
+export function withShortcut(estimate: LimitEstimate, expectation: Expectation, { run }: Results): LimitEstimate {
+  if (!run?.shortcut) return estimate;
+  const { scale, simulatedTime, fluid } = run.shortcut;
+  const shortcut = { scale, simulatedTime, ...(fluid && { fluid }) };
+  return { ...estimate, shortcut, ...(hasLost(estimate, expectation) && { reason: null }) };
+}
+
+function hasLost({ meets, value }: LimitEstimate, expectation: Expectation): boolean {
+  return meets !== null && isForbiddenLoss(expectation, value ?? 0);
+}
+
+/** A limit within the widened interval of a shortcut leaves the verdict open. */
+export function shortcutCaveat(estimate: LimitEstimate, expectation: Expectation, results: Results): Caveat | null {
+  if (!estimate.shortcut || hasLost(estimate, expectation)) return null;
   const ci = metricOf(expectation, results)?.ci;
-  return ci && !decides(expectation, withEndlessOutage(expectation, ci, results)) ? { ...named, passed: null, reason: WITHIN } : named;
+  if (!ci || decides(expectation, withEndlessOutage(expectation, ci, results))) return null;
+  return { type: 'shortcut-error', effect: 'opens', text: 'the limit is within the error of the estimate' };
 }
 
 /** An outage that may last to the end of the run, within the error of its shortcut, has no upper limit. */
@@ -181,8 +187,7 @@ export function isDistorted({ run }: Results): boolean {
   return (run?.shortcut?.distortion ?? 0) > DISTORTED;
 }
 
-const WITHIN = 'the limit is within the error of the estimate';
-
-export function isOpenByShortcut({ reason }: ExpectationResult): boolean {
-  return reason === WITHIN;
+/** True when only the error of a shortcut keeps a verdict open, so that a finer run can decide it. */
+export function isOpenByShortcut({ caveats = [], ignored, assumed, lacksFault }: ExpectationResult): boolean {
+  return caveats.includes('shortcut-error') && !ignored && !assumed && !lacksFault;
 }
