@@ -45,6 +45,8 @@ export interface Rule {
   readonly sources: readonly Source[];
   /** True for rules that need solver results or the compiled network. They run after all others. */
   readonly solved: boolean;
+  /** True for a rule that reads the title of its component, unless that is a region. An editor runs no other rule after an edit of it. */
+  readonly readsTitle?: true;
   readonly check: (subject: View<KindName> | null, context: RuleContext, found: Found) => void;
 }
 
@@ -112,6 +114,7 @@ interface RuleOptions<K extends KindName | null> {
   /** Optional when `standard` is set. */
   readonly sources?: readonly Source[];
   readonly solved?: boolean;
+  readonly readsTitle?: true;
 }
 
 function common(options: Omit<RuleOptions<null>, 'on'>): Pick<Rule, 'reminder' | 'fixable' | 'safe' | 'standard' | 'sources' | 'solved'> {
@@ -131,6 +134,7 @@ export function rule<K extends KindName>(
     title: options.title,
     doc: options.doc,
     on: options.on,
+    ...(options.readsTitle && { readsTitle: true }),
     ...common(options),
     check: (subject, context, found) => {
       if (subject) check(subject as unknown as View<K>, found, context);

@@ -13,7 +13,6 @@ import { allAdmitted } from '../../analysis/callers/socket-limits.js';
 
 /** The context of the rules for a design. Each value is computed on first use. */
 export function contextOf(architecture: Architecture, results: Results | null): RuleContext {
-  const graph = callGraph(architecture);
   const present = (ids: readonly string[]): Component[] =>
     ids.map((id) => componentAt(architecture, id)).filter((component) => component !== null);
   const compiled = () => compiledOf(architecture);
@@ -46,8 +45,8 @@ export function contextOf(architecture: Architecture, results: Results | null): 
       return without;
     },
     callsOf: (id) => callsByCallee(architecture).get(id) ?? [],
-    callers: (id) => present(graph.callers(id)),
-    callees: (id) => present(graph.callees(id)),
+    callers: (id) => present(callGraph(architecture).callers(id)),
+    callees: (id) => present(callGraph(architecture).callees(id)),
     component: (id) => componentAt(architecture, id),
   };
 }

@@ -3,7 +3,7 @@ import { selector } from '../../catalogue/contracts/selector.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { UNPROVEN, type RelatedPlace, type Rule, type RuleContext, type Where, type Unproven } from '../../catalogue/contracts/rule.js';
 import { viewsOf } from '../../catalogue/contracts/view.js';
-import type { Architecture, Finding, Fix, Severity, Span } from '../../model/index.js';
+import { isKind, type Architecture, type Component, type Finding, type Fix, type Severity, type Span } from '../../model/index.js';
 import { assumptionsOf } from '../../catalogue/contracts/assumptions.js';
 import { openAssumptions, unlessAssumed } from './assumptions.js';
 import { joinEqual } from './equal-findings.js';
@@ -168,6 +168,12 @@ const unsolvedFindings = selector((architecture): ReadonlyMap<Rule, readonly Fin
   const context = contextOf(architecture, null);
   return new Map(RULES.filter(({ solved }) => !solved).map((rule) => [rule, findingsOf(rule, context)]));
 });
+
+/** The findings of the rules that read the title of one of some components, before suppressions. */
+export function findingsFromTitles(architecture: Architecture, components: readonly Component[]): Finding[] {
+  const rules = RULES.filter(({ readsTitle, on }) => readsTitle && components.some((each) => on === null || isKind(each, on)));
+  return rules.flatMap((rule) => findingsOf(rule, contextOf(architecture, null)));
+}
 
 /** The codes of the rules that need a solved design. */
 export const SOLVED_RULES: ReadonlySet<string> = new Set([

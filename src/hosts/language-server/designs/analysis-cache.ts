@@ -4,6 +4,7 @@ import type { Thread } from '../../../platform/workers/thread.js';
 import { analyse, type Analysis } from './analysis.js';
 import { deltaEncoder, type ArchitectureDelta } from './architecture-delta.js';
 import { resultsAfter, type ResultsDelta } from './results-delta.js';
+import { LastAnalysis } from './rewording.js';
 
 /** An architecture for the analysis thread. */
 export interface AnalysisJob {
@@ -59,6 +60,7 @@ interface Task {
 /** Creates a cache with one thread, which analyses the smallest of the waiting architectures first. `spawn` starts the thread. */
 export function createAnalysisCache(spawn: () => Thread<AnalysisJob, AnalysisReply>, log: (message: string) => void): AnalysisCache {
   const analyses = new WeakMap<Architecture, Analysis>();
+  const lastSmall = new LastAnalysis<Analysis>();
   const early = new WeakMap<Architecture, readonly Finding[]>();
   const listeners: ((architecture: Architecture) => void)[] = [];
   /** The newest architecture of each file that waits. */
@@ -74,7 +76,7 @@ export function createAnalysisCache(spawn: () => Thread<AnalysisJob, AnalysisRep
   const get = (architecture: Architecture): Analysis | null => {
     const known = analyses.get(architecture);
     if (known || architecture.components.length > MAX_SYNC_COMPONENTS) return known ?? null;
-    const analysis = analyse(architecture, log);
+    const analysis = lastSmall.of(architecture, () => analyse(architecture, log));
     analyses.set(architecture, analysis);
     return analysis;
   };

@@ -21,6 +21,7 @@ export const engineRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'info',
+      readsTitle: true,
       title: 'The load balancer is named after a product, but has no engine',
       doc: 'A name has no effect on the metrics. Only `engine` gives a balancer the retries, health checks, timeouts and limits of its product.',
       sources: [DEFINITION],

@@ -68,6 +68,7 @@ export const webServerRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'info',
+      readsTitle: true,
       title: 'The web server is named after nginx, but its rate limit is generic',
       doc: 'Without `engine`, a rate limit allows the requests of one second at once. nginx allows no burst by default, and delays the requests of one.',
       sources: [
