@@ -54,6 +54,8 @@ const ownDefaultsOf = memoiseByObject((kind: KindTable): Pick<Lowered, 'setByKin
   return setByKind.length > 0 ? { setByKind } : {};
 });
 
+const isSystemTable = memoiseByObject(({ kind }: KindTable): boolean => isSystemKind(kind));
+
 const nestedComponentsOf = memoiseByObject(({ members }: Component): readonly Component[] => members.filter(isComponent));
 
 /** All components of an architecture, in source order. A composite comes before its inner components. */
@@ -267,15 +269,16 @@ export class Components implements ComponentIds {
       this.context.report.error('too-many', `The architecture has more than ${MAX_COMPONENTS} components`, { node, property: 'name' });
       return;
     }
+    const kindTable = this.context.kinds.of(kind);
     const nestedIn = outer?.isSystem ? outer.nestedIn : outer;
     const instance: ComponentInstance = {
       node,
       id,
-      kind: this.context.kinds.of(kind),
+      kind: kindTable,
       parent,
       nestedIn,
       outer,
-      isSystem: isSystemKind(kind),
+      isSystem: isSystemTable(kindTable),
     };
     this.instances.push(instance);
     this.byId.set(instance.id, instance);

@@ -136,8 +136,9 @@ export const compiledOf = memoiseByObject((design: Architecture): Compiled => co
 /** The load of stations and stores without failures, with the steady-state hit ratios of the caches. */
 export function steadyDemands(network: Network): Visits {
   const rates = sourceRates(network, { load: [], disruptions: [] });
-  const lookups = visits(network, rates, () => 0).stores;
-  const ratios = network.stores.map((store, index) => storeState(store, lookups[index] ?? 0).hitRatio);
+  const uncached = visits(network, rates, () => 0);
+  if (network.stores.length === 0) return uncached;
+  const ratios = network.stores.map((store, index) => storeState(store, uncached.stores[index] ?? 0).hitRatio);
   return visits(network, rates, (store) => ratios[store] ?? 0);
 }
 

@@ -9,7 +9,7 @@ import { bottleneckOf, fullestOf } from './bottleneck.js';
 import type { MeasuredResource } from './measured-resource.js';
 import { withPassingRequests } from './passing.js';
 import { suppliesOf, type Supply } from './supplies.js';
-import { groupBy } from '../../base/index.js';
+import { groupBy, isDeepEqual } from '../../base/index.js';
 import { socketResources } from './sockets.js';
 import { socketsOf } from '../callers/open-sockets.js';
 import { socketPeriodsOf } from '../callers/socket-periods.js';
@@ -154,11 +154,11 @@ function loadsAt(design: Design, at: Moment, phase: Phase): MomentLoad[] {
 function offeredAt(design: Design, { rates: usual, surge, slow, shifted, flushed }: Moment, phase: Phase): Visits {
   const { network } = design.compiled;
   const rates = usual.map((rate, source) => rate * (surge.get(source) ?? 1));
-  const hitRatio = (store: number): number => design.hitRatio(store) * (phase === 'sudden' ? 1 - (flushed.get(store) ?? 0) : 1);
+  const hitRatios = network.stores.map((_, store) => design.hitRatio(store) * (phase === 'sudden' ? 1 - (flushed.get(store) ?? 0) : 1));
   let admitted = network.limiters.map(() => 1);
   // Each round settles one more of the limiters that follow each other.
   for (let round = 0; ; round++) {
-    const offered = visits(withPassingRequests(network, { slow, admitted }), rates, hitRatio, shifted);
+    const offered = visitsAt(withPassingRequests(network, { slow, admitted }), rates, hitRatios, shifted);
     const next = network.limiters.map(({ rate, clients }, index) => {
       const [size, asked] = [rate * Math.max(1, clients), offered.limiters[index] ?? 0];
       return asked > size ? size / asked : 1;
@@ -169,6 +169,18 @@ function offeredAt(design: Design, { rates: usual, surge, slow, shifted, flushed
 }
 
 const MOST_LIMITERS = 4;
+
+/** A lost machine changes no offered load, so most moments have that of the one before. */
+const lastVisits = new WeakMap<Network, { readonly load: unknown; readonly offered: Visits }>();
+
+function visitsAt(network: Network, rates: readonly number[], hitRatios: readonly number[], shifted: Changes['shifted']): Visits {
+  const load = [rates, hitRatios, [...shifted]];
+  const last = lastVisits.get(network);
+  if (last && isDeepEqual(last.load, load)) return last.offered;
+  const offered = visits(network, rates, (store) => hitRatios[store] ?? 0, shifted);
+  lastVisits.set(network, { load, offered });
+  return offered;
+}
 
 /** The solved seconds that a consumer needs for a message, with the waits at its callees. 0 for other resources. */
 function solvedHandling({ component, name, part }: Supply, { results }: Design): number {

@@ -31,7 +31,7 @@ export function withDevices(network: Network, net: NetworkBuilder, demandsOf: (n
   const all = withStations(network, net, (station) => candidates.has(network.stations[station]?.owner ?? ''));
   const demands = demandsOf(all.network).stations;
   const peaks = visits(all.network, relevance.peakRates, () => 0).stations;
-  const visible = new Set<string>();
+  const visible = new Set<number>();
   for (const [key, { index, longest }] of all.added) {
     const machines = Math.max(1, all.network.stations[index]?.replicas ?? 1);
     if (relevance.matters(longest, (demands[index]?.work ?? 0) / machines, (peaks[index]?.work ?? 0) / machines)) visible.add(key);
@@ -44,8 +44,8 @@ export function withDevices(network: Network, net: NetworkBuilder, demandsOf: (n
   return found;
 }
 
-function keyOf(station: number, device: Device): string {
-  return `${station} ${device}`;
+function keyOf(station: number, device: Device): number {
+  return station * DEVICES.length + DEVICES.indexOf(device);
 }
 
 /** The calls of a network that have a load, with their ends and the load at each. */
@@ -88,9 +88,9 @@ function withStations(
   network: Network,
   net: NetworkBuilder,
   isWanted: (station: number, device: Device) => boolean,
-): { readonly network: Network; readonly added: ReadonlyMap<string, Added> } {
+): { readonly network: Network; readonly added: ReadonlyMap<number, Added> } {
   const stations = [...network.stations];
-  const added = new Map<string, Added>();
+  const added = new Map<number, Added>();
   const deviceStep: DeviceStep = (station, device, load) => {
     const machines = stations[station];
     const component = machines && isWanted(station, device) ? net.component(machines.owner) : null;
@@ -143,7 +143,8 @@ interface Serving {
 
 /** Returns the function that gives each machine that serves a call the steps of its devices. */
 function rewriter({ owners, stations }: Network, net: NetworkBuilder, deviceStep: DeviceStep): (step: Step) => Step {
-  const stepsAt = (station: number, load: MachineLoad): Step[] => DEVICES.flatMap((device) => deviceStep(station, device, load) ?? []);
+  const stepsAt = (station: number, load: MachineLoad): Step[] =>
+    DEVICES.map((device) => deviceStep(station, device, load)).filter((step) => step !== null);
   const ofCall = (call: Call, load: MachineLoad): Step => {
     const callee = net.component(owners[call.owner] ?? '');
     const sender = net.lookup(owners[call.from ?? -1] ?? '', MAIN);

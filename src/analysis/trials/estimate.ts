@@ -82,7 +82,9 @@ function replayedShare(design: SolvedDesign, { part }: Supply): number {
 
 /** The replicas that are up by station, for a question about one station. */
 function only(station: number, up: number): number[] {
-  return Object.assign([], { [station]: up });
+  const replicas: number[] = [];
+  replicas[station] = up;
+  return replicas;
 }
 
 export function hasFollowers({ compiled }: SolvedDesign, component: string): boolean {

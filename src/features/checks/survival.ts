@@ -30,7 +30,8 @@ export const survivalRules: readonly Rule[] = [
       safe: false,
     },
     (placed, found, context) => {
-      if (hasOwnRule(placed.component) || weaknessOf(context, placed.component, 'machine')?.cause !== 'one-machine') return;
+      if (hasOwnRule(placed.component) || deploymentOf(context.architecture, placed.component).members > 1) return;
+      if (weaknessOf(context, placed.component, 'machine')?.cause !== 'one-machine') return;
       const { architecture } = context;
       if (!hasAvailabilityObjective(architecture) && !hasOtherReplicas(architecture, placed.component)) return;
       // A standby covers the loss of a region, and its own machines matter only after that.

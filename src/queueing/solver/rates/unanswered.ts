@@ -14,16 +14,18 @@ export function withUnansweredTime(network: Network): Network {
   const times = routers.map((): number[] => []);
   // Flows share the bodies of calls.
   const seen = new Set<Step>();
-  const visit = (step: Step, later: readonly Step[]): void => {
+  const none = (): readonly Step[] => [];
+  const visit = (step: Step, later: () => readonly Step[]): void => {
     if (step.do === 'serve' && step.router !== null && COUNTING.has(routers[step.router]?.policy ?? 'random'))
-      times[step.router]?.push(handlingTime({ do: 'sequence', steps: later }, (store) => hitRatios[store] ?? 0));
+      times[step.router]?.push(handlingTime({ do: 'sequence', steps: later() }, (store) => hitRatios[store] ?? 0));
     if (step.do === 'call' && seen.has(step.body)) return;
     if (step.do === 'call') seen.add(step.body);
     const goesOn = step.do === 'choose' || step.do === 'lookup';
-    for (const [at, child] of children(step).entries())
-      visit(child, step.do === 'sequence' ? [...step.steps.slice(at + 1), ...later] : goesOn ? later : []);
+    children(step).forEach((child, at) => {
+      visit(child, step.do === 'sequence' ? () => [...step.steps.slice(at + 1), ...later()] : goesOn ? later : none);
+    });
   };
-  for (const { body } of flows) visit(body, []);
+  for (const { body } of flows) visit(body, none);
   const meanOf = (list: readonly number[] = []): number => list.reduce((sum, time) => sum + time / list.length, 0);
   return { ...network, routers: routers.map((router, index) => ({ ...router, unanswered: meanOf(times[index]) })) };
 }

@@ -14,6 +14,7 @@ import {
   type ScalerMeasure,
   type Visits,
 } from '../../network/index.js';
+import { haveSameElements } from '../../../base/index.js';
 
 /**
  * Returns the network with the number of replicas that autoscaling reaches in the steady state: the number that keeps the offered load at
@@ -46,8 +47,19 @@ export function steadyDemands(network: Network, experiment: Experiment): readonl
 
 export function steadyVisits(network: Network, experiment: Experiment): Visits {
   const rates = sourceRates(network, experiment);
-  const plain = visits(network, rates, (at) => (network.stores[at] ? storeState({ ...network.stores[at], ttl: null }, 1).hitRatio : 0));
-  return visits(network, rates, (at) => (network.stores[at] ? storeState(network.stores[at], plain.stores[at] ?? 0).hitRatio : 0));
+  let last = lastVisits.get(network);
+  if (!last || !haveSameElements(last.rates, rates)) lastVisits.set(network, (last = { rates, visits: steadyVisitsAt(network, rates) }));
+  return last.visits;
+}
+
+/** The steps that prepare a network, its downtime and the rules all ask for the same load. */
+const lastVisits = new WeakMap<Network, { readonly rates: readonly number[]; readonly visits: Visits }>();
+
+function steadyVisitsAt(network: Network, rates: readonly number[]): Visits {
+  const lasting = network.stores.map((store) => storeState({ ...store, ttl: null }, 1).hitRatio);
+  const plain = visits(network, rates, (at) => lasting[at] ?? 0);
+  const steady = network.stores.map((store, at) => storeState(store, plain.stores[at] ?? 0).hitRatio);
+  return haveSameElements(lasting, steady) ? plain : visits(network, rates, (at) => steady[at] ?? 0);
 }
 
 /** True when the replicas follow a lag. They have no fixed point then. */
