@@ -19,7 +19,8 @@
 //   allCpu     the same during `scenarios`
 // The case "constants" (`--only constants`) compares the 1,000 lines with the same system written with 200 constants and five environments.
 // Both servers get their keystrokes in turn: in a title, and in a value, which is a constant in the second design.
-// `--beside` only compares keystrokes, in the same way, with the server in the `dist` folder of another build. It also types in a comment.
+// `--beside` only compares keystrokes, in the same way, with the server in the `dist` folder of another build. It also types in a comment,
+// and a line break behind that, which moves all statements.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -105,7 +106,7 @@ async function measureBeside(command) {
   for (const { name, files, typed } of designs) {
     if (options.only && !name.includes(options.only)) continue;
     const [file, title] = typed;
-    const words = { title, value: /median: \d+/.exec(files[file])[0], comment: '// Remark' };
+    const words = { title, value: /median: \d+/.exec(files[file])[0], comment: '// Remark', 'line break': '// Remark' };
     const design = { files: { ...files, [file]: `${words.comment}\n\n${files[file]}` }, file, words };
     console.log(`\n${name}`);
     await compareKeystrokes({ name: 'other build', command, ...design }, { name: 'this build', command: ownCommand, ...design });
@@ -123,7 +124,7 @@ async function compareKeystrokes(...pair) {
       const client = await start(command, path.join(folder, name), { 'arch.simulation': { background: false } });
       const places = Object.entries(words).map(([place, word]) => {
         const offset = files[file].indexOf(word) + word.length;
-        return { place, offset, text: place === 'value' ? '.5' : 'x', times: [], busy: [], cpu: [] };
+        return { place, offset, text: { value: '.5', 'line break': '\n' }[place] ?? 'x', times: [], busy: [], cpu: [] };
       });
       sides.push({ name, client, file, places });
       const error = (await client.open(file, 'arch')).diagnostics.find(({ severity }) => severity === 1);
