@@ -90,8 +90,8 @@ export async function simulateArchitectureShared(
   onProgress: OnProgress,
   threads: number,
   helpers: (count: number) => readonly Helper[] | Promise<readonly Helper[]>,
+  run: ReturnType<typeof prepareRun> = prepareRun(architecture, settings),
 ): Promise<Results> {
-  const run = prepareRun(architecture, settings);
   if (run === null) return noScenario(compile(architecture), settings);
   const measured = await simulateShared(
     run.compiled.network,

@@ -2,6 +2,19 @@ import type { SimulationSettings } from '../analysis/index.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../model/index.js';
 
+/** The answers that a waiting user gets. */
+export type Staging =
+  /** The quickest valid method, or the full run. Both report their verdicts before they search for causes. */
+  | { readonly type: 'quick' | 'full' }
+  /** The full run. A long one first reports its quick answer, and those of the long scenarios among the `later` ones. */
+  | { readonly type: 'quick-first'; readonly later: readonly (string | null)[] };
+
+/** Results before the end of a job. Those for `charts` come from one replication, and have no verdicts. */
+export interface EarlyResults {
+  readonly stage: 'charts' | 'verdicts';
+  readonly results: Results;
+}
+
 /** A simulation for a worker thread. */
 export interface SimulationJob {
   readonly architecture: Architecture;
@@ -10,6 +23,8 @@ export interface SimulationJob {
   readonly threads?: number;
   /** Adds the wall time to the results, which then differ from run to run. */
   readonly timed?: boolean;
+  /** Makes a plain run in a worker thread report early results. */
+  readonly staging?: Staging;
   /** Adds the likely ranges to a plain run in a worker thread. */
   readonly ranged?: boolean;
   /** Makes a run with expectations as long as their verdicts need. Of the settings, only the scenario and the seed count then. */

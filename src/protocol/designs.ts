@@ -246,9 +246,15 @@ export interface SimulateParams extends DocumentParams {
   readonly duration: number | null;
   /** Id of the run in progress notifications. */
   readonly run: string;
+  /** True allows a quicker method in place of a long run. The results then have `quick`. */
+  readonly quick?: boolean;
+}
+export interface SimulatedDesign {
+  readonly results: TitledResults;
+  readonly design: DesignSnapshot;
 }
 export type SimulateResult =
-  | { readonly ok: true; readonly results: TitledResults; readonly design: DesignSnapshot }
+  | ({ readonly ok: true } & SimulatedDesign)
   | { readonly ok: false; readonly error: string };
 
 /** Measures the scorecard, the recovery or the latency. Its progress covers all simulations of the report. Cancelled in the same way. */
@@ -317,6 +323,10 @@ export interface ProgressParams {
   readonly ratio: number;
   /** Current metrics of the flows, for a simulation. */
   readonly flows?: readonly FlowProgress[];
+  /** True while `ratio` is that of a quick answer. */
+  readonly isQuick?: boolean;
+  /** The charts of a first replication, or the final verdicts without their causes and likely ranges. */
+  readonly early?: SimulatedDesign & { readonly stage: 'charts' | 'verdicts' };
   /** The rows so far, for a scorecard. */
   readonly content?: MeasuredReport['content'];
   /** The list so far, for a search of weaknesses. */
@@ -458,6 +468,8 @@ export interface StoredRun {
   readonly design?: DesignSnapshot;
   /** The file and the time of the run: `shop.arch · 17:56`. */
   readonly origin?: string;
+  /** True until the search for causes has ended. */
+  readonly isEarly?: boolean;
   /** URI of the document. Empty for a run from another machine. */
   readonly uri: string;
   readonly results: TitledResults;
@@ -487,11 +499,15 @@ export type RepairRequest =
 export type ToResults =
   | {
       readonly type: 'running';
+      /** True when the verdicts are shown, and their causes and ranges are still missing. */
+      readonly isExplaining?: boolean;
       readonly title: string;
       readonly ratio: number;
       readonly flows: readonly FlowProgress[];
       /** The titles of the flows. */ readonly titles: TitleList;
     }
+  /** The first charts of the running simulation. */
+  | { readonly type: 'preview'; readonly results: TitledResults }
   | ({ readonly type: 'repairs' } & RepairOffer)
   /** True when the design has changed since the shown run. */
   | { readonly type: 'outdated'; readonly isOutdated: boolean }
@@ -509,7 +525,7 @@ export type ToResults =
 /** From the results panel to the extension, which validates each message. */
 export type FromResults =
   | { readonly type: 'ready' }
-  | { readonly type: 'again' | 'stop' | 'save' | 'share' | 'copy' | 'simulate' | 'diagram' }
+  | { readonly type: 'again' | 'full' | 'stop' | 'save' | 'share' | 'copy' | 'simulate' | 'diagram' }
   | { readonly type: 'compare'; readonly id: string | null }
   /** Show the diagram at the moment at which the expectation with this index goes wrong. */
   | { readonly type: 'replay'; readonly expectation: number }

@@ -1,5 +1,6 @@
 // Simulates a subject until its expectations are decided or the budget ends.
 import { completed } from '../../base/index.js';
+import type { Expectation } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { WAY_OUT } from '../metrics/shortcut-gaps.js';
@@ -14,13 +15,17 @@ export interface Answers {
 }
 
 export function answersOf(subject: Subject, questions: readonly Question[], budget: Budget): Answers {
-  return completed(answersInSteps(subject, questions, budget));
+  return completed(answersInSteps(runsOf(subject, budget), questions, budget));
 }
 
-/** Yields the spent events between two runs. */
-export function* answersInSteps(subject: Subject, questions: readonly Question[], budget: Budget): Generator<number, Answers> {
+/** The questions of expectations that only a simulation answers. */
+export function simulatedQuestions(expectations: readonly Expectation[]): Question[] {
+  return expectations.map((expectation, index) => ({ expectation, index, solved: null, hasDoubt: false, isWanted: true }));
+}
+
+/** Takes runs until no question is open. Yields the spent events between two runs. */
+export function* answersInSteps(runs: Generator<Run, End>, questions: readonly Question[], budget: Budget): Generator<number, Answers> {
   const verdicts = new Map<number, ExpectationResult>();
-  const runs = runsOf(subject, budget);
   let last: Run | null = null;
   let ofFluid: Omit<Answers, 'end'> = { verdicts: new Map(), last };
   let step = runs.next();

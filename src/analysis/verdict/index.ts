@@ -12,10 +12,10 @@ import { resultsOf } from '../metrics/results-of.js';
 import { experimentOf } from '../scenarios/experiment.js';
 import { simulateArchitecture } from '../simulate.js';
 import { solveArchitecture } from '../solve.js';
-import { answersInSteps, answersOf, verdictIn, type Answers } from './answers.js';
+import { answersInSteps, answersOf, simulatedQuestions, verdictIn, type Answers } from './answers.js';
 import { overTheDay } from './daily-load.js';
 import type { Question } from './judge.js';
-import { CANCELLED, fewestEvents, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
+import { CANCELLED, fewestEvents, runsOf, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 
@@ -91,14 +91,8 @@ function ofDesign(architecture: Architecture, options: VerdictOptions, budget: B
 }
 
 function* ofScenario(subject: Subject, scenario: Scenario, budget: Budget): Generator<number, Results> {
-  const questions = scenario.expectations.map((expectation, index): Question => ({
-    expectation,
-    index,
-    solved: null,
-    hasDoubt: false,
-    isWanted: true,
-  }));
-  const answers = yield* answersInSteps(subject, questions, budget);
+  const questions = simulatedQuestions(scenario.expectations);
+  const answers = yield* answersInSteps(runsOf(subject, budget), questions, budget);
   return withAnswers(measuredIn(subject, answers, budget), questions, answers, budget);
 }
 

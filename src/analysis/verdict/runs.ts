@@ -18,6 +18,7 @@ import { isDistorted } from '../metrics/shortcut-errors.js';
 import { omissionText, withoutDistorted } from '../metrics/shortcut-gaps.js';
 import { omittedContention } from '../records/contention.js';
 import { FLUID_EVENTS, fluidObstacle, obstacleAmong } from './fluid.js';
+import type { RunSize } from './run-size.js';
 
 /** Events that the simulations of one call may take: 10 to 20 seconds of one core. */
 export const VERDICT_EVENTS = 60_000_000;
@@ -50,6 +51,8 @@ export interface Budget {
   spent: number;
   readonly signal: { readonly aborted: boolean } | undefined;
   readonly onProgress: ((ratio: number) => void) | undefined;
+  /** Called after the first replication of each judged run. Its results are enough for charts, and not for verdicts. */
+  readonly onFirstReplication?: (results: () => Results) => void;
 }
 
 export interface Run {
@@ -67,6 +70,8 @@ export interface Run {
 /** The reason why no further run follows. */
 export type End =
   | { readonly cause: 'done' | 'cancelled' }
+  /** The full run is the quickest way to an answer. */
+  | { readonly cause: 'full-run' }
   /** `problem` is the reason why no shortcut applies. */
   | { readonly cause: 'budget'; readonly events: number; readonly problem?: string }
   | { readonly cause: 'error'; readonly results: Results };
@@ -102,19 +107,66 @@ export function* runsOf(subject: Subject, budget: Budget): Generator<Run, End> {
   return yield* fullRuns(subject, budget);
 }
 
+/** Events that a quick answer may spend on open verdicts after its first results: two or three seconds of one core. */
+const REFINING_EVENTS = 10_000_000;
+
+/** The runs that answer sooner than a full run of this size, the quickest first. They set the events of the budget. */
+export function* quickRuns(asked: Subject, full: RunSize, budget: Budget): Generator<Run, End> {
+  const fillsSlowly = full.fill >= FLUID_EVENTS / 2 && budget.onFirstReplication !== undefined;
+  if (full.events < LARGE && !fillsSlowly) return { cause: 'full-run' };
+  const subject = { ...asked, asked: { ...asked.asked, replications: Math.min(STANDARD, asked.asked?.replications ?? STANDARD) } };
+  const { compiled, experiment, duration } = subject;
+  const plan = planOf(compiled.network, experiment, { seed: 0, duration, replications: FEWEST, shortcut: ANY_SHORTCUT });
+  if (typeof plan === 'string') return { cause: 'full-run' };
+  if (full.events < LARGE) {
+    // The fluid model fills no cache, so its charts come seconds earlier.
+    const settings = { duration: plan.duration, looks: [1], shortcut: FLUID, most: FLUID_EVENTS / FEWEST };
+    if (!fluidObstacle(compiled, experiment, plan.duration))
+      simulated(subject, budget, settings, () => ({ isSteady: false, size: 1 / STANDARD })).next();
+    return { cause: 'full-run' };
+  }
+  const fewReplications = (): Generator<Run, End> => {
+    budget.events = budget.spent + LARGE;
+    return fullRuns(subject, budget);
+  };
+  if ((plan.events * STANDARD) / FEWEST < LARGE) return yield* fewReplications();
+  budget.events = Math.min(VERDICT_EVENTS, full.events / 2);
+  const fluid = yield* fluidRuns(subject, plan, budget, budget.events);
+  if (fluid.cause === 'cancelled' || fluid.cause === 'error') return fluid;
+  // Two threads make this run while one makes half of its replications.
+  if (full.events < 2 * LARGE) return { cause: 'full-run' };
+  if (plan.events < LARGE) return yield* fewReplications();
+  // Without a full run to offer, the answer gets the whole budget.
+  const refining = full.events === Infinity ? Infinity : REFINING_EVENTS;
+  if (fluid.cause === 'done') budget.events = Math.min(budget.events, budget.spent + refining);
+  const partial = partialRuns(subject, plan, budget, budget.events, fluid.cause === 'budget' ? fluid.problem : undefined);
+  let step = partial.next();
+  for (; !step.done; step = partial.next()) {
+    yield step.value;
+    // The next run takes at least twice the events of those so far.
+    if (2 * budget.spent > refining) return { cause: 'budget', events: plan.events };
+  }
+  return step.value;
+}
+
 /** The fluid model, and then the kernel with a part of the requests, until `most` events are spent. */
 function* shortcutRuns(subject: Subject, plan: Plan, budget: Budget, most: number): Generator<Run, End> {
+  const end = yield* fluidRuns(subject, plan, budget, most);
+  if (end.cause === 'cancelled' || end.cause === 'error') return end;
+  return yield* partialRuns(subject, plan, budget, most, end.cause === 'budget' ? end.problem : undefined);
+}
+
+/** The run of the fluid model, where it applies. */
+function* fluidRuns(subject: Subject, plan: Plan, budget: Budget, most: number): Generator<Run, End> {
   const { compiled, experiment } = subject;
   const obstacle = fluidObstacle(compiled, experiment, plan.duration);
   if (obstacle ?? most - budget.spent < FLUID_EVENTS)
-    return yield* partialRuns(subject, plan, budget, most, obstacle && omissionText(obstacle));
+    return { cause: 'budget', events: plan.events, ...(obstacle && { problem: omissionText(obstacle) }) };
   // Further replications would repeat the biases, and narrow the interval without a reason.
   const looks = [Math.max(FEWEST, Math.min(STANDARD, subject.asked?.replications ?? STANDARD))];
   // A model that hardly converges leaves events for the kernel.
   const settings = { duration: plan.duration, looks, shortcut: FLUID, most: (budget.spent + FLUID_EVENTS + most) / 2 };
-  const end = yield* simulated(subject, budget, settings, () => ({ isSteady: false, size: 1, lacksFullRun: most === budget.events }));
-  if (end.cause === 'cancelled' || end.cause === 'error') return end;
-  return yield* partialRuns(subject, plan, budget, most, end.cause === 'budget' ? end.problem : undefined);
+  return yield* simulated(subject, budget, settings, () => ({ isSteady: false, size: 1, lacksFullRun: most === budget.events }));
 }
 
 /** Finer and finer scales and samples. The first scaled system only serves for comparison. `obstacle` is that of the fluid model. */
@@ -213,6 +265,8 @@ function* simulated(
   const omitted = shortcut && !(shortcut.fluid && compiled.network.ledger) ? omittedContention(compiled.design) : [];
   let isDone = false;
   let checked = 0;
+  const resultsSoFar = (): Results => resultsOf(compiled, simulation.measurements(0), { ...subject, seed, coarser, omitted });
+  let onFirst = (shortcut?.scale ?? 1) === 1 || coarser ? budget.onFirstReplication : undefined;
   for (const count of looks) {
     if (isDone) break;
     while (!isDone && simulation.finished < count) {
@@ -233,9 +287,11 @@ function* simulated(
       const obstacle = simulation.omitted.length > checked && obstacleAmong(compiled.network, [...omitted, ...simulation.omitted]);
       if (obstacle) return { cause: 'budget', events: budget.spent, problem: omissionText(obstacle) };
       checked = simulation.omitted.length;
+      if (simulation.finished === 0) continue;
+      onFirst?.(() => withoutDistorted(resultsSoFar()));
+      onFirst = undefined;
     }
-    const results = resultsOf(compiled, simulation.measurements(0), { ...subject, seed, coarser, omitted });
-    yield { subject, plan: simulation.planned, results, ...describe(simulation.finished) };
+    yield { subject, plan: simulation.planned, results: resultsSoFar(), ...describe(simulation.finished) };
   }
   return { cause: 'done' };
 }

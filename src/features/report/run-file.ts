@@ -144,8 +144,20 @@ const ResultsShape = v.object({
   stories: v.exactOptional(StoriesShape),
   anomalies: v.exactOptional(AnomaliesShape),
   timeline: v.nullable(v.object({ step: v.pipe(number, v.gtValue(0)), series: named(Course) })),
+  quick: v.exactOptional(v.object({ fullSeconds: v.nullable(number) })),
   run: v.nullable(
     v.object({
+      shortcut: v.exactOptional(
+        v.object({
+          scale: number,
+          simulatedTime: number,
+          sampleEvents: number,
+          // JSON has null for an infinite value.
+          distortion: v.fallback(number, Infinity),
+          faultError: v.fallback(number, Infinity),
+          fluid: v.exactOptional(v.literal(true)),
+        }),
+      ),
       events: number,
       simulatedSeconds: number,
       warmupSeconds: number,

@@ -36,9 +36,11 @@ function settingDifferences(before: TitledResults, now: TitledResults): string[]
   const { scenario, titles, seed, run } = before;
   if (variantText(before) !== variantText(now)) return [variantText(before) || 'base design'];
   if (scenario !== now.scenario) return [scenario === null ? 'Steady state' : nameText(titles?.scenarios, scenario)];
+  const isSameMethod = (before.quick === undefined) === (now.quick === undefined);
   return [
     ...(seed === now.seed ? [] : [`seed was ${seed ?? 'not set'}`]),
-    ...(run && run.replications !== now.run?.replications ? [`replications were ${run.replications}`] : []),
+    ...(isSameMethod ? [] : [before.quick ? 'quick answer' : 'full run']),
+    ...(isSameMethod && run && run.replications !== now.run?.replications ? [`replications were ${run.replications}`] : []),
   ];
 }
 

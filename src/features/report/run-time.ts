@@ -3,7 +3,7 @@ import { formatQuantity } from '../../model/index.js';
 /** Wall time in seconds after which the progress of a run tells how long it takes. */
 const MIN_ELAPSED = 1;
 /** Wall time in seconds of a run that is announced as long. */
-const LONG = 10;
+export const LONG_RUN_SECONDS = 10;
 
 /** Estimates the wall time of a simulation from its progress. Times are in seconds. */
 export class RunTime {
@@ -28,13 +28,13 @@ export class RunTime {
   /** The remaining time of a long run as text, such as `about 3m 20s`. Null for a short run. */
   remainingText(ratio: number): string | null {
     const total = this.total(ratio);
-    return total === null || total < LONG ? null : roughTime(total - this.#elapsed);
+    return total === null || total < LONG_RUN_SECONDS ? null : roughTime(total - this.#elapsed);
   }
 
   /** The time of a long run as text, such as `about 3m 20s`. Null for a short run. */
   totalText(ratio: number): string | null {
     const total = this.total(ratio);
-    return total === null || total < LONG ? null : roughTime(total);
+    return total === null || total < LONG_RUN_SECONDS ? null : roughTime(total);
   }
 
   get #elapsed(): number {

@@ -11,6 +11,7 @@ export const StoredRunShape = v.object({
   number: v.exactOptional(v.number()),
   design: v.exactOptional(v.object({ hash: Text, components: Pairs, values: v.array(v.tuple([Text, Text, Text])), parts: Pairs })),
   origin: v.exactOptional(Text),
+  isEarly: v.exactOptional(v.boolean()),
   uri: Text,
   results: v.pipe(
     v.unknown(),

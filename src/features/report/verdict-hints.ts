@@ -8,11 +8,11 @@ import { escaped } from './markdown.js';
 import { accuracyText, expectationSentence, mark, outcomeText, verdict } from './metric-text.js';
 import { butText } from '../../catalogue/contracts/scenarios/caveat-text.js';
 
-/** The simulation behind some verdicts. `full` is a run that the user has started. */
+/** The simulation behind some verdicts. `quick` and `full` are runs that the user has started. */
 export type SimulationState =
   | { readonly type: 'none' | 'pending' }
   | { readonly type: 'failed'; readonly error: string }
-  | { readonly type: 'background' | 'full'; readonly seed: number };
+  | { readonly type: 'background' | 'quick' | 'full'; readonly seed: number };
 
 /** The verdicts of a design or of a scenario, in the order of its expectations. A scenario without a simulation has none. */
 export interface ShownVerdicts {
@@ -21,6 +21,7 @@ export interface ShownVerdicts {
 }
 
 const LONGER = 'Give the design more margin, or raise the setting arch.simulation.replications and simulate.';
+const RUN_NAMES = { background: 'The background simulation', quick: 'The quick run', full: 'The full run' };
 const PENDING = 'A simulation is pending.';
 
 /** The hint behind an expectation: `✓ 241ms`. Null when there is neither a verdict nor a background simulation. */
@@ -91,7 +92,7 @@ function originSentences(result: ExpectationResult, simulation: SimulationState)
     result.passed === null ? 'The solver cannot decide this.' : `Solved with queueing theory${accuracy ? ` (${accuracy})` : ''}.`;
   if (simulation.type === 'failed') return `${solved} ${failureText(simulation.error)}`;
   if (!('seed' in simulation)) return simulation.type === 'pending' && result.passed !== null ? `${solved} ${PENDING}` : solved;
-  const run = `${simulation.type === 'full' ? 'The full run' : 'The background simulation'} (seed ${simulation.seed})`;
+  const run = `${RUN_NAMES[simulation.type]} (seed ${simulation.seed})`;
   switch (confirmationOf(result)) {
     case 'confirmed':
     case 'overruled':
@@ -100,7 +101,7 @@ function originSentences(result: ExpectationResult, simulation: SimulationState)
       return `${run} has decided this.`;
     case 'unconfirmed':
       if (result.overBudget && simulation.type === 'background')
-        return `${result.engine === 'solver' ? `${solved} ` : ''}${result.engine === 'simulator' && result.value !== null ? `The value so far is ${outcomeText(result)}. ` : ''}The run is too large for the background. Simulate runs it in full.`;
+        return `${result.engine === 'solver' ? `${solved} ` : ''}${result.engine === 'simulator' && result.value !== null ? `The value so far is ${outcomeText(result)}. ` : ''}The run is too large for the background. Simulate offers the full run.`;
       if (result.passed === null && result.engine === 'simulator' && result.value !== null && result.ci)
         return `${run} has measured ${outcomeText(result)} (${fitRangeText(result.ci, result.unit)} with 95 % confidence), which does not decide this. ${LONGER}`;
       return result.passed === null ? `${run} could not decide this.` : `${solved} ${run} has neither confirmed nor overruled it.`;

@@ -122,6 +122,7 @@ export interface SolveOptions {
 }
 
 export interface SimulateOptions {
+  readonly quiet?: boolean;
   readonly format: string;
   readonly details?: boolean;
   readonly fail: boolean;

@@ -32,7 +32,7 @@ import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
 import * as protocol from '../../protocol/designs.js';
 import { REPAIRS, type RepairsParams, type RepairsResult } from '../../protocol/repairs.js';
-import { reportResult, simulateResult } from './simulation/job-outcomes.js';
+import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
 import type { SuggestionPool } from './optimize/suggestion-job.js';
 import { connectSuggestions } from './optimize/suggestions.js';
@@ -398,15 +398,20 @@ function addSimulation(
           settings: { scenario, seed, replications, duration, playback: true },
           timed: true,
           ranged: true,
+          staging: { type: params.quick === true ? 'quick' : 'full' },
         },
-        ({ ratio, flows }) => {
-          const progress: protocol.ProgressParams = { run, ratio, flows };
+        ({ early, ...state }) => {
+          const progress: protocol.ProgressParams = {
+            run,
+            ...state,
+            ...(early && { early: { stage: early.stage, ...simulatedDesign(early.results, current.architecture) } }),
+          };
           void connection.sendNotification(protocol.PROGRESS, progress);
         },
         signal,
       );
       const result = simulateResult(outcome, current.architecture);
-      if (result.ok) confirmation.addFullRun(current.architecture, result.results);
+      if (result.ok) confirmation.addRun(current.architecture, result.results);
       return result;
     },
   );

@@ -6,7 +6,8 @@ import {
   type SimulationShare,
 } from '../../analysis/index.js';
 import { simulateJob } from '../../api/simulate-in-process.js';
-import type { SimulationJob } from '../../api/simulation-job.js';
+import type { EarlyResults, SimulationJob } from '../../api/simulation-job.js';
+import { simulateInStages, type StagingHost } from '../../api/staged-simulation.js';
 import { removePrototypes } from '../../model/index.js';
 import type { FlowProgress, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { WorkerPool } from './worker-pool.js';
@@ -23,6 +24,9 @@ export interface SimulationProgress {
   /** 0 to 1. */
   readonly ratio: number;
   readonly flows: readonly FlowProgress[];
+  /** True while the ratio is that of a quick answer, which says nothing about the time of a full run. */
+  readonly isQuick?: boolean;
+  readonly early?: EarlyResults;
 }
 
 export type SimulationPool = WorkerPool<SimulationJob, SimulationProgress, Results>;
@@ -46,17 +50,29 @@ export function runSimulationJob(
     if (outcome.type === 'done') return outcome.result;
     throw new Error(outcome.type === 'failed' ? outcome.error : 'a thread was cancelled');
   };
-  return simulateArchitectureShared(
-    architecture,
-    timed === true ? { ...settings, now: () => performance.now() } : settings,
-    paced(onProgress),
-    threads ?? available,
-    async (count) => {
-      helpers.prepare(count);
-      await helpers.started();
-      return Array.from({ length: count }, () => runShare);
+  const startHelpers = async (count: number): Promise<(typeof runShare)[]> => {
+    helpers.prepare(count);
+    await helpers.started();
+    return Array.from({ length: count }, () => runShare);
+  };
+  const onQuick = paced((progress) => {
+    onProgress({ ...progress, isQuick: true });
+  });
+  const host: StagingHost = {
+    threads: threads ?? available,
+    fullRun: (own, prepared) => simulateArchitectureShared(architecture, own, paced(onProgress), host.threads, startHelpers, prepared),
+    onQuickProgress: (ratio) => {
+      onQuick(ratio, () => []);
     },
-  ).then((results) => (ranged === true ? withLikelyRanges(architecture, results) : results));
+    onEarly: (early) => {
+      onProgress({ ratio: early.stage === 'charts' ? 0 : 1, flows: [], early });
+    },
+  };
+  const clocked = timed === true ? { ...settings, now: () => performance.now() } : settings;
+  const running = job.staging
+    ? simulateInStages(architecture, clocked, job.staging, host)
+    : simulateArchitectureShared(architecture, clocked, paced(onProgress), host.threads, startHelpers);
+  return running.then((results) => (ranged === true ? withLikelyRanges(architecture, results) : results));
 }
 
 function paced(onProgress: (progress: SimulationProgress) => void): OnProgress {

@@ -14,6 +14,8 @@ export const MAX_RUNS = 20;
 /** Actions of the results panel that the simulation commands implement. */
 export interface Runner {
   repeat(run: StoredRun): void;
+  /** Makes the run that a quick answer stands in for. */
+  runInFull(run: StoredRun): void;
   stop(): void;
   /** Moves the diagrams to a second of a run. */
   seek(run: StoredRun, at: number): void;
@@ -39,6 +41,7 @@ export class ResultsClient {
   #runner: Runner | undefined;
   /** Latest progress message of a running simulation. */
   #progress: ToResults | null = null;
+  #preview: ToResults | null = null;
   /** Watches the design of the shown run while the page is open. */
   #watch: Subscription | undefined;
   #repairs: RepairClient | undefined;
@@ -68,7 +71,13 @@ export class ResultsClient {
     this.host.post(this.#progress);
   }
 
+  showPreview(results: StoredRun['results']): void {
+    this.#preview = { type: 'preview', results };
+    this.host.post(this.#preview);
+  }
+
   showEnd(error: string | null): void {
+    this.#preview = null;
     this.#progress = null;
     this.host.post({ type: 'ended', error });
   }
@@ -78,8 +87,9 @@ export class ResultsClient {
     return Math.max(0, ...this.#runs.filter((run) => run.uri === uri).map(({ number = 0 }) => number)) + 1;
   }
 
-  /** Shows a run and stores it for comparisons. */
+  /** Shows a run and stores it for comparisons. It replaces its early version. */
   show(run: StoredRun): void {
+    this.#preview = null;
     this.#progress = null;
     this.#runs = [run, ...this.#runs.filter(({ id }) => id !== run.id)].slice(0, MAX_RUNS);
     // The baseline stays selected while the same scenario runs again.
@@ -136,6 +146,8 @@ export class ResultsClient {
     else if (request.type === 'replay') this.replay(request.expectation);
     else if (request.type === 'again') {
       if (this.#shown) this.#runner?.repeat(this.#shown);
+    } else if (request.type === 'full') {
+      if (this.#shown) this.#runner?.runInFull(this.#shown);
     } else if (request.type === 'compare') {
       this.#base = this.#runs.find(({ id }) => id === request.id) ?? null;
       this.#sendRun();
@@ -166,6 +178,7 @@ export class ResultsClient {
   #sendState(): void {
     this.#sendRun();
     if (this.#progress) this.host.post(this.#progress);
+    if (this.#preview) this.host.post(this.#preview);
   }
 
   #sendRun(): void {

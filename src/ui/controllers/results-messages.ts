@@ -13,7 +13,7 @@ const Index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const Message = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready']) }),
-  v.strictObject({ type: v.picklist(['again', 'stop', 'save', 'share', 'copy', 'simulate', 'diagram']) }),
+  v.strictObject({ type: v.picklist(['again', 'full', 'stop', 'save', 'share', 'copy', 'simulate', 'diagram']) }),
   v.strictObject({ type: v.literal('compare'), id: v.nullable(Name) }),
   v.strictObject({ type: v.literal('explain'), flow: v.nullable(Name) }),
   v.strictObject({ type: v.literal('findRepairs'), run: Name, expectation: Index }),

@@ -8,6 +8,7 @@ import {
   OUTLINE,
   SIMULATE,
   type OutlineResult,
+  type SimulatedDesign,
   type SimulateParams,
   type SimulateResult,
   type StoredRun,
@@ -24,6 +25,8 @@ const Argument = v.object({
   seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   replications: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100))),
   duration: v.optional(v.nullable(v.pipe(v.number(), v.finite(), v.gtValue(0)))),
+  /** True simulates every request, however long that takes. */
+  full: v.optional(v.boolean()),
 });
 type Argument = v.InferOutput<typeof Argument>;
 
@@ -71,12 +74,14 @@ export class SimulationClient {
     private readonly results: ResultsClient,
     private readonly host: SimulationHost,
   ) {
+    const repeat = (full: boolean, run: StoredRun): void => {
+      this.#repeat(run, full).catch((error: unknown) => {
+        services.dialogs.showError(messageOf(error));
+      });
+    };
     results.setRunner({
-      repeat: (run) => {
-        this.#repeat(run).catch((error: unknown) => {
-          services.dialogs.showError(messageOf(error));
-        });
-      },
+      repeat: repeat.bind(null, false),
+      runInFull: repeat.bind(null, true),
       stop: this.stop.bind(this),
       seek: ({ uri, design, results: shown }, at) => {
         if (design) host.diagrams.showPlayback(uri, { playback: playbackOf(shown), hash: design.hash, isRestored: false, at });
@@ -113,10 +118,11 @@ export class SimulationClient {
     const parsedArgument = v.safeParse(Argument, argument);
     const scenario = parsedArgument.success ? parsedArgument.output.scenario : await pickScenario(outline, this.services.dialogs);
     if (scenario === undefined) return undefined;
-    const chosen: Argument = parsedArgument.success ? parsedArgument.output : { scenario };
+    // The next run is quick again, so that an edit gets its answer in seconds.
+    const { full = false, ...chosen }: Argument = parsedArgument.success ? parsedArgument.output : { scenario };
     this.#last = { uri, argument: chosen };
     const { seed = settings.seed, replications = settings.replications, duration = settings.duration } = chosen;
-    return this.#runNow({ uri, scenario, seed, replications, duration, run: randomId() }, outline);
+    return this.#runNow({ uri, scenario, seed, replications, duration, quick: !full, run: randomId() }, outline);
   }
 
   /** Replays the first failure of a scenario. It is simulated unless a run of the current text has failed. */
@@ -132,10 +138,10 @@ export class SimulationClient {
     return results;
   }
 
-  async #repeat({ uri, results }: StoredRun): Promise<void> {
+  async #repeat({ uri, results }: StoredRun, full: boolean): Promise<void> {
     if (uri === '') return;
     const isLastRun = this.#last?.uri === uri && this.#last.argument.scenario === results.scenario;
-    await this.run(uri, isLastRun ? this.#last?.argument : { scenario: results.scenario });
+    await this.run(uri, { ...(isLastRun && this.#last?.argument), scenario: results.scenario, full });
   }
 
   stop(): void {
@@ -156,20 +162,15 @@ export class SimulationClient {
       this.services.dialogs.showError(result.error);
       return undefined;
     }
-    const { uri } = params;
-    const { design, results } = result;
-    const run = {
-      id: params.run,
-      title: titleOf(results),
-      number: this.results.nextNumber(uri),
-      design,
-      origin: originOf(uri),
-      uri,
-      results,
-    };
+    const run = this.#storedRun(params, result);
     this.results.show(run);
     this.host.finished(run);
-    return results;
+    return run.results;
+  }
+
+  #storedRun({ uri, run: id }: SimulateParams, { design, results }: SimulatedDesign): StoredRun & SimulatedDesign {
+    const number = this.results.runs.find((early) => early.id === id)?.number ?? this.results.nextNumber(uri);
+    return { id, title: titleOf(results), number, design, origin: originOf(uri), uri, results };
   }
 
   /** Returns undefined when the run was cancelled. */
@@ -186,10 +187,17 @@ export class SimulationClient {
       const runTime = new RunTime();
       // The first progress of the server can take seconds.
       this.results.showProgress({ title, ratio: 0, flows: [], titles });
-      const listener = connection.onProgress(({ run, ratio, flows = [] }) => {
-        if (run !== params.run) return;
+      const listener = connection.onProgress(({ run, ratio, flows = [], isQuick = false, early }) => {
+        if (run !== params.run || signal.aborted) return;
+        if (early?.stage === 'charts') this.results.showPreview(early.results);
+        else if (early) {
+          this.results.show({ ...this.#storedRun(params, early), isEarly: true });
+          this.results.showProgress({ title, ratio, flows, titles, isExplaining: true });
+          report({ percent: 100, timeLeft: null, flows: [] });
+        }
+        if (early) return;
         const percent = Math.floor(ratio * 100);
-        const timeLeft = runTime.remainingText(ratio);
+        const timeLeft = isQuick ? null : runTime.remainingText(ratio);
         // Each update repaints three places. A slow window falls behind with ten updates per second.
         if (percent === shown && performance.now() - shownAt < 1000) return;
         shownAt = performance.now();

@@ -23,10 +23,11 @@ export function runList(runs: readonly StoredRun[], shown: StoredRun | null): Ru
   return { all: runs.map((run) => ({ id: run.id, label: labelOf(run) })), shown: shown?.id ?? '' };
 }
 
-function labelOf({ number, uri, title, results: { scenario, titles } }: StoredRun): string {
+function labelOf({ number, uri, title, results: { scenario, titles, quick } }: StoredRun): string {
   if (uri === '') return title;
   const name = scenario === null ? 'Steady state' : (titles?.scenarios.find(([id]) => id === scenario)?.[1] ?? scenario);
-  return number === undefined ? name : `Run ${number}: ${name}`;
+  const label = quick ? `${name} (quick)` : name;
+  return number === undefined ? label : `Run ${number}: ${label}`;
 }
 
 /** Messages of the extension to the webview that contains the tabs. */

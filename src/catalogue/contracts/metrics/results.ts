@@ -1,6 +1,7 @@
 import type { Impact } from '../scenarios/impact.js';
 import type { Period, Variant } from '../../../model/index.js';
 import type { Accuracy, Bounds, Doubt, RetryOverload, ShortcutFacts } from '../../../queueing/network/index.js';
+import type { QuickAnswer } from './quick-answer.js';
 import type { SoFar } from '../../../queueing/simulator/index.js';
 import type { IgnoredCause } from '../ignored-value.js';
 import type { AnomalyFigures } from './anomalies.js';
@@ -60,6 +61,8 @@ export interface Results extends Variant {
     /** Set when only some of the requests were simulated. The intervals include the error of that. */
     readonly shortcut?: ShortcutFacts;
   } | null;
+  /** Set when the results stand in for a longer run. */
+  readonly quick?: QuickAnswer;
   /** The simulations behind the verdicts: the events of all of them, and the size of the last one. Absent when none has run. */
   readonly confirmation?: { readonly seed: number; readonly events: number; readonly replications: number; readonly duration: number };
   readonly notes: readonly string[];

@@ -23,6 +23,7 @@ import type { Architecture, Finding } from '../../../model/index.js';
 import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
 import type { SimulateOptions } from '../options.js';
 import { printRunFailures } from '../output/expectations.js';
+import { quickAnswerText } from '../output/quick-answer.js';
 import { printResults } from '../output/results.js';
 import { resultsPage } from '../output/results-page.js';
 import type { SimulationJob, SimulationPool, SimulationProgress } from '../../../platform/workers/simulation.js';
@@ -101,21 +102,28 @@ async function simulateAll(
 ): Promise<Simulated> {
   const { architecture, results, findings, label } = await load();
 
+  let wantsQuickAnswers = options.quiet !== true;
   const one = async (name: string, job: SimulationJob): Promise<Results> => {
     terminal.progress(`simulating ${name}`, 0);
     const runTime = new RunTime();
     let isAnnounced = false;
-    const onProgress = ({ ratio, flows }: SimulationProgress): void => {
-      const time = isAnnounced ? null : runTime.totalText(ratio);
+    const onProgress = ({ ratio, flows, isQuick = false, early }: SimulationProgress): void => {
+      if (early) {
+        terminal.note(quickAnswerText(early.results));
+        // The first long run answers for the later ones too.
+        wantsQuickAnswers = false;
+        return;
+      }
+      const time = isAnnounced || isQuick ? null : runTime.totalText(ratio);
       if (time !== null) {
         terminal.note(
           `Simulating ${name} takes ${time}. A shorter --duration or fewer --replications take less, with wider confidence intervals.`,
         );
         isAnnounced = true;
       }
-      terminal.progress(`simulating ${name}`, ratio, flows.map((flow) => `${progressText(flow)} so far`).join('; '));
+      terminal.progress(`${isQuick ? 'estimating' : 'simulating'} ${name}`, ratio, flows.map((flow) => `${progressText(flow)} so far`).join('; '));
     };
-    const { architecture: design, ...request } = job;
+    const { architecture: design, staging: _, ...request } = job;
     const results = await storedAnswer('simulate', [design], request, async () =>
       simulated(await simulations.run(job, onProgress, signal), name),
     );
@@ -125,7 +133,15 @@ async function simulateAll(
   };
   const { seed } = options;
   const timed = options.format === 'junit';
-  const runner: Runner = merged ?? ((settings) => one(settings.scenario ?? architecture.name, { architecture, settings, timed }));
+  const scenarios = plannedRuns(architecture, { ...options, subject: file }).map(({ scenario }) => scenario);
+  const inThreads: Runner = (settings, index) =>
+    one(settings.scenario ?? architecture.name, {
+      architecture,
+      settings,
+      timed,
+      ...(wantsQuickAnswers && { staging: { type: 'quick-first', later: scenarios.slice(index + 1) } }),
+    });
+  const runner = merged ?? inThreads;
   const runs = (await simulateDesign(architecture, { ...options, subject: file }, runner)).map((run) => withLabels(run, label));
   const runtime: Runtime = { simulate: (job) => one('the loss of a region', job) };
   return {

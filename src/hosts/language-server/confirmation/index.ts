@@ -29,8 +29,8 @@ export interface Verdicts {
 
 /** The background simulation, with the verdicts that it and the user's runs have given. */
 export interface Confirmation extends Verdicts {
-  /** Stores the verdicts of a run that the user has started. They replace those of the background simulation. */
-  addFullRun(architecture: Architecture, results: Results): void;
+  /** Stores the verdicts of a run that the user has started. They replace those of the background simulation, except open quick ones. */
+  addRun(architecture: Architecture, results: Results): void;
   /** Stops the running simulation after a change of a text. */
   interrupt(): void;
   /** Follows a change of the visible designs. */
@@ -139,12 +139,14 @@ export function createConfirmation(host: ConfirmationHost): Confirmation {
         findings: withSimulatedFindings(findings, architecture, runs),
       };
     },
-    addFullRun: (architecture, results) => {
-      const { scenario, seed } = results;
+    addRun: (architecture, results) => {
+      const { scenario, seed, quick } = results;
       const solved = scenario === null ? analyses.get(architecture)?.results : null;
       const expectations = solved ? verdictsAfterRun(of(architecture, null).expectations, results) : results.expectations;
       if (expectations.length === 0) return;
-      store.add(architecture, scenario, { expectations, simulation: { type: 'full', seed: seed ?? DEFAULT_SEED } });
+      // The background simulation has a larger budget.
+      if (quick && settings.get(architecture.file)?.background === true && expectations.some(({ passed }) => passed === null)) return;
+      store.add(architecture, scenario, { expectations, simulation: { type: quick ? 'quick' : 'full', seed: seed ?? DEFAULT_SEED } });
       fixes.check(architecture.file);
       onChange(architecture.file);
     },

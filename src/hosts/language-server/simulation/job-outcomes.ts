@@ -3,8 +3,12 @@ import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { titlesOf } from '../../../features/report/index.js';
 import type { Outcome } from '../../../platform/workers/worker-pool.js';
 import { designHash, snapshotOf } from '../designs/design-snapshot.js';
-import type { ReportResult, SimulateResult } from '../../../protocol/designs.js';
+import type { ReportResult, SimulatedDesign, SimulateResult } from '../../../protocol/designs.js';
 import type { MeasuredReport } from '../../../protocol/reports.js';
+
+export function simulatedDesign(results: Results, architecture: Architecture): SimulatedDesign {
+  return { results: { ...results, titles: titlesOf(architecture) }, design: snapshotOf(architecture) };
+}
 
 /** The answer to a request for a simulation. */
 export function simulateResult(outcome: Outcome<Results>, architecture: Architecture): SimulateResult {
@@ -12,7 +16,7 @@ export function simulateResult(outcome: Outcome<Results>, architecture: Architec
   if (outcome.type === 'done') {
     const { result } = outcome;
     return result.error === undefined
-      ? { ok: true, results: { ...result, titles: titlesOf(architecture) }, design: snapshotOf(architecture) }
+      ? { ok: true, ...simulatedDesign(result, architecture) }
       : { ok: false, error: result.error };
   }
   const problem = { start: 'The simulator could not be started', thread: 'The simulation stopped', job: 'The simulator failed' }[

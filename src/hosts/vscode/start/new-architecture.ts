@@ -1,19 +1,9 @@
 import * as vscode from 'vscode';
-import { example, EXAMPLE_TEMPLATES, filesOf, type Template } from '../../../platform/files/templates.js';
+import { filesOf, type Template } from '../../../platform/files/templates.js';
 import { fileName } from '../documents/documents.js';
-import { FIRST_DESIGN, FIRST_RATE } from './first-design.js';
+import { FIRST_RATE } from './first-design.js';
+import { FIRST, TEMPLATES } from './templates.js';
 import { arrangeBesideWalkthrough } from './walkthrough-layout.js';
-
-const FIRST: Template = { name: 'first', title: 'a web site whose comments lead through the first steps', text: FIRST_DESIGN };
-/** The extension has no folder of examples, so it offers more of them than the command line. */
-const TEMPLATES = [
-  FIRST,
-  example('shop', 'an online shop with a cache, a database failover and a zone outage'),
-  example('messaging', 'a queue with two consumer groups and their lag'),
-  example('recovery', 'a warm standby and the loss of a region'),
-  example('web_application', 'sixty components in two regions'),
-  ...EXAMPLE_TEMPLATES,
-];
 
 /**
  * Opens the template with this name, or the one that the user chooses, and its diagram. A single file opens as an unsaved document. The

@@ -15,7 +15,7 @@ import { LineChart } from './line-chart.js';
 import { MessageButton } from './message-button.js';
 import { withCode } from './names.js';
 import { Repairs } from './repairs.js';
-import { hasSource, host } from './state.js';
+import { hasSource, host, running } from './state.js';
 import { butText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 
 function toneOf(result: ExpectationResult): string {
@@ -42,7 +42,7 @@ export function Answer({ run, base }: { readonly run: StoredRun; readonly base: 
       )}
       <Value expectation={expectation} results={results} base={base} />
       <Chart key={selected} expectation={expectation} results={results} base={base} />
-      <Cause expectation={expectation} results={results}>
+      <Cause expectation={expectation} results={results} missing={missingCause(run)}>
         {failsAt !== null && (
           <MessageButton
             kind="link"
@@ -149,8 +149,19 @@ function Chart({ expectation, results, base }: PartProps): JSX.Element | null {
   );
 }
 
+function missingCause({ isEarly = false }: StoredRun): string {
+  if (!isEarly) return 'the run does not show a single one. The summary below names the busiest components';
+  return running.value?.isExplaining === true ? 'further runs are searching for it' : 'the search for it was stopped';
+}
+
+interface CauseProps extends Omit<PartProps, 'base'> {
+  /** The text for a failure without a cause. */
+  readonly missing: string;
+  readonly children: ComponentChildren;
+}
+
 /** The cause of a failure, or the reason for an unknown verdict. A run without a failure shows trouble that no expectation covers. */
-function Cause({ expectation, results, children }: Omit<PartProps, 'base'> & { readonly children: ComponentChildren }): JSX.Element {
+function Cause({ expectation, results, missing, children }: CauseProps): JSX.Element {
   const { passed, why } = expectation;
   const reason = reasonText(expectation);
   const hasFailure = results.expectations.some((each) => each.passed === false);
@@ -160,7 +171,7 @@ function Cause({ expectation, results, children }: Omit<PartProps, 'base'> & { r
     <>
       {passed === false && (
         <p class="cause">
-          <b>Cause:</b> {withCode(why ?? 'the run does not show a single one. The summary below names the busiest components')}. {children}
+          <b>Cause:</b> {withCode(why ?? missing)}. {children}
         </p>
       )}
       {reason !== null && (

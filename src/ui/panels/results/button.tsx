@@ -39,7 +39,8 @@ export function Outdated({
 interface ProgressProps {
   /** `Simulating shop`. */
   readonly label: string;
-  readonly ratio: number;
+  /** Null when the amount of work is not known. */
+  readonly ratio: number | null;
   readonly onStop: () => void;
 }
 
@@ -47,9 +48,9 @@ export function Progress({ label, ratio, onStop }: ProgressProps): JSX.Element {
   return (
     <div class="progress" role="status">
       <span>
-        {label}, {Math.floor(ratio * 100)} %
+        {ratio === null ? `${label}…` : `${label}, ${Math.floor(ratio * 100)} %`}
       </span>
-      <progress max={1} value={ratio} aria-label={label} />
+      <progress max={1} value={ratio ?? 1} aria-label={label} />
       <Button kind="button" onPress={onStop}>
         Stop
       </Button>

@@ -12,11 +12,13 @@ const Repair = v.object({ title: Text, steps: Texts, outcome: Text, holds: v.nul
 const Message = v.variant('type', [
   v.object({
     type: v.literal('running'),
+    isExplaining: v.exactOptional(v.boolean()),
     title: Text,
     ratio: v.number(),
     flows: v.array(FlowProgress),
     titles: v.array(v.tuple([Text, v.nullable(Text)])),
   }),
+  v.object({ type: v.literal('preview'), results: StoredRunShape.entries.results }),
   v.object({ type: v.literal('outdated'), isOutdated: v.boolean() }),
   v.object({
     type: v.literal('repairs'),

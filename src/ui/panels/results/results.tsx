@@ -29,9 +29,10 @@ import { MetricsTable, type Row } from './metrics-table.js';
 import { MessageButton } from './message-button.js';
 import { Sparkline } from './line-chart.js';
 import { Name, withCode } from './names.js';
-import { errorMessage, hasSource, host, isOutdated, running, shownRun, type Running, type ShownRun } from './state.js';
+import { errorMessage, hasSource, host, isOutdated, preview, running, shownRun, type Running, type ShownRun } from './state.js';
 import { anomaliesOf, ANOMALY_WORDS } from '../../../features/report/anomalies.js';
 import { Anomalies } from './anomalies.js';
+import { Preview, QuickNotice } from './quick-answer.js';
 import { Stories } from './stories.js';
 
 const root = document.getElementById('results');
@@ -42,8 +43,9 @@ function Page(): JSX.Element {
   return (
     <main aria-busy={running.value !== null}>
       {message ? null : <h1>Simulation results</h1>}
-      {running.value ? <Progress label={`Simulating ${running.value.title}`} ratio={running.value.ratio} onStop={stop} /> : null}
+      {running.value ? <RunProgress {...running.value} /> : null}
       {running.value && running.value.flows.length > 0 ? <PreliminaryResults {...running.value} /> : null}
+      {preview.value ? <Preview results={preview.value} /> : null}
       {errorMessage.value === null ? null : (
         <p class="trouble" role="alert">
           {errorMessage.value}
@@ -61,6 +63,10 @@ function Page(): JSX.Element {
       )}
     </main>
   );
+}
+
+function RunProgress({ title, ratio, isExplaining = false }: Running): JSX.Element {
+  return <Progress label={isExplaining ? `Analysing ${title}` : `Simulating ${title}`} ratio={isExplaining ? null : ratio} onStop={stop} />;
 }
 
 /** Preliminary results. They change several times a second, so screen readers do not announce them. */
@@ -105,6 +111,7 @@ function Run({ run, base, others }: ShownRun): JSX.Element {
     <>
       <Heading run={run} />
       {isOutdated.value && !running.value ? <Outdated since="run" action="Simulate Again" onPress={runAgain} /> : null}
+      <QuickNotice run={run} />
       <Answer key={run.id} run={run} base={before} />
       {isJudged ? null : (
         <p>

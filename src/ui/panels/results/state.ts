@@ -1,6 +1,6 @@
 // The state of the results page, which follows the messages of its host.
 import { signal } from '@preact/signals';
-import type { RepairOffer, ToResults } from '../../../protocol/designs.js';
+import type { RepairOffer, StoredRun, ToResults } from '../../../protocol/designs.js';
 import { hasEditor } from '../abilities.js';
 import { connectResults } from './host.js';
 
@@ -11,6 +11,7 @@ export const host = connectResults();
 export const hasSource = hasEditor && !host.isStandalone;
 export const shownRun = signal<ShownRun | null>(null);
 export const running = signal<Running | null>(null);
+export const preview = signal<StoredRun['results'] | null>(null);
 export const errorMessage = signal<string | null>(null);
 export const isOutdated = signal(false);
 export const repairOffer = signal<RepairOffer | null>(null);
@@ -21,7 +22,11 @@ host.listen((message) => {
       running.value = message;
       errorMessage.value = null;
       return;
+    case 'preview':
+      preview.value = message.results;
+      return;
     case 'ended':
+      preview.value = null;
       running.value = null;
       errorMessage.value = message.error;
       return;
@@ -32,7 +37,9 @@ host.listen((message) => {
       repairOffer.value = message;
       return;
     case 'run':
-      running.value = null;
+      preview.value = null;
+      // The search for a fix starts when nothing runs, and needs the causes.
+      if (message.run.isEarly !== true) running.value = null;
       errorMessage.value = null;
       if (shownRun.value?.run.id !== message.run.id) isOutdated.value = false;
       shownRun.value = message;

@@ -1,0 +1,68 @@
+// A simulation for someone who waits: each part of the answer is reported as soon as it exists.
+import { withTestedCauses } from '../analysis/causes/tested.js';
+import { withOmissions } from '../analysis/origins/omissions.js';
+import { hasLikelyRanges } from '../analysis/origins/likely-ranges.js';
+import { prepareRun, type SimulationSettings } from '../analysis/simulate.js';
+import { quickAnswer } from '../analysis/verdict/quick-answer.js';
+import { expectedSeconds, fullRunSize } from '../analysis/verdict/run-size.js';
+import { needsTests } from '../analysis/verdict/wanted.js';
+import type { Results } from '../catalogue/contracts/metrics/results.js';
+import { LONG_RUN_SECONDS } from '../features/report/run-time.js';
+import type { Architecture } from '../model/index.js';
+import type { EarlyResults, Staging } from './simulation-job.js';
+
+type PreparedRun = NonNullable<ReturnType<typeof prepareRun>>;
+
+export interface StagingHost {
+  /** The threads of a full run. */
+  readonly threads: number;
+  readonly fullRun: (settings: SimulationSettings, prepared: PreparedRun | null) => Promise<Results>;
+  /** The progress of a quick answer, from 0 to 1. */
+  readonly onQuickProgress: (ratio: number) => void;
+  readonly onEarly: (early: EarlyResults) => void;
+}
+
+/** Returns the final results. Those of a full run do not depend on the staging. */
+export async function simulateInStages(
+  architecture: Architecture,
+  settings: SimulationSettings,
+  staging: Staging,
+  host: StagingHost,
+): Promise<Results> {
+  const run = prepareRun(architecture, settings);
+  if (!run) return host.fullRun(settings, run);
+  if (staging.type === 'quick-first') {
+    if (announce(run, host))
+      for (const scenario of staging.later) {
+        const later = prepareRun(architecture, { ...settings, scenario });
+        if (later) announce(later, host);
+      }
+    return host.fullRun(settings, run);
+  }
+  const quick = staging.type === 'quick' ? quickResults(run, host) : null;
+  const results = withOmissions(run.compiled.design, quick ?? (await host.fullRun({ ...settings, explains: false }, run)));
+  const hasMoreWork = results.expectations.some(needsTests) || (!run.scenario && hasLikelyRanges(architecture));
+  if (hasMoreWork && results.error === undefined) host.onEarly({ stage: 'verdicts', results });
+  return withTestedCauses(run, results);
+}
+
+function quickResults(run: PreparedRun, host: StagingHost): Results | null {
+  const size = fullRunSize(run);
+  const results = quickAnswer(run, size, {
+    onProgress: host.onQuickProgress,
+    onPreview: (preview) => {
+      host.onEarly({ stage: 'charts', results: preview });
+    },
+  });
+  return results && { ...results, quick: { fullSeconds: expectedSeconds(size, host.threads) } };
+}
+
+/** Reports the quick answer of a long run, and returns whether the run is long. A declined run takes shortcuts itself. */
+function announce(run: PreparedRun, host: StagingHost): boolean {
+  const size = fullRunSize(run);
+  const fullSeconds = expectedSeconds(size, host.threads);
+  if (fullSeconds === null || fullSeconds < LONG_RUN_SECONDS) return false;
+  const results = quickAnswer(run, size, { onProgress: host.onQuickProgress });
+  if (results) host.onEarly({ stage: 'verdicts', results: { ...withOmissions(run.compiled.design, results), quick: { fullSeconds } } });
+  return true;
+}
