@@ -3,7 +3,7 @@ import { formatQuantity } from '../../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network, type Omission } from '../network/index.js';
 import { errorMeasurements, measurementsOf } from './statistics/measure.js';
 import { withElections } from './program/elections.js';
-import { chargeContents } from './program/fill-work.js';
+import { chargeContents, FILL_EVENTS, initialEntries } from './program/fill-work.js';
 import { prepare, type Model } from './program/model.js';
 import { cancellable } from './cancellation.js';
 import type { EngineFactory } from './engine.js';
@@ -410,7 +410,10 @@ export async function simulateShared(
   if (!(simulation instanceof Simulation)) return simulation;
   const cancelled = errorMeasurements(network, 'The simulation was cancelled.');
   simulation.skipStored();
-  const shares = simulation.planned.events < MIN_SHARED_EVENTS ? 1 : Math.min(threads, simulation.maxThreads);
+  const { events, lookups, changes } = simulation.planned;
+  // Other threads fill their caches only after the pilot run, which can take longer than their shares.
+  const delay = simulation.isMeasuring ? 0 : FILL_EVENTS.drawn * initialEntries(network.stores, lookups, changes);
+  const shares = events < Math.max(MIN_SHARED_EVENTS, 2 * delay) ? 1 : Math.min(threads, simulation.maxThreads);
   const others = await helpers(shares - 1);
   if (!runUntil(simulation, options, () => simulation.isMeasuring)) return cancelled;
   const parts = simulation.divide(shares).flatMap((share, index) => others[index]?.(share) ?? []);
