@@ -73,6 +73,8 @@ a metric fails, and the result names the overloaded component.
   simulate: `
 **Warm-up.** \`--warmup\` is added to \`--duration\`, which is the measured time; a run with faults, \`after\`, \`until\` or a changing load has no warm-up.
 
+**Long runs.** A [quick answer](shortcuts.md#quick-answers) and the expected time come first, on standard error.
+
 **Traces.** \`--traces\` writes [single requests as OTLP JSON](latency.md#traces-for-other-tools).
 
 **Aborted runs.** A run in which too much work accumulates is aborted, and its first line says so. If it has expectations, the exit code is 2 and they are failures in JUnit. In JSON, \`run.abortedAt\`

@@ -180,16 +180,18 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
 });
 
 test('a simulation can be stopped in the bar of the panel', async () => {
-  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 24h }\n';
+  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 8h }\n';
   writeFileSync(path.join(code.folder, 'long.arch'), text);
   await code.open('long.arch');
   await code.command('Spandrel: Simulate…');
   await code.entry('day').click();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).click();
+  await code.panel.getByText('Preliminary results of one run').waitFor();
   await code.page.locator('.statusbar', { hasText: 'Simulating' }).waitFor();
   await code.webview.getByRole('button', { name: /^Stop/ }).click();
   await code.page.locator('.statusbar', { hasText: 'Simulating' }).waitFor({ state: 'hidden' });
   await code.webview.getByRole('button', { name: 'Simulate…' }).waitFor();
-  await code.panel.getByText('No simulation has been run yet.').waitFor();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).waitFor();
 });
 
 test('one command has the other exports, and one the comparisons', async () => {

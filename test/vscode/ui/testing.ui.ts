@@ -201,15 +201,17 @@ test('the walkthrough has a picture for each step, and opens the first design be
 });
 
 test('the status bar shows a running simulation and stops it on a click', async () => {
-  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 24h }\n';
+  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 8h }\n';
   writeFileSync(path.join(code.folder, 'long.arch'), text);
   await code.openBeside('long.arch');
   await code.command('Spandrel: Simulate…');
   await code.entry('day').click();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).click();
+  await code.panel.getByText('Preliminary results of one run').waitFor();
   const status = code.page.locator('.statusbar-item', { hasText: 'Simulating' });
   await status.locator('a').click();
   await status.waitFor({ state: 'detached' });
-  await code.panel.getByText('No simulation has been run yet.').waitFor();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).waitFor();
 });
 
 test('the scorecard opens beside the source with its measurements', async () => {
