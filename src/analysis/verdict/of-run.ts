@@ -32,7 +32,7 @@ export function verdictsOfRun(measured: MeasuredRun): Results['expectations'] {
       checks.flatMap((check) => check(estimate, expectation) ?? []),
     );
     if (verdict.passed) return { ...verdict, ...remarksOnPass(measured, estimate, expectation) };
-    if (verdict.passed === null || verdict.why !== undefined) return verdict;
+    if (verdict.passed === null || verdict.why !== undefined || !measured.findsCauses) return verdict;
     if (run && needsWindow(expectation, network, experiment, run.atDailyPeak === true)) return verdict;
     return withCause(verdict, causeOf(expectation, results, observe(expectation)));
   });
