@@ -71,7 +71,7 @@ describe('a quick answer', () => {
   });
 
   test('gives way to a full run of a few seconds when it has an open verdict', async () => {
-    const { results, early } = await staged(outage(8000, 'expect errors(f) == 0% until 10s'), { type: 'quick' }, {}, { replications: 1 });
+    const { results, early } = await staged(outage(12_000, 'expect errors(f) == 0% until 10s'), { type: 'quick' }, {}, { replications: 1 });
     expect(early[0].stage).toBe('charts');
     expect([results.quick, results.run?.shortcut]).toEqual([undefined, undefined]);
   });
