@@ -9,7 +9,7 @@ export type Staging =
   /** The full run. A long one first reports its quick answer, and those of the long scenarios among the `later` ones. */
   | { readonly type: 'quick-first'; readonly later: readonly (string | null)[] };
 
-/** Results before the end of a job. Those for `charts` come from one replication, and have no verdicts. */
+/** Results before the end of a job. Those for `charts` come from the first replications, and have no verdicts. */
 export interface EarlyResults {
   readonly stage: 'charts' | 'verdicts';
   readonly results: Results;

@@ -3,13 +3,18 @@ import { withTestedCauses } from '../analysis/causes/tested.js';
 import { withOmissions } from '../analysis/origins/omissions.js';
 import { hasLikelyRanges } from '../analysis/origins/likely-ranges.js';
 import { prepareRun, type SimulationSettings } from '../analysis/simulate.js';
+import { previewOf } from '../analysis/verdict/preview.js';
 import { quickAnswer } from '../analysis/verdict/quick-answer.js';
 import { expectedSeconds, fullRunSize } from '../analysis/verdict/run-size.js';
 import { needsTests } from '../analysis/verdict/wanted.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
 import { LONG_RUN_SECONDS } from '../features/report/run-time.js';
 import type { Architecture } from '../model/index.js';
+import type { Measurements } from '../queueing/network/index.js';
 import type { EarlyResults, Staging } from './simulation-job.js';
+
+/** Milliseconds before a full run shows preliminary charts. In a shorter run they would only flash. */
+const PREVIEW_DELAY = 500;
 
 type PreparedRun = NonNullable<ReturnType<typeof prepareRun>>;
 
@@ -39,22 +44,30 @@ export async function simulateInStages(
       }
     return host.fullRun(settings, run);
   }
-  const quick = staging.type === 'quick' ? quickResults(run, host) : null;
-  const results = withOmissions(run.compiled.design, quick ?? (await host.fullRun({ ...settings, explains: false }, run)));
+  const results = withOmissions(run.compiled.design, await unexplained(run, settings, staging.type === 'quick', host));
   const hasMoreWork = results.expectations.some(needsTests) || (!run.scenario && hasLikelyRanges(architecture));
   if (hasMoreWork && results.error === undefined) host.onEarly({ stage: 'verdicts', results });
   return withTestedCauses(run, results);
 }
 
-function quickResults(run: PreparedRun, host: StagingHost): Results | null {
-  const size = fullRunSize(run);
-  const results = quickAnswer(run, size, {
-    onProgress: host.onQuickProgress,
-    onPreview: (preview) => {
-      host.onEarly({ stage: 'charts', results: preview });
-    },
-  });
-  return results && { ...results, quick: { fullSeconds: expectedSeconds(size, host.threads) } };
+/** The results without the causes that need further runs. Reports one preview on the way. */
+async function unexplained(run: PreparedRun, settings: SimulationSettings, allowsQuick: boolean, host: StagingHost): Promise<Results> {
+  const { seed, now = (): number => 0 } = settings;
+  const start = now();
+  let hasPreview = false;
+  const onPreview = (results: Results): void => {
+    hasPreview = true;
+    host.onEarly({ stage: 'charts', results });
+  };
+  if (allowsQuick) {
+    const size = fullRunSize(run);
+    const results = quickAnswer(run, size, { onProgress: host.onQuickProgress, onPreview });
+    if (results) return { ...results, quick: { fullSeconds: expectedSeconds(size, host.threads) } };
+  }
+  const onPartial = (measurements: () => Measurements): void => {
+    if (!hasPreview && now() - start >= PREVIEW_DELAY) onPreview(previewOf(run.compiled, measurements(), { ...run, seed }));
+  };
+  return host.fullRun({ ...settings, explains: false }, { ...run, options: { ...run.options, onPartial } });
 }
 
 /** Reports the quick answer of a long run, and returns whether the run is long. A declined run takes shortcuts itself. */

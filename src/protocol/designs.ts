@@ -253,9 +253,7 @@ export interface SimulatedDesign {
   readonly results: TitledResults;
   readonly design: DesignSnapshot;
 }
-export type SimulateResult =
-  | ({ readonly ok: true } & SimulatedDesign)
-  | { readonly ok: false; readonly error: string };
+export type SimulateResult = ({ readonly ok: true } & SimulatedDesign) | { readonly ok: false; readonly error: string };
 
 /** Measures the scorecard, the recovery or the latency. Its progress covers all simulations of the report. Cancelled in the same way. */
 export const REPORT = 'arch/report';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulateArchitecture, type SimulationSettings } from '../../src/analysis/index.js';
+import { simulateArchitecture, simulateArchitectureShared, type SimulationSettings } from '../../src/analysis/index.js';
 import { expectedSeconds } from '../../src/analysis/verdict/run-size.js';
 import type { EarlyResults, Staging } from '../../src/api/simulation-job.js';
 import { simulateInStages } from '../../src/api/staged-simulation.js';
@@ -25,7 +25,15 @@ async function staged(text: string, staging: Staging, settings: Partial<Simulati
   const early: (EarlyResults & { events: number })[] = [];
   const results = await simulateInStages(architecture, { ...SETTINGS, ...settings }, staging, {
     threads: 2,
-    fullRun: (own) => Promise.resolve(simulateArchitecture(architecture, { ...own, ...cut })),
+    fullRun: (own, run) =>
+      simulateArchitectureShared(
+        architecture,
+        own,
+        () => undefined,
+        1,
+        () => [],
+        run && { ...run, options: { ...run.options, ...cut } },
+      ),
     onQuickProgress: () => undefined,
     onEarly: (each) => early.push({ ...each, events: work.charged - before }),
   });
@@ -37,7 +45,7 @@ describe('a quick answer', () => {
     const { early, results, passed } = await staged(outage(1_000_000, BOTH), { type: 'quick' });
     expect(early.map(({ stage }) => stage)).toEqual(['charts', 'verdicts']);
     const [charts, verdicts] = early;
-    expect(charts.results.expectations).toEqual([]);
+    expect(readResults(charts.results)?.expectations).toEqual([]);
     expect(charts.results.timeline?.series['flows.f.errors']?.[25]).toBe(1);
     expect(charts.events).toBeLessThan(1e6);
     expect(verdicts.events).toBeLessThan(5e6);
@@ -59,7 +67,9 @@ describe('a quick answer', () => {
   });
 
   test('comes from a part of the requests when the fluid model lacks the fault', async () => {
-    const { passed, results } = await staged(outage(100_000, 'expect availability(f) > 50%').replace('fail a', 'partition u from a'), { type: 'quick' });
+    const { passed, results } = await staged(outage(100_000, 'expect availability(f) > 50%').replace('fail a', 'partition u from a'), {
+      type: 'quick',
+    });
     expect(passed).toEqual([true]);
     expect(quickMethodText(results)).toMatch(/^estimated from a run of /);
   });
@@ -71,7 +81,7 @@ describe('a quick answer', () => {
   });
 
   test('gives way to a full run of a few seconds when it has an open verdict', async () => {
-    const { results, early } = await staged(outage(12_000, 'expect errors(f) == 0% until 10s'), { type: 'quick' }, {}, { replications: 1 });
+    const { results, early } = await staged(outage(18_000, 'expect errors(f) == 0% until 10s'), { type: 'quick' }, {}, { replications: 1 });
     expect(early[0].stage).toBe('charts');
     expect([results.quick, results.run?.shortcut]).toEqual([undefined, undefined]);
   });
@@ -87,8 +97,23 @@ test.each<Staging>([{ type: 'quick' }, { type: 'full' }, { type: 'quick-first', 
   },
 );
 
+test('a full run that takes its time has preliminary charts, which change no result', async () => {
+  let time = 0;
+  const { architecture, early, results } = await staged(outage(10, BOTH), { type: 'full' }, { now: () => (time += 1000) });
+  expect(early.map(({ stage }) => stage)).toEqual(['charts', 'verdicts']);
+  const preview = readResults(structuredClone(early[0].results));
+  expect(preview).toMatchObject({ expectations: [], run: { replications: 1 }, faults: [{ at: 20 }] });
+  expect(preview?.timeline?.series['flows.f.errors']?.[25]).toBe(1);
+  expect({ ...results, run: { ...results.run, wallSeconds: 0 } }).toEqual(simulateArchitecture(architecture, SETTINGS));
+});
+
 test('the command has the quick answers of all long scenarios before its first full run', async () => {
-  const { early, results } = await staged(outage(200_000, BOTH), { type: 'quick-first', later: ['short', 'later'] }, {}, { duration: 0.01 });
+  const { early, results } = await staged(
+    outage(200_000, BOTH),
+    { type: 'quick-first', later: ['short', 'later'] },
+    {},
+    { duration: 0.01 },
+  );
   expect(early.map((each) => each.results.scenario)).toEqual(['s', 'later']);
   expect(results.quick).toBeUndefined();
   expect(quickAnswerText(early[0].results)).toMatch(

@@ -25,7 +25,7 @@ export function quickAnswer(run: Rerun & Pick<Subject, 'notes'>, full: RunSize, 
     if (hasPreview) return;
     const results = compute();
     hasPreview = results.run?.shortcut?.problem === undefined;
-    if (hasPreview) onPreview?.({ ...results, expectations: [] });
+    if (hasPreview) onPreview?.(results);
   };
   const budget: Budget = {
     seed: options.seed,

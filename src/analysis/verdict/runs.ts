@@ -18,6 +18,7 @@ import { isDistorted } from '../metrics/shortcut-errors.js';
 import { omissionText, withoutDistorted } from '../metrics/shortcut-gaps.js';
 import { omittedContention } from '../records/contention.js';
 import { FLUID_EVENTS, fluidObstacle, obstacleAmong } from './fluid.js';
+import { previewOf } from './preview.js';
 import type { RunSize } from './run-size.js';
 
 /** Events that the simulations of one call may take: 10 to 20 seconds of one core. */
@@ -51,7 +52,7 @@ export interface Budget {
   spent: number;
   readonly signal: { readonly aborted: boolean } | undefined;
   readonly onProgress: ((ratio: number) => void) | undefined;
-  /** Called after the first replication of each judged run. Its results are enough for charts, and not for verdicts. */
+  /** Called after the first replication of each judged run. Its results have charts, and no verdicts. */
   readonly onFirstReplication?: (results: () => Results) => void;
 }
 
@@ -120,9 +121,9 @@ export function* quickRuns(asked: Subject, full: RunSize, budget: Budget): Gener
   if (typeof plan === 'string') return { cause: 'full-run' };
   if (full.events < LARGE) {
     // The fluid model fills no cache, so its charts come seconds earlier.
-    const settings = { duration: plan.duration, looks: [1], shortcut: FLUID, most: FLUID_EVENTS / FEWEST };
+    const settings = { duration: plan.duration, looks: [1], isPreview: true, shortcut: FLUID, most: FLUID_EVENTS / FEWEST };
     if (!fluidObstacle(compiled, experiment, plan.duration))
-      simulated(subject, budget, settings, () => ({ isSteady: false, size: 1 / STANDARD })).next();
+      yield* simulated(subject, budget, settings, () => ({ isSteady: false, size: 1 / STANDARD }));
     return { cause: 'full-run' };
   }
   const fewReplications = (): Generator<Run, End> => {
@@ -235,6 +236,8 @@ interface Settings {
   readonly looks: readonly number[];
   readonly shortcut?: Shortcut;
   readonly coarser?: Results | undefined;
+  /** True gives no run, only the charts of `onFirstReplication`. */
+  readonly isPreview?: boolean;
   /** The spent events at which the simulation ends. Those of the budget when absent. */
   readonly most?: number;
 }
@@ -242,7 +245,7 @@ interface Settings {
 function* simulated(
   subject: Subject,
   budget: Budget,
-  { duration, looks, shortcut, coarser, most = budget.events }: Settings,
+  { duration, looks, shortcut, coarser, isPreview = false, most = budget.events }: Settings,
   describe: (replications: number) => Pick<Run, 'isSteady' | 'size' | 'lacksFullRun'>,
 ): Generator<Run, End> {
   const { compiled, experiment } = subject;
@@ -265,7 +268,7 @@ function* simulated(
   const omitted = shortcut && !(shortcut.fluid && compiled.network.ledger) ? omittedContention(compiled.design) : [];
   let isDone = false;
   let checked = 0;
-  const resultsSoFar = (): Results => resultsOf(compiled, simulation.measurements(0), { ...subject, seed, coarser, omitted });
+  const context = { ...subject, seed, coarser, omitted };
   let onFirst = (shortcut?.scale ?? 1) === 1 || coarser ? budget.onFirstReplication : undefined;
   for (const count of looks) {
     if (isDone) break;
@@ -288,10 +291,12 @@ function* simulated(
       if (obstacle) return { cause: 'budget', events: budget.spent, problem: omissionText(obstacle) };
       checked = simulation.omitted.length;
       if (simulation.finished === 0) continue;
-      onFirst?.(() => withoutDistorted(resultsSoFar()));
+      onFirst?.(() => previewOf(compiled, simulation.measurements(0), context));
       onFirst = undefined;
     }
-    yield { subject, plan: simulation.planned, results: resultsSoFar(), ...describe(simulation.finished) };
+    if (isPreview) break;
+    const results = resultsOf(compiled, simulation.measurements(0), context);
+    yield { subject, plan: simulation.planned, results, ...describe(simulation.finished) };
   }
   return { cause: 'done' };
 }

@@ -55,17 +55,22 @@ export function runSimulationJob(
     await helpers.started();
     return Array.from({ length: count }, () => runShare);
   };
+  let latest: SimulationProgress = { ratio: 0, flows: [] };
+  const report = (progress: SimulationProgress): void => {
+    latest = progress;
+    onProgress(progress);
+  };
   const onQuick = paced((progress) => {
-    onProgress({ ...progress, isQuick: true });
+    report({ ...progress, isQuick: true });
   });
   const host: StagingHost = {
     threads: threads ?? available,
-    fullRun: (own, prepared) => simulateArchitectureShared(architecture, own, paced(onProgress), host.threads, startHelpers, prepared),
+    fullRun: (own, prepared) => simulateArchitectureShared(architecture, own, paced(report), host.threads, startHelpers, prepared),
     onQuickProgress: (ratio) => {
       onQuick(ratio, () => []);
     },
     onEarly: (early) => {
-      onProgress({ ratio: early.stage === 'charts' ? 0 : 1, flows: [], early });
+      onProgress({ ...latest, early });
     },
   };
   const clocked = timed === true ? { ...settings, now: () => performance.now() } : settings;

@@ -1,4 +1,4 @@
-import type { Shortcut } from '../network/index.js';
+import type { Measurements, Shortcut } from '../network/index.js';
 import type { EngineFactory } from './engine.js';
 import type { FlowProgress } from './statistics/so-far.js';
 
@@ -21,6 +21,8 @@ export interface SimulationOptions {
   readonly engines?: EngineFactory;
   /** Called several times per second with the progress from 0 to 1. The second argument returns the current results of the flows. */
   readonly onProgress?: (ratio: number, flows: () => readonly FlowProgress[]) => void;
+  /** Called with the progress once a replication has ended. The argument returns the estimates from the ended ones of this thread. */
+  readonly onPartial?: (measurements: () => Measurements) => void;
   /** Called several times per second. Returning true ends the run with `error` set. */
   readonly shouldStop?: () => boolean;
   readonly signal?: { readonly aborted: boolean };

@@ -441,6 +441,7 @@ function runUntil(simulation: Simulation, options: SimulationOptions, isDone: ()
       return false;
     }
     options.onProgress?.(simulation.ratio, () => simulation.flows);
+    if (simulation.finished > 0) options.onPartial?.(() => simulation.measurements(0));
   }
   return true;
 }

@@ -192,7 +192,7 @@ export class SimulationClient {
         if (early?.stage === 'charts') this.results.showPreview(early.results);
         else if (early) {
           this.results.show({ ...this.#storedRun(params, early), isEarly: true });
-          this.results.showProgress({ title, ratio, flows, titles, isExplaining: true });
+          this.results.showProgress({ title, ratio: 1, flows: [], titles, isExplaining: true });
           report({ percent: 100, timeLeft: null, flows: [] });
         }
         if (early) return;

@@ -450,3 +450,25 @@ test('endpoints have a table, with the likely range of a guess', async () => {
   await show(page);
   expect(await page.getByRole('table', { name: 'Endpoints' }).count()).toBe(0);
 });
+
+test('a quick answer shows charts, verdicts and the fix in turn, names its method and offers the full run', async () => {
+  const page = await open();
+  const shortcut = { scale: 1, sampleEvents: 0, simulatedTime: 1, distortion: 0, faultError: 0, fluid: true } as const;
+  const results = { ...run.results, quick: { fullSeconds: 130 }, run: run.results.run && { ...run.results.run, shortcut } };
+  const progress = { type: 'running', title: 'dead', ratio: 0.2, flows: [], titles: [] } as const;
+  await tell(page, progress);
+  await tell(page, { type: 'preview', results: { ...results, expectations: [] } });
+  const charts = page.getByRole('region', { name: 'Preliminary charts' });
+  await charts.locator('svg').first().waitFor();
+  const expectations = results.expectations.map(({ why: _, cause: __, ...verdict }) => verdict);
+  await tell(page, { type: 'run', run: { ...run, isEarly: true, results: { ...results, expectations } }, base: null, others: [] });
+  await tell(page, { ...progress, isExplaining: true });
+  await page.getByText('further runs are searching for it').waitFor();
+  expect([await charts.count(), await heard(page)]).toEqual([0, [{ type: 'ready' }]]);
+  await tell(page, { type: 'run', run: { ...run, results }, base: null, others: [] });
+  await page.getByRole('button', { name: 'Simulate in Full' }).click();
+  expect(await page.getByRole('note').textContent()).toContain(
+    'Quick answer, estimated from rates, without simulating each request. The full run takes about 2 minutes.',
+  );
+  expect(await heard(page)).toEqual([{ type: 'findRepairs', run: '1', expectation: 0 }, { type: 'full' }]);
+});

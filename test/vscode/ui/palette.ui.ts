@@ -180,7 +180,7 @@ test('an export announces a loss, and opens a conflict in the merge editor', asy
 });
 
 test('a simulation can be stopped in the bar of the panel', async () => {
-  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 8h }\n';
+  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 24h }\n';
   writeFileSync(path.join(code.folder, 'long.arch'), text);
   await code.open('long.arch');
   await code.command('Spandrel: Simulate…');

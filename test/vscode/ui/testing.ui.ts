@@ -201,7 +201,7 @@ test('the walkthrough has a picture for each step, and opens the first design be
 });
 
 test('the status bar shows a running simulation and stops it on a click', async () => {
-  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 8h }\n';
+  const text = 'users u { rate: 10k/s }\nweb_server web { replicas: 200 }\nu -> web\nscenario day { duration: 24h }\n';
   writeFileSync(path.join(code.folder, 'long.arch'), text);
   await code.openBeside('long.arch');
   await code.command('Spandrel: Simulate…');

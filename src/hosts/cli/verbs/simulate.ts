@@ -121,7 +121,11 @@ async function simulateAll(
         );
         isAnnounced = true;
       }
-      terminal.progress(`${isQuick ? 'estimating' : 'simulating'} ${name}`, ratio, flows.map((flow) => `${progressText(flow)} so far`).join('; '));
+      terminal.progress(
+        `${isQuick ? 'estimating' : 'simulating'} ${name}`,
+        ratio,
+        flows.map((flow) => `${progressText(flow)} so far`).join('; '),
+      );
     };
     const { architecture: design, staging: _, ...request } = job;
     const results = await storedAnswer('simulate', [design], request, async () =>

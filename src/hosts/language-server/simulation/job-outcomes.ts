@@ -15,9 +15,7 @@ export function simulateResult(outcome: Outcome<Results>, architecture: Architec
   if (outcome.type === 'cancelled') return { ok: false, error: 'The simulation was cancelled.' };
   if (outcome.type === 'done') {
     const { result } = outcome;
-    return result.error === undefined
-      ? { ok: true, ...simulatedDesign(result, architecture) }
-      : { ok: false, error: result.error };
+    return result.error === undefined ? { ok: true, ...simulatedDesign(result, architecture) } : { ok: false, error: result.error };
   }
   const problem = { start: 'The simulator could not be started', thread: 'The simulation stopped', job: 'The simulator failed' }[
     outcome.cause

@@ -11,4 +11,3 @@ export const TEMPLATES: readonly Template[] = [
   example('web_application', 'sixty components in two regions'),
   ...EXAMPLE_TEMPLATES,
 ];
-

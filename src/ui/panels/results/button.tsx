@@ -47,9 +47,7 @@ interface ProgressProps {
 export function Progress({ label, ratio, onStop }: ProgressProps): JSX.Element {
   return (
     <div class="progress" role="status">
-      <span>
-        {ratio === null ? `${label}…` : `${label}, ${Math.floor(ratio * 100)} %`}
-      </span>
+      <span>{ratio === null ? `${label}…` : `${label}, ${Math.floor(ratio * 100)} %`}</span>
       <progress max={1} value={ratio ?? 1} aria-label={label} />
       <Button kind="button" onPress={onStop}>
         Stop
