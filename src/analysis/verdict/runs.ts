@@ -113,7 +113,7 @@ const REFINING_EVENTS = 10_000_000;
 
 /** The runs that answer sooner than a full run of this size, the quickest first. They set the events of the budget. */
 export function* quickRuns(asked: Subject, full: RunSize, budget: Budget): Generator<Run, End> {
-  const fillsSlowly = full.fill >= FLUID_EVENTS / 2 && budget.onFirstReplication !== undefined;
+  const fillsSlowly = full.fill >= FLUID_EVENTS && budget.onFirstReplication !== undefined;
   if (full.events < LARGE && !fillsSlowly) return { cause: 'full-run' };
   const subject = { ...asked, asked: { ...asked.asked, replications: Math.min(STANDARD, asked.asked?.replications ?? STANDARD) } };
   const { compiled, experiment, duration } = subject;
