@@ -87,7 +87,19 @@ function differInPropertiesOnly(one: Architecture, other: Architecture): boolean
 /** The parts of a design beside its components that a cached result may have read. */
 function untrackedParts(design: Architecture): unknown {
   const systems = design.systems?.map(({ id, members }) => [id, members]);
-  return { ...design, systems, components: null, constants: null, views: null, layouts: null, suppressions: null, questions: null };
+  // Reading a standard kind in full parses the library.
+  const catalogue = design.catalogue.kinds.map((kind) => (kind.builtin ? kind.name : kind));
+  return {
+    ...design,
+    catalogue,
+    systems,
+    components: null,
+    constants: null,
+    views: null,
+    layouts: null,
+    suppressions: null,
+    questions: null,
+  };
 }
 
 /** The same for a component. */

@@ -23,7 +23,7 @@ const {
 } = await bundled(`
   export { contextOf } from './src/features/checks/context.ts'; export { checkUnsolved, checkWithSuppressed, RULES } from './src/features/checks/index.ts';
   export { solveArchitecture } from './src/analysis/index.ts'; export { componentsOf, viewOf } from './src/catalogue/contracts/view.ts';
-  export { deltaEncoder, deltaDecoder } from './src/hosts/language-server/designs/architecture-delta.ts'; export { Workspace } from './test/language/workspace/workspace.ts';`);
+  export { deltaEncoder, deltaDecoder } from './src/platform/workers/architecture-delta.ts'; export { Workspace } from './test/language/workspace/workspace.ts';`);
 const { values: options } = parseArgs({
   args,
   options: {

@@ -1,3 +1,4 @@
+import { jobDecoder } from './job-transfer.js';
 import type { Port, Thread } from './thread.js';
 
 /** Asks the owner of a thread during a job. The owner must be `answering`. */
@@ -19,6 +20,7 @@ interface Answer {
 /** Runs the jobs that a `WorkerPool` posts to this thread. */
 export function serveJobsOn(port: Port, run: Runner): void {
   const waiting = new Map<number, (answer: unknown) => void>();
+  const decode = jobDecoder();
   let asked = 0;
   const ask: Ask = (question) =>
     new Promise((resolve) => {
@@ -28,15 +30,15 @@ export function serveJobsOn(port: Port, run: Runner): void {
   const onProgress = (progress: unknown): void => {
     port.post({ progress });
   };
-  const runJob = async (job: never): Promise<void> => {
+  const runJob = async (message: unknown): Promise<void> => {
     try {
-      port.post({ result: await run(job, onProgress, ask) });
+      port.post({ result: await run(decode(message) as never, onProgress, ask) });
     } catch (error) {
       port.post({ error: error instanceof Error ? error.message : String(error) });
     }
   };
   port.listen((message: unknown) => {
-    if (!has<Answer>(message, 'answered')) return void runJob(message as never);
+    if (!has<Answer>(message, 'answered')) return void runJob(message);
     waiting.get(message.answered)?.(message.answer);
     waiting.delete(message.answered);
   });

@@ -1,5 +1,6 @@
 import { parentPort, Worker } from 'node:worker_threads';
 import { openStore } from '../store/node-store.js';
+import { jobEncoder } from './job-transfer.js';
 import { serveJobsOn, type Runner } from './jobs.js';
 import { threadCount } from './thread-count.js';
 import type { Helpers, Port, Thread } from './thread.js';
@@ -21,6 +22,7 @@ export function nodeThread<Job, Reply>(file: string | URL, { background, variabl
     ...(variables && { env: { ...process.env, ...variables } }),
   });
   if (background) worker.unref();
+  const encode = jobEncoder();
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];
   const lose = (reason: string): void => {
@@ -39,7 +41,7 @@ export function nodeThread<Job, Reply>(file: string | URL, { background, variabl
   });
   return {
     post: (job) => {
-      worker.postMessage(job);
+      worker.postMessage(encode(job));
     },
     onReply: (listener) => {
       worker.on('message', listener);

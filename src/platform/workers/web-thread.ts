@@ -1,3 +1,4 @@
+import { jobEncoder } from './job-transfer.js';
 import type { Limits } from './thread-budget.js';
 import type { Port, Thread } from './thread.js';
 
@@ -44,6 +45,7 @@ function ownAddress(): string {
 /** Starts a thread with a role. By default it runs the script of this worker once more. */
 export function webThread<Job, Reply>(role: string, script = ownAddress()): Thread<Job, Reply> {
   const worker = new Worker(script, { name: NAME_PREFIX + role });
+  const encode = jobEncoder();
   let isEnded = false;
   const listeners: ((reason: string) => void)[] = [];
   let onStarted: () => void;
@@ -70,7 +72,7 @@ export function webThread<Job, Reply>(role: string, script = ownAddress()): Thre
   return {
     started,
     post: (job) => {
-      worker.postMessage(job);
+      worker.postMessage(encode(job));
     },
     onReply: (listener) => {
       worker.addEventListener('message', ({ data }) => {

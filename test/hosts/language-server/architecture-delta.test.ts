@@ -8,7 +8,7 @@ import { solveArchitecture } from '../../../src/analysis/index.js';
 import { BASELINE } from '../../../src/analysis/scenarios/experiment.js';
 import { removePrototypes, type Architecture } from '../../../src/model/index.js';
 import { solve } from '../../../src/queueing/solver/index.js';
-import { deltaEncoder, deltaDecoder } from '../../../src/hosts/language-server/designs/architecture-delta.js';
+import { deltaEncoder, deltaDecoder } from '../../../src/platform/workers/architecture-delta.js';
 import { CASES } from '../../features/checks/cases.js';
 import { Workspace } from '../../language/workspace/workspace.js';
 

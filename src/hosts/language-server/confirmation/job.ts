@@ -4,7 +4,7 @@ import { plannedEvents } from '../../../analysis/index.js';
 import { withRemarks } from '../../../analysis/verdict/remarks.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
-import { deltaDecoder, type ArchitectureDelta } from '../designs/architecture-delta.js';
+import { deltaDecoder, type ArchitectureDelta } from '../../../platform/workers/architecture-delta.js';
 import { withOmissions } from '../../../analysis/origins/omissions.js';
 import { likelyRangesOf } from '../../../analysis/origins/likely-ranges.js';
 import type { LikelyRanges } from '../../../catalogue/contracts/metrics/likely.js';

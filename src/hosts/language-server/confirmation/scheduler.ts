@@ -1,6 +1,6 @@
 import type { Architecture } from '../../../model/index.js';
 import { Cancellation } from '../../../platform/workers/cancellation.js';
-import { deltaEncoder } from '../designs/architecture-delta.js';
+import { deltaEncoder } from '../../../platform/workers/architecture-delta.js';
 import type { ConfirmationPool, ConfirmationProgress } from './job.js';
 
 /** The simulations that a design lacks. */

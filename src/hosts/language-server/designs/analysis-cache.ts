@@ -2,7 +2,7 @@ import type { Architecture, Finding } from '../../../model/index.js';
 import { Cancellation } from '../../../platform/workers/cancellation.js';
 import type { Thread } from '../../../platform/workers/thread.js';
 import { analyse, type Analysis } from './analysis.js';
-import { deltaEncoder, type ArchitectureDelta } from './architecture-delta.js';
+import { deltaEncoder, type ArchitectureDelta } from '../../../platform/workers/architecture-delta.js';
 import { resultsAfter, type ResultsDelta } from './results-delta.js';
 
 /** An architecture for the analysis thread. */

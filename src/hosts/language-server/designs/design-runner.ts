@@ -2,7 +2,7 @@ import { pauseUnlessCancelled } from '../../../platform/workers/cancellation.js'
 import type { Port } from '../../../platform/workers/thread.js';
 import type { AnalysisJob, AnalysisReply } from './analysis-cache.js';
 import { analyse, analyseEarly, type Analysis } from './analysis.js';
-import { deltaDecoder } from './architecture-delta.js';
+import { deltaDecoder } from '../../../platform/workers/architecture-delta.js';
 import { resultsDelta } from './results-delta.js';
 
 /** Solves and checks large architectures. It replies twice to each job: first with the findings that need no metrics, then with everything. */

@@ -1,5 +1,6 @@
-import { isDeepEqual } from '../../../base/index.js';
-import { removePrototypes, type Architecture, type Component, type Flow, type KindDeclaration } from '../../../model/index.js';
+import { isDeepEqual } from '../../base/deep-equal.js';
+import type { Architecture, Component, Flow, KindDeclaration } from '../../model/index.js';
+import { removePrototypes } from '../../model/value.js';
 
 /** A list in a message. An element that the previous list contains is replaced by its index there. */
 type ListDelta<T> = readonly (number | T)[];
