@@ -3,7 +3,7 @@ import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
 import type { ExpectationResult, Figures, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Expectation, Flow } from '../../model/index.js';
-import { hasLastingPeak, hasSuddenPeak, solveArchitecture, solveAtPeak, solveBeforeScaling } from '../solve.js';
+import { hasLastingPeak, hasSuddenPeak, solveAtPeak, solveBeforeScaling, solveOnDemand } from '../solve.js';
 import { wantsSimulation } from '../verdict/wanted.js';
 import { atLoad } from './at-load.js';
 import { bottleneckOf, overloadsOf, resourcesOf } from './bottleneck.js';
@@ -183,7 +183,7 @@ export class LoadProbe {
     let solution = this.solutions.get(load);
     if (!solution) {
       const design = atLoad(this.design, load);
-      const results = known ?? solveArchitecture(design);
+      const results = known ?? solveOnDemand(design, { causes: false });
       this.solutions.set(load, (solution = { design, results, lasting: hasLastingPeak(design) ? solveAtPeak(design) : results }));
     }
     return solution;

@@ -3,11 +3,13 @@ import type { ExcludedWork, Results, RunAbsence } from '../../catalogue/contract
 import { notRun, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { evaluate, holds } from '../../catalogue/contracts/scenarios/expectations.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
-import type { Component, Expectation, FaultEvent, Scenario } from '../../model/index.js';
+import type { Architecture, Component, Expectation, FaultEvent, Scenario } from '../../model/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { overloadsOf, resourcesOf, saturationOf } from '../capacity/index.js';
 import { deliveriesOf } from '../scenarios/consumer-lag.js';
 import { dailyPeakOf } from '../solve.js';
+import { reachedPart, type ReachedPart } from './parts/reached-part.js';
+import { unsettledIn } from './parts/unsettled.js';
 import { isStoppedBy } from './estimate.js';
 import { LONGEST_REACTION, reactionOf, scalingDelay, SETTLING } from './reaction.js';
 import { isWithinChance } from './sampling-error.js';
@@ -15,8 +17,8 @@ import { trialOf, type Baseline, type Trial } from './trial.js';
 import { stopOf } from './stated-stop.js';
 import { assumptionsOf } from '../../catalogue/contracts/assumptions.js';
 
-/** Simulates the scenario of a trial, or that of its second, longer run. */
-type TrialRunner = (scenario: Scenario, isLonger: boolean) => Promise<Results>;
+/** Simulates the scenario of a trial, or that of its second, longer run. `design` is the part that the fault can reach. */
+type TrialRunner = (scenario: Scenario, isLonger: boolean, design: Architecture) => Promise<Results>;
 
 export interface TrialVerdict {
   readonly text: string;
@@ -31,7 +33,9 @@ export interface TrialVerdict {
 export interface TrialOutcome {
   readonly event: FaultEvent;
   readonly trial: Trial;
+  /** It has only the flows and components of `design`, the part that the fault can reach. */
   readonly run: Results;
+  readonly design: Architecture;
   readonly verdicts: readonly TrialVerdict[];
   /** The longest `recovery_time` of the flows. Null when one does not recover, or with a `problem`. */
   readonly outage: number | null;
@@ -45,20 +49,30 @@ export interface TrialOutcome {
 export function untried(baseline: Baseline, event: FaultEvent, absence: RunAbsence = 'over-budget'): TrialOutcome {
   const trial = trialOf(baseline, event, reactionOf(baseline.architecture, baseline.results, event));
   const run = notRun(baseline.results, absence);
-  return { event, trial, run, scales: true, ...verdictsIn(run, trial, baseline) };
+  const design = baseline.architecture;
+  return { event, trial, run, design, scales: true, ...verdictsIn(run, { design, scenario: trial.scenario }, trial, baseline) };
+}
+
+/** The part of a design that the scenario of a trial must simulate. */
+export function trialPart(baseline: Baseline, scenario: Scenario): ReachedPart {
+  return reachedPart(baseline.architecture, scenario, () => unsettledIn(baseline));
 }
 
 /** Tries a fault. A design that needs autoscaling, or still has the backlog of the outage, gets a second, longer trial. */
-export async function tryFault(baseline: Baseline, event: FaultEvent, runner: TrialRunner): Promise<TrialOutcome> {
+export async function tryFault(baseline: Baseline, event: FaultEvent, runner: TrialRunner, partOf = trialPart): Promise<TrialOutcome> {
   const seconds = reactionOf(baseline.architecture, baseline.results, event);
   const after = async (reaction: number): Promise<TrialOutcome> => {
     const trial = trialOf(baseline, event, reaction);
-    const run = await runner(trial.scenario, reaction > seconds);
-    return { event, trial, run, scales: true, ...verdictsIn(run, trial, baseline) };
+    const part = partOf(baseline, trial.scenario);
+    const run = await runner(part.scenario, reaction > seconds, part.design);
+    return { event, trial, run, design: part.design, scales: true, ...verdictsIn(run, part, trial, baseline) };
   };
   const first = await after(seconds);
   if (first.problem !== null || first.verdicts.every((each) => each.holds)) return first;
-  const scaling = Math.max(0, ...baseline.architecture.components.filter((each) => wantsMachines(each, first.run)).map(scalingDelay));
+  const scaling = Math.max(
+    0,
+    ...first.design.components.filter((each) => scalingDelay(each) > 0 && wantsMachines(each, first.run)).map(scalingDelay),
+  );
   const scales = scaling === 0 || seconds + scaling <= LONGEST_REACTION;
   // The backlog that builds up until new machines serve needs time as well.
   const hasBacklog = first.outage === null && (isDraining(first) || (scaling > 0 && scales));
@@ -89,7 +103,36 @@ function isDraining({ run: { timeline }, trial }: TrialOutcome): boolean {
 /** Multiple of the longest queue before the fault that counts as a backlog. */
 const BACKLOG = 5;
 
+/** Outside of the simulated part, flows are served and expectations have the verdicts of the design without a fault. */
 function verdictsIn(
+  run: Results,
+  part: ReachedPart,
+  trial: Trial,
+  baseline: Baseline,
+): Pick<TrialOutcome, 'verdicts' | 'outage' | 'problem'> {
+  if (part.design === baseline.architecture) return simulatedVerdicts(run, trial, baseline);
+  const { expectations } = trial.scenario;
+  const isReached = (flow: string | null): boolean => part.design.flows.some(({ name }) => name === flow);
+  const recoveries = trial.recoveries.filter(({ subject }) => isReached(subject));
+  const own = simulatedVerdicts(run, { ...trial, scenario: part.scenario, recoveries }, baseline);
+  const stated = expectations.map((expectation): TrialVerdict => {
+    const { text } = expectation;
+    const { passed, excludes } = baseline.verdicts.find((each) => each.text === text) ?? {};
+    const faultless = { text, holds: passed === true && own.problem === null ? true : null, ...(excludes && { excludes }) };
+    return own.verdicts[part.scenario.expectations.indexOf(expectation)] ?? faultless;
+  });
+  const served = trial.recoveries.flatMap(({ subject: flow }): TrialVerdict[] => {
+    if (flow === null || isReached(flow)) return own.verdicts.filter((each) => each.flow === flow);
+    return mustRecover(flow, expectations, baseline) ? [servedVerdict(flow, own.problem === null ? true : null)] : [];
+  });
+  return { ...own, verdicts: [...stated, ...served] };
+}
+
+function servedVerdict(flow: string, isServed: boolean | null): TrialVerdict {
+  return { text: `${flow} is served`, flow, holds: isServed };
+}
+
+function simulatedVerdicts(
   run: Results,
   { scenario, recoveries, from, duration }: Trial,
   baseline: Baseline,
@@ -114,7 +157,7 @@ function verdictsIn(
     const stop = passed === false && assumptionsOf(baseline.architecture).length > 0 ? stopOf(flow, scenario, baseline) : 'none';
     if (!mustRecover(flow, scenario.expectations, baseline) && !(stop === 'stated' && missesOpenLimit(flow, scenario, run))) return [];
     const isOpen = stop === 'assumed' || (passed === false && isOverloadedAnyway(flow, scenario, baseline));
-    return { text: `${flow} is served`, flow, holds: isOpen ? null : passed };
+    return servedVerdict(flow, isOpen ? null : passed);
   });
   // An incomplete run can break an expectation, but cannot show that it holds.
   const verdicts = [...stated, ...served].map((each) => (problem !== null && each.holds ? { ...each, holds: null } : each));

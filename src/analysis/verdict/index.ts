@@ -1,8 +1,9 @@
 // The verdicts of expectations. The solver answers where theory holds, and the simulator decides the rest.
 import { OVER_BUDGET } from '../../base/budget.js';
-import { completed } from '../../base/index.js';
+import { completed, withFields } from '../../base/index.js';
 import type { Architecture, Scenario } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { plainResults, type ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { errorMeasurements } from '../../queueing/simulator/index.js';
@@ -66,6 +67,17 @@ export function* verdictsInSteps(architecture: Architecture, options: VerdictOpt
   return signal?.aborted === true ? { ...results, error: CANCELLED } : results;
 }
 
+/** The verdicts of a scenario without their causes, and only the selected metrics of its last run. */
+export function trialVerdicts(
+  architecture: Architecture,
+  scenario: Scenario,
+  select: ResultSelection | undefined,
+  { seed = 1, events = VERDICT_EVENTS, records, onProgress }: Pick<VerdictOptions, 'seed' | 'events' | 'records' | 'onProgress'>,
+): Results {
+  const subject: Subject = { ...subjectOf(architecture, scenario, records), causes: false };
+  return plainResults(completed(ofScenario(subject, scenario, { seed, events, spent: 0, signal: undefined, onProgress })), select);
+}
+
 /** Expected events of the smallest run that can give the verdicts of a design or of a scenario. */
 export function plannedEvents(architecture: Architecture, scenario: string | null): number {
   return fewestEvents(subjectOf(architecture, architecture.scenarios.find(({ name }) => name === scenario) ?? null));
@@ -118,5 +130,10 @@ function withAnswers(results: Results, questions: readonly Question[], answers: 
   if (!last) return { ...results, expectations };
   const size = { replications: last.results.run?.replications ?? 0, duration: last.plan.duration };
   const { anomalies } = last.results;
-  return { ...results, expectations, ...(anomalies && { anomalies }), confirmation: { seed: budget.seed, events: budget.spent, ...size } };
+  const confirmation = { seed: budget.seed, events: budget.spent, ...size };
+  return withFields(results, {
+    expectations: () => expectations,
+    ...(anomalies && { anomalies: () => anomalies }),
+    confirmation: () => confirmation,
+  });
 }

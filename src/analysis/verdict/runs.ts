@@ -13,7 +13,7 @@ import {
   type SimulationOptions,
 } from '../../queueing/simulator/index.js';
 import type { Compiled } from '../compile.js';
-import { resultsOf } from '../metrics/results-of.js';
+import { resultsOf, resultsOnDemand } from '../metrics/results-of.js';
 import { isDistorted } from '../metrics/shortcut-errors.js';
 import { omissionText, withoutDistorted } from '../metrics/shortcut-gaps.js';
 import { omittedContention } from '../records/contention.js';
@@ -39,6 +39,8 @@ export interface Subject {
   readonly duration: number | null;
   /** The settings of a run that the user has asked for. Only shortcuts read them. */
   readonly asked?: Pick<SimulationOptions, 'replications' | 'warmup'>;
+  /** False gives results on demand, whose verdicts have no causes. */
+  readonly causes?: false;
 }
 
 /** The events that the runs of one verdict may take together, and the host's way to follow and to stop them. */
@@ -234,7 +236,8 @@ function* simulated(
       if (obstacle) return { cause: 'budget', events: budget.spent, problem: omissionText(obstacle) };
       checked = simulation.omitted.length;
     }
-    const results = resultsOf(compiled, simulation.measurements(0), { ...subject, seed, coarser, omitted });
+    const derive = subject.causes === false ? resultsOnDemand : resultsOf;
+    const results = derive(compiled, simulation.measurements(0), { ...subject, seed, coarser, omitted });
     yield { subject, plan: simulation.planned, results, ...describe(simulation.finished) };
   }
   return { cause: 'done' };

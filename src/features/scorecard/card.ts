@@ -1,3 +1,4 @@
+import type { SkippedCandidate } from '../../base/skipped-candidates.js';
 import type { RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { TrialVerdict } from '../../analysis/trials/outcome.js';
 import type { ExpectationResult, MetricValue, StrategyFigures, Unit } from '../../catalogue/contracts/metrics/results.js';
@@ -166,6 +167,8 @@ export interface Scorecard extends Variant, Partial<SystemSummary>, Partial<Weak
   /** The runs that have no result or were aborted. The aspects that need them are incomplete. */
   readonly gaps: readonly Omit<RunGap, 'scenario'>[];
   readonly budget: Spending;
+  /** The trials that have ended with an internal error. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
   readonly notes: readonly string[];
   /** Descriptions, technologies, links and labels of calls. Absent when the design has none. */
   readonly documentation?: Documentation;

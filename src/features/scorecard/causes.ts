@@ -1,5 +1,5 @@
 /** The components that make an objective fail at the stated load. The busiest component need not be one of them. */
-import { solveArchitecture } from '../../analysis/solve.js';
+import { solveOnDemand } from '../../analysis/solve.js';
 import { isKind, table, type Architecture, type Component, type Expectation, type Value } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
@@ -33,7 +33,7 @@ export function causesOf(architecture: Architecture, expectation: Expectation, s
     .sort((a, b) => slowness(b) - slowness(a))
     .slice(0, TRIED)
     .map((component) => {
-      const without = metricOf(expectation, solveArchitecture(withoutTime(architecture, component)))?.value ?? value;
+      const without = metricOf(expectation, solveOnDemand(withoutTime(architecture, component)))?.value ?? value;
       return { id: component.id, without, gain: ((value - without) * Math.sign(value - limit)) / Math.abs(value - limit) };
     })
     .sort((a, b) => b.gain - a.gain);

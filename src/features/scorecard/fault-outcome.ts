@@ -1,6 +1,8 @@
 // The row of a trial in the scorecard, with its lost writes.
 import type { TrialOutcome } from '../../analysis/trials/outcome.js';
+import { countsLosses } from '../../analysis/trials/selections.js';
 import { trialText } from '../../analysis/trials/trial.js';
+import { memoiseByObject } from '../../base/index.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import type { MetricValue, StrategyFigures } from '../../catalogue/contracts/metrics/results.js';
 import type { FaultLosses, FaultTrial, Loss } from './card.js';
@@ -16,13 +18,17 @@ export type LosingRun = Pick<FaultRun, 'run' | 'plans'>;
 export function rowOf(fault: FaultRun, architecture: Architecture): FaultTrial {
   const { event, trial, verdicts, outage, problem, plans } = fault;
   const [slowest] = plans.toSorted((a, b) => (b.rto.value ?? Number.MAX_VALUE) - (a.rto.value ?? Number.MAX_VALUE));
+  const total = totalOf(fault, architecture);
+  // The stores outside of a simulated part lose nothing.
+  const hasOtherStores = storesWithLosses(fault.design).size < storesWithLosses(architecture).size;
   return {
     fault: trial.fault,
     component: event.target.component,
     scenario: trialText(trial),
     objectives: verdicts,
     servedAfter: outage === null ? null : Math.max(outage, trial.wait),
-    ...totalOf(fault, architecture),
+    ...total,
+    ...(hasOtherStores && fault.run.run && { lostWrites: total.lostWrites ?? 0 }),
     ...(slowest && { recovery: { plan: slowest.plan, rto: slowest.rto } }),
     ...(problem === null ? {} : { problem }),
     ...(fault.run.run && { replications: fault.run.run.replications }),
@@ -45,7 +51,7 @@ export function totalOf(fault: LosingRun, architecture: Architecture): Omit<Faul
 export function lossesOf({ run, plans }: LosingRun, architecture: Architecture): ReadonlyMap<string, MetricValue> {
   const losses = new Map<string, MetricValue>();
   for (const component of architecture.components) {
-    const metrics = run.components[component.id]?.metrics;
+    const metrics = storesWithLosses(architecture).has(component) ? run.components[component.id]?.metrics : undefined;
     const own = metrics?.lost_writes ?? metrics?.lost_messages;
     // A store without calls has no value, and loses nothing.
     if (
@@ -61,6 +67,8 @@ export function lossesOf({ run, plans }: LosingRun, architecture: Architecture):
   }
   return losses;
 }
+
+const storesWithLosses = memoiseByObject((design: Architecture) => new Set(design.components.filter((each) => countsLosses(design, each))));
 
 /** Sorts losses from the largest to the smallest. An unknown loss is larger than none. */
 export function compareLosses(a: MetricValue, b: MetricValue): number {

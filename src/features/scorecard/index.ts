@@ -1,6 +1,7 @@
 import { problemOf, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { appliesToFaults } from '../../analysis/trials/trial.js';
 import { Budget } from '../../base/budget.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { compiledOf } from '../../analysis/compile.js';
@@ -46,7 +47,7 @@ interface SolvedInput {
 }
 
 export interface ScorecardInput extends SolvedInput {
-  /** Runs a simulation. When it rejects, for example after a cancellation, the scorecard rejects as well. */
+  /** Runs a simulation. When it rejects, the scorecard skips the trial. After a `fatal` error or in another run, it rejects as well. */
   readonly simulate: Simulate;
   /** The budget of the whole report. The scorecard leaves a part for the search. */
   readonly budget: Budget;
@@ -168,7 +169,8 @@ function cardOf(
       decided: details.faults.filter((each) => survives(each) !== null).length,
       leftOut: measured.leftOut,
     },
-    notes: [...new Set([...judgement(trials), ...notes])],
+    ...(measured.skipped && { skipped: measured.skipped }),
+    notes: [...new Set([...judgement(trials), ...skippedSentences(measured.skipped), ...notes])],
     ...(architecture.systems && systemSummaryOf(problemOf(run) === null ? run : written)),
     ...documentationOf(architecture),
   };

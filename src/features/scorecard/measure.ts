@@ -8,7 +8,8 @@ import { lengthOf } from '../../analysis/trials/timing.js';
 import { scenarioOf, withScenario, type Baseline } from '../../analysis/trials/trial.js';
 import { answeredLater } from '../../base/answered.js';
 import type { Budget, Task } from '../../base/budget.js';
-import { inTurns } from '../../base/index.js';
+import { inTurns, lazy } from '../../base/index.js';
+import { INTERNAL_ERROR, SkippedCandidates, type SkippedCandidate } from '../../base/skipped-candidates.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { ScenarioOutcome } from './card.js';
@@ -34,6 +35,8 @@ export interface Measured {
   readonly partitioned: readonly Results[];
   /** The names of the runs that the budget has left out. */
   readonly leftOut: readonly string[];
+  /** The trials and partitions whose runs have thrown. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
 }
 
 interface Measuring {
@@ -71,17 +74,18 @@ export function unmeasured(baseline: Baseline): Measured {
 
 export async function measure(written: Baseline, measuring: Measuring): Promise<Measured> {
   const { simulate, budget, onMeasured } = measuring;
+  const before = lazy(() => unmeasured(written));
   const own = await judgeScenarios(written.architecture, simulate, budget, (scenarios) => {
-    onMeasured({ ...unmeasured(written), scenarios }, 0);
+    onMeasured({ ...before(), scenarios }, 0);
   });
   const faultless = { ...(await withoutFaults(written, measuring)), scenarios: own.scenarios };
   const { baseline } = faultless;
   const faults = singleFaults(baseline.architecture);
   const hasSearch = (1 - SHARES.trials) * budget.left >= leastOfSearch(baseline.architecture);
   const share = budget.part((hasSearch ? SHARES.trials : 1) * budget.left);
-  const cuts = partitionRuns(baseline).map(({ name, ...run }): Task<Results> => ({
+  const cuts = partitionRuns(baseline).map(({ name, least, ...run }): Task<Results> => ({
     name,
-    least: replicationEvents(compiledOf(baseline.architecture), run.architecture.scenarios[0] ?? null),
+    least,
     run: (own) => simulate(run, own),
     needs: ({ absence }, { events }) => (absence === 'over-budget' ? 2 * events : null),
   }));
@@ -92,18 +96,34 @@ export async function measure(written: Baseline, measuring: Measuring): Promise<
     onMeasured({ ...faultless, trials, partitioned: [] }, Math.min(1, ratio));
   };
   report();
-  const outcomes = await share.share(trialTasks(baseline, faults, share.events, simulate), (outcome, index) => {
-    if (outcome.run.absence !== 'over-budget') trials = trials.with(index, outcome);
+  const skipped = new SkippedCandidates();
+  const tasks = trialTasks(baseline, faults, share.events, simulate).map((task) => skippable(task, skipped));
+  const outcomes = await share.share(tasks, (outcome, index) => {
+    if (outcome && outcome.run.absence !== 'over-budget') trials = trials.with(index, outcome);
     report();
   });
   // The protocol of a store gives its class in a partition. The runs only add counts, so they come last.
-  const partitioned = await share.share(cuts);
+  const partitioned = await share.share(cuts.map((task) => skippable(task, skipped)));
   return {
     ...faultless,
-    trials: faults.map((fault, index) => outcomes[index] ?? untried(baseline, fault)),
+    trials: faults.map((fault, index) => outcomes[index] ?? withSkipNote(untried(baseline, fault), skipped)),
     partitioned: partitioned.flatMap((each) => each ?? []),
     leftOut: [...own.leftOut, ...faultless.leftOut, ...share.leftOut],
+    ...skipped.field,
   };
+}
+
+/** A task that throws has no value, and does not run again. */
+function skippable<Value>(task: Task<Value>, skipped: SkippedCandidates): Task<Value | undefined> {
+  return {
+    ...task,
+    run: (share) => skipped.attemptAsync(task.name, () => task.run(share)),
+    needs: (value, share) => (value === undefined ? null : (task.needs?.(value, share) ?? null)),
+  };
+}
+
+function withSkipNote(outcome: TrialOutcome, skipped: SkippedCandidates): TrialOutcome {
+  return skipped.all.some(({ candidate }) => candidate === outcome.trial.fault) ? { ...outcome, problem: INTERNAL_ERROR } : outcome;
 }
 
 async function withoutFaults(

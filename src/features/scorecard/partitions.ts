@@ -1,8 +1,12 @@
 // Each store in a network partition: the class of its protocol, and the counts of a run under the load of the design.
+import { compile, compiledOf } from '../../analysis/compile.js';
+import { replicationEvents } from '../../analysis/trials/efforts.js';
 import { partitions } from '../../analysis/partition/index.js';
 import { problemOf } from '../../analysis/trials/outcome.js';
+import { reachedPart } from '../../analysis/trials/parts/reached-part.js';
 import { reactionOf } from '../../analysis/trials/reaction.js';
 import { effectsOf, failureOf } from '../../analysis/trials/single-faults.js';
+import { trialSelection } from '../../analysis/trials/selections.js';
 import { timingOf } from '../../analysis/trials/timing.js';
 import { scenarioOf, withScenario, type Baseline } from '../../analysis/trials/trial.js';
 import { changesOf } from '../../catalogue/contracts/data-calls.js';
@@ -16,7 +20,7 @@ import type { Run } from './runs.js';
 const SETTLED = 10;
 
 /** A run for each written store that a partition can make inconsistent. It cuts the first machine off from the others. */
-export function partitionRuns({ architecture, results, compiled }: Baseline): (Run & { readonly name: string })[] {
+export function partitionRuns({ architecture, results, compiled }: Baseline): (Run & { readonly name: string; readonly least: number })[] {
   return partitions(architecture).flatMap(({ component, cap }) => {
     const store = componentAt(architecture, component);
     if (!store || cap === 'CP' || changesOf(component, architecture).length === 0) return [];
@@ -25,10 +29,12 @@ export function partitionRuns({ architecture, results, compiled }: Baseline): (R
     const { at, from } = timingOf(architecture, results, reactionOf(architecture, results, loss));
     const event = { ...loss, fault: 'partition', other: failureOf(store).target, at, duration: from - at + SETTLED };
     if (effectsOf(event, compiled).length === 0) return [];
-    const scenario = scenarioOf([event], from + 2 * SETTLED, []);
+    const { design, scenario } = reachedPart(architecture, scenarioOf([event], from + 2 * SETTLED, []), () => []);
     return {
       name: `a partition of ${component}`,
-      architecture: withScenario(architecture, scenario),
+      least: replicationEvents(design === architecture ? compiledOf(design) : compile(design), scenario),
+      architecture: withScenario(design, scenario),
+      select: trialSelection({ design, scenario }, [component]),
       scenario: scenario.name,
       replications: 1,
       records: true,

@@ -1,3 +1,4 @@
+import { skippedSentences } from '../../base/skipped-candidates.js';
 import { unsearchedIn } from '../weaknesses/wording.js';
 import { expectationCountText, outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { withVariant } from '../../model/index.js';
@@ -59,7 +60,11 @@ export function scorecardSummary(card: Scorecard, label: Label, format?: TextFor
         firstSteps(card, label, undefined),
         ...weaknessList(card, 'short'),
       ],
-      notes: [...budgetNotes(card).map((note) => sentenceText(undefined, note)), ...new Set(card.gaps.map(({ reason }) => reason))],
+      notes: [
+        ...budgetNotes(card).map((note) => sentenceText(undefined, note)),
+        ...skippedSentences(card.skipped),
+        ...new Set(card.gaps.map(({ reason }) => reason)),
+      ],
     },
     format,
   );
@@ -121,9 +126,9 @@ function titleOf(card: Scorecard): string {
   return `${withVariant(card.architecture, card)}: scorecard${incompleteText(card)}`;
 }
 
-function incompleteText({ gaps, budget, search }: Scorecard): string {
+function incompleteText({ gaps, budget, search, skipped }: Scorecard): string {
   if (gaps.some(({ cause }) => cause === 'unsolved')) return ', incomplete because the design could not be solved';
-  if (search?.skipped) return ', incomplete because of an internal error';
+  if (skipped ?? search?.skipped) return ', incomplete because of an internal error';
   if (gaps.length === 0)
     return budget.leftOut.length + (search ? unsearchedIn(search) : 0) === 0 ? '' : ', incomplete because the budget has left out runs';
   return `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;

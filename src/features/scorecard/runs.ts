@@ -3,6 +3,7 @@ import type { Baseline } from '../../analysis/trials/trial.js';
 import { needsTraces, wantsSimulation } from '../../analysis/verdict/wanted.js';
 import { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import type { Architecture } from '../../model/index.js';
 import { contextOf } from '../checks/context.js';
 
@@ -18,6 +19,8 @@ export interface Run {
   readonly judges?: 'design' | 'trial';
   /** Adds the causes of failing expectations. */
   readonly explains?: boolean;
+  /** The results that the caller reads. Default: all. */
+  readonly select?: ResultSelection;
   /** A limit below that of its share. */
   readonly events?: number;
 }

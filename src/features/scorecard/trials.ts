@@ -3,18 +3,19 @@ import { compile } from '../../analysis/compile.js';
 import { hazardsOf } from '../../analysis/hazards/index.js';
 import { wantsRecords } from '../../analysis/records/wanted.js';
 import { fullEfforts, scaledEfforts, type Effort } from '../../analysis/trials/efforts.js';
-import { tryFault, untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
+import { trialPart, tryFault, untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
+import type { ReachedPart } from '../../analysis/trials/parts/reached-part.js';
+import { trialSelection } from '../../analysis/trials/selections.js';
 import { withScenario, type Baseline } from '../../analysis/trials/trial.js';
 import type { Budget, Task } from '../../base/budget.js';
-import { sum } from '../../base/index.js';
+import { memoiseByObject, sum } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
-import type { FaultEvent, Scenario } from '../../model/index.js';
+import type { Architecture, FaultEvent } from '../../model/index.js';
 import type { Simulate } from './runs.js';
 
 /** The runs of one scenario of a trial. */
-interface Attempts {
-  readonly scenario: Scenario;
+interface Attempts extends ReachedPart {
   /** The efforts that could still decide it. */
   efforts: readonly Effort[];
   results: Results;
@@ -27,15 +28,19 @@ const FAR_BEYOND = 2.5;
 export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], events: number, simulate: Simulate): Task<TrialOutcome>[] {
   const { architecture } = baseline;
   const records = hazardsOf(architecture).length > 0;
-  const compiled = compile(architecture, null, undefined, records || wantsRecords(architecture, null));
+  const compiledFor = memoiseByObject((design: Architecture) =>
+    compile(design, null, undefined, records || wantsRecords(architecture, null)),
+  );
   const sized = faults.map((fault) => {
     const { trial } = untried(baseline, fault);
-    const [replicated, single] = fullEfforts(compiled, trial.scenario);
-    return { fault, trial, single: single.least, more: replicated.least - single.least };
+    const part = trialPart(baseline, trial.scenario);
+    const [replicated, single] = fullEfforts(compiledFor(part.design), part.scenario);
+    return { fault, trial, part, single: single.least, more: replicated.least - single.least };
   });
   let total = sum(sized.map(({ single }) => single));
   const takesShortcuts = total > FAR_BEYOND * events;
-  const effortsOf = (scenario: Scenario, isReplicated: boolean): Effort[] => {
+  const effortsOf = ({ design, scenario }: ReachedPart, isReplicated: boolean): Effort[] => {
+    const compiled = compiledFor(design);
     const full = fullEfforts(compiled, scenario);
     if (isReplicated) return full;
     return takesShortcuts || full[1].least > events / 2 ? scaledEfforts(compiled, scenario) : [full[1]];
@@ -43,13 +48,20 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
   const replicated = new Set(sized.toSorted((a, b) => a.more - b.more).filter(({ more }) => (total += more) <= events));
 
   const attempt = async (attempts: Attempts, share: Budget): Promise<void> => {
-    const { scenario } = attempts;
+    const { design, scenario } = attempts;
     const [effort, ...larger] = attempts.efforts;
     if (!effort || effort.least > share.left) return;
     const granted = Math.min(effort.most, share.left);
     const size = effort.isSingle ? { replications: 1 } : ({ judges: 'trial' } as const);
     const run = await simulate(
-      { architecture: withScenario(architecture, scenario), scenario: scenario.name, records, events: granted, ...size },
+      {
+        architecture: withScenario(design, scenario),
+        scenario: scenario.name,
+        records,
+        select: trialSelection(attempts),
+        events: granted,
+        ...size,
+      },
       share,
     );
     const isCut = run.absence === 'over-budget';
@@ -61,22 +73,25 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
   };
 
   return sized.map((each): Task<TrialOutcome> => {
-    const attemptsAt = (scenario: Scenario, isReplicated: boolean): Attempts => ({
-      scenario,
-      efforts: effortsOf(scenario, isReplicated),
+    const attemptsAt = (part: ReachedPart, isReplicated: boolean): Attempts => ({
+      ...part,
+      efforts: effortsOf(part, isReplicated),
       results: notRun(baseline.results, 'over-budget'),
     });
-    const first = attemptsAt(each.trial.scenario, replicated.has(each));
+    const first = attemptsAt(each.part, replicated.has(each));
     let last = first;
     return {
       name: each.trial.fault,
       least: first.efforts[0]?.least ?? 0,
       run: async (share) => {
         await attempt(last, share);
-        return tryFault(baseline, each.fault, async (scenario, isLonger) => {
+        return tryFault(baseline, each.fault, async (scenario, isLonger, design) => {
           if (!isLonger) return first.results;
           if (last === first) {
-            last = attemptsAt(scenario, replicated.has(each) && fullEfforts(compiled, scenario)[0].least <= share.left);
+            last = attemptsAt(
+              { design, scenario },
+              replicated.has(each) && fullEfforts(compiledFor(design), scenario)[0].least <= share.left,
+            );
             await attempt(last, share);
           }
           return last.results;

@@ -1,5 +1,7 @@
 // The measurements that an entry states, and by which it is ranked.
 import { outageSeconds } from '../../analysis/causes/impact.js';
+import { declaresMetric } from '../../analysis/trials/selections.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import { fleetsAmong, upstreamOf } from './endurance.js';
 import { pathOf } from './exposure.js';
@@ -26,7 +28,8 @@ export function withEvidence(harm: Harm, seen: Observation): Harm {
   const { component, source, flows } = harm;
   const impacts = flows.flatMap((flow) => impactOn(flow, seen) ?? []).sort((a, b) => outageSeconds(b) - outageSeconds(a));
   const path = architecture.flows.flatMap((flow) => (flows.includes(flow.name) ? pathOf(flow) : []));
-  const consumers = seen.run.components[component]?.metrics.lag ? callGraph(architecture).callees(component) : [];
+  const harmed = componentAt(architecture, component);
+  const consumers = harmed && declaresMetric(architecture, harmed, ['lag']) ? callGraph(architecture).callees(component) : [];
   const own = [component, ...consumers.filter((id) => path.includes(id))];
   const near = new Set([...own, source, ...upstreamOf(component, architecture)]);
   const events = eventsIn(seen.run).filter((each) => 'component' in each && near.has(each.component));

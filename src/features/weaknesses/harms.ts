@@ -21,7 +21,7 @@ const CERTAIN_LOSS = 3;
 
 export function harmsIn(seen: Observation): Harm[] {
   const { architecture, unhealthy } = seen.stage;
-  const flows = servedFlows(architecture).filter(({ name }) => !unhealthy.includes(name));
+  const flows = servedFlows(architecture).filter(({ name }) => name in seen.run.flows && !unhealthy.includes(name));
   if (seen.probe.trigger.nature === 'data') return [...wrongData(seen), ...lostData(flows, seen)];
   const disks = fullDisks(flows, seen);
   const measured = (harms: readonly Harm[]): Harm[] => joined(harms).map((harm) => withEvidence(harm, seen));

@@ -1,9 +1,12 @@
 // Runs probes, and counts their events against a budget.
+import { reachedPart, type ReachedPart } from '../../analysis/trials/parts/reached-part.js';
+import { probeSelection } from '../../analysis/trials/selections.js';
 import { withScenario } from '../../analysis/trials/trial.js';
 import type { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import type { Architecture, Expectation } from '../../model/index.js';
-import { scenarioFor, type Probe } from './probe.js';
+import { scenarioFor, type Probe, type Stage } from './probe.js';
 
 export interface ProbeRun {
   readonly architecture: Architecture;
@@ -11,7 +14,7 @@ export interface ProbeRun {
   /** A limit below that of its share. */
   readonly events: number;
   /** The size of a probe. Without it, the run gives the verdicts of `solve`. */
-  readonly probe?: { readonly replications: number; readonly records: boolean };
+  readonly probe?: { readonly replications: number; readonly records: boolean; readonly select: ResultSelection };
 }
 
 export interface Runner {
@@ -41,12 +44,25 @@ export class Prober {
   ) {}
 
   run(design: Architecture, probe: Probe, expectations: readonly Expectation[], effort: Effort): Promise<Results> {
-    const scenario = scenarioFor(design, probe, expectations);
+    return this.runPart({ design, scenario: scenarioFor(design, probe, expectations) }, probe, effort);
+  }
+
+  /** Runs the part of a stage that the faults can reach. The results lack the other flows, components and expectations. */
+  observe({ architecture, expectations }: Stage, probe: Probe, effort: Effort): Promise<Results> {
+    return this.runPart(
+      reachedPart(architecture, scenarioFor(architecture, probe, expectations), () => []),
+      probe,
+      effort,
+    );
+  }
+
+  private runPart({ design, scenario }: ReachedPart, probe: Probe, effort: Effort): Promise<Results> {
+    const records = probe.trigger.nature === 'data';
     return this.simulate({
       architecture: withScenario(design, scenario),
       scenario: scenario.name,
       events: Math.max(LARGEST.events, LARGEST.share * this.runner.budget.events),
-      probe: { replications: EFFORT[effort], records: probe.trigger.nature === 'data' },
+      probe: { replications: EFFORT[effort], records, select: probeSelection(design, records) },
     });
   }
 

@@ -155,14 +155,20 @@ function isWhole({ run }: Results): boolean {
 
 async function screen(stage: Stage, trigger: Trigger, prober: Prober): Promise<Screened> {
   const probe = probeOf(stage, trigger);
-  const run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
+  const run = await prober.observe(stage, probe, 'screen');
   if (prober.isCut) return { trigger, harms: [], isClose: false, problem: BUDGET_ENDED };
   if (!isWhole(run) && !['growth', 'poison'].includes(trigger.nature) && (secondsOf(trigger) ?? 0) > SHORT)
     return screen(stage, withSeconds(trigger, SHORT), prober);
   const seen = { stage, probe, run };
   const harms = run.run ? harmsIn(seen) : [];
   const isMild = trigger.nature === 'routine' || (trigger.nature === 'machine' && trigger.events[0].target.part === 'replica');
-  const isClose = isMild && harms.length === 0 && fullAmong(Object.keys(run.components), seen).length > 0;
+  const isClose =
+    isMild &&
+    harms.length === 0 &&
+    fullAmong(
+      stage.architecture.components.map(({ id }) => id),
+      seen,
+    ).length > 0;
   return { trigger, harms, isClose, problem: run.run ? obstacleIn(run) : RUN_TOO_LARGE };
 }
 
@@ -222,12 +228,12 @@ export async function confirm(
   prober: Prober,
 ): Promise<{ trigger: Trigger; found: Found[]; problem: SearchObstacle | null }> {
   let probe = probeOf(stage, trigger, PATIENCE);
-  let run = await prober.run(stage.architecture, probe, stage.expectations, 'confirm');
+  let run = await prober.observe(stage, probe, 'confirm');
   if (prober.isCut) return { trigger, found: [], problem: BUDGET_ENDED };
   const isConfirmed = isWhole(run) && run.run?.shortcut?.problem === undefined;
   if (!isWhole(run)) {
     probe = probeOf(stage, trigger);
-    run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
+    run = await prober.observe(stage, probe, 'screen');
   }
   const found = (run.run ? harmsIn({ stage, probe, run }) : []).map((harm) => ({ harm, probe, isConfirmed }));
   return { trigger, found, problem: run.absence === 'over-budget' ? BUDGET_ENDED : obstacleIn(run) };

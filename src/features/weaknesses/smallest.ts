@@ -33,7 +33,7 @@ export async function smallestOf(stage: Stage, trigger: Trigger, harm: Harm, pro
   const shows = async (seconds: number | null, load: number): Promise<boolean> => {
     if (prober.isCut) return false;
     const probe = probeOf({ ...stage, load }, seconds === null ? trigger : withSeconds(trigger, seconds));
-    const run = await prober.run(stage.architecture, probe, stage.expectations, 'screen');
+    const run = await prober.observe(stage, probe, 'screen');
     return harmsIn({ stage, probe, run }).some((each) => isSameHarm(each, harm));
   };
   const seconds = longest === null ? null : await lowest(LENGTHS, longest, (each) => shows(each, stage.load));

@@ -43,6 +43,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
   write({ ...card, notes }, options, isDocument(options.format) ? portableLabel(label, host) : label, terminal);
   if (results.error !== undefined) return EXIT.usage;
   if (card.gaps.some(({ cause }) => cause === 'not-simulated')) return EXIT.errors;
+  if (card.skipped) return EXIT.errors;
   if (card.search && skippedFaultsIn(card.search) > 0) return EXIT.errors;
   return printFailures(card.expectations, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
 }

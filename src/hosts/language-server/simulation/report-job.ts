@@ -2,6 +2,7 @@ import { explainInProcess } from '../../../api/explain.js';
 import type { Runtime } from '../../../api/runtime.js';
 import { recoveryStrategies, scorecard, solvedScorecard } from '../../../api/scorecard.js';
 import { simulateJob } from '../../../api/simulate-in-process.js';
+import { fatal } from '../../../base/skipped-candidates.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import { removePrototypes, type Architecture, type Finding } from '../../../model/index.js';
 import { scorecardMarkdown, type Scorecard } from '../../../features/scorecard/index.js';
@@ -72,7 +73,8 @@ export async function measureReport(
     const outcome = await helpers.run(job);
     isHelperBusy = false;
     if (outcome.type === 'done') return outcome.result;
-    throw new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
+    const error = new Error(outcome.type === 'failed' ? `The simulator stopped: ${outcome.error}` : 'The simulator was cancelled.');
+    throw outcome.type === 'failed' && outcome.cause === 'job' ? error : fatal(error);
   };
   try {
     const card = await scorecard(

@@ -1,0 +1,34 @@
+// The results that trials and probes read. Their runs compute no others.
+import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
+import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import type { Architecture, Component } from '../../model/index.js';
+import type { ReachedPart } from './parts/reached-part.js';
+import { scalingDelay } from './reaction.js';
+
+const LOSSES = ['lost_writes', 'lost_messages'];
+
+export function declaresMetric(design: Architecture, component: Component, names: readonly string[]): boolean {
+  return declarationOf(design, component)?.metrics.some(({ name }) => names.includes(name)) === true;
+}
+
+export function countsLosses(design: Architecture, component: Component): boolean {
+  return declaresMetric(design, component, LOSSES);
+}
+
+/** A trial reads recoveries, losses and backlogs, the subjects of its expectations, and the load of the components that can scale. */
+export function trialSelection({ design, scenario: { expectations } }: ReachedPart, further: readonly string[] = []): ResultSelection {
+  const subjects = expectations.flatMap(({ subject }) => subject ?? []);
+  const read = design.components.filter((each) => countsLosses(design, each) || scalingDelay(each) > 0);
+  return {
+    flows: 'all',
+    components: [...subjects, ...further, ...read.map(({ id }) => id)],
+    systems: subjects,
+    parts: ['timeline', 'anomalies', 'strategies', ...(subjects.length < expectations.length ? (['whole'] as const) : [])],
+  };
+}
+
+/** A probe reads the course of its run, the losses and the rebalances. With `records`, any component can have an anomaly. */
+export function probeSelection(design: Architecture, records: boolean): ResultSelection {
+  const read = design.components.filter((each) => records || declaresMetric(design, each, [...LOSSES, 'rebalances']));
+  return { flows: 'all', components: read.map(({ id }) => id), parts: ['timeline', 'anomalies', 'outages', 'stories'] };
+}
