@@ -35,12 +35,14 @@ function excessOf({ from, until, saturation }: Overload): number {
 }
 
 function overloadsOf(component: string, { period }: Expectation, { timeline, components, run }: Results): Overload[] {
+  const series = timeline?.series[`components.${component}.saturation`] ?? [];
+  // Most components are never overloaded, and their metrics need not be computed.
+  if (!series.some((each) => isOverloaded(each ?? 0))) return [];
   const { metrics, resources = [] } = components[component] ?? {};
   const fullest = resources.find(({ type }) => type === metrics?.saturation?.resource);
   // A rate limit is meant to be exceeded, and leaves no backlog.
   if (!timeline || !run || !fullest || fullest.type === 'rate limit') return [];
   const { step } = timeline;
-  const series = timeline.series[`components.${component}.saturation`] ?? [];
   const end = Math.min(series.length, Math.floor((period?.until ?? Infinity) / step));
   const sampledRate = (servableRate(fullest) * run.replications) / (run.shortcut?.scale ?? 1);
   const overloads: Overload[] = [];
