@@ -11,7 +11,7 @@ import { storedAnswer } from './stored.js';
 
 interface ScorecardOptions {
   readonly seed?: number | undefined;
-  /** Called with the scorecard so far after each trial, and with the progress from 0 to 1. A stored answer has no such steps. */
+  /** Called with the scorecard so far as trials end, and with the progress from 0 to 1. A stored answer has no such steps. */
   readonly onPartial?: ((card: Scorecard, ratio: number) => void) | undefined;
 }
 

@@ -1,10 +1,11 @@
 // The time that a design needs to react to a fault.
+import { memoiseByObject } from '../../base/index.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { healthCheckOf } from '../../catalogue/kinds/edge/load_balancer/settings.js';
 import { isKind, property, type Architecture, type Component, type FaultEvent } from '../../model/index.js';
-import { sourceRates, visits } from '../../queueing/network/index.js';
+import { sourceRates, visits, type Network } from '../../queueing/network/index.js';
 import { compiledOf } from '../compile.js';
 import { BASELINE } from '../scenarios/experiment.js';
 import { effectsOf } from './single-faults.js';
@@ -56,13 +57,15 @@ function elections(architecture: Architecture, event: FaultEvent): readonly numb
 /** Multiple of the usual time of a message after which missing consumers show in the lag. */
 const MESSAGE_TIMES = 3;
 
+const offeredWithoutHits = memoiseByObject((network: Network) => visits(network, sourceRates(network, BASELINE), () => 0));
+
 /** For each consumer group that loses a machine: seconds until its other consumers have taken over, and have processed messages. */
 function handovers(architecture: Architecture, event: FaultEvent): readonly number[] {
   const compiled = compiledOf(architecture);
   const effects = effectsOf(event, compiled);
   const { network } = compiled;
   if (!network.logs?.length) return [];
-  const offered = visits(network, sourceRates(network, BASELINE), () => 0);
+  const offered = offeredWithoutHits(network);
   return network.logs.flatMap(({ groups, competing }, log) =>
     groups.flatMap(({ station, missedAfter = 0, rebalance, checkpoints }, group) => {
       const { rate = 0, work = [] } = offered.logs[log] ?? {};

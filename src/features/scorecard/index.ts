@@ -56,6 +56,9 @@ export interface ScorecardInput extends SolvedInput {
   readonly onProgress?: (ratio: number) => void;
 }
 
+/** About the most cards that the trials of a design give before the last one. */
+const PARTIAL_CARDS = 30;
+
 /**
  * Computes the scorecard. The design is solved at growing load, and simulated without faults, with each machine, zone and region failing
  * alone, and under attack. It never fails because of the design: an unknown value is null and has a reason.
@@ -64,10 +67,13 @@ export async function scorecardOf(input: ScorecardInput): Promise<Scorecard> {
   const { architecture, solved: written, simulate, budget, onProgress, onPartial } = input;
   const solved = atSimulatedLoad(input);
   let solutions: Solutions | undefined;
+  let steps = 0;
   const onMeasured = (measured: Measured, ratio: number): void => {
     // This thread solves while the others simulate.
     if (measured.trials.some(({ run }) => !isMissing(run))) solutions ??= solutionsOf(measured);
-    onPartial?.(cardOf(input, solved, measured, budget, solutions), ratio);
+    // The work of a card grows with its trials, so a large design has no card after each of them.
+    if (solutions === undefined || steps++ % Math.ceil(measured.trials.length / PARTIAL_CARDS) === 0)
+      onPartial?.(cardOf(input, solved, measured, budget, solutions), ratio);
     onProgress?.(ratio);
   };
   const measured = await measure(baselineOf(architecture, written), { solved, simulate, budget, onMeasured });

@@ -4,6 +4,7 @@ import { disruptionsOf, faultsOf } from '../../analysis/scenarios/experiment.js'
 import { reactionOf, scalingDelay } from '../../analysis/trials/reaction.js';
 import { lengthOf } from '../../analysis/trials/timing.js';
 import { scenarioOf } from '../../analysis/trials/trial.js';
+import { memoiseByObject } from '../../base/index.js';
 import { componentsOf, viewsOf } from '../../catalogue/contracts/view.js';
 import type { Architecture, Expectation, FaultEvent, Scenario } from '../../model/index.js';
 import { mapEvents, type Design, type Trigger } from './triggers.js';
@@ -78,9 +79,7 @@ function eventCode(event: FaultEvent): string {
   return `${faultCode(event)}${event.duration === null ? '' : ` for ${event.duration}s`}`;
 }
 
-export function triggerCode({ events }: Trigger): string {
-  return events.map(eventCode).join(' and ');
-}
+export const triggerCode = memoiseByObject(({ events }: Trigger): string => events.map(eventCode).join(' and '));
 
 export function scenarioText({ name, properties, load, events, expectations }: Scenario): string {
   const lines = [
