@@ -36,6 +36,7 @@ function excessOf({ from, until, saturation }: Overload): number {
 
 function overloadsOf(component: string, { period }: Expectation, { timeline, components, run }: Results): Overload[] {
   const series = timeline?.series[`components.${component}.saturation`] ?? [];
+  // Most components are never overloaded, and their metrics need not be computed.
   if (!series.some((each) => isOverloaded(each ?? 0))) return [];
   const { metrics, resources = [] } = components[component] ?? {};
   const fullest = resources.find(({ type }) => type === metrics?.saturation?.resource);
