@@ -1,7 +1,6 @@
 // Finds code that decides by reading a sentence of the product. A sentence contains the user's names, and its wording may change.
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import ts from 'typescript';
+import type { ProjectSource } from './project-sources.js';
 
 const NOUNS = 'message|reason|note|title|label|error|sentence|headline|remark|problem|description|advice|why|what';
 /** The name of a value with a sentence: `reason`, `errorMessage`, `titleOf(…)`. */
@@ -119,12 +118,7 @@ export function sentenceMatches(file: string, text: string, allowed: readonly st
   return found;
 }
 
-/** The matches of sentences in all sources of the project. */
-export function sentenceMatchesInProject(root: string): string[] {
-  return ['src', 'language']
-    .flatMap((folder) =>
-      readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
-    )
-    .filter((file) => /\.tsx?$/.test(file) && !file.includes('/generated/') && !OTHER_TEXTS.some((start) => file.startsWith(start)))
-    .flatMap((file) => sentenceMatches(file, readFileSync(path.join(root, file), 'utf8'), ALLOWED[file]));
+/** The matches of sentences in a source of the project, without its exceptions. */
+export function forbiddenSentenceMatches({ file, text }: ProjectSource): string[] {
+  return OTHER_TEXTS.some((start) => file.startsWith(start)) ? [] : sentenceMatches(file, text, ALLOWED[file]);
 }

@@ -1,0 +1,25 @@
+// The second part of `npm run law`: the rules that imports do not show.
+import { fileURLToPath } from 'node:url';
+import { cloudNamesInProject } from './cloud-names.js';
+import { projectSources } from './project-sources.js';
+import { forbiddenSentenceMatches } from './sentence-matches.js';
+import { writtenVerdicts } from './written-verdicts.js';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const sources = projectSources(root);
+
+function forbid(found: readonly string[], message: string): void {
+  if (found.length === 0) return;
+  console.error([message, ...found].join('\n'));
+  process.exitCode = 1;
+}
+
+forbid(
+  cloudNamesInProject(root),
+  'This code must work on every cloud, and it names AWS. Ask src/catalogue/pricing/provider.ts or the record of the engine.',
+);
+forbid(
+  sources.flatMap(forbiddenSentenceMatches),
+  'This code decides by reading a sentence. Add a typed field where the fact arises. List a text of another tool in sentence-matches.ts.',
+);
+forbid(sources.flatMap(writtenVerdicts), 'This code makes or changes a verdict. Pass a caveat to src/analysis/verdict/judge.ts.');
