@@ -1,0 +1,117 @@
+// A design as plain data. Times are seconds, rates are per second, and shares are ratios.
+
+export type Time =
+  | { readonly type: 'constant' | 'exponential'; readonly mean: number }
+  | { readonly type: 'lognormal'; readonly mean: number; readonly sigma: number };
+
+export interface Server {
+  readonly kind: 'app_server' | 'worker';
+  readonly name: string;
+  readonly replicas: number;
+  readonly concurrency: number;
+  readonly threads?: number;
+  readonly pool?: number;
+}
+
+export interface Store {
+  readonly kind: 'sql_database';
+  readonly name: string;
+  readonly concurrency: number;
+}
+
+export interface Provider {
+  readonly kind: 'external_service';
+  readonly name: string;
+  readonly availability: number;
+}
+
+/** With a visibility timeout the engine is SQS, and otherwise Redis. One call publishes to it, and one server consumes it. */
+export interface Queue {
+  readonly kind: 'message_queue';
+  readonly name: string;
+  readonly maxReceives: number;
+  readonly visibilityTimeout?: number;
+}
+
+export type Component = Server | Store | Provider | Queue;
+
+/** Each call has an endpoint of its own at the callee, which takes `time` and then runs `steps`. */
+export interface Call {
+  readonly type: 'call';
+  readonly to: Component;
+  readonly time: Time;
+  readonly steps: readonly Step[];
+  /** For a call to a queue: the delivery of its message. */
+  readonly delivery?: Call;
+  readonly isAsync?: boolean;
+  readonly timeout?: number;
+  readonly retries?: number;
+  readonly backoff?: number;
+  readonly errors?: number;
+  readonly fallback?: Call;
+}
+
+export type Step =
+  | Call
+  | { readonly type: 'branch'; readonly share: number; readonly steps: readonly Step[] }
+  | { readonly type: 'repeat'; readonly times: number; readonly steps: readonly Step[] }
+  | { readonly type: 'parallel'; readonly steps: readonly Step[] };
+
+/** Each flow has users of its own, with Poisson arrivals. */
+export interface Flow {
+  readonly name: string;
+  readonly rate: number;
+  readonly call: Call;
+}
+
+export type Effect =
+  | { readonly type: 'fail' | 'pause' }
+  | { readonly type: 'fail-share'; readonly share: number }
+  | { readonly type: 'slow'; readonly factor: number };
+
+export type Fault = Effect & { readonly target: Component; readonly at: number; readonly lasts: number };
+
+/** A design with a scenario is judged in that scenario, and any other one in its steady state. */
+export interface Design {
+  readonly flows: readonly Flow[];
+  readonly scenario?: { readonly duration: number; readonly fault: Fault };
+}
+
+/** Returns all calls in the steps at any depth, with fallbacks and deliveries. */
+export function callsIn(steps: readonly Step[]): Call[] {
+  return steps.flatMap((step) => {
+    if (step.type !== 'call') return callsIn(step.steps);
+    return [step, ...callsIn([...step.steps, step.delivery, step.fallback].filter((each) => each !== undefined))];
+  });
+}
+
+export function totalRate(flows: readonly Flow[]): number {
+  return flows.reduce((sum, { rate }) => sum + rate, 0);
+}
+
+export function processorCount(component: Component): number {
+  switch (component.kind) {
+    case 'app_server':
+    case 'worker':
+      return component.replicas * component.concurrency;
+    case 'sql_database':
+      return component.concurrency;
+    case 'external_service':
+      return Infinity;
+    case 'message_queue':
+      return component.visibilityTimeout === undefined ? 1 : Infinity;
+  }
+}
+
+export function threadCount(component: Component): number {
+  return 'replicas' in component ? component.replicas * (component.threads ?? Infinity) : Infinity;
+}
+
+export function connectionCount(caller: Component, callee: Component): number {
+  return 'replicas' in caller && callee.kind === 'sql_database' ? caller.replicas * (caller.pool ?? Infinity) : Infinity;
+}
+
+export function consumerCount(consumer: Component): number {
+  if (consumer.kind === 'worker' && consumer.threads !== undefined) return threadCount(consumer);
+  return Math.min(processorCount(consumer), threadCount(consumer));
+}

@@ -1,0 +1,238 @@
+// A naive interpreter of flows. It follows docs/reference/language.md and docs/kinds, and must import nothing from the product.
+// Where the manual is silent, it reads a design as follows:
+// - A component does its own work before its calls.
+// - A `parallel` block waits for all its calls, also when one has failed.
+// - A timeout covers the wait for a connection. The call is still made, and holds the connection until it is answered.
+// - A request that fails by a timeout at any depth has timed out.
+// Time slices are infinitely short.
+import { connectionCount, consumerCount, processorCount, threadCount } from './design.js';
+import type { Call, Component, Design, Fault, Flow, Queue, Step } from './design.js';
+import { Random } from './random.js';
+import { Clock, Processors, Slots } from './resources.js';
+
+type Outcome = 'answered' | 'timed-out' | 'failed';
+type Reply = (outcome: Outcome) => void;
+
+/** A request or a message. An unfinished one ends with the run. */
+export interface Work {
+  readonly start: number;
+  end: number;
+  outcome: Outcome | 'unfinished';
+}
+
+/** The requests of each flow and the messages of each queue, by name. */
+export interface Log {
+  readonly requests: Map<string, Work[]>;
+  readonly messages: Map<string, Work[]>;
+}
+
+/** The state of a component. A failure discards it, with all work inside. */
+interface Machine {
+  readonly component: Component;
+  readonly threads: Slots;
+  /** Admits work to the processors: all of it with time slices, and otherwise one job for each. */
+  readonly turns: Slots;
+  readonly processors: Processors;
+  readonly pools: Map<Component, Slots>;
+  readonly inside: Set<Reply>;
+  isLost: boolean;
+}
+
+interface Context {
+  /** Null for users and queues. */
+  readonly caller: Machine | null;
+  /** The branches of the request, which last through all retries and deliveries. */
+  readonly branches: Map<Step, boolean>;
+  /** The providers that are down. An asynchronous call and a delivery draw their own. */
+  readonly outages: Map<Component, boolean>;
+}
+
+const REDIS_RETRY_DELAY = 1;
+
+/** Runs the design once from an empty state. */
+export function interpret(design: Design, duration: number, seed: number): Log {
+  const run = new Run(duration, new Random(seed));
+  for (const flow of design.flows) run.sendRequests(flow);
+  if (design.scenario) run.inject(design.scenario.fault);
+  run.clock.runUntil(duration);
+  return run.log;
+}
+
+class Run {
+  readonly clock = new Clock();
+  readonly log: Log = { requests: new Map(), messages: new Map() };
+  readonly #machines = new Map<Component, Machine>();
+  readonly #consumers = new Map<Queue, Slots>();
+  readonly #faults = new Map<Component, Fault>();
+
+  constructor(
+    private readonly duration: number,
+    private readonly random: Random,
+  ) {}
+
+  sendRequests(flow: Flow): void {
+    this.clock.after(this.random.exponential(1 / flow.rate), () => {
+      const request = this.#begin(this.log.requests, flow.name);
+      this.#call(flow.call, { caller: null, branches: new Map(), outages: new Map() }, (outcome) => this.#end(request, outcome));
+      this.sendRequests(flow);
+    });
+  }
+
+  inject(fault: Fault): void {
+    const { target } = fault;
+    const machine = this.#machine(target);
+    this.clock.after(fault.at, () => {
+      this.#faults.set(target, fault);
+      if (fault.type === 'pause') machine.processors.resize(0);
+      if (fault.type !== 'fail') return;
+      machine.isLost = true;
+      this.#machines.delete(target);
+      for (const reply of machine.inside) reply('failed');
+    });
+    this.clock.after(fault.at + fault.lasts, () => {
+      this.#faults.delete(target);
+      if (fault.type === 'pause') machine.processors.resize(processorCount(target));
+    });
+  }
+
+  #sequence(steps: readonly Step[], context: Context, reply: Reply, index = 0): void {
+    const step = steps[index];
+    if (!step) return reply('answered');
+    this.#step(step, context, (outcome) => (outcome === 'answered' ? this.#sequence(steps, context, reply, index + 1) : reply(outcome)));
+  }
+
+  #step(step: Step, context: Context, reply: Reply): void {
+    switch (step.type) {
+      case 'call':
+        if (!step.isAsync) return this.#call(step, context, reply);
+        this.#call(step, { ...context, outages: new Map() }, () => undefined);
+        return reply('answered');
+      case 'branch': {
+        const isTaken = remembered(context.branches, step, () => this.random.chance(step.share));
+        return this.#sequence(isTaken ? step.steps : [], context, reply);
+      }
+      case 'repeat':
+        return this.#sequence(Array<readonly Step[]>(step.times).fill(step.steps).flat(), context, reply);
+      case 'parallel': {
+        const outcomes: Outcome[] = [];
+        const collect: Reply = (outcome) => {
+          if (outcomes.push(outcome) === step.steps.length) reply(outcomes.find((each) => each !== 'answered') ?? 'answered');
+        };
+        for (const each of step.steps) this.#step(each, context, collect);
+      }
+    }
+  }
+
+  #call(call: Call, context: Context, reply: Reply, retried = 0): void {
+    if (context.caller?.isLost) return;
+    this.#attempt(call, context, (outcome) => {
+      if (outcome === 'answered') return reply(outcome);
+      if (retried === (call.retries ?? 0)) return call.fallback ? this.#call(call.fallback, context, reply) : reply(outcome);
+      const backoff = this.random.uniform() * (call.backoff ?? 0) * 2 ** retried;
+      this.clock.after(backoff, () => this.#call(call, context, reply, retried + 1));
+    });
+  }
+
+  #attempt(call: Call, context: Context, reply: Reply): void {
+    let isOver = false;
+    const finish: Reply = (outcome) => {
+      if (isOver) return;
+      isOver = true;
+      reply(outcome);
+    };
+    if (call.timeout !== undefined) this.clock.after(call.timeout, () => finish('timed-out'));
+    const { caller } = context;
+    if (!caller) return this.#serve(call, context, finish);
+    const pool = remembered(caller.pools, call.to, () => new Slots(this.clock, connectionCount(caller.component, call.to)));
+    pool.take(() => {
+      if (caller.isLost) return;
+      this.#serve(call, context, (outcome) => {
+        pool.release();
+        finish(outcome);
+      });
+    });
+  }
+
+  #serve(call: Call, context: Context, reply: Reply): void {
+    const { to } = call;
+    if (this.#isUnavailable(to, context)) return reply('failed');
+    const machine = this.#machine(to);
+    const leave: Reply = (outcome) => {
+      if (machine.isLost) return;
+      machine.inside.delete(reply);
+      machine.threads.release();
+      if (to.kind === 'message_queue') this.#publish(to, call.delivery!, context);
+      reply(outcome === 'answered' && this.random.chance(call.errors ?? 0) ? 'failed' : outcome);
+    };
+    machine.inside.add(reply);
+    machine.threads.take(() =>
+      machine.turns.take(() => {
+        const fault = this.#faults.get(to);
+        machine.processors.run(this.random.time(call.time) * (fault?.type === 'slow' ? fault.factor : 1), () => {
+          machine.turns.release();
+          this.#sequence(call.steps, { ...context, caller: machine }, leave);
+        });
+      }),
+    );
+  }
+
+  #isUnavailable(callee: Component, { outages }: Context): boolean {
+    const fault = this.#faults.get(callee);
+    if (fault?.type === 'fail' || (fault?.type === 'fail-share' && this.random.chance(fault.share))) return true;
+    return callee.kind === 'external_service' && remembered(outages, callee, () => !this.random.chance(callee.availability));
+  }
+
+  #publish(queue: Queue, delivery: Call, { branches }: Context): void {
+    const message = this.#begin(this.log.messages, queue.name);
+    const consumers = remembered(this.#consumers, queue, () => new Slots(this.clock, consumerCount(delivery.to)));
+    const { visibilityTimeout, maxReceives } = queue;
+    let receives = 0;
+    const reappear = (): void => {
+      if (receives === maxReceives) this.#end(message, 'failed');
+      if (message.outcome === 'unfinished') consumers.take(receive);
+    };
+    const receive = (): void => {
+      if (message.outcome !== 'unfinished') return consumers.release();
+      receives++;
+      if (visibilityTimeout !== undefined) this.clock.after(visibilityTimeout, reappear);
+      this.#call(delivery, { caller: null, branches, outages: new Map() }, (outcome) => {
+        if (outcome === 'answered') this.#end(message, outcome);
+        else if (visibilityTimeout === undefined) {
+          if (receives < maxReceives) return this.clock.after(REDIS_RETRY_DELAY, receive);
+          this.#end(message, 'failed');
+        }
+        consumers.release();
+      });
+    };
+    consumers.take(receive);
+  }
+
+  #machine(component: Component): Machine {
+    return remembered(this.#machines, component, () => ({
+      component,
+      threads: new Slots(this.clock, threadCount(component)),
+      turns: new Slots(this.clock, threadCount(component) === Infinity ? processorCount(component) : Infinity),
+      processors: new Processors(this.clock, processorCount(component)),
+      pools: new Map(),
+      inside: new Set<Reply>(),
+      isLost: false,
+    }));
+  }
+
+  #begin(log: Map<string, Work[]>, name: string): Work {
+    const work: Work = { start: this.clock.now, end: this.duration, outcome: 'unfinished' };
+    remembered(log, name, () => []).push(work);
+    return work;
+  }
+
+  #end(work: Work, outcome: Outcome): void {
+    if (work.outcome !== 'unfinished') return;
+    work.outcome = outcome;
+    work.end = this.clock.now;
+  }
+}
+
+function remembered<K, V>(map: Map<K, V>, key: K, create: () => V): V {
+  if (!map.has(key)) map.set(key, create());
+  return map.get(key)!;
+}

@@ -1,0 +1,105 @@
+import { callsIn, type Call, type Component, type Design, type Fault, type Step, type Time } from './design.js';
+
+export const SCENARIO = 'outage';
+const NORMAL_P99 = 2.326348;
+
+const decimal = (value: number): string => value.toFixed(9).replace(/\.?0+$/, '');
+const rounded = (value: number): string => decimal(Number(value.toPrecision(5)));
+export const durationText = (seconds: number): string => (seconds < 1 ? `${rounded(seconds * 1000)}ms` : `${rounded(seconds)}s`);
+export const percentText = (ratio: number): string => `${rounded(ratio * 100)}%`;
+
+/** Returns the `.arch` text of a design. The expectations stand in its scenario, if it has one. */
+export function printDesign({ flows, scenario }: Design, expectations: readonly string[]): string {
+  const calls = callsIn(flows.map(({ call }) => call));
+  const components = [...new Set(calls.map(({ to }) => to))];
+  const expects = expectations.map((text) => `expect ${text}`);
+  return [
+    ...flows.map(({ name, rate }) => `users ${name}_users { rate: ${decimal(rate)}/s }`),
+    ...components.map((component) => `${component.kind} ${component.name}${body(propertiesOf(component, calls))}`),
+    ...flows.flatMap(({ name, call }) => block(`flow ${name}`, stepLines(`${name}_users`, call, calls))),
+    ...(scenario
+      ? block(`scenario ${SCENARIO}`, [`duration: ${durationText(scenario.duration)}`, faultLine(scenario.fault), ...expects])
+      : expects),
+    '',
+  ].join('\n');
+}
+
+type Properties = Record<string, string | number | undefined>;
+
+function body(properties: Properties): string {
+  const written = Object.entries(properties).flatMap(([name, value]) => (value === undefined ? [] : `${name}: ${value}`));
+  return written.length === 0 ? '' : ` { ${written.join(', ')} }`;
+}
+
+function block(head: string, lines: readonly string[]): string[] {
+  return [`${head} {`, ...lines.map((line) => `  ${line}`), '}'];
+}
+
+function endpoint(call: Call, calls: readonly Call[]): string {
+  return call.to.kind === 'message_queue' ? 'publish' : `op${calls.indexOf(call)}`;
+}
+
+function propertiesOf(component: Component, calls: readonly Call[]): Properties {
+  const own = calls.filter(({ to }) => to === component);
+  const operation = component.kind === 'sql_database' ? 'read ' : '';
+  const time = `{ ${own.map((call) => `${endpoint(call, calls)}: ${operation}${timeText(call.time)}`).join(', ')} }`;
+  switch (component.kind) {
+    case 'app_server':
+    case 'worker': {
+      const { replicas, concurrency, threads, pool } = component;
+      return { replicas, concurrency, threads, connection_pool: pool, time };
+    }
+    case 'sql_database':
+      return { concurrency: component.concurrency, time };
+    case 'external_service':
+      return { availability: percentText(component.availability), time };
+    case 'message_queue':
+      return {
+        engine: component.visibilityTimeout === undefined ? 'redis' : 'sqs',
+        visibility_timeout: component.visibilityTimeout && durationText(component.visibilityTimeout),
+        max_receives: component.maxReceives,
+        time: timeText(own[0]!.time),
+      };
+  }
+}
+
+function timeText(time: Time): string {
+  if (time.type !== 'lognormal') return `${time.type}(${durationText(time.mean)})`;
+  const median = time.mean * Math.exp(-(time.sigma ** 2) / 2);
+  return `lognormal(median: ${durationText(median)}, p99: ${durationText(median * Math.exp(NORMAL_P99 * time.sigma))})`;
+}
+
+function stepLines(caller: string, step: Step, calls: readonly Call[]): string[] {
+  const inner = step.steps.flatMap((each) => stepLines(step.type === 'call' ? step.to.name : caller, each, calls));
+  switch (step.type) {
+    case 'branch':
+      return block(percentText(step.share), inner);
+    case 'repeat':
+      return block(`repeat ${step.times}`, inner);
+    case 'parallel':
+      return block('parallel', inner);
+    case 'call':
+      return [
+        `${caller} ${hopText(step, calls)}${step.fallback ? ` on failure ${hopText(step.fallback, calls)}` : ''}`,
+        ...inner,
+        ...(step.delivery ? stepLines(step.to.name, step.delivery, calls) : []),
+      ];
+  }
+}
+
+function hopText(call: Call, calls: readonly Call[]): string {
+  const { to, isAsync, timeout, retries, backoff, errors } = call;
+  const options = {
+    timeout: timeout && durationText(timeout),
+    retries,
+    backoff: backoff && durationText(backoff),
+    errors: errors && percentText(errors),
+  };
+  return `${isAsync ? '~>' : '->'} ${to.name}: ${endpoint(call, calls)}${body(options)}`;
+}
+
+function faultLine(fault: Fault): string {
+  const verb = fault.type === 'fail-share' ? `fail ${percentText(fault.share)} of` : fault.type;
+  const amount = fault.type === 'slow' ? ` by ${fault.factor}x` : '';
+  return `at ${durationText(fault.at)}: ${verb} ${fault.target.name}${amount} for ${durationText(fault.lasts)}`;
+}
