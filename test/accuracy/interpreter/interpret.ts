@@ -1,7 +1,7 @@
 // A naive interpreter of flows. It follows docs/reference/language.md and docs/kinds, and must import nothing from the product.
 // Where the manual is silent, it reads a design as follows:
 // - A component does its own work before its calls.
-// - A `parallel` block waits for all its calls, also when one has failed.
+// - A `parallel` block fails as soon as one of its calls fails. The others go on.
 // - A timeout covers the wait for a connection. The call is still made, and holds the connection until it is answered.
 // - A request that fails by a timeout at any depth has timed out.
 // Time slices are infinitely short.
@@ -49,13 +49,13 @@ interface Context {
 
 const REDIS_RETRY_DELAY = 1;
 
-/** Runs the design once from an empty state. */
-export function interpret(design: Design, duration: number, seed: number): Log {
+/** Runs the design once from an empty state. `backlogSince` is the start of the oldest backlog that lasts until the end. */
+export function interpret(design: Design, duration: number, seed: number): Log & { readonly backlogSince: number } {
   const run = new Run(duration, new Random(seed));
   for (const flow of design.flows) run.sendRequests(flow);
   if (design.scenario) run.inject(design.scenario.fault);
   run.clock.runUntil(duration);
-  return run.log;
+  return { ...run.log, backlogSince: run.backlogSince() };
 }
 
 class Run {
@@ -95,6 +95,11 @@ class Run {
     });
   }
 
+  backlogSince(): number {
+    const ofMachines = [...this.#machines.values()].flatMap(({ threads, turns, pools }) => [threads, turns, ...pools.values()]);
+    return Math.min(...[...ofMachines, ...this.#consumers.values()].map((slots) => slots.backlogSince));
+  }
+
   #sequence(steps: readonly Step[], context: Context, reply: Reply, index = 0): void {
     const step = steps[index];
     if (!step) return reply('answered');
@@ -114,9 +119,11 @@ class Run {
       case 'repeat':
         return this.#sequence(Array<readonly Step[]>(step.times).fill(step.steps).flat(), context, reply);
       case 'parallel': {
-        const outcomes: Outcome[] = [];
+        let awaited = step.steps.length;
         const collect: Reply = (outcome) => {
-          if (outcomes.push(outcome) === step.steps.length) reply(outcomes.find((each) => each !== 'answered') ?? 'answered');
+          if (awaited === 0) return;
+          awaited = outcome === 'answered' ? awaited - 1 : 0;
+          if (awaited === 0) reply(outcome);
         };
         for (const each of step.steps) this.#step(each, context, collect);
       }
@@ -189,7 +196,7 @@ class Run {
     let receives = 0;
     const reappear = (): void => {
       if (receives === maxReceives) this.#end(message, 'failed');
-      if (message.outcome === 'unfinished') consumers.take(receive);
+      if (message.outcome === 'unfinished') consumers.take(receive, message.start);
     };
     const receive = (): void => {
       if (message.outcome !== 'unfinished') return consumers.release();

@@ -26,8 +26,8 @@ const STUDENT_T = 3.5;
 const WARM_UP_SHARE = 0.1;
 const MIN_SAMPLES = 50;
 const MIN_TAIL_SAMPLES = 500;
-/** A run has no steady state when it leaves more than this share of some work unfinished. */
-const BACKLOG_SHARE = 0.1;
+/** A run has no steady state when it ends with a backlog that has lasted for this share of its time. */
+const BACKLOG_SHARE = 0.25;
 
 const age = ({ start, end }: Work): number => end - start;
 const latencies = (works: readonly Work[]): number[] => works.filter(({ outcome }) => outcome !== 'failed').map(age);
@@ -61,7 +61,7 @@ export function measure(design: Design, requests: number): Estimate[] {
   const logs: Log[] = [];
   for (let seed = 1; seed <= RUNS; seed++) {
     const log = interpret(design, duration, seed);
-    if (!scenario && hasBacklog(log)) return [];
+    if (!scenario && log.backlogSince < (1 - BACKLOG_SHARE) * duration) return [];
     logs.push(log);
   }
   return DEFINITIONS.filter(({ metric }) => scenario || metric !== 'oldest_age')
@@ -72,10 +72,6 @@ export function measure(design: Design, requests: number): Estimate[] {
       }),
     )
     .filter(({ high }) => Number.isFinite(high));
-}
-
-function hasBacklog({ requests, messages }: Log): boolean {
-  return [...requests.values(), ...messages.values()].some((works) => mean(works.map((work) => Number(!isFinished(work)))) > BACKLOG_SHARE);
 }
 
 function estimate({ metric, of, value }: Definition, subject: string, runs: readonly Work[][]): Estimate {

@@ -36,26 +36,30 @@ export class Clock {
   }
 }
 
-/** Threads, connections or consumers, which are given out in the order of arrival. */
+/** Threads, connections or consumers, which go to the oldest work. */
 export class Slots {
-  readonly #waiting: Action[] = [];
+  /** The time since which work has waited without a break. */
+  backlogSince = Infinity;
+  readonly #waiting: { readonly since: number; readonly then: Action }[] = [];
 
   constructor(
     private readonly clock: Clock,
     private free: number,
   ) {}
 
-  take(then: Action): void {
-    if (this.free === 0) this.#waiting.push(then);
-    else {
+  take(then: Action, since = this.clock.now): void {
+    if (this.free > 0) {
       this.free--;
-      then();
+      return then();
     }
+    this.backlogSince = Math.min(this.backlogSince, this.clock.now);
+    this.#waiting.splice(this.#waiting.findLastIndex((each) => each.since <= since) + 1, 0, { since, then });
   }
 
   release(): void {
     const next = this.#waiting.shift();
-    if (next) this.clock.after(0, next);
+    if (this.#waiting.length === 0) this.backlogSince = Infinity;
+    if (next) this.clock.after(0, next.then);
     else this.free++;
   }
 }

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Call, Component, Design, Effect, Provider, Queue, Server, Step, Store, Time } from './design.js';
+import { interpret } from './interpret.js';
 import { limitsAround } from './limits.js';
 import { measure } from './measure.js';
 
@@ -38,6 +39,10 @@ const CASES: Record<string, [Design, Record<string, number>]> = {
   'M/G/1': [at(0.5, call(server(), { type: 'lognormal', mean: 1, sigma: 0.5 })), { mean: pollaczekKhinchine(0.5, Math.expm1(0.25)) }],
   'processor sharing': [at(0.5, call(server({ threads: 1000 }), constant(1))), { mean: 2 }],
   'parallel calls': [at(1, through({ type: 'parallel', steps: [random, random, random] })), { mean: 1 + 1 / 2 + 1 / 3 }],
+  'parallel calls that end at the first timeout': [
+    at(1, through({ type: 'parallel', steps: [remote(), remote({ timeout: 0.25 })] })),
+    { mean: 0.25, errors: 1 },
+  ],
   'repeated calls': [at(1, through({ type: 'repeat', times: 3, steps: [remote({ errors: 0.2 })] })), { mean: 3, errors: 1 - 0.8 ** 3 }],
   'an asynchronous call': [at(1, through(remote({ isAsync: true, errors: 1 }))), { mean: 0 }],
   'a timeout': [at(1, { ...random, timeout: 1 }), { errors: Math.exp(-1), mean: 1 - Math.exp(-1) }],
@@ -74,8 +79,14 @@ test.each(Object.entries(CASES))('the interpreter agrees with the theory of %s',
   }
 });
 
-test('an overloaded design has no steady state', () => {
-  expect(measure(at(1.5, call(server(), constant(1))), 1000)).toEqual([]);
+test.each([{}, { timeout: 2 }, { to: server({ threads: 4 }) }])('an overloaded design has no steady state: %j', (options) => {
+  expect(measure(at(1.1, call(server(), constant(1), options)), 1000)).toEqual([]);
+});
+
+test('a message that returns is taken before newer ones', () => {
+  const { messages } = interpret(at(100, publish(through(remote({ errors: 1 })), { visibilityTimeout: 2.5, maxReceives: 2 })), 10, 1);
+  const { start, end } = messages.get('jobs')![0]!;
+  expect(end - start).toBeCloseTo(3 + 2.5);
 });
 
 test.each([

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { compare, describeComparison } from './compare.js';
+import type { Call } from './design.js';
+import { generateDesign, type Feature } from './generate.js';
+import { limitsAround } from './limits.js';
+import { measure } from './measure.js';
+import { printDesign } from './print.js';
+
+/** The features on which the product is known to be wrong. test/bench/interpreter.mjs has all features. */
+const LEFT_OUT: readonly Feature[] = [
+  // The solver understates the wait behind long requests, for threads and beside consumers. Time slices grow with the mean work.
+  'long-times',
+  // A retry or a redelivery draws its branches again.
+  'retried-branches',
+];
+const SEEDS = Array.from({ length: 8 }, (_, index) => index + 1);
+const EFFORT = { events: 2_000_000, duration: 200 };
+
+test.each(SEEDS)('solve and simulate agree with the interpreter on design %d', async (seed) => {
+  const design = generateDesign(seed, LEFT_OUT);
+  const comparisons = await compare(design, measure(design, 2500).flatMap(limitsAround), EFFORT);
+  const decided = comparisons.filter(({ outcome }) => outcome !== 'open');
+  expect(decided.filter(({ outcome }) => outcome !== 'right').map(describeComparison), printDesign(design, [])).toEqual([]);
+  // Neither command reaches this share alone.
+  expect(decided.length / comparisons.length).toBeGreaterThan(2 / 3);
+});
+
+test.each([
+  [0.5, 'wrong pass'],
+  [2, 'wrong failure'],
+])('a product that takes %d times as long gets a %s', async (factor, outcome) => {
+  const to = { kind: 'external_service', name: 'provider', availability: 1 } as const;
+  const call = (mean: number): Call => ({ type: 'call', to, time: { type: 'constant', mean }, steps: [] });
+  const [mean] = measure({ flows: [{ name: 'main', rate: 1, call: call(1) }] }, 200);
+  const comparisons = await compare({ flows: [{ name: 'main', rate: 1, call: call(factor) }] }, limitsAround(mean!), EFFORT);
+  expect(comparisons.filter((each) => each.outcome !== 'right')).toMatchObject([
+    { command: 'solve', outcome },
+    { command: 'simulate', outcome },
+  ]);
+});
