@@ -1,11 +1,11 @@
-import { solveArchitecture } from '../../../analysis/solve.js';
+import { solveCandidate } from '../../../analysis/solve.js';
 import type { Severities } from '../../checks/index.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Obstacle } from '../answer.js';
 import { isBudget, valueText, type Condition } from './conditions.js';
 import { Judge } from './judge.js';
-import { Search, type Steps } from './search.js';
-import { Space, type Candidate } from './space.js';
+import { Search } from './search.js';
+import { Space, type Candidate, type Steps } from './space.js';
 import { designMaker, type Choice, type Variable } from '../../edits/variables.js';
 import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
 
@@ -99,7 +99,7 @@ function giveUp(space: Space, stuck: Candidate, missed: readonly Condition[], un
 }
 
 export function overBudget(space: Space, { choice }: Candidate): Obstacle[] {
-  const { expectations } = solveArchitecture(space.designOf(choice));
+  const { expectations } = solveCandidate(space.designOf(choice));
   return space.architecture.expectations.flatMap((expectation, index): Obstacle[] => {
     const result = expectations[index];
     if (!isBudget(expectation) || result?.passed !== false) return [];
