@@ -277,15 +277,11 @@ class Planner {
     }
     const built = kind.plan(viewOf(component), this.border.contextFor(component, this.context));
     this.built.set(component.id, this.types.resource(built, this.sites.of(component).code));
-    if (this.built.get(component.id) && operationOf(component).replacesService)
-      this.note(
-        component,
-        explaining(
-          ['managed', 'instance'],
-          `The export builds a managed service although ${isSet(component, 'managed') ? '`managed` is `off`' : 'it has an `instance`'}. Its metrics and \`cost()\` are those of your own machines.`,
-        ),
-        'action',
-      );
+    if (this.built.get(component.id) && operationOf(component).replacesService) {
+      const cause = isSet(component, 'managed') ? '`managed` is `off`' : 'it has an `instance`';
+      const message = `The export builds a managed service although ${cause}. Its metrics and \`cost()\` are those of your own machines.`;
+      this.note(component, explaining(['managed', 'instance'], message), 'action');
+    }
     for (const { property, message } of unsupportedProperties(component, kind)) this.note(component, explaining([property], message));
   }
 

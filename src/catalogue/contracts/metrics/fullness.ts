@@ -29,7 +29,7 @@ export function fullnessText({ ratio, resource }: Fullness): string {
   return `${resource === undefined ? '' : `${resourceWord(resource)} `}${ratio >= FULLEST ? `over ${FULLEST}× capacity` : shareLabel(ratio)}`;
 }
 
-export const OVERLOADED = 'overloaded';
+const OVERLOADED = 'overloaded';
 
 /** A saturation for the little room of a card. */
 export function shortFullnessText(ratio: number): string {
