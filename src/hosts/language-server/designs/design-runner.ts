@@ -2,7 +2,7 @@ import { pauseUnlessCancelled } from '../../../platform/workers/cancellation.js'
 import type { Port } from '../../../platform/workers/thread.js';
 import type { AnalysisJob, AnalysisReply } from './analysis-cache.js';
 import { analyse, analyseEarly, type Analysis } from './analysis.js';
-import { deltaDecoder } from './architecture-delta.js';
+import { deltaDecoder } from '../../../platform/workers/architecture-delta.js';
 import { resultsDelta } from './results-delta.js';
 import { LastAnalysis } from './rewording.js';
 
