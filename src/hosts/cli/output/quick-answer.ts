@@ -6,7 +6,10 @@ import { fullRunSentence, quickMethodText } from '../../../features/report/quick
 export function quickAnswerText(results: Results): string {
   const { scenario, architecture, expectations, flows, quick } = results;
   // The first line names the method.
-  const verdicts = expectationLines(expectations.map(({ shortcut: _, ...verdict }) => verdict));
+  const verdicts = expectations.flatMap((each) => {
+    const { shortcut: _, ...verdict } = each;
+    return expectationLines([verdict]);
+  });
   const metrics = Object.entries(flows).flatMap(([flow, own]) => {
     const throughput = own.throughput?.value ?? null;
     return throughput === null ? [] : progressText({ flow, throughput, p99: own.p99?.value ?? null, errors: own.errors?.value ?? null });
