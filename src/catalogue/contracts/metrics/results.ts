@@ -71,7 +71,12 @@ export interface Results extends Variant {
   readonly retryOverloads?: readonly RetryOverload[];
   /** The reason why there are no results (no such scenario, too large, cancelled); every value is null then. Absent on success. */
   readonly error?: string;
+  /** Set with `error` for a run that more events or more time would give. */
+  readonly absence?: RunAbsence;
 }
+
+/** The budget has left out a run, or a partial answer still waits for it. */
+export type RunAbsence = 'over-budget' | 'pending';
 
 export type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole'>;
 
@@ -328,6 +333,8 @@ export interface Charge {
   readonly amount: number;
   /** True for machines that are paid by the hour. Their cost is the same when they are idle. */
   readonly hired: boolean;
+  /** Set for a charge by request whose quantity follows the number of machines, and not the load. */
+  readonly followsSize?: true;
   readonly source: string;
   readonly date: string;
 }
