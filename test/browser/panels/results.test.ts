@@ -12,7 +12,6 @@ import { resultsPage } from '../../support/panel-pages.js';
 import type { Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { FromResults, OfferedRepair, RepairOffer, StoredRun, ToResults } from '../../../src/protocol/designs.js';
 import { HOSTILE } from '../../features/diagram/hostile.js';
-import { withoutCause } from '../../../src/analysis/causes/index.js';
 import { withLikelyRanges } from '../../../src/analysis/origins/likely-ranges.js';
 import { design, simulated } from '../../catalogue/kinds/design.js';
 import { axeViolations } from '../../support/axe.js';
@@ -461,7 +460,10 @@ test('a quick answer shows charts, verdicts and the fix in turn, names its metho
   await tell(page, { type: 'preview', results: { ...results, expectations: [] } });
   const charts = page.getByRole('region', { name: 'Preliminary charts' });
   await charts.locator('svg').first().waitFor();
-  const expectations = results.expectations.map(withoutCause);
+  const expectations = results.expectations.map((each) => {
+    const { why: _, cause: __, ...verdict } = each;
+    return verdict;
+  });
   await tell(page, { type: 'run', run: { ...run, isEarly: true, results: { ...results, expectations } }, base: null, others: [] });
   await tell(page, { ...progress, isExplaining: true });
   await page.getByText('further runs are searching for it').waitFor();
