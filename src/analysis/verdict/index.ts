@@ -1,8 +1,9 @@
 // The verdicts of expectations. The solver answers where theory holds, and the simulator decides the rest.
 import { OVER_BUDGET } from '../../base/budget.js';
-import { completed } from '../../base/index.js';
+import { completed, withFields } from '../../base/index.js';
 import type { Architecture, Scenario } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { plainResults, type ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import { durationOf } from '../../catalogue/contracts/scenarios/duration.js';
 import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { errorMeasurements } from '../../queueing/simulator/index.js';
@@ -12,10 +13,10 @@ import { resultsOf } from '../metrics/results-of.js';
 import { experimentOf } from '../scenarios/experiment.js';
 import { simulateArchitecture } from '../simulate.js';
 import { solveArchitecture } from '../solve.js';
-import { answersInSteps, answersOf, verdictIn, type Answers } from './answers.js';
+import { answersInSteps, answersOf, simulatedQuestions, verdictIn, type Answers } from './answers.js';
 import { overTheDay } from './daily-load.js';
 import type { Question } from './confirmation.js';
-import { CANCELLED, fewestEvents, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
+import { CANCELLED, fewestEvents, runsOf, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 
@@ -66,6 +67,17 @@ export function* verdictsInSteps(architecture: Architecture, options: VerdictOpt
   return signal?.aborted === true ? { ...results, error: CANCELLED } : results;
 }
 
+/** The verdicts of a scenario without their causes, and only the selected metrics of its last run. */
+export function trialVerdicts(
+  architecture: Architecture,
+  scenario: Scenario,
+  select: ResultSelection | undefined,
+  { seed = 1, events = VERDICT_EVENTS, records, onProgress }: Pick<VerdictOptions, 'seed' | 'events' | 'records' | 'onProgress'>,
+): Results {
+  const subject: Subject = { ...subjectOf(architecture, scenario, records), causes: false };
+  return plainResults(completed(ofScenario(subject, scenario, { seed, events, spent: 0, signal: undefined, onProgress })), select);
+}
+
 /** Expected events of the smallest run that can give the verdicts of a design or of a scenario. */
 export function plannedEvents(architecture: Architecture, scenario: string | null): number {
   return fewestEvents(subjectOf(architecture, architecture.scenarios.find(({ name }) => name === scenario) ?? null));
@@ -91,14 +103,8 @@ function ofDesign(architecture: Architecture, options: VerdictOptions, budget: B
 }
 
 function* ofScenario(subject: Subject, scenario: Scenario, budget: Budget): Generator<number, Results> {
-  const questions = scenario.expectations.map((expectation, index): Question => ({
-    expectation,
-    index,
-    solved: null,
-    hasDoubt: false,
-    isWanted: true,
-  }));
-  const answers = yield* answersInSteps(subject, questions, budget);
+  const questions = simulatedQuestions(scenario.expectations);
+  const answers = yield* answersInSteps(runsOf(subject, budget), questions, budget);
   return withAnswers(measuredIn(subject, answers, budget), questions, answers, budget);
 }
 
@@ -107,7 +113,7 @@ function measuredIn(subject: Subject, { last, end }: Answers, { seed }: Budget):
   if (last) return last.results;
   if (end.cause === 'error') return end.results;
   const nothing = errorMeasurements(subject.compiled.network, OVER_BUDGET);
-  return resultsOf(subject.compiled, nothing, { ...subject, seed });
+  return { ...resultsOf(subject.compiled, nothing, { ...subject, seed }), absence: 'over-budget' };
 }
 
 function withAnswers(results: Results, questions: readonly Question[], answers: Answers, budget: Budget): Results {
@@ -118,5 +124,10 @@ function withAnswers(results: Results, questions: readonly Question[], answers: 
   if (!last) return { ...results, expectations };
   const size = { replications: last.results.run?.replications ?? 0, duration: last.plan.duration };
   const { anomalies } = last.results;
-  return { ...results, expectations, ...(anomalies && { anomalies }), confirmation: { seed: budget.seed, events: budget.spent, ...size } };
+  const confirmation = { seed: budget.seed, events: budget.spent, ...size };
+  return withFields(results, {
+    expectations: () => expectations,
+    ...(anomalies && { anomalies: () => anomalies }),
+    confirmation: () => confirmation,
+  });
 }

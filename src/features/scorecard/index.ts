@@ -1,8 +1,9 @@
 import { problemOf, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { appliesToFaults } from '../../analysis/trials/trial.js';
-import { Budget, OVER_BUDGET } from '../../base/budget.js';
+import { Budget } from '../../base/budget.js';
+import { skippedSentences } from '../../base/skipped-candidates.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { NOT_YET, runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
+import { runGapOf } from '../../catalogue/contracts/metrics/run-gap.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveAtPeak } from '../../analysis/solve.js';
 import { dailyPeak, shapesOf } from '../../queueing/network/index.js';
@@ -46,7 +47,7 @@ interface SolvedInput {
 }
 
 export interface ScorecardInput extends SolvedInput {
-  /** Runs a simulation. When it rejects, for example after a cancellation, the scorecard rejects as well. */
+  /** Runs a simulation. When it rejects, the scorecard skips the trial. After a `fatal` error or in another run, it rejects as well. */
   readonly simulate: Simulate;
   /** The budget of the whole report. The scorecard leaves a part for the search. */
   readonly budget: Budget;
@@ -54,6 +55,9 @@ export interface ScorecardInput extends SolvedInput {
   /** Called with the progress from 0 to 1. */
   readonly onProgress?: (ratio: number) => void;
 }
+
+/** About the most cards that the trials of a design give before the last one. */
+const PARTIAL_CARDS = 30;
 
 /**
  * Computes the scorecard. The design is solved at growing load, and simulated without faults, with each machine, zone and region failing
@@ -63,10 +67,13 @@ export async function scorecardOf(input: ScorecardInput): Promise<Scorecard> {
   const { architecture, solved: written, simulate, budget, onProgress, onPartial } = input;
   const solved = atSimulatedLoad(input);
   let solutions: Solutions | undefined;
+  let steps = 0;
   const onMeasured = (measured: Measured, ratio: number): void => {
     // This thread solves while the others simulate.
     if (measured.trials.some(({ run }) => !isMissing(run))) solutions ??= solutionsOf(measured);
-    onPartial?.(cardOf(input, solved, measured, budget, solutions), ratio);
+    // The work of a card grows with its trials, so a large design has no card after each of them.
+    if (solutions === undefined || steps++ % Math.ceil(measured.trials.length / PARTIAL_CARDS) === 0)
+      onPartial?.(cardOf(input, solved, measured, budget, solutions), ratio);
     onProgress?.(ratio);
   };
   const measured = await measure(baselineOf(architecture, written), { solved, simulate, budget, onMeasured });
@@ -88,8 +95,8 @@ function hasDailyCurve(architecture: Architecture): boolean {
   return shapesOf(compiledOf(architecture).network).some(({ type }) => type === 'diurnal');
 }
 
-function isMissing({ error }: Results): boolean {
-  return error === OVER_BUDGET || error === NOT_YET;
+function isMissing({ absence }: Results): boolean {
+  return absence !== undefined;
 }
 
 /** The parts of a card that take many solutions. */
@@ -168,7 +175,8 @@ function cardOf(
       decided: details.faults.filter((each) => survives(each) !== null).length,
       leftOut: measured.leftOut,
     },
-    notes: [...new Set([...judgement(trials), ...notes])],
+    ...(measured.skipped && { skipped: measured.skipped }),
+    notes: [...new Set([...judgement(trials), ...skippedSentences(measured.skipped), ...notes])],
     ...(architecture.systems && systemSummaryOf(problemOf(run) === null ? run : written)),
     ...documentationOf(architecture),
   };

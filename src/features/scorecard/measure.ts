@@ -7,10 +7,11 @@ import { singleFaults } from '../../analysis/trials/single-faults.js';
 import { lengthOf } from '../../analysis/trials/timing.js';
 import { scenarioOf, withScenario, type Baseline } from '../../analysis/trials/trial.js';
 import { answeredLater } from '../../base/answered.js';
-import { OVER_BUDGET, type Budget, type Task } from '../../base/budget.js';
-import { inTurns } from '../../base/index.js';
+import type { Budget, Task } from '../../base/budget.js';
+import { inTurns, lazy } from '../../base/index.js';
+import { INTERNAL_ERROR, SkippedCandidates, type SkippedCandidate } from '../../base/skipped-candidates.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
-import { NOT_YET, notRun } from '../../catalogue/contracts/metrics/run-gap.js';
+import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
 import type { ScenarioOutcome } from './card.js';
 import { judgeScenarios, unjudgedScenarios } from './scenario-runs.js';
 import { partitionRuns } from './partitions.js';
@@ -18,7 +19,7 @@ import { withVerdicts, type Simulate } from './runs.js';
 import { ATTACK, attackOn, attackSeconds } from './security.js';
 import { trialTasks } from './trials.js';
 
-/** The runs of a design so far. A run that is missing has the error `NOT_YET` or `OVER_BUDGET`. */
+/** The runs of a design so far. A run that is missing has an `absence`. */
 export interface Measured {
   readonly baseline: Baseline;
   readonly scenarios: readonly ScenarioOutcome[];
@@ -34,6 +35,8 @@ export interface Measured {
   readonly partitioned: readonly Results[];
   /** The names of the runs that the budget has left out. */
   readonly leftOut: readonly string[];
+  /** The trials and partitions whose runs have thrown. Absent without any. */
+  readonly skipped?: readonly SkippedCandidate[];
 }
 
 interface Measuring {
@@ -55,7 +58,7 @@ const SHARES = { healthy: 0.2, attack: 0.1, limit: 0.2, trials: 0.7 };
 /** The state before any run. */
 export function unmeasured(baseline: Baseline): Measured {
   const { architecture, results } = baseline;
-  const missing = notRun(results, NOT_YET);
+  const missing = notRun(results, 'pending');
   return {
     baseline,
     scenarios: unjudgedScenarios(architecture),
@@ -63,7 +66,7 @@ export function unmeasured(baseline: Baseline): Measured {
     isLimitConfirmed: false,
     healthy: missing,
     attack: attackOn(architecture).length > 0 ? missing : null,
-    trials: singleFaults(architecture).map((fault) => untried(baseline, fault, NOT_YET)),
+    trials: singleFaults(architecture).map((fault) => untried(baseline, fault, 'pending')),
     partitioned: [],
     leftOut: [],
   };
@@ -71,39 +74,56 @@ export function unmeasured(baseline: Baseline): Measured {
 
 export async function measure(written: Baseline, measuring: Measuring): Promise<Measured> {
   const { simulate, budget, onMeasured } = measuring;
+  const before = lazy(() => unmeasured(written));
   const own = await judgeScenarios(written.architecture, simulate, budget, (scenarios) => {
-    onMeasured({ ...unmeasured(written), scenarios }, 0);
+    onMeasured({ ...before(), scenarios }, 0);
   });
   const faultless = { ...(await withoutFaults(written, measuring)), scenarios: own.scenarios };
   const { baseline } = faultless;
   const faults = singleFaults(baseline.architecture);
   const hasSearch = (1 - SHARES.trials) * budget.left >= leastOfSearch(baseline.architecture);
   const share = budget.part((hasSearch ? SHARES.trials : 1) * budget.left);
-  const cuts = partitionRuns(baseline).map(({ name, ...run }): Task<Results> => ({
+  const cuts = partitionRuns(baseline).map(({ name, least, ...run }): Task<Results> => ({
     name,
-    least: replicationEvents(compiledOf(baseline.architecture), run.architecture.scenarios[0] ?? null),
+    least,
     run: (own) => simulate(run, own),
-    needs: ({ error }, { events }) => (error === OVER_BUDGET ? 2 * events : null),
+    needs: ({ absence }, { events }) => (absence === 'over-budget' ? 2 * events : null),
   }));
-  let trials = faults.map((fault) => untried(baseline, fault, NOT_YET));
+  let trials = faults.map((fault) => untried(baseline, fault, 'pending'));
   const report = (): void => {
-    const done = trials.filter(({ run }) => run.error !== NOT_YET).length;
+    const done = trials.filter(({ run }) => run.absence !== 'pending').length;
     const ratio = Math.max((1 + done) / (2 + trials.length), share.spent / Math.max(1, share.events));
     onMeasured({ ...faultless, trials, partitioned: [] }, Math.min(1, ratio));
   };
   report();
-  const outcomes = await share.share(trialTasks(baseline, faults, share.events, simulate), (outcome, index) => {
-    if (outcome.run.error !== OVER_BUDGET) trials = trials.with(index, outcome);
+  const skipped = new SkippedCandidates();
+  const tasks = trialTasks(baseline, faults, share.events, simulate).map((task) => skippable(task, skipped));
+  const outcomes = await share.share(tasks, (outcome, index) => {
+    if (outcome && outcome.run.absence !== 'over-budget') trials = trials.with(index, outcome);
     report();
   });
   // The protocol of a store gives its class in a partition. The runs only add counts, so they come last.
-  const partitioned = await share.share(cuts);
+  const partitioned = await share.share(cuts.map((task) => skippable(task, skipped)));
   return {
     ...faultless,
-    trials: faults.map((fault, index) => outcomes[index] ?? untried(baseline, fault)),
+    trials: faults.map((fault, index) => outcomes[index] ?? withSkipNote(untried(baseline, fault), skipped)),
     partitioned: partitioned.flatMap((each) => each ?? []),
     leftOut: [...own.leftOut, ...faultless.leftOut, ...share.leftOut],
+    ...skipped.field,
   };
+}
+
+/** A task that throws has no value, and does not run again. */
+function skippable<Value>(task: Task<Value>, skipped: SkippedCandidates): Task<Value | undefined> {
+  return {
+    ...task,
+    run: (share) => skipped.attemptAsync(task.name, () => task.run(share)),
+    needs: (value, share) => (value === undefined ? null : (task.needs?.(value, share) ?? null)),
+  };
+}
+
+function withSkipNote(outcome: TrialOutcome, skipped: SkippedCandidates): TrialOutcome {
+  return skipped.all.some(({ candidate }) => candidate === outcome.trial.fault) ? { ...outcome, problem: INTERNAL_ERROR } : outcome;
 }
 
 async function withoutFaults(
@@ -127,8 +147,8 @@ async function withoutFaults(
   await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
   const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
   const leftOut = [
-    ...(healthy.error === OVER_BUDGET ? ['the run without faults'] : []),
-    ...(attack?.error === OVER_BUDGET ? ['the attack'] : []),
+    ...(healthy.absence === 'over-budget' ? ['the run without faults'] : []),
+    ...(attack?.absence === 'over-budget' ? ['the attack'] : []),
     ...judged.leftOut,
   ];
   return { ...judged, healthy, attack, leftOut };
@@ -143,7 +163,7 @@ async function underAttack({ architecture }: Baseline, solved: Results, simulate
   const [first, ...others] = attackOn(architecture);
   if (!first) return null;
   // A plan does not count a surge. Most of its requests wait until the end, so this also limits the memory.
-  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, OVER_BUDGET);
+  if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, 'over-budget');
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
   return simulate({ architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 }, share);
 }

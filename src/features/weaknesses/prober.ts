@@ -1,9 +1,12 @@
 // Runs probes, and counts their events against a budget.
+import { reachedPart, type ReachedPart } from '../../analysis/trials/parts/reached-part.js';
+import { probeSelection } from '../../analysis/trials/selections.js';
 import { withScenario } from '../../analysis/trials/trial.js';
-import { OVER_BUDGET, type Budget } from '../../base/budget.js';
+import type { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import type { Architecture, Expectation } from '../../model/index.js';
-import { scenarioFor, type Probe } from './probe.js';
+import { scenarioFor, type Probe, type Stage } from './probe.js';
 
 export interface ProbeRun {
   readonly architecture: Architecture;
@@ -11,7 +14,7 @@ export interface ProbeRun {
   /** A limit below that of its share. */
   readonly events: number;
   /** The size of a probe. Without it, the run gives the verdicts of `solve`. */
-  readonly probe?: { readonly replications: number; readonly records: boolean };
+  readonly probe?: { readonly replications: number; readonly records: boolean; readonly select: ResultSelection };
 }
 
 export interface Runner {
@@ -30,8 +33,6 @@ const OVERHEAD = 12_000;
 /** Events after which a probe ends without a result, or the share of a budget that is large enough for more. */
 const LARGEST = { events: 16_000_000, share: 0.1 };
 
-export const BUDGET_ENDED = 'the budget of events has ended';
-
 /** Runs one simulation at a time. `all` gives each item a prober of its own. */
 export class Prober {
   /** True when the budget has ended or prevented a run. A harm that was not seen may then exist. */
@@ -43,12 +44,25 @@ export class Prober {
   ) {}
 
   run(design: Architecture, probe: Probe, expectations: readonly Expectation[], effort: Effort): Promise<Results> {
-    const scenario = scenarioFor(design, probe, expectations);
+    return this.runPart({ design, scenario: scenarioFor(design, probe, expectations) }, probe, effort);
+  }
+
+  /** Runs the part of a stage that the faults can reach. The results lack the other flows, components and expectations. */
+  observe({ architecture, expectations }: Stage, probe: Probe, effort: Effort): Promise<Results> {
+    return this.runPart(
+      reachedPart(architecture, scenarioFor(architecture, probe, expectations), () => []),
+      probe,
+      effort,
+    );
+  }
+
+  private runPart({ design, scenario }: ReachedPart, probe: Probe, effort: Effort): Promise<Results> {
+    const records = probe.trigger.nature === 'data';
     return this.simulate({
       architecture: withScenario(design, scenario),
       scenario: scenario.name,
       events: Math.max(LARGEST.events, LARGEST.share * this.runner.budget.events),
-      probe: { replications: EFFORT[effort], records: probe.trigger.nature === 'data' },
+      probe: { replications: EFFORT[effort], records, select: probeSelection(design, records) },
     });
   }
 
@@ -56,7 +70,7 @@ export class Prober {
     const isShort = this.budget.left < run.events;
     const results = await this.runner.simulate(run, this.budget);
     this.budget.spend(OVERHEAD * run.architecture.components.length);
-    this.isCut ||= isShort && results.error === OVER_BUDGET;
+    this.isCut ||= isShort && results.absence === 'over-budget';
     return results;
   }
 

@@ -206,10 +206,12 @@ test('the status bar shows a running simulation and stops it on a click', async 
   await code.openBeside('long.arch');
   await code.command('Spandrel: Simulate…');
   await code.entry('day').click();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).click();
+  await code.panel.getByText('Preliminary results of one run').waitFor();
   const status = code.page.locator('.statusbar-item', { hasText: 'Simulating' });
   await status.locator('a').click();
   await status.waitFor({ state: 'detached' });
-  await code.panel.getByText('No simulation has been run yet.').waitFor();
+  await code.panel.getByRole('button', { name: 'Simulate in Full' }).waitFor();
 });
 
 test('the scorecard opens beside the source with its measurements', async () => {
