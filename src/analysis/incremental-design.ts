@@ -17,6 +17,7 @@ export class IncrementalDesign {
   /** Declarations of the last finished network, and how many of them the current network has repeated so far. */
   private declared: readonly (string | number)[] | null = null;
   private matching = 0;
+  /** Outlasts an invalidation, because its solutions depend on nothing else. Most edits of expectations and scenarios leave it equal. */
   private network: Network | null = null;
   private tables = new Map<string, TrackedTable<object>>();
 
@@ -68,7 +69,6 @@ export class IncrementalDesign {
     this.generation = {};
     this.tables = new Map();
     this.declared = null;
-    this.network = null;
   }
 }
 

@@ -1,4 +1,4 @@
-import { solve } from '../../../api/solve.js';
+import { solveUnlessCancelled } from '../../../api/cancellable-solve.js';
 import { check, checkEarly } from '../../../api/check.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Finding } from '../../../model/index.js';
@@ -13,7 +13,7 @@ export interface Analysis {
 /** A larger design gets the warnings about its omissions from the background, because a second solution would delay a keystroke. */
 const FEW_COMPONENTS = 10;
 
-/** Solves and checks an architecture in the caller's thread. Returns null when it is cancelled; `isCancelled` is called between two rules. */
+/** Solves and checks an architecture in the caller's thread. Returns null when it is cancelled; `isCancelled` is called between two stages or rules. */
 export function analyse(architecture: Architecture, log: (message: string) => void): Analysis;
 export function analyse(architecture: Architecture, log: (message: string) => void, isCancelled: () => boolean): Analysis | null;
 export function analyse(
@@ -22,7 +22,7 @@ export function analyse(
   isCancelled: () => boolean = () => false,
 ): Analysis | null {
   if (isCancelled()) return null;
-  const results = orElse('Solving', log, () => solve(architecture).results, null);
+  const results = orElse('Solving', log, () => solveUnlessCancelled(architecture, isCancelled), null);
   if (isCancelled()) return null;
   const triesOmissions = architecture.components.length <= FEW_COMPONENTS;
   const findings = orElse(

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { solveUnlessCancelled } from '../../src/api/cancellable-solve.js';
+import { work } from '../../src/base/work.js';
+import type { Architecture } from '../../src/model/index.js';
+import { read } from '../language/reading.js';
+
+const TEXT = 'users u { rate: 17/s }\napp_server a\nflow f { u -> a }\nexpect p99(f) < 1s\n';
+
+const design = async (text: string): Promise<Architecture> => (await read(text)).architecture ?? expect.fail('The text has errors');
+
+test('a cancellation ends the work before the solver, or before the metrics', async () => {
+  const architecture = await design(TEXT);
+  const { solves } = work;
+  expect(solveUnlessCancelled(architecture, () => true)).toBeNull();
+  expect(work.solves).toBe(solves);
+  let asked = 0;
+  expect(solveUnlessCancelled(architecture, () => ++asked > 1)).toBeNull();
+  expect(solveUnlessCancelled(architecture, () => false)).not.toBeNull();
+  expect(work.solves).toBe(solves + 1);
+});
+
+test('an edited expectation is judged without a new solution', async () => {
+  solveUnlessCancelled(await design(TEXT), () => false);
+  const { solves } = work;
+  const results = solveUnlessCancelled(await design(TEXT.replace('1s', '2s')), () => false);
+  expect(results?.expectations).toMatchObject([{ limit: 2, passed: true }]);
+  expect(work.solves).toBe(solves);
+});
