@@ -460,7 +460,10 @@ test('a quick answer shows charts, verdicts and the fix in turn, names its metho
   await tell(page, { type: 'preview', results: { ...results, expectations: [] } });
   const charts = page.getByRole('region', { name: 'Preliminary charts' });
   await charts.locator('svg').first().waitFor();
-  const expectations = results.expectations.map(({ why: _, cause: __, ...verdict }) => verdict);
+  const expectations = results.expectations.map((each) => {
+    const { why: _, cause: __, ...verdict } = each;
+    return verdict;
+  });
   await tell(page, { type: 'run', run: { ...run, isEarly: true, results: { ...results, expectations } }, base: null, others: [] });
   await tell(page, { ...progress, isExplaining: true });
   await page.getByText('further runs are searching for it').waitFor();
