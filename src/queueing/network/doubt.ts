@@ -107,6 +107,12 @@ const FEATURES = {
   burst_discipline: { text: (owner) => `how the bursts of a schedule share ${owner} with other requests` },
   burst_on_one_replica: { text: (owner) => `that the bursts of a schedule reach a single replica of ${owner}` },
   overlapping_bursts: { text: (owner) => `that the bursts of several schedules can reach ${owner} together` },
+  high_variation: {
+    text: (owner) => `how rare long requests or bursts hold up the others at ${owner}`,
+    latency: RAISES,
+    errors: RAISES,
+    only: 'waits',
+  },
   even_arrivals: { text: (owner) => `how evenly the requests reach ${owner}`, only: 'waits' },
   limited_callers: { text: (owner) => `that the threads or connections of its callers shorten the queue of ${owner}`, only: 'waits' },
   repeated_visits: { text: (owner) => `that a request visits the queue of ${owner} several times`, only: 'waits' },

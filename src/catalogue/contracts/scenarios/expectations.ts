@@ -24,7 +24,7 @@ const MARGINS: Readonly<Record<Accuracy, number>> = { exact: 0, close: 0.02, fai
  */
 const FAILURE_POWER = 0.65;
 const TIMEOUT_POWER = 0.5;
-/** A verdict on a rough value is checked up to a factor of four from its limit: twice the factor that the label promises. */
+/** Other verdicts on a rough value than a pass by queueing theory are checked up to a factor of four from its limit: twice the factor that the label promises. */
 const ROUGH_CHECKED = 3;
 
 /**
@@ -39,7 +39,14 @@ export function evaluate(expectation: Expectation, figures: Figures, abortedAt?:
     const bounded = found?.bounds && abortedAt === undefined ? byBounds(expectation, found.bounds, result) : result;
     return found?.accuracy === 'simulated' && found.value === null ? { ...bounded, reason: result.reason } : bounded;
   }
-  return found && isProvisional(expectation, found, figures) ? { ...result, provisional: true } : result;
+  if (!found) return result;
+  const isRoughPass = result.meets && isRoughlyQueued(expectation, found);
+  return isRoughPass || isProvisional(expectation, found, figures) ? { ...result, provisional: true } : result;
+}
+
+/** Returns true for a rough value of queueing theory, which a simulation measures. Its pass is provisional at any distance from the limit. */
+function isRoughlyQueued({ metric }: Expectation, { accuracy }: MetricValue): boolean {
+  return accuracy === 'rough' && (QUEUEING_METRICS.test(metric) || CAUSE_METRICS.test(metric) || metric === 'lag' || isMessageTime(metric));
 }
 
 /** Returns true when a verdict of the solver rests on a value with a doubt, or on one whose possible error includes the limit. */

@@ -5,6 +5,7 @@ import { balancers } from './balancers.js';
 import { bursts } from './bursts.js';
 import { cacheStorms } from './cache-storms.js';
 import { coldStarts } from './cold-starts.js';
+import { domains } from './domains.js';
 import { fewCallers, fewConsumers } from './few-callers.js';
 import type { Finding } from './finding.js';
 import { fullBacklogs } from './full-backlogs.js';
@@ -56,6 +57,7 @@ const FINDERS: readonly ((state: SteadyState, storms: readonly Storm[]) => reado
   fullBacklogs,
   requestOrder,
   processes,
+  domains,
 ];
 
 /** Finds the features that the solver ignores and that matter in a steady state, with everything that depends on them. */

@@ -71,7 +71,9 @@ export function messageTimes(solution: Solution, group: SolvedGroup, published: 
   // The waits for a consumer and for a record overlap, so their sum can be wrong by the smaller one.
   const ofRecord = recordDelay(group, worst) + Math.min(behindRecord, queued - behindRecord);
   const most = sumBy(longest, (line) => line.weight * line.most) + (log.batch?.linger ?? 0) + unseen + ofRecord + worst.retrying;
-  const doubt = bothDoubts(doubtOf(solution, group), most < Infinity ? undefined : { cause: 'critical_pool', owner: group.settings.name });
+  const ofDomain = lines.some(({ isOutsideDomain }) => isOutsideDomain) ? 'high_variation' : undefined;
+  const cause = most < Infinity ? ofDomain : 'critical_pool';
+  const doubt = bothDoubts(doubtOf(solution, group), cause && { cause, owner: group.settings.name });
   const ofMean = doubt && changesMeans(doubt) ? doubt : undefined;
   const method = `${log.competing || activeConsumers === 1 ? '' : 'for each consumer: '}${lines[0]?.method ?? ''}`;
   // The classes of consumers with hashed keys are an approximation.

@@ -25,6 +25,7 @@ export interface LineWaits extends Waits {
   readonly most: number;
   readonly tail: number;
   readonly method: string;
+  readonly isOutsideDomain?: boolean;
 }
 
 export function groupWaits({ log, settings }: SolvedGroup, work: Work): LineWaits[] {
@@ -112,10 +113,10 @@ function lineWaits(line: Line, { rate, service, scv, exponential, arrivals, hand
 function singleWaits(queue: Queue, weight: number): LineWaits {
   const { servers, service, arrivals, scv } = queue;
   const busy = utilisationOf(queue);
-  const { wait, meanWait, errors, accuracy, tail, method } = solveQueue(queue);
+  const { wait, meanWait, errors, accuracy, tail, method, isOutsideDomain = false } = solveQueue(queue);
   const probability = waitProbability(wait, busy);
   const most = meanWait * (1 + 2 * (errors?.mean ?? errorOf(accuracy)));
-  const found = { wait, meanWait, weight, probability, most, tail: errors?.tail ?? errorOf(tail), method };
+  const found = { wait, meanWait, weight, probability, most, tail: errors?.tail ?? errorOf(tail), method, isOutsideDomain };
   if (accuracy === 'exact' || arrivals > 1 - SAME_VARIATION) return found;
   // Two moments say little about the rare waits of even arrivals. These stay below the formula for heavy traffic.
   const heavy = (erlangC(servers, servers * busy) * service * (arrivals + scv)) / (2 * servers * (1 - busy));

@@ -10,9 +10,8 @@ import {
   type Step,
 } from '../../network/index.js';
 import { meanTime, type State } from './mean-time.js';
-import { erlangC } from '../stations/erlang.js';
+import { addOtherCaller, withFewConsumers, type OtherCallers } from '../stations/consumer-waits.js';
 import type { Offered, Served } from '../stations/offered-load.js';
-import { waitProbability } from '../stations/waiting.js';
 import type { Stream } from '../stations/stream.js';
 
 /** The consumers of a group of a log. Each takes its next message after it has finished the last one. */
@@ -48,8 +47,7 @@ export type SolvedGroup = Readonly<Pick<Group, 'log' | 'settings' | 'activeConsu
 /** The callers of a station. */
 interface Callers {
   readonly groups: Set<Group>;
-  /** Load in erlangs from callers that are not consumers. */
-  others: number;
+  readonly others: OtherCallers;
 }
 
 /** The total load of the stations. */
@@ -63,9 +61,6 @@ const RARE_ATTEMPTS = 1e-3;
 /** Factor on a step that keeps its direction. It is below 2, so that steps shrink while they alternate. */
 const STEP_GROWTH = 1.2;
 const ROUNDING = 1e-9;
-
-/** Smallest relative reduction of a wait that is applied. */
-const MIN_CHANGE = 0.1;
 
 /**
  * Limits the load of log consumers on the components that they call. There are only so many consumers, so a queue at a station never holds
@@ -124,12 +119,12 @@ export class Consumers {
     return this.current?.activeConsumers ?? Infinity;
   }
 
-  /** Adds load in erlangs from the current caller to a station. */
-  addLoad(station: number, work: number): void {
+  /** Adds requests per second from the current caller to the station of a step. */
+  addLoad(step: Extract<Step, { do: 'serve' }>, rate: number): void {
     if (this.groups.length === 0) return;
-    const callers = (this.callers[station] ??= { groups: new Set(), others: 0 });
+    const callers = (this.callers[step.station] ??= { groups: new Set(), others: { rate: 0, work: 0, square: 0, steps: new Set() } });
     if (this.current) callers.groups.add(this.current);
-    else callers.others += work;
+    else addOtherCaller(callers.others, step, rate);
   }
 
   /** Sets the ratio that each group can handle, from its own capacity and that of its callees. Returns the largest change. */
@@ -138,9 +133,9 @@ export class Consumers {
     const spareRatios = new Map<Group, number>();
     this.callers.forEach((callers, index) => {
       const station = network.stations[index];
-      const work = (traffic.offered[index]?.work ?? 0) - (callers?.others ?? 0);
+      const work = (traffic.offered[index]?.work ?? 0) - (callers?.others.work ?? 0);
       if (!callers || !station || !isShared(station, callers) || work <= 0) return;
-      const left = (station.replicas * station.servers - callers.others) / work;
+      const left = (station.replicas * station.servers - callers.others.work) / work;
       for (const group of callers.groups) spareRatios.set(group, Math.min(spareRatios.get(group) ?? Infinity, left));
     });
     for (const group of this.groups.flat()) {
@@ -175,29 +170,7 @@ export class Consumers {
     const callers = this.callers[index];
     if (!callers || !isShared(station, callers) || served.meanWait === 0) return served;
     const members = [...callers.groups].reduce((sum, { activeConsumers }) => sum + activeConsumers, 0);
-    const servers = station.replicas * station.servers;
-    const service = offered.work / offered.rate;
-    const busy = offered.work / servers;
-    const places = Math.max(0, members - servers);
-    const meanWait = Math.min(served.meanWait, maxWait(servers, service, callers.others, members, busy, served.meanWait));
-    if (meanWait > (1 - MIN_CHANGE) * served.meanWait) return served;
-    const probability = Math.max(ROUNDING, waitProbability(served.wait, Math.min(1, busy)));
-    // In a fuller queue a wait covers more of the places before a request, so it varies like the sum of their service times.
-    const full = Math.min(1, (meanWait * servers) / (service * Math.max(1, places)));
-    const scv = 1 - full + full / Math.max(1, places);
-    return {
-      ...served,
-      utilisation: Math.min(1, busy),
-      unserved: 0,
-      wait: meanWait > 0 ? { type: 'exponential', probability, mean: meanWait / probability, scv } : { type: 'none' },
-      meanWait,
-      waitsByRequest: {},
-      queueLength: offered.rate * meanWait,
-      accuracy: 'rough',
-      tail: 'rough',
-      errors: null,
-      method: `M/M/c with at most ${members} consumers`,
-    };
+    return withFewConsumers(served, station, offered, members, callers.others);
   }
 }
 
@@ -209,16 +182,5 @@ function failuresOf(body: Step, { outcomes }: State): number {
 
 /** Returns true when consumers call the station and other callers leave them capacity. */
 function isShared({ capacity, discipline = 'fifo', replicas, servers }: Station, { groups, others }: Callers): boolean {
-  return groups.size > 0 && capacity === null && discipline === 'fifo' && others < replicas * servers;
-}
-
-/**
- * Longest mean wait in seconds when at most `members` consumers can wait. In M/M/c the number of waiting requests is geometric, and those
- * beyond `members` stay in the log. With other callers the bound assumes that all members are present and use the remaining servers.
- */
-function maxWait(servers: number, service: number, others: number, members: number, busy: number, open: number): number {
-  if (others > 0) return Math.max(erlangC(servers, others), members - (servers - others)) * (service / (servers - others));
-  const places = Math.max(0, members - servers);
-  const most = (places * service) / servers;
-  return busy < 1 ? Math.min(most, open * (1 - busy ** places)) : most;
+  return groups.size > 0 && capacity === null && discipline === 'fifo' && others.work < replicas * servers;
 }

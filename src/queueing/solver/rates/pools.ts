@@ -5,7 +5,7 @@ import { momentsOf, timeVariation } from './step-moments.js';
 import { arrivalError, demandsOf, dispersionOfCalls, holdError, holdTime, meanOver, type PoolLoad } from './pool-load.js';
 import { openWait, ratesAt, type Bottleneck } from '../stations/bottleneck.js';
 import { FREE, NEGLIGIBLE_REJECTIONS, type PoolWait } from '../stations/pool-wait.js';
-import { independentLoss, poolOf, poolOfIndependentCalls, type PoolCalls } from '../stations/pool-queue.js';
+import { checkedWait, independentLoss, poolOf, poolOfIndependentCalls, type PoolCalls } from '../stations/pool-queue.js';
 import { limitWait, probabilityOfQueue } from '../stations/pooled-waits.js';
 import { serviceVariation, type Offered, type Served } from '../stations/offered-load.js';
 import { admitted, randomlyDelayed, withPatternError, withLimit, type Stream } from '../stations/stream.js';
@@ -157,13 +157,14 @@ export class Pools {
     // Smaller pools or few consumers before this one keep it from filling.
     if (isNeverFull || load.calls.reduce((sum, { most }) => sum + most, 0) <= size) return FREE;
     const offered = traffic.offered[busiest?.index ?? -1];
+    const scv = mixedVariation(load);
     const calls: PoolCalls = {
       rate: load.rate,
       size,
       places: waiting,
       arrivals: dispersionOfCalls(load, waiting === 0 ? held : null),
-      // Long requests fill the threads that share a CPU, and short ones then wait behind them.
-      services: served?.rounds ? mixedVariation(load) : meanOver(load, ({ call }) => timeVariation(call.body)),
+      // Long calls fill a pool, and short ones then wait behind them. The rejections of a limited queue depend much less on that.
+      services: waiting === null || served?.rounds ? scv : meanOver(load, ({ call }) => timeVariation(call.body)),
       outside: Math.max(MIN_OUTSIDE, 1 - Math.min(size, busy) / traffic.arrivals.usersOf(load.calls.map(({ stream }) => stream))),
       arrivalError: meanOver(load, ({ stream }) => arrivalError(stream)),
       error: holdError(load, held + Math.min(open, held), traffic),
@@ -175,15 +176,15 @@ export class Pools {
       return FREE;
     const matters = waiting === null || open + queued * held > SHORT_WAIT * held || queued > independentLoss(calls, held + open);
     if (!busiest || !served || !offered || !matters || !(held < Infinity) || size * busiest.servers > MAX_STEPS) {
-      const { inside, wait } = poolOfIndependentCalls(calls, waiting !== null && open < Infinity ? held + open : held);
-      this.inUse[index] = inside;
-      return wait;
+      const independent = poolOfIndependentCalls(calls, waiting !== null && open < Infinity ? held + open : held);
+      this.inUse[index] = independent.inside;
+      return checkedWait(independent, calls, scv);
     }
     const limited = poolOf(calls, ratesAt(busiest, size, held));
     this.inUse[index] = limited.inside;
     // A pool that is rarely full leaves the queue of the station as it is.
     const full = limited.wait.loss + waitProbability(limited.wait.wait, 1);
-    if (full < RARELY_LIMITING && served.unserved === 0) return limited.wait;
+    if (full < RARELY_LIMITING && served.unserved === 0) return checkedWait(limited, calls, scv);
     const now = limitWait(served, offered, Math.max(0, limited.inside / limited.rate - held) / busiest.visits);
     this.unlimited.set(now, served);
     // Several pools may limit one station.
@@ -191,7 +192,7 @@ export class Pools {
       traffic.stations[busiest.index] = now;
       this.limitedBy[busiest.index] = index;
     }
-    return limited.wait;
+    return checkedWait(limited, calls, scv);
   }
 
   /**
@@ -251,5 +252,7 @@ export class Pools {
 /** Squared coefficient of variation of the times of all calls together, with the differences between their means. */
 function mixedVariation(load: PoolLoad): number {
   const time = meanOver(load, ({ call }) => momentsOf(call.body).time);
+  if (!(time > 0)) return 0;
+  if (time === Infinity) return Infinity;
   return meanOver(load, ({ call }) => momentsOf(call.body).spread + (momentsOf(call.body).time - time) ** 2) / time ** 2;
 }

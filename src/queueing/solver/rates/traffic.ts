@@ -359,7 +359,8 @@ export class Traffic {
     const isBurst = isBatched && this.arrivals.periodic[stream.pattern.source] === true;
     const queued = stream.batch && isBurst ? { ...stream, batch: restOfBurst(stream.batch, step, station) } : stream;
     this.arrivals.add(step, stream, isBurst ? 'burst' : isBatched ? 'batch' : 'alone', offered);
-    this.consumers.addLoad(step.station, addStream(offered, step, queued, isBatched));
+    addStream(offered, step, queued, isBatched);
+    this.consumers.addLoad(step, rate);
     if (step.router !== null) {
       add(this.rates.routed, step.router, rate);
       offered.router ??= this.network.routers[step.router] ?? null;

@@ -15,7 +15,8 @@ export interface BatchedSteps {
 export function waitsOf(served: Served, step: Serve, { batched }: BatchedSteps): Waits {
   if (served.rounds) return slicedWaits(served, served.rounds, step.time);
   if (!served.waitsByRequest) return served;
-  const { ranks, waitRatio, batches } = served.waitsByRequest;
+  const { ranks, waitRatio, batches, callers } = served.waitsByRequest;
+  if (callers) return callers.otherSteps.has(step) ? callers.ofOthers : callers.ofConsumers;
   if (batches) return batched.has(step) ? batches.batched : batches.single;
   if (waitRatio === undefined || served.wait.type !== 'exponential') return ranks?.get(step.rank ?? 0) ?? served;
   const meanWait = mean(step.time) * waitRatio;

@@ -74,20 +74,16 @@ export function noLoad(): Offered {
   };
 }
 
-/** Adds the load of a stream at a service step, and returns it in erlangs. */
+/** Adds the load of a stream at a service step. */
 export function addStream(
   offered: Offered,
   { time, rank, router, pin }: Extract<Step, { do: 'serve' }>,
   stream: Stream,
   isBatched: boolean,
-): number {
-  const { centre, square } = momentsOf(time);
+): void {
   const { rate } = stream;
   offered.renewal = offered.rate === 0 ? stream.renewal : null;
-  offered.rate += rate;
-  offered.work += rate * centre;
-  offered.square += rate * square;
-
+  addWork(offered, time, rate);
   offered.poisson &&= stream.poisson;
   offered.error += ((stream.error - offered.error) * rate) / offered.rate;
   if (isBatched && stream.batch) {
@@ -98,7 +94,13 @@ export function addStream(
   // Most stations have one. A list that grows reserves room for 17.
   if (offered.services.length === 0) offered.services = [service];
   else offered.services.push(service);
-  return rate * centre;
+}
+
+export function addWork(load: Pick<Offered, 'rate' | 'work' | 'square'>, time: Distribution, rate: number): void {
+  const { centre, square } = momentsOf(time);
+  load.rate += rate;
+  load.work += rate * centre;
+  load.square += rate * square;
 }
 
 /** Mean and second moment of a service time. */
@@ -148,6 +150,8 @@ interface WaitsByRequest {
   readonly ranks?: ReadonlyMap<number, Waits>;
   /** With batches: the waits of requests that arrive alone, and of those in a batch. */
   readonly batches?: BatchWaits;
+  /** With few consumers: their waits, and the longer ones of the steps of other callers. */
+  readonly callers?: { readonly ofConsumers: Waits; readonly ofOthers: Waits; readonly otherSteps: ReadonlySet<Step> };
   /** With processor sharing: the wait as a ratio of the request's own service time. */
   readonly waitRatio?: number;
 }

@@ -1,9 +1,11 @@
 // The queue in front of a pool, from the calls per second that are completed with each number of connections in use.
+import { canShowWaits, isWithin, type Domain } from '../accuracy/domain.js';
 import { accuracyOf, errorOf, worse } from '../accuracy/labels.js';
 import { erlangB, erlangC, peakedLoss } from './erlang.js';
 import { palmLoss } from './formulas/palm.js';
 import { isNearPoisson } from './queue.js';
 import { FREE, type PoolWait } from './pool-wait.js';
+import { waitProbability } from './waiting.js';
 
 /** Calls that ask for the connections of a pool. */
 export interface PoolCalls {
@@ -39,6 +41,15 @@ const MIN_PEAKS = 0.05;
 const MOST_OUTSIDE = 0.9;
 /** Seconds in place of an endless call. */
 const MAX_HELD = 1e6;
+
+export const POOL_DOMAIN: Domain = [{ scv: 8, arrivals: 8 }];
+
+/** The wait of a pool, marked when it is outside of the domain of these formulas. `scv` covers the times of all calls together. */
+export function checkedWait({ inside, wait }: PoolQueue, { size, places, arrivals }: PoolCalls, scv: number): PoolWait {
+  // Neither Erlang B nor an overload depends on the variation of the times.
+  if (places === 0 || wait.unserved > 0 || isWithin(POOL_DOMAIN, { scv, arrivals })) return wait;
+  return { ...wait, isOutsideDomain: canShowWaits(waitProbability(wait.wait, 1), size - inside, { scv, arrivals }) };
+}
 
 /** A pool whose calls hold a connection for `held` seconds however many there are: M/G/c, or M/G/c/K. */
 export function poolOfIndependentCalls(calls: PoolCalls, held: number): PoolQueue {

@@ -11,6 +11,8 @@ export interface PoolWait extends Waits {
   readonly error: number;
   /** True when the load differs from the capacity by less than that, so that the pool may be overloaded or not. */
   readonly isCritical: boolean;
+  /** True when the waits can show in a latency, and the calls vary more than the formulas of pools are tested for. */
+  readonly isOutsideDomain?: boolean;
 }
 
 /** Rejection ratio that no expectation shows, also when the real one is a hundred times as high. */

@@ -1,4 +1,5 @@
 import type { Distribution, Router } from '../../network/index.js';
+import type { Domain } from '../accuracy/domain.js';
 import type { Waiting } from './waiting.js';
 
 /** The input of the formulas: equal queues in parallel, and the load on all of them. */
@@ -20,6 +21,8 @@ export interface Queue {
   /** True when the gaps of a trace count as independent of each other. */
   readonly isIndependent?: boolean;
   readonly exponential: boolean;
+  /** The service times of the requests, when they are known. Only the ratios between their rates count. */
+  readonly mix?: readonly { readonly time: Distribution; readonly rate: number }[];
   /** The choice among several queues, which is random without a router, and the share of each queue when these differ. */
   readonly router?: Router | null;
   readonly shares?: readonly number[] | null;
@@ -30,6 +33,8 @@ export interface Queue {
 export interface Formula {
   /** The publication, as docs/internals/solver.md lists it. */
   readonly source: string;
+  /** The queues on which it decides without a simulation. test/queueing/solver/domains.test.ts measures its error at each corner. */
+  readonly domain: Domain;
   /** Returns true when the formula covers a queue that no earlier one in the list has solved. */
   applies(of: Queue): boolean;
   /** Null passes the queue on to the next formula. `solveQueue` solves the simpler queues that this one is reduced to. */

@@ -88,6 +88,7 @@ function queueOf(station: Station, offered: Offered): Queue {
     poisson,
     renewal,
     exponential,
+    mix: offered.services,
     // A router does not choose the replica of a pinned request.
     router: router?.pins ? { ...router, policy: 'random' } : router,
     shares: queues > 1 && router ? replicaShares(router, queues, offered.services) : null,

@@ -71,6 +71,8 @@ export interface Waiting extends Waits {
   /** More precise errors than these classes, where the formula has them. */
   readonly errors?: WaitErrors | null;
   readonly omission?: Omission;
+  /** True when the waits can show in a latency, and come from a formula outside of its domain. */
+  readonly isOutsideDomain?: boolean;
   readonly method: string;
 }
 

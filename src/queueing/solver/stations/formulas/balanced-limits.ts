@@ -9,6 +9,10 @@ const MAX_UTILISATION = 0.9;
 /** Limited queues behind a balancer fill together. One of them represents all, and under heavy load they lose as much as a shared queue. */
 export const balancedLimits: Formula = {
   source: 'Foschini & Salz 1978',
+  domain: [
+    { scv: 4, arrivals: 4 },
+    { scv: 1, arrivals: 8 },
+  ],
   applies: (of) => isBalanced(of) && of.places !== null,
   solve(of, solveQueue) {
     const each = utilisationOf(of) < MAX_UTILISATION ? withLimit(solveQueue({ ...of, places: null }), oneOf(of)) : null;

@@ -8,6 +8,7 @@ import { exponentialWaits, type Waits } from '../waiting.js';
  */
 export const batchArrivals: Formula = {
   source: 'Bolch et al. 2006',
+  domain: [{ scv: 8, arrivals: 4 }],
   // An overloaded queue is nearly full, so its states must be within reach.
   applies: (of) => (of.batches?.size ?? Infinity) <= MAX_INSIDE && (utilisationOf(of) < 1 || of.servers + (of.places ?? 0) <= MAX_INSIDE),
   solve(of) {

@@ -9,6 +9,7 @@ export const MAX_PLACES = 200;
 /** M/G/1/K. A queue that is almost never full passes on, because it has the waits of one without a limit. */
 export const embeddedChain: Formula = {
   source: 'Bolch et al. 2006',
+  domain: [{ scv: 40, arrivals: 2 }],
   applies: (of) => (of.places ?? 0) > 0 && of.servers === 1 && !isMarkovian(of) && isNearPoisson(of, SIMILAR_VARIATION),
   solve({ rate, service, scv, places }) {
     const found = limitedSingleServer(rate * service, scv, places ?? 0);

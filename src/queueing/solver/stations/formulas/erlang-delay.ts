@@ -1,3 +1,4 @@
+import { ANY_VARIATION } from '../../accuracy/domain.js';
 import { erlangC } from '../erlang.js';
 import { isNearPoisson, type Formula } from '../queue.js';
 import { exponentialWaits } from '../waiting.js';
@@ -5,6 +6,7 @@ import { exponentialWaits } from '../waiting.js';
 /** M/M/c. */
 export const erlangDelay: Formula = {
   source: 'Erlang 1917',
+  domain: ANY_VARIATION,
   applies: (of) => of.exponential && isNearPoisson(of),
   solve({ rate, service, servers, poisson }) {
     const probability = erlangC(servers, rate * service);

@@ -13,6 +13,7 @@ export function isMarkovian({ poisson, exponential, places }: Queue): boolean {
 /** M/M/c/K, also for the limited queues that no other formula covers. */
 export const finiteMarkov: Formula = {
   source: 'Bolch et al. 2006',
+  domain: [{ scv: 40, arrivals: 30 }],
   applies: ({ places }) => places !== null,
   solve(of, solveQueue) {
     const places = of.places ?? 0;

@@ -14,6 +14,7 @@ const MAX_FORK = 1000;
  */
 export const fluidBurst: Formula = {
   source: 'Newell 1982',
+  domain: [{ scv: 8, arrivals: 4 }],
   applies: ({ batches, places, servers }) =>
     places === null && !!batches && batches.size >= LARGE_BURST * servers && (batches.isPeriodic || batches.size > MAX_FORK),
   solve(of, solveQueue) {

@@ -4,6 +4,7 @@ import { ROUGH } from '../waiting.js';
 /** With an infinite variance of the service time, the mean wait is infinite when at most one server is spare. Most requests still have a finite wait. */
 export const heavyTail: Formula = {
   source: 'Scheller-Wolf & Vesilo 2006',
+  domain: [],
   applies: ({ scv }) => !Number.isFinite(scv),
   solve(of, solveQueue) {
     const most = solveQueue({ ...of, scv: LARGE_SCV });

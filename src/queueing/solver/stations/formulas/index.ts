@@ -1,4 +1,6 @@
-import type { Formula, Queue } from '../queue.js';
+import { canShowWaits, isWithin } from '../../accuracy/domain.js';
+import { erlangC } from '../erlang.js';
+import { isBalanced, merged, utilisationOf, type Formula, type Queue } from '../queue.js';
 import type { Waiting } from '../waiting.js';
 import { balancedLimits } from './balanced-limits.js';
 import { batchArrivals } from './batches.js';
@@ -47,10 +49,26 @@ export const FORMULAS: readonly Formula[] = [
   whitt,
 ];
 
-export function solveQueue(of: Queue): Waiting {
-  for (const formula of FORMULAS) {
-    const found = formula.applies(of) ? formula.solve(of, solveQueue) : null;
-    if (found) return found;
-  }
-  throw new Error('The last formula must solve every queue');
+/** Solves a queue. It is outside of the domain when any of the simpler queues that it is reduced to is. An exact result is always inside. */
+export function solveQueue(queue: Queue): Waiting {
+  let outside = 0;
+  const solve = (of: Queue): Waiting => {
+    for (const formula of FORMULAS) {
+      const found = formula.applies(of) ? formula.solve(of, solve) : null;
+      if (!found) continue;
+      if (found.accuracy !== 'exact' && !isWithin(formula.domain, of)) outside++;
+      return found;
+    }
+    throw new Error('The last formula must solve every queue');
+  };
+  const found = solve(queue);
+  return outside > 0 && showsWaits(queue, found) ? { ...found, isOutsideDomain: true } : found;
+}
+
+/** Rare long requests arrive at random, however evenly a router spreads all requests. */
+function showsWaits(queue: Queue, { wait, loss }: Waiting): boolean {
+  const { servers } = isBalanced(queue) ? merged(queue) : queue;
+  const busy = utilisationOf(queue);
+  const solved = loss + ('probability' in wait ? wait.probability : 0);
+  return canShowWaits(Math.max(solved, erlangC(servers, servers * busy)), queue.servers * (1 - busy), queue);
 }

@@ -1,4 +1,5 @@
 import { formatQuantity } from '../../../../model/index.js';
+import { ANY_VARIATION } from '../../accuracy/domain.js';
 import { utilisationOf, type Formula, type Queue } from '../queue.js';
 import type { Waiting } from '../waiting.js';
 import { overShares } from './split-arrivals.js';
@@ -11,6 +12,7 @@ function peakOf(of: Queue): number {
 /** A queue that grows without limit serves its capacity, and the rest of the requests waits for ever. Queues with small shares still answer. */
 export const overload: Formula = {
   source: 'Newell 1982',
+  domain: ANY_VARIATION,
   applies: (of) => (of.places === null && peakOf(of) >= 1) || of.service === Infinity,
   solve(of, solveQueue) {
     const peak = peakOf(of);

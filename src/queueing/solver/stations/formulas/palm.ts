@@ -6,6 +6,7 @@ import { exponentialWaits, ROUGH } from '../waiting.js';
 /** GI/G/c/c, as GI/M/c/c with the same peakedness. */
 export const palm: Formula = {
   source: 'Takács 1962',
+  domain: [{ scv: 4, arrivals: Infinity }],
   applies: (of) => of.places === 0 && !isNearPoisson(of),
   solve: (of) => ({ ...exponentialWaits(0, 0), ...ROUGH, loss: palmLoss(of), method: 'GI/M/c/c (Palm)' }),
 };

@@ -1,3 +1,4 @@
+import { MODERATE_VARIATION } from '../../accuracy/domain.js';
 import { isNearMarkovian, utilisationOf, type Formula } from '../queue.js';
 import { bisect } from '../root.js';
 import { exponentialWaits, ROUGH } from '../waiting.js';
@@ -12,6 +13,7 @@ const MANY_QUEUES = 100;
  */
 export const powerOfTwo: Formula = {
   source: 'Mitzenmacher 2001',
+  domain: MODERATE_VARIATION,
   applies: ({ queues, router }) => queues > 2 && router?.policy === 'power_of_two',
   solve(of, solveQueue) {
     const { rate, queues, servers, service, scv, arrivals } = of;

@@ -1,4 +1,5 @@
 import { interarrivalTime } from '../../../network/index.js';
+import { MODERATE_VARIATION } from '../../accuracy/domain.js';
 import { FITTED } from '../../fitted.js';
 import { erlangC } from '../erlang.js';
 import { isBalanced, isNearMarkovian, SIMILAR_VARIATION, oneOf, utilisationOf, type Formula, type Queue } from '../queue.js';
@@ -8,6 +9,7 @@ import { exponentialWaits, type Omission, type Waiting, type Waits } from '../wa
 /** Requests join the shortest queue. */
 export const shortestQueue: Formula = {
   source: 'Foschini & Salz 1978',
+  domain: MODERATE_VARIATION,
   applies: isBalanced,
   solve(of, solveQueue) {
     const waits = shortestQueueWaits(of);

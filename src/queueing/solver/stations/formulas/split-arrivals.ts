@@ -6,6 +6,10 @@ import { exponentialWaits, waitProbability, type Waiting, type Waits } from '../
 /** Queues behind a router that ignores their state. Each is solved alone with its part of the arrivals. */
 export const splitArrivals: Formula = {
   source: 'Whitt 1983',
+  domain: [
+    { scv: Infinity, arrivals: 8 },
+    { scv: 4, arrivals: 16 },
+  ],
   applies: ({ queues }) => queues > 1,
   solve(of, solveQueue) {
     const { queues, shares } = of;

@@ -5,6 +5,7 @@ import { partly } from './batches.js';
 /** Batches at several queues. Balanced queues fill together, and any other router spreads each batch over them at random. */
 export const splitBatches: Formula = {
   source: 'Whitt 1983',
+  domain: [{ scv: 8, arrivals: 4 }],
   applies: ({ queues, batches }) => Boolean(batches) && (queues > 1 || (batches?.size ?? 0) < 2),
   solve(of, solveQueue) {
     if (!of.batches) return null;

@@ -14,6 +14,10 @@ function isExact({ exponential, renewal, servers }: Queue): boolean {
  */
 export const takacs: Formula = {
   source: 'Takács 1962',
+  domain: [
+    { scv: 8, arrivals: 8 },
+    { scv: 2, arrivals: 30 },
+  ],
   applies: (of) => isExact(of) || of.arrivals > 1 + SIMILAR_VARIATION,
   solve(of) {
     const { rate, service, servers, scv, arrivals } = of;

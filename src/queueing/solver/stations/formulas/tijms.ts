@@ -9,6 +9,10 @@ const FREQUENT_LOSS = 0.01;
 /** GI/G/c/K from the same queue without a limit. */
 export const tijms: Formula = {
   source: 'Tijms 2003',
+  domain: [
+    { scv: 4, arrivals: 2 },
+    { scv: 1, arrivals: 30 },
+  ],
   applies: (of) => (of.places ?? 0) > 0 && !isMarkovian(of) && utilisationOf(of) < HEAVY_TRAFFIC,
   solve: (of, solveQueue) => withLimit(solveQueue({ ...of, places: null }), of),
 };

@@ -4,6 +4,7 @@ import { exponentialWaits, ROUGH, type Waits } from '../waiting.js';
 /** Requests of a trace arrive in bursts, which formulas for independent gaps ignore. The longer of both waits counts. */
 export const trace: Formula = {
   source: 'Kiefer & Wolfowitz 1955',
+  domain: [{ scv: 8, arrivals: 2 }],
   applies: ({ renewal, places, isIndependent }) => renewal?.type === 'empirical' && places === null && !isIndependent,
   solve(of, solveQueue) {
     const independent = solveQueue({ ...of, isIndependent: true, batches: null });

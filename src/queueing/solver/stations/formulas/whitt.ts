@@ -1,3 +1,4 @@
+import { MODERATE_VARIATION } from '../../accuracy/domain.js';
 import { approximation, twoMomentErrors } from '../../accuracy/two-moments.js';
 import { normalBelow, normalDensity } from '../../../../base/normal.js';
 import { erlangC } from '../erlang.js';
@@ -8,6 +9,7 @@ import { cosmetatosTerm } from './kimura.js';
 /** GI/G/c from two moments. The names are those of the paper. */
 export const whitt: Formula = {
   source: 'Whitt 1993',
+  domain: MODERATE_VARIATION,
   applies: () => true,
   solve(of) {
     const { servers, service, scv, arrivals } = of;

@@ -1,0 +1,33 @@
+// The inputs for which a formula is tested. Beyond them its error has no known bound, so its waits get a doubt.
+import { errorOf } from './labels.js';
+
+/** Squared coefficients of variation of the service times and of the interarrival times. */
+interface Variations {
+  readonly scv: number;
+  readonly arrivals: number;
+}
+
+/** The largest variations at which a formula is within a factor of two. An input is inside when one of these corners covers it. */
+export type Domain = readonly Variations[];
+
+/** For a formula that is exact, or that the variations do not affect. */
+export const ANY_VARIATION: Domain = [{ scv: Infinity, arrivals: Infinity }];
+/** For a formula that knows only two moments. Beyond it, the wait depends on whether a few long requests can occupy all servers. */
+export const MODERATE_VARIATION: Domain = [{ scv: 8, arrivals: 8 }];
+
+const ROUNDING = 1e-6;
+
+export function isWithin(domain: Domain, { scv, arrivals }: Variations): boolean {
+  return domain.some((corner) => scv <= corner.scv + ROUNDING && arrivals <= corner.arrivals + ROUNDING);
+}
+
+/** Half of the requests beyond the highest percentile. */
+const UNSEEN_WAITS = 0.0005;
+
+/**
+ * Returns true when waits can show in a percentile or in the mean. `probability` is that of finding all servers busy, which hardly depends
+ * on the variation of the services. `spare` is the mean number of idle servers. The wait of heavy traffic stands for the worst case.
+ */
+export function canShowWaits(probability: number, spare: number, { scv, arrivals }: Variations): boolean {
+  return probability > UNSEEN_WAITS || (scv < Infinity && (probability * (arrivals + scv)) / 2 > errorOf('fair') * spare);
+}
