@@ -17,7 +17,7 @@ export interface Effort {
 }
 
 /** Events up to which a trial adds replications for an open verdict, and up to which it doubles them. A design has dozens of trials. */
-const MORE = { added: 3_000_000, doubled: 30_000_000 };
+const MORE = { added: 1_500_000, doubled: 30_000_000 };
 /** Three replications, with room for more events than planned, and too little for another one. */
 const FEWEST = 3 * 1.15;
 /** A scaled system runs three times, after a coarser one for comparison. The next finer one adds three times as much. */

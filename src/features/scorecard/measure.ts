@@ -165,7 +165,10 @@ async function underAttack({ architecture }: Baseline, solved: Results, simulate
   // A plan does not count a surge. Most of its requests wait until the end, so this also limits the memory.
   if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, 'over-budget');
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
-  return simulate({ architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 }, share);
+  return simulate(
+    { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1, select: { parts: ['timeline'] } },
+    share,
+  );
 }
 
 async function limitOf(

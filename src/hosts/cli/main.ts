@@ -1,8 +1,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 
-/** Verbs that usually end before optimised machine code has saved the time that V8 takes to make it. */
-const SHORT: readonly (string | undefined)[] = ['check', 'ci', 'diff', 'export', 'format', 'solve'];
+/** Verbs in which most functions run too briefly for optimised machine code to save the time that V8 takes to make it. */
+const SHORT: readonly (string | undefined)[] = ['check', 'ci', 'diff', 'export', 'format', 'report', 'solve'];
 
 /** The modules of Node that these verbs load. */
 const BUILTINS = ['fs/promises', 'module', 'os', 'process', 'tty', 'vm', 'zlib'];
