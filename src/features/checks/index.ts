@@ -3,7 +3,7 @@ import { selector } from '../../catalogue/contracts/selector.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { UNPROVEN, type RelatedPlace, type Rule, type RuleContext, type Where, type Unproven } from '../../catalogue/contracts/rule.js';
 import { viewsOf } from '../../catalogue/contracts/view.js';
-import type { Architecture, Finding, Fix, Severity, Span } from '../../model/index.js';
+import { isKind, type Architecture, type Component, type Finding, type Fix, type Severity, type Span } from '../../model/index.js';
 import { assumptionsOf } from '../../catalogue/contracts/assumptions.js';
 import { openAssumptions, unlessAssumed } from './assumptions.js';
 import { joinEqual } from './equal-findings.js';
@@ -95,8 +95,7 @@ import { onceForBothRegions } from './standby-findings.js';
 
 /** Applies the severities of a configuration to findings, and keeps their order. */
 export function applySeverities(findings: readonly Finding[], severities: Severities): Finding[] {
-  const rules = new Set(RULES.map(({ code }) => code));
-  return withSeverities(findings, severities, (code) => rules.has(code));
+  return withSeverities(findings, severities, (code) => CODES.includes(code));
 }
 
 /** Joins the equal findings of a design with `defaults: assumed`. */
@@ -170,6 +169,12 @@ const unsolvedFindings = selector((architecture): ReadonlyMap<Rule, readonly Fin
   return new Map(RULES.filter(({ solved }) => !solved).map((rule) => [rule, findingsOf(rule, context)]));
 });
 
+/** The findings of the rules that read the title of one of some components, before suppressions. */
+export function findingsFromTitles(architecture: Architecture, components: readonly Component[]): Finding[] {
+  const rules = RULES.filter(({ readsTitle, on }) => readsTitle && components.some((each) => on === null || isKind(each, on)));
+  return rules.flatMap((rule) => findingsOf(rule, contextOf(architecture, null)));
+}
+
 /** The codes of the rules that need a solved design. */
 export const SOLVED_RULES: ReadonlySet<string> = new Set([
   ...RULES.filter(({ solved }) => solved).map(({ code }) => code),
@@ -207,7 +212,7 @@ function findingsOf(rule: Rule, context: RuleContext): Finding[] {
   const { on } = rule;
   const subjects: readonly Subject[] = on === null ? [null] : viewsOf(context.architecture, on);
   for (subject of subjects) rule.check(isAssuming && subject ? recording(subject, read) : subject, context, found);
-  return onceForBothRegions(findings, context.architecture);
+  return onceForBothRegions(findings, context.architecture, (design) => findingsOf(rule, contextOf(design, context.results)));
 }
 
 const assumes = selector((architecture) => assumptionsOf(architecture).length > 0);

@@ -3,7 +3,7 @@ import { formatQuantity } from '../../model/index.js';
 import { networkProblem, type Experiment, type Measurements, type Network, type Omission } from '../network/index.js';
 import { errorMeasurements, measurementsOf, timelineOf } from './statistics/measure.js';
 import { withElections } from './program/elections.js';
-import { chargeContents } from './program/fill-work.js';
+import { chargeContents, FILL_EVENTS, initialEntries } from './program/fill-work.js';
 import { prepare, type Model } from './program/model.js';
 import { cancellable } from './cancellation.js';
 import type { EngineFactory } from './engine.js';
@@ -14,14 +14,12 @@ import { measuredSpan, type PlannedPeriod } from './periods.js';
 import { initialNetwork, plan, routingCost, type Plan } from './plan.js';
 import { asFluid, FluidRun } from './shortcuts/fluid/fluid-run.js';
 import { ShortcutRun } from './shortcuts/shortcut-run.js';
-import { Streams } from './kernel/random.js';
 import { PILOT_POINTS, piloted, type Piloted } from './pilot.js';
-import { prefill, type Contents } from './program/prefill.js';
-import { LARGE, largeContents } from './program/prefilled-stores.js';
+import type { Contents } from './program/prefill.js';
+import { cachedContents, LARGE, largeContents } from './program/prefilled-stores.js';
 import { PILOT, Replication } from './replication.js';
 import { samplesOf, type Sample } from './statistics/sample.js';
 import { flowProgress, type FlowProgress } from './statistics/so-far.js';
-import { seeds } from './program/seeds.js';
 import { bytesOf, scaledStores, storeSize } from './program/store-size.js';
 
 /** Maximum number of points of a timeline. */
@@ -317,7 +315,7 @@ export class Simulation {
       const name = `contents ${store.owner} ${at}`;
       const size = this.model.storeSizes[at] ?? storeSize(store);
       const changes = this.planned.changes[at];
-      if (size.entries <= LARGE) return prefill(store, rate, new Streams(seeds(this.seed, index, [name])), size, changes);
+      if (size.entries <= LARGE) return cachedContents(store, rate, this.seed, index, name, size, changes);
       const found = largeContents(store, rate, this.seed, name, size, changes);
       this.largeStoreContents.set(at, found);
       return found;
@@ -439,7 +437,10 @@ export async function simulateShared(
   if (!(simulation instanceof Simulation)) return simulation;
   const cancelled = errorMeasurements(network, 'The simulation was cancelled.');
   simulation.skipStored();
-  const shares = simulation.planned.events < MIN_SHARED_EVENTS ? 1 : Math.min(threads, simulation.maxThreads);
+  const { events, lookups, changes } = simulation.planned;
+  // Other threads fill their caches only after the pilot run, which can take longer than their shares.
+  const delay = simulation.isMeasuring ? 0 : FILL_EVENTS.drawn * initialEntries(network.stores, lookups, changes);
+  const shares = events < Math.max(MIN_SHARED_EVENTS, 2 * delay) ? 1 : Math.min(threads, simulation.maxThreads);
   const others = await helpers(shares - 1);
   if (!runUntil(simulation, options, () => simulation.isMeasuring)) return cancelled;
   const parts = simulation.divide(shares).flatMap((share, index) => others[index]?.(share) ?? []);
@@ -467,6 +468,7 @@ function runUntil(simulation: Simulation, options: SimulationOptions, isDone: ()
       return false;
     }
     options.onProgress?.(simulation.ratio, () => simulation.flows);
+    if (simulation.finished > 0) options.onPartial?.(() => simulation.measurements(0));
   }
   return true;
 }

@@ -87,7 +87,12 @@ export function prometheus(context: ToolContext): ToolParts {
       server('Prometheus', context, pods, view.storage, spec),
       service(named, pods, PORTS.prometheus),
       ...(sidecar ? [peerService(named, [PORTS.thanosGrpc], { pods })] : []),
-      ...ruleObjects(metadata(named), ruleGroups(architecture, view, scrapes, note)),
+      ...ruleObjects(
+        metadata(named),
+        ruleGroups(architecture, view, scrapes, (id, message) => {
+          note(`${id}: ${message}`);
+        }),
+      ),
     ],
     pods,
     port: PORTS.prometheus,
@@ -113,8 +118,8 @@ export function alertmanager(context: ToolContext): ToolParts {
   const { named, site, note } = context;
   const pods = { alertmanager: named.name };
   const configSecret = `${named.name}--config`;
-  const config = alertmanagerConfig(site.architecture, viewOf<'alertmanager'>(context.component), (message) => {
-    note(message.replace(`${named.id}: `, ''));
+  const config = alertmanagerConfig(site.architecture, viewOf<'alertmanager'>(context.component), (_, message) => {
+    note(message);
   });
   note(`Its receivers have only names. Add their addresses in \`${named.name}.yaml\`.`);
   return {
