@@ -7,6 +7,12 @@ import { singleFaults } from '../../src/analysis/trials/single-faults.js';
 import { trialOf, withScenario } from '../../src/analysis/trials/trial.js';
 import { rowOf } from '../../src/features/scorecard/fault-outcome.js';
 import { baselineOf } from '../../src/features/scorecard/runs.js';
+import { probeRunner } from '../../src/api/probe-runner.js';
+import { idOf } from '../../src/features/weaknesses/harm.js';
+import { harmsIn } from '../../src/features/weaknesses/harms.js';
+import { probeOf } from '../../src/features/weaknesses/probe.js';
+import { Prober } from '../../src/features/weaknesses/prober.js';
+import { faultOf } from '../../src/features/weaknesses/triggers.js';
 import { design } from '../catalogue/kinds/design.js';
 
 const OTHERS = Array.from({ length: 11 }, (_, index) => `other${index}`);
@@ -132,4 +138,19 @@ describe('a trial of a part has the outcome of the whole trial', () => {
     expect(rowOf({ ...part, plans: [] }, architecture)).toEqual(rowOf({ ...whole, plans: [] }, architecture));
     expect(part.run.run!.events).toBeLessThan(0.7 * whole.run.run!.events);
   });
+});
+
+test('a probe of a part finds the harm that shared threads spread, as one of the whole design does', async () => {
+  const pieces = { f: 'u -> entry -> web -> a', g: 'u -> entry -> web -> b', more: 'app_server web { time: 1ms  threads: 20 }' };
+  const { architecture, results } = (await trialIn(textOf(pieces))).baseline;
+  const { components, expectations } = architecture;
+  const stage = { architecture, results, at: 15, load: 1, users: null, expectations, unhealthy: [] };
+  const paused = components.find(({ id }) => id === 'a')!;
+  const probe = probeOf(stage, { nature: 'outage', events: [faultOf('pause', paused, 60)] });
+  const prober = new Prober(probeRunner(architecture, 1, {}));
+  const runs = [await prober.observe(stage, probe, 'screen'), await prober.run(architecture, probe, expectations, 'screen')];
+  expect(runs.map(({ flows }) => Object.keys(flows))).toEqual([['f', 'g'], WHOLE]);
+  const [part, whole] = runs.map((run) => harmsIn({ stage, probe, run }).map((harm) => [idOf(harm), harm.flows]));
+  expect(part).toEqual([[expect.stringContaining('spread'), ['g']]]);
+  expect(part).toEqual(whole);
 });

@@ -22,7 +22,12 @@ async function tried(text: string, fault: string, events = Infinity): Promise<Tr
   const event = singleFaults(baseline.architecture).find((each) => trialOf(baseline, each, 0).fault === `fail ${fault}`);
   if (!event) throw new Error(`${fault} is not tried`);
   const tasks = trialTasks(baseline, [event], events, (run) =>
-    Promise.resolve(simulateJob({ ...run, settings: { ...run, seed: 1, explains: false } }, () => undefined)),
+    Promise.resolve(
+      simulateJob(
+        { ...run, settings: { ...run, select: { ...run.select, components: 'all' }, seed: 1, explains: false } },
+        () => undefined,
+      ),
+    ),
   );
   return (await new Budget(Infinity).share(tasks))[0]!;
 }

@@ -33,6 +33,10 @@ const OVERHEAD = 12_000;
 /** Events after which a probe ends without a result, or the share of a budget that is large enough for more. */
 const LARGEST = { events: 16_000_000, share: 0.1 };
 
+export function overheadOf(design: Architecture): number {
+  return OVERHEAD * design.components.length;
+}
+
 /** Runs one simulation at a time. `all` gives each item a prober of its own. */
 export class Prober {
   /** True when the budget has ended or prevented a run. A harm that was not seen may then exist. */
@@ -69,7 +73,7 @@ export class Prober {
   async simulate(run: ProbeRun): Promise<Results> {
     const isShort = this.budget.left < run.events;
     const results = await this.runner.simulate(run, this.budget);
-    this.budget.spend(OVERHEAD * run.architecture.components.length);
+    this.budget.spend(overheadOf(run.architecture));
     this.isCut ||= isShort && results.absence === 'over-budget';
     return results;
   }

@@ -8,7 +8,7 @@ import { idOf, isSameHarm, type Harm } from './harm.js';
 import { harmsIn } from './harms.js';
 import { fullAmong } from './observation.js';
 import { probeOf, triggerCode, type Stage } from './probe.js';
-import { Prober, type Runner } from './prober.js';
+import { overheadOf, Prober, type Runner } from './prober.js';
 import { ranked } from './ranking.js';
 import { smallestOf, type Smallest } from './smallest.js';
 import { stageOf, type Found } from './stage.js';
@@ -104,7 +104,9 @@ export async function searchWeaknesses(design: Design, options: SearchOptions): 
       ...skipped.field,
       events: budget.spent - before,
     };
-    return { stage, entries: ranked([...entries.values()], design.results), coverage, probeEvents: probeEvents() };
+    // A remedy runs the whole design, also when the screenings have run parts.
+    const least = costs.length > 0 ? overheadOf(design.architecture) : 0;
+    return { stage, entries: ranked([...entries.values()], design.results), coverage, probeEvents: Math.max(least, probeEvents()) };
   };
   if (problem !== null) return state(first.isCut ? BUDGET_ENDED : problem);
 

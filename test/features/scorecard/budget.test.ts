@@ -20,7 +20,7 @@ import { withoutThreads } from '../optimize/threads.js';
 const TEXT = `users u { rate: 400/s }  app_server api { replicas: 4  time: 1ms }
   sql_database db { replicas: 1  replication: sync  time: 1ms  failover: { detect: 60s, promote: 60s } }
   flow f { u -> api -> db: write }  expect p99(f) < 1s`;
-const budget = 600_000;
+const budget = 300_000;
 const solved = solve(await design(TEXT));
 const { result: card, events } = await counting(() => scorecard(solved, {}, { budget }));
 const gradesOf = ({ lines }) => lines.map(({ verdict }) => verdict.grade);
@@ -32,11 +32,11 @@ test('a trial that does not fit is not started, passes nothing, and is named in 
   expect(card.faults[1]).toMatchObject({ fault: 'fail db.primary', objectives: [{ holds: null }, { holds: null }] });
   expect(gradesOf(card).slice(2, 4)).toEqual(['unrated', 'unrated']);
   for (const print of [scorecardSummary, scorecardText, scorecardMarkdown, scorecardHtml])
-    expect(print(card, String)).toMatch(/incomplete.*has left out[^\n]*fail db\.primary.*budget 3/s);
+    expect(print(card, String)).toMatch(/incomplete.*has left out[^\n]*fail db\.primary.*budget 2/s);
 });
 
 test('the proposed budget decides it', async () => {
-  expect((await scorecard(solved, {}, { budget: 3e6 })).budget).toMatchObject({ trials: 3, decided: 3 });
+  expect((await scorecard(solved, {}, { budget: 2e6 })).budget).toMatchObject({ trials: 3, decided: 3 });
 });
 
 test('a search that the budget has ended makes the scorecard incomplete', () => {
