@@ -108,12 +108,12 @@ describe('optimize', () => {
 
 describe('the search for weaknesses', () => {
   test('leaves out a fault, and the report and the review do not pass', async () => {
-    plantIn(Prober.prototype, 'run', (_, { trigger }) => trigger.events[0].fault === 'pause');
+    plantIn(Prober.prototype, 'observe', (_, { trigger }) => trigger.events[0].fault === 'pause');
     const { spandrel } = workspace({ 'a.arch': fleet(4), 'b.arch': fleet(3) }, 4e6);
     const { exit, json } = await withoutThreads(() => spandrel('report a.arch --format json'));
     const { search } = json as Awaited<ReturnType<typeof searched>>;
     expect(exit).toBe(1);
-    expect(search.leftOut).toContainEqual({ fault: 'pause api for 60s', reason: INTERNAL_ERROR });
+    expect(search.leftOut).toContainEqual({ fault: 'pause api for 60s', cause: 'internal-error', reason: INTERNAL_ERROR });
     expect(search.tried).toContain('fail api for 60s');
     expect(search.tried).not.toContain('pause api for 60s');
     expect(coverageText(search)).toContain('pause api for 60s (planted)');
