@@ -7,7 +7,7 @@ import { groupBy, isDeepEqual } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { openForEdits, type OpenedDesign } from '../../features/edits/opened-design.js';
 import { priceOfChanges } from '../../features/edits/price.js';
-import type { Architecture, Fix } from '../../model/index.js';
+import type { Architecture, Fields, Fix } from '../../model/index.js';
 import type { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 /** Components of all edited designs that one request solves, and the fixes that get a price in a design of any size. */
@@ -42,7 +42,9 @@ export async function pricesOf(
     const after = solveOnDemand(edited);
     const isSame = hasSameNetwork && isDeepEqual(bill, after.bill) && priceOfChanges([], before, after) === 0;
     // A stated cost has no line in the bill, and two changed ones can cancel each other in the total.
-    if (group.length > 1 && !(isSame && isDeepEqual(costsOf(before), costsOf(after)))) return false;
+    const keepsCosts = (): boolean =>
+      isDeepEqual(propertiesOf(design), propertiesOf(edited)) || isDeepEqual(costsOf(before), costsOf(after));
+    if (group.length > 1 && !(isSame && keepsCosts())) return false;
     for (const fix of group) prices.set(fix, priceOfChanges(fix.changes, before, after));
     return isSame;
   };
@@ -50,6 +52,10 @@ export async function pricesOf(
   for (const alike of groupBy(priced, editKeyOf).values())
     await testInGroups(alike, async (group) => (await skipped.attemptAsync(priceTrialName(group[0]), () => isNeutral(group))) ?? false);
   return prices;
+}
+
+function propertiesOf({ components }: Architecture): Fields[] {
+  return components.map(({ properties }) => properties);
 }
 
 function costsOf({ components }: Results): (number | undefined)[] {

@@ -5,7 +5,7 @@ import { sizeOf } from '../../edits/variables.js';
 
 /** Number of designs in the chart that pass solver and checks, that are cheaper than the proposal and fail them, and that fail a simulation. */
 const MOST = { passing: 10, failing: 5, rejected: 4 };
-/** Solves for the dearer designs that the search has ruled out, as a share of its budget. */
+/** Solves for the dearer designs that the search has ruled out, as a share of its budget. The cheapest come first. */
 const DEARER_SHARE = 0.1;
 
 /** The designs for the chart: the written one, the proposal, and those on the frontier of cost and latency among the ones that the search has solved. */
@@ -15,7 +15,10 @@ export function chartedDesigns(
   rejected: ReadonlyMap<Candidate, string>,
 ): { readonly design: ChartedDesign; readonly candidate: Candidate }[] {
   const written = space.at(space.written);
-  const dearer = space.dearer.slice(0, DEARER_SHARE * budgetOf(space.architecture)).map((choice) => space.at(choice));
+  const dearer = space.dearer
+    .toSorted((a, b) => Math.round(a.price) - Math.round(b.price))
+    .slice(0, DEARER_SHARE * budgetOf(space.architecture))
+    .map(({ choice }) => space.at(choice));
   const others = space.candidates.filter((each) => each !== written && each !== proposal && !rejected.has(each) && !isSkipped(each));
   const isFailing = (each: Candidate): boolean => space.violations(each, 'known').length > 0;
   const reference = proposal ?? written;

@@ -190,7 +190,7 @@ export class Search {
     if (!move) return null;
     const choice = moved(best.choice, [move]);
     if (this.prices.cannotPay(best, move, this.shrinkable(best.choice, choice, variable))) {
-      this.space.dearer.push(choice);
+      this.space.dearer.push({ choice, price: this.prices.leastOf(best.choice, move) });
       return null;
     }
     const start = this.space.at(choice);

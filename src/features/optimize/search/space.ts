@@ -45,7 +45,7 @@ export class Space {
   /** Number of times that the solver has run. */
   solves = 0;
   /** Designs with one larger size that the search has ruled out by their prices. They can still be faster. */
-  readonly dearer: Choice[] = [];
+  readonly dearer: { readonly choice: Choice; readonly price: number }[] = [];
   private readonly known = new Map<string, Candidate>();
   private last: { readonly candidate: Candidate; readonly design: Architecture; readonly results: Results } | null = null;
   /** The components that each flow calls, and that the flows of each source call. */
