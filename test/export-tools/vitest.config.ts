@@ -1,16 +1,12 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
-import { SLOW_PROOFS } from '../../.config/scripts/test/test-files.mjs';
-
-const tier = process.env.SPANDREL_TIER;
 
 /** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '../..'),
   test: {
-    include: tier === 'slow' ? SLOW_PROOFS : ['test/export-tools/*.test.ts'],
-    exclude: tier === 'main' ? SLOW_PROOFS : [],
+    include: ['test/export-tools/*.test.ts'],
     // The limits only stop a hanging test: a busy machine takes ten times as long as an idle one.
     testTimeout: 900_000,
     hookTimeout: 1_800_000,

@@ -1,2 +1,1 @@
 export function testFiles(steps: readonly string[], tier: string | undefined): string[];
-export const SLOW_PROOFS: string[];

@@ -14,84 +14,18 @@ const TAKES_TIME =
 /** Tests in process that export whole projects, or solve hundreds of designs. */
 const NOT_QUICK = /^test\/features\/(?:export\/(?!.*(?:plan|print|merge)\.test)|calibrate\/fit\/|checks\/rules\.)/;
 
-/** The pass of `npm test` through VS Code, the panels and the pages. The other files of these two steps are slow. */
-export const ONE_PASS = [
-  'test/vscode/ui/start.ui.ts',
-  'test/browser/panels/editing.test.ts',
-  'test/browser/panels/results.test.ts',
-  'test/browser/panels/scorecard.test.ts',
-  'test/browser/panels/what-if.test.ts',
-  'test/browser/playground/site.test.ts',
-  'test/browser/shared-page/page.test.ts',
-  'test/hosts/library/library.test.ts',
-];
+/** The pass of `npm test` through VS Code. All other tests in VS Code or a browser are slow. */
+const CORE_USES = 'test/vscode/ui/core-uses.ui.ts';
 
-/** Unit tests that go through many inputs of a feature which other files cover too. */
-export const SLOW = [
-  'test/accuracy/',
-  'test/agents/benchmark.test.ts',
-  'test/analysis/unfinished.test.ts',
-  'test/api/one-answer.test.ts',
-  'test/catalogue/kinds/catalogue.test.ts',
-  'test/catalogue/kinds/classic-systems.test.ts',
-  'test/catalogue/kinds/engines-agree.test.ts',
-  'test/catalogue/kinds/examples.test.ts',
-  'test/catalogue/kinds/ignored-values.test.ts',
-  'test/catalogue/kinds/rising-load.test.ts',
-  'test/catalogue/kinds/size-effects.test.ts',
-  'test/compatibility/results.test.ts',
-  'test/features/checks/linear.test.ts',
-  'test/features/checks/repairs.test.ts',
-  'test/features/diagram/layout/generated.test.ts',
-  'test/features/diagram/layout/layout.test.ts',
-  'test/features/diagram/layout/splines.test.ts',
-  'test/features/diagram/layout/properties.test.ts',
-  'test/features/diagram/packing/packed.test.ts',
-  'test/features/export/edits/table.test.ts',
-  'test/features/export/every-value.test.ts',
-  'test/features/export/every.test.ts',
-  'test/features/export/examples-deployed.test.ts',
-  'test/features/export/private.test.ts',
-  'test/features/review/base.test.ts',
-  'test/features/review/changes.test.ts',
-  'test/features/review/jobs.test.ts',
-  'test/features/scorecard/agreement.test.ts',
-  'test/features/shards/shards.test.ts',
-  'test/features/weaknesses/exhaustive.test.ts',
-  'test/hosts/cli/every-engine.test.ts',
-  'test/hosts/cli/interrupted-writes.test.ts',
-  'test/hosts/cli/outage.test.ts',
-  'test/hosts/cli/searches.test.ts',
-  'test/hosts/language-server/architecture-delta.test.ts',
-  'test/language/parser/malformed-input.test.ts',
-  'test/package/publisher.test.ts',
-  'test/queueing/solver/fingerprint-cache.test.ts',
-  'test/queueing/solver/storms.test.ts',
-  'test/scripts/benchmarks.test.ts',
-];
-
-/** The files of the step `proof` in the slow tier. */
-export const SLOW_PROOFS = [
-  'account',
-  'alert-times',
-  'combinations',
-  'examples',
-  'layout',
-  'mutations',
-  'names',
-  'parts',
-  'programs',
-  'stand-in',
-].map((name) => `test/export-tools/${name}.test.ts`);
+export const SLOW = fs.readFileSync(new URL('slow-files.txt', import.meta.url), 'utf8').match(/^[^#\s]\S*/gm);
 
 /** The step `firefox` repeats these files of the step `browser`. */
 const IN_FIREFOX = 'test/browser/playground/';
 
 function placeOf(file) {
   const text = fs.readFileSync(path.join(root, file), 'utf8');
-  const paged = [ONE_PASS.includes(file) ? 'main' : 'slow'];
-  if (file.endsWith('.ui.ts')) return { step: 'ui', tiers: paged };
-  if (OPENS_PAGES.test(text)) return { step: 'browser', tiers: paged };
+  if (file.endsWith('.ui.ts')) return { step: 'ui', tiers: [file === CORE_USES ? 'main' : 'slow'] };
+  if (OPENS_PAGES.test(text)) return { step: 'browser', tiers: ['slow'] };
   if (SLOW.some((start) => file.startsWith(start))) return { step: 'unit', tiers: ['slow'] };
   return { step: 'unit', tiers: TAKES_TIME.test(text) || NOT_QUICK.test(file) ? ['main'] : ['quick', 'main'] };
 }

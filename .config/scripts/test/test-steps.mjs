@@ -20,11 +20,11 @@ export const STAGES = [
   [
     { ...script('types'), title: 'TypeScript', tiers: ['quick', 'main'] },
     { ...script('lint'), title: 'Rules for the source, and its format', tiers: ['quick', 'main'] },
-    { ...script('law'), title: 'The import law', tiers: ['main'] },
-    { ...script('dead'), title: 'Dead code', tiers: ['main'] },
+    { ...script('law'), title: 'The import law', tiers: ['slow'] },
+    { ...script('dead'), title: 'Dead code', tiers: ['slow'] },
+    // The tests in VS Code install this package.
+    { ...script('package'), title: 'The packaged extension', tiers: ['main', 'slow'] },
   ],
-  // The tests in VS Code install this package.
-  [{ ...script('package'), title: 'The packaged extension', tiers: ['main', 'slow'] }],
   [
     {
       ...vitest('ui', '.config/vitest.ui.config.ts'),
@@ -34,9 +34,9 @@ export const STAGES = [
       secondRun: true,
     },
     { ...vitest('unit'), title: 'Unit tests', tiers: ['quick', 'main', 'slow'] },
-    { ...vitest('browser'), title: 'Panels and pages in a browser', tiers: ['main', 'slow'], needs: ['browser'] },
+    { ...vitest('browser'), title: 'Panels and pages in a browser', tiers: ['slow'], needs: ['browser'] },
     { ...script('host'), title: 'The API in a real VS Code', tiers: ['slow'], needs: ['browser', 'host'], count: (counts) => counts },
-    { ...script('proof'), title: 'Exports against the real tools', tiers: ['main', 'slow'], needs: ['tools'], count: countVitest },
+    { ...script('proof'), title: 'Exports against the real tools', tiers: ['slow'], needs: ['tools'], count: countVitest },
     { ...vitest('firefox'), title: 'The playground in Firefox', tiers: ['slow'], needs: ['firefox'] },
   ],
 ];

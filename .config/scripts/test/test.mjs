@@ -40,7 +40,7 @@ async function flakyTests(name, runFiles) {
   });
 }
 
-async function runStep({ name, title, command, count, secondRun }, tier, lacks) {
+async function runStep({ name, title, command, count, secondRun, tiers }, tier, lacks) {
   if (lacks) {
     say(`skipped ${title} (${name}): needs ${lacks}`);
     return { name, passed: 0, failed: 0, skipped: [lacks], flaky: [], time: '' };
@@ -50,7 +50,7 @@ async function runStep({ name, title, command, count, secondRun }, tier, lacks) 
   const [program, ...args] = command;
   const env = {
     ...process.env,
-    SPANDREL_TIER: tier,
+    SPANDREL_TIER: tiers.includes(tier) ? tier : tiers[0],
     SPANDREL_REUSED: reportOf(`${name}.reused`),
     SPANDREL_STEP: name,
     SPANDREL_REPORT: reportOf(name),

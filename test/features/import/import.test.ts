@@ -1,5 +1,4 @@
-// One test file, because loading the language takes longer than all of these tests.
-import './containers.cases.js';
+// The cases of the slow tier. main-formats.test.ts has the others.
 import './deployments.cases.js';
 import './production.cases.js';
 import './conventions.cases.js';
@@ -8,7 +7,6 @@ import './evidence.cases.js';
 import './search.cases.js';
 import './partial-sources.cases.js';
 import './assumptions.cases.js';
-import './aws.cases.js';
 import './specifications/terraform.cases.js';
 import './specifications/containers.cases.js';
 import './other-clouds.cases.js';
@@ -17,13 +15,10 @@ import './unread.cases.js';
 import './serverless.cases.js';
 import './helm-releases.cases.js';
 import './terragrunt.cases.js';
-import './telemetry.cases.js';
 import './reproduction.cases.js';
 import './zipkin.cases.js';
-import './structurizr.cases.js';
 import './c4.cases.js';
 import './drawings.cases.js';
-import './render.cases.js';
 import './external-services.cases.js';
 import './secrets.cases.js';
 import './limits.cases.js';

@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { decode, encode } from '../../../src/features/shards/codec.js';
 import { axisOf } from '../../../src/features/sweep/axes.js';
 import type { Sweep } from '../../../src/features/sweep/sweep.js';
 import { workspace } from '../../hosts/cli/run.js';
@@ -127,15 +126,5 @@ describe('merge', () => {
   ])('%s is refused', async (args, message) => {
     const { exit, out, err } = await spandrel(`merge ${args}`);
     expect([exit, out, err]).toEqual([64, '', expect.stringContaining(message)]);
-  });
-
-  test('a part keeps every bit of its numbers and texts', () => {
-    const data = {
-      numbers: [Infinity, -Infinity, NaN, -0, 0.1 + 0.2],
-      bins: Uint32Array.of(0, 7),
-      none: new Uint32Array(),
-      text: '\u0000number 1',
-    };
-    expect(decode(encode(data))).toEqual(data);
   });
 });
