@@ -138,7 +138,7 @@ async function* interrupt() {
   }
 }
 
-const files = positionals.length > 0 ? positionals : [path.join(root, 'examples', sized('shop.arch', 'first.arch'))];
+const files = positionals.length > 0 ? positionals : [path.join(root, sized('examples/shop.arch', 'test/bench/smallest.arch'))];
 try {
   for (const part of options.only.split(',')) {
     const rows = [];

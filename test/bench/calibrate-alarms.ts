@@ -10,11 +10,11 @@ const [first = 20_000, runs = sized(40, 1)] = args.map(Number);
 
 let seed = first;
 const incidents = { all: 0, noticed: 0 };
-for (const incident of [undefined, ...INCIDENTS]) {
+for (const incident of [undefined, ...INCIDENTS.slice(0, sized(Infinity, 1))]) {
   const verdicts = { agrees: 0, unknown: 0, drifted: 0 };
   let days = 0;
   const wrong: number[] = [];
-  for (const last = seed + (incident ? runs : 5 * runs); seed < last; seed++) {
+  for (const last = seed + (incident ? runs : sized(5, 1) * runs); seed < last; seed++) {
     const { design, source, seconds } = recording(seed, incident);
     const { verdict } = (await calibrated(design, await read(source), { fits: false })).calibration;
     verdicts[verdict]++;

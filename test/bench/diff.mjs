@@ -49,7 +49,7 @@ try {
     if (before === after) throw new Error(`the edit "${name}" changes nothing`);
     commands[`diff of ${name}`] = [options.cli, 'diff', fileOf(before), fileOf(after)];
   }
-  const times = await medianTimes(commands, Number(options.runs), folder);
+  const times = await medianTimes(Object.fromEntries(Object.entries(commands).slice(0, sized(Infinity, 2))), Number(options.runs), folder);
   const row = (took) => ({ 'seconds (median)': Number(took.toFixed(2)), 'times solve': Number((took / times.get('solve')).toFixed(2)) });
   console.table(Object.fromEntries([...times].map(([name, took]) => [name, row(took)])));
 } finally {

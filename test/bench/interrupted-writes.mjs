@@ -134,7 +134,7 @@ function generator(seed) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [times = sized('100', '1'), seed = '1', cli = path.join(ROOT, 'dist/cli.js')] = args;
-  for (const name of Object.keys(COMMANDS)) {
+  for (const name of sized(Object.keys(COMMANDS), ['format'])) {
     const { kills, problems } = await interrupt([path.resolve(cli)], name, { times: Number(times), seed: Number(seed) });
     console.log(`${name}: killed ${kills} times during writing, ${problems.length} problems`);
     for (const problem of new Set(problems)) console.log(`  ${problem}`);

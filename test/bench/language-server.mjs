@@ -183,7 +183,7 @@ async function measureBackground() {
       for (const { client, changes } of sides) {
         await client.change(file, 0, 1, '');
         await edit(client);
-        await sleep(900);
+        await sleep(sized(900, 0));
         const change = await edit(client);
         if (run >= 0) changes.push(change);
         await client.change(file, 0, 0, '}');
@@ -300,7 +300,7 @@ async function stroke(client, file, offset, text, times, busy = []) {
     const change = await client.change(file, offset, length, typed);
     times.push(change.time);
     busy.push(change.busy);
-    await sleep(250);
+    await sleep(sized(250, 0));
   }
 }
 

@@ -16,7 +16,7 @@ if (args.length > 0) {
   const { bundled } = await import('./bundle.mjs');
   const { largeDesign } = await bundled(`export * from './test/accuracy/shortcuts/large-design.ts';`);
   const rows = sized([100, 1000, 5000, 50_000, 200_000, 1_000_000], [100]).flatMap((rate) =>
-    ['zone', 'day'].map((scenario) => {
+    sized(['zone', 'day'], ['zone']).map((scenario) => {
       const output = execFileSync(process.execPath, [import.meta.filename, largeDesign(rate), scenario], { encoding: 'utf8' });
       const { passed, value, shortcut, seconds, megabytes } = JSON.parse(output);
       return {

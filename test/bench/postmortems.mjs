@@ -22,7 +22,7 @@ const designs = fs
   .filter((name) => name.endsWith('.arch'))
   .toSorted()
   .map((name) => path.join(FOLDER, name));
-const files = sized(args.length > 0 ? args.map((file) => path.resolve(file)) : designs, [path.join(root, 'examples/first.arch')]);
+const files = sized(args.length > 0 ? args.map((file) => path.resolve(file)) : designs, [path.join(root, 'test/bench/smallest.arch')]);
 const cwd = fs.mkdtempSync(path.join(tmpdir(), 'spandrel-postmortems-'));
 
 try {

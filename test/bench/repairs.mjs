@@ -13,7 +13,7 @@ import { needsBuild } from '../../.config/scripts/build/build.mjs';
 import { DESIGNS } from './repairs/designs.mjs';
 import { judgeFolder } from './repairs/folder.mjs';
 import { start } from './server-client.mjs';
-import { args, isSmallest, sized } from './size.mjs';
+import { args, isSmallest } from './size.mjs';
 
 /** Milliseconds. */
 const LIMIT = 2000;
@@ -24,7 +24,9 @@ if (own && fs.statSync(own).isDirectory()) {
   await judgeFolder(own, args.slice(1));
   process.exit();
 }
-const designs = own ? [[own, fs.readFileSync(own, 'utf8')]] : Object.entries(DESIGNS).slice(0, sized(Infinity, 1));
+const designs = own
+  ? [[own, fs.readFileSync(own, 'utf8')]]
+  : Object.entries(DESIGNS).filter(([name]) => !isSmallest || name === 'surge before autoscaling');
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-repairs-'));
 const server = await start([process.execPath, path.join(root, 'dist/server.cjs'), '--stdio'], folder, {
   'arch.simulation': { background: false },

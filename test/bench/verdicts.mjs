@@ -28,7 +28,8 @@ const services = createArchServices({ library: LIBRARY });
 const first = Number(values.seed);
 const designs = [];
 for (let seed = first; seed < first + Number(values.designs); seed++) {
-  designs.push(await kept(seed, () => compareVerdicts(services, seed, randomDesignWithAdditions(seed))));
+  const text = sized(randomDesignWithAdditions(seed), readFileSync(new URL('smallest.arch', import.meta.url), 'utf8'));
+  designs.push(await kept(seed, () => compareVerdicts(services, seed, text)));
   if (process.stderr.isTTY) process.stderr.write(`\r${designs.length}`);
 }
 if (process.stderr.isTTY) process.stderr.write('\r');

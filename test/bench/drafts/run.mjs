@@ -72,7 +72,8 @@ async function readDrafts() {
     const { values, errors } = parseValues(readFileSync(valuesFileOf(file), 'utf8'));
     errors.push(...mismatches(values, architecture));
     if (errors.length > 0) stop([valuesFileOf(file), ...errors].join('\n  '));
-    drafts.push({ name: `${set}/${design}`, values, commands: commandsOf(readFileSync(file, 'utf8'), architecture) });
+    const text = readFileSync(file, 'utf8').replace('rate: 100/s', sized('$&', 'rate: 2/s'));
+    drafts.push({ name: `${set}/${design}`, values, commands: commandsOf(text, architecture) });
   }
   return drafts;
 }

@@ -5,6 +5,7 @@ import { holds } from '../../../src/catalogue/contracts/scenarios/expectations.j
 import { usersOf } from '../../../src/features/export/k6/load.js';
 import { thresholdsOf, type Threshold } from '../../../src/features/export/k6/thresholds.js';
 import type { Architecture, Expectation } from '../../../src/model/index.js';
+import { sized } from '../size.mjs';
 
 /** Seconds. */
 export interface Times {
@@ -13,7 +14,7 @@ export interface Times {
 }
 
 /** One more run lies within the range of 39 with a probability of 95%. */
-export const RUNS = 39;
+export const RUNS = sized(39, 3);
 
 export function simulated(design: Architecture, times: Times, scenario: string | null = null): Results[] {
   return Array.from({ length: RUNS }, (_, index) =>
