@@ -101,14 +101,17 @@ describe('check', () => {
   test('answers about 60 components in less than 2,000 tokens, and counts what it leaves out', async () => {
     const tokens = new Tiktoken(ranks);
     const application = readFileSync(path.join(ROOT, 'examples/web_application.arch'), 'utf8');
+    const lists = ['findings', 'components', 'assumed'] as const;
     for (const text of [estate(60), application, application.replaceAll('replicas', 'instances')]) {
       const answer = await mcp.call('check', { text });
-      const whole = await mcp.call('check', { text, max_tokens: 100_000 });
       expect(tokens.encode(JSON.stringify(answer)).length).toBeLessThan(2000);
-      for (const list of ['findings', 'components', 'assumed'] as const) {
+      for (const list of lists) if (answer.omitted?.[list]) expect(answer[list], list).not.toEqual([]);
+      // parts.test.ts checks the counts for many constructed lists.
+      if (text !== application) continue;
+      const whole = await mcp.call('check', { text, max_tokens: 100_000 });
+      for (const list of lists) {
         expect(answer[list]).toEqual(whole[list].slice(0, answer[list].length));
         expect(answer[list].length + (answer.omitted?.[list] ?? 0)).toBe(whole[list].length);
-        expect(answer[list].length > 0).toBe(whole[list].length > 0);
       }
     }
   });

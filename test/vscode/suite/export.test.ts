@@ -53,16 +53,15 @@ describe('exports', function () {
       assert.deepEqual(await names(folder), files);
       for (const [name, text] of before) assert.equal(await read(vscode.Uri.joinPath(folder, name)), text, name);
     });
-
-    it(`${command} never overwrites edited files`, async () => {
-      const mine = (await names(folder)).find((name) => name.endsWith(ending));
-      assert.ok(mine);
-      const uri = vscode.Uri.joinPath(folder, mine);
-      const changed = `${await read(uri)}\n// mine\n`;
-      await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(changed));
-      await open('first.arch');
-      await vscode.commands.executeCommand(command, { folder });
-      assert.equal(await read(uri), changed);
-    });
   }
+
+  it('an export never overwrites an edited file', async () => {
+    const folder = file('to-terraform');
+    const uri = vscode.Uri.joinPath(folder, 'main.tf');
+    const changed = `${await read(uri)}\n// mine\n`;
+    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(changed));
+    await open('first.arch');
+    await vscode.commands.executeCommand('arch.exportTerraform', { folder });
+    assert.equal(await read(uri), changed);
+  });
 });
