@@ -7,9 +7,14 @@ import { TEST_WORKERS } from './scripts/test/test-workers.js';
 /** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
 const SPAWNING = /\/(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|shards\/shards|cli\/(?:interrupted-writes|completion))\./;
 
-class SpawningFirst extends BaseSequencer {
+/** The files that take a minute or more. One that starts last leaves the other worker idle. */
+const LONGEST = /\/(?:benchmarks|every-engine|one-answer|compatibility\/results|counted-work|every-value|fix-all|examples-deployed)\./;
+
+const rankOf = ({ moduleId }: TestSpecification): number => 2 * Number(SPAWNING.test(moduleId)) + Number(LONGEST.test(moduleId));
+
+class CostlyFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((a, b) => Number(SPAWNING.test(b.moduleId)) - Number(SPAWNING.test(a.moduleId)));
+    return (await super.sort(files)).toSorted((a, b) => rankOf(b) - rankOf(a));
   }
 }
 
@@ -23,7 +28,7 @@ export default defineConfig({
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
-    sequence: { sequencer: SpawningFirst },
+    sequence: { sequencer: CostlyFirst },
     ...TEST_WORKERS,
   },
 });

@@ -6,6 +6,9 @@ import type { Results } from '../../src/catalogue/contracts/metrics/results.js';
 import { readResults, runText } from '../../src/features/report/index.js';
 import { figure, findings, design, simulated, value } from '../catalogue/kinds/design.js';
 import { measureScorecard } from '../browser/panels/measured-scorecard.js';
+import { shareRuns } from '../support/shared-runs.js';
+
+shareRuns();
 
 const ENGINES = ['kafka', 'sqs', 'rabbitmq', 'kinesis'];
 const run = (system: string, body: string, seed = 1): Promise<Results> =>

@@ -3,15 +3,13 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { readRunFile } from '../../src/features/report/index.js';
-import { nodeStore } from '../../src/platform/store/node-store.js';
-import { withStore } from '../support/store.js';
 import { workspace } from '../hosts/cli/run.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { RELEASES, type Surface } from './releases.js';
 import { exitCodesOf, EXPORT_TARGETS, optionsOf } from './surface.mjs';
+import { shareRuns } from '../support/shared-runs.js';
 
-/** The exports of all releases and targets have the same runs. */
-const store = nodeStore(null, 'test');
+shareRuns();
 
 describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => {
   const { cwd, spandrel } = workspace();
@@ -58,7 +56,7 @@ describe.each(RELEASES)('What worked with $release', ({ recorded, surface }) => 
 
     const exports = EXPORT_TARGETS.filter((target) => existsSync(path.join(cwd, target)));
     test.each(exports)('an export to %s is updated, and no file of it is taken for one that a person changed', async (target) => {
-      const { exit, err } = await withStore(() => withoutThreads(() => spandrel(`export ${target} site.arch -o ${target}`)), store);
+      const { exit, err } = await withoutThreads(() => spandrel(`export ${target} site.arch -o ${target}`));
       expect([exit, err]).toEqual([0, expect.not.stringMatching(/changed|edited/)]);
     });
   });

@@ -3,13 +3,14 @@ import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { groupBy } from '../../src/base/index.js';
-import { nodeStore } from '../../src/platform/store/node-store.js';
-import { withStore } from '../support/store.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { workspace, type Outcome } from '../hosts/cli/run.js';
 import { CHANGED_RESULTS } from './changed-results.js';
 import { recordedResults, RELEASES } from './releases.js';
 import { fieldsOf, OUTPUTS, resultOf } from './surface.mjs';
+import { shareRuns } from '../support/shared-runs.js';
+
+shareRuns();
 
 /** These verbs read only the files in their arguments and their imports, so releases with equal designs share one run. */
 const SHARED = /^(?:solve|simulate|report|diff|optimize|sweep|explain) /;
@@ -17,8 +18,6 @@ const SHARED = /^(?:solve|simulate|report|diff|optimize|sweep|explain) /;
 /** The value of a metric, a verdict, and the table `growth`. They can be null in every release, so a new null is a changed result. */
 const NULLABLE = /(?:(?:(?:metrics|flows\.\*|locations\.\*\.\*|whole)\.\w+|expectations\[\])\.value|\.(?:passed|holds)|^growth)$/;
 
-/** Most designs of two releases have the same runs. */
-const store = nodeStore(null, 'test');
 const differences: string[] = [];
 const brokenFields: string[] = [];
 const outcomes = new Map<string, Outcome>();
@@ -27,7 +26,7 @@ async function run(command: string, { cwd, spandrel }: ReturnType<typeof workspa
   const designs = SHARED.test(command) ? (command.match(/\S+\.arch/g) ?? []) : [];
   const text = designs.map((name) => readFileSync(path.join(cwd, name), 'utf8').replace(/^ *\/\/(?! arch-).*\n/gm, '')).join();
   const key = command + (text === '' || /^import /m.test(text) ? cwd : text);
-  const outcome = outcomes.get(key) ?? (await withStore(() => withoutThreads(() => spandrel(`${command} --format json`)), store));
+  const outcome = outcomes.get(key) ?? (await withoutThreads(() => spandrel(`${command} --format json`)));
   if (outcome.exit > 2) throw new Error(`spandrel ${command} exits with ${outcome.exit}: ${outcome.err}`);
   outcomes.set(key, outcome);
   return outcome;

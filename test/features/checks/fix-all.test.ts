@@ -8,6 +8,9 @@ import { randomDesign } from '../../accuracy/engines/random-design.js';
 import { runs } from '../../support/campaign.js';
 import { canBeCopied, renamed } from './copies.js';
 import { CASES } from './cases.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const FILE = 'file:///design.arch';
 

@@ -6,6 +6,9 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { isCampaign } from '../../support/campaign.js';
 import { ALL_EXAMPLES, CLASSIC_SYSTEMS, examplePath } from '../../support/examples.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const names = [...ALL_EXAMPLES, 'marketplace/marketplace.arch'];
 const read = (uri: string) => readFileSync(new URL(uri), 'utf8');

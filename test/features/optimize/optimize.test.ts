@@ -8,6 +8,9 @@ import { workspace } from '../../hosts/cli/run.js';
 import { design, simulated, solved, value } from '../../catalogue/kinds/design.js';
 import { optimized, withText } from './designs.js';
 import { withoutThreads } from './threads.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 /** The offered load is 2.1 servers. */
 const service = (body: string, more = 'expect p99(default) < 2s'): string =>

@@ -6,6 +6,9 @@ import { summaryOf } from '../../../src/features/suggest/text.js';
 import { findings, simulated } from '../../catalogue/kinds/design.js';
 import { RETRY_STORM } from '../weaknesses/designs.js';
 import { searched } from '../weaknesses/searched.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 async function suggestionOf(text: string, events = 1.5e6): Promise<Suggestion> {
   const disk = { read: () => undefined, list: () => [] };

@@ -8,6 +8,9 @@ import { adviceText, gainText, summaryOf } from '../../../src/features/suggest/t
 import { design, simulated, solved } from '../../catalogue/kinds/design.js';
 import { isCampaign, runs } from '../../support/campaign.js';
 import { FAILING } from './failing-designs.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 async function suggestionOf(text: string, options: SuggestionOptions = {}): Promise<Suggestion> {
   const { suggestions } = await withDesignText(

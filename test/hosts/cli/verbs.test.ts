@@ -5,6 +5,9 @@ import { TEMPLATES } from '../../../src/hosts/cli/templates.js';
 import { ROOT } from '../../support/bundle.js';
 import { symlink } from '../../support/platform.js';
 import { workspace } from './run.js';
+import { shareRuns } from '../../support/shared-runs.js';
+
+shareRuns();
 
 const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8');
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
