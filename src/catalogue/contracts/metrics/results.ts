@@ -1,6 +1,7 @@
 import type { Impact } from '../scenarios/impact.js';
 import type { Period, Variant } from '../../../model/index.js';
 import type { Accuracy, Bounds, Doubt, RetryOverload, ShortcutFacts } from '../../../queueing/network/index.js';
+import type { QuickAnswer } from './quick-answer.js';
 import type { SoFar } from '../../../queueing/simulator/index.js';
 import type { IgnoredCause } from '../ignored-value.js';
 import type { AnomalyFigures } from './anomalies.js';
@@ -61,6 +62,8 @@ export interface Results extends Variant {
     /** Set when only some of the requests were simulated. The intervals include the error of that. */
     readonly shortcut?: ShortcutFacts;
   } | null;
+  /** Set when the results stand in for a longer run. */
+  readonly quick?: QuickAnswer;
   /** The simulations behind the verdicts: the events of all of them, and the size of the last one. Absent when none has run. */
   readonly confirmation?: { readonly seed: number; readonly events: number; readonly replications: number; readonly duration: number };
   readonly notes: readonly string[];
@@ -68,7 +71,12 @@ export interface Results extends Variant {
   readonly retryOverloads?: readonly RetryOverload[];
   /** The reason why there are no results (no such scenario, too large, cancelled); every value is null then. Absent on success. */
   readonly error?: string;
+  /** Set with `error` for a run that more events or more time would give. */
+  readonly absence?: RunAbsence;
 }
+
+/** The budget has left out a run, or a partial answer still waits for it. */
+export type RunAbsence = 'over-budget' | 'pending';
 
 export type Figures = Pick<Results, 'flows' | 'components' | 'systems' | 'whole'>;
 
@@ -325,6 +333,8 @@ export interface Charge {
   readonly amount: number;
   /** True for machines that are paid by the hour. Their cost is the same when they are idle. */
   readonly hired: boolean;
+  /** Set for a charge by request whose quantity follows the number of machines, and not the load. */
+  readonly followsSize?: true;
   readonly source: string;
   readonly date: string;
 }
