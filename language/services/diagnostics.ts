@@ -23,7 +23,7 @@ export function ruleUri(code: string): string {
 interface Published {
   readonly text: string;
   readonly design: readonly Diagnostic[];
-  /** Those that last in a later text. An edit leaves the texts of the other files as they are. */
+  /** The diagnostics that last in a later text. An edit leaves the texts of the other files as they are. */
   later?: { readonly text: string; readonly design: readonly Diagnostic[] };
 }
 

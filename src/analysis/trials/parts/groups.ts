@@ -40,7 +40,7 @@ export function flowKey(name: string): StateKey {
   return `flow ${name}`;
 }
 
-/** Whatever shares a component, a primitive or a dataset is in one group. A design with anything that is not supported has no groups. */
+/** Flows that share a component, a primitive or a dataset are in one group. A design with anything that is not supported has no groups. */
 export function independentGroups(design: Architecture, network: Network): IndependentGroups {
   if (!isSupported(design, network)) return new Map();
   const components = design.components.filter((each) => !isKind(each, 'region'));

@@ -8,7 +8,7 @@ const PARTS = ['locations', 'whole', 'bill', 'strategies', 'outages', 'stories',
 
 type Names = 'all' | readonly string[];
 
-/** What a question reads beside the verdicts, the faults and the facts of the run. It also applies to `periods` and `peak`. */
+/** The results that a question reads beside the verdicts, the faults and the facts of the run. It also applies to `periods` and `peak`. */
 export interface ResultSelection {
   readonly flows?: Names;
   readonly components?: Names;

@@ -6,7 +6,7 @@ import type { CaveatType } from './caveat-types.js';
 export type LimitEstimate = Omit<ExpectationResult, 'passed'> & { readonly meets: boolean | null };
 
 /**
- * What a caveat shows about the real value.
+ * The statement of a caveat about the real value.
  * - `remark`: nothing that changes the verdict.
  * - `unconfirmed`: a pass of the solver needs a simulation.
  * - `opens-pass`: the real value can be worse. A failure stands.
