@@ -6,6 +6,7 @@ import type { Figures, Results } from '../../catalogue/contracts/metrics/results
 import { shapesOf, type Experiment, type LoadShape, type Measurements, type Network } from '../../queueing/network/index.js';
 import { solveOnce } from '../solved-network.js';
 import { combineMetrics } from './figures.js';
+import { fillTimeOverRamps } from './ramped-fill.js';
 import type { MetricsAt } from './simulated.js';
 
 /** Ratio of the requests of a month below which a peak is not billed. */
@@ -30,10 +31,25 @@ export function withMonthlyMetrics(
   if (error !== undefined || !(hasOtherLoad || experiment.disruptions.length > 0)) return results;
   const month: Experiment = { load: means.map((mean, source) => mean * (experiment.load[source] ?? 1)), disruptions: [] };
   const monthly = lazy(() => metricsAt(solveOnce(network, month), month));
+  const rampEnds = [...new Set(shapes.flatMap((shape) => (shape.type === 'ramp' && shape.over > 0 ? shape.over : [])))].sort(
+    (a, b) => a - b,
+  );
+  const alongRamps = lazy(() =>
+    [0, ...rampEnds].map((at) => {
+      const load = shapes.map((shape, source) =>
+        shape.type === 'ramp' && at < shape.over
+          ? (1 + ((shape.to - 1) * at) / shape.over) * (experiment.load[source] ?? 1)
+          : (month.load[source] ?? 1),
+      );
+      return { at, metrics: metricsAt(solveOnce(network, { load }), { load, disruptions: [] }) };
+    }),
+  );
   const billed = <Own extends Figures>(figures: Own): Own =>
     combineMetrics(figures, (name, own, same) => {
       const isMonthly = hasOtherLoad ? isAccumulated(name, own.unit) : own.unit === 'USD/mo';
-      return (isMonthly ? same(monthly()) : undefined) ?? own;
+      const found = (isMonthly ? same(monthly()) : undefined) ?? own;
+      if (name !== 'days_to_full' || rampEnds.length === 0) return found;
+      return fillTimeOverRamps(found, Math.max(...rampEnds), () => alongRamps().map(({ at, metrics }) => ({ at, time: same(metrics) })));
     });
   return withFields(billed(results), {
     bill: () => monthly().bill ?? [],

@@ -76,7 +76,9 @@ export const storageRules: readonly Rule[] = [
       const { present, growth } = dataOf(component, context);
       const isDerived = growth.rate > 0 && (growth.by === 'inserts' || growth.until < Infinity);
       const isVolume = isDerived && isKind(component, 'block_storage');
-      const left = isVolume ? timeToFill(roomOf(component) - (present ?? 0), [growth]) : metrics?.days_to_full?.value;
+      const left = isVolume
+        ? timeToFill(roomOf(component) - (present ?? 0), [growth])
+        : (metrics?.days_to_full?.value ?? metrics?.days_to_full?.atLeast);
       const retention = retentionOf(component);
       const factor = storageFactorOf(component, architecture);
       const telemetry = (metrics?.storage_growth?.value ?? 0) - growth.rate;
