@@ -16,12 +16,12 @@ export interface BatchLoad {
   readonly share: number;
 }
 
-/** Seconds over which a shorter transfer is spread, as in a metric with one sample each minute. */
-const SHORTEST = 60;
+/** Seconds over which a shorter transfer or run is spread, as in a metric with one sample each minute. */
+export const SHORTEST_RUN = 60;
 
 export function batchLoadsOf({ architecture, network }: CompiledDesign, offered: Visits): BatchLoad[] {
   return batchTransfersIn(architecture, flowShareIn(network.stations, offered.stations)).flatMap(({ limits, bytes, seconds, every }) => {
-    const rate = bytes / Math.max(seconds, Math.min(SHORTEST, every));
+    const rate = bytes / Math.max(seconds, Math.min(SHORTEST_RUN, every));
     return rate > 0 ? limits.map((limit) => ({ by: limit.by, limit, share: rate / limit.rate })) : [];
   });
 }

@@ -4,6 +4,7 @@ import { grantsLeases, leaseAround } from '../../catalogue/contracts/leases.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type CallStep } from '../../model/index.js';
+import { formReadsOf } from '../records/proofs/scope.js';
 import { canHoldOutbox, hasPrimary } from '../sites/stores.js';
 import { groupsOf, precedes, sameRecordOf, sitesOf, transactionOf, type Site } from '../sites/sites.js';
 
@@ -16,7 +17,8 @@ export function misplacedOptions(call: CallStep, architecture: Architecture): Mi
   if (!found) return {};
   const { site, others } = found;
   return {
-    record: record !== undefined && !storesRecords(site) && !site.isWrite && notApplicable(`${call.to} stores no records`),
+    record:
+      record !== undefined && !storesRecords(site) && !isWrittenThere(site, architecture) && notApplicable(`${call.to} stores no records`),
     idempotency_key: hasKey === true && storesRecords(site) && !site.isWrite && notApplicable('a read changes nothing'),
     read_from: readFrom !== undefined && ofReadFrom(site),
     lock: Boolean(lock) && (grantsLeases(site.callee) ? ofLease(site) : ofLock(site)),
@@ -33,6 +35,10 @@ const byCall = selector(
 
 function storesRecords({ callee }: Site): boolean {
   return isKind(callee, 'data_store') || isKind(callee, 'cache');
+}
+
+function isWrittenThere({ store, call }: Site, architecture: Architecture): boolean {
+  return sitesOf(architecture).some((each) => each.isWrite && each.store === store && each.call.options.record === call.options.record);
 }
 
 function ofReadFrom({ isWrite, callee, store }: Site): Ignoring | false {
@@ -71,7 +77,7 @@ function ofConditional(site: Site, others: readonly Site[], architecture: Archit
   const hasRead = others.some(
     (each) => each.store === site.store && !each.isWrite && precedes(each, site) && sameRecordOf(each, site) !== null,
   );
-  return !hasRead && needs(`an earlier read of the same record from ${site.call.to}`);
+  return !hasRead && formReadsOf(site, architecture).length === 0 && needs(`an earlier read of the same record from ${site.call.to}`);
 }
 
 /** Such a call is still stored and relayed. */

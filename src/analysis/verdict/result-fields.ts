@@ -38,6 +38,8 @@ const FORMS: Readonly<Record<CaveatType, Form>> = {
   'unstated-value': { reason: 'last', clears: SOLVER_ERROR },
   'fit-range': { reason: 'first', clears: SOLVER_ERROR, marks: { dependsOnFit: true } },
   'batch-run': { reason: 'only', clears: ANY_RUN },
+  'scheduled-run': { reason: 'only', clears: ANY_RUN },
+  'shared-state': { reason: 'only', clears: ANY_RUN },
   'growing-backlog': { reason: 'first' },
   'omitted-fault': { reason: 'first', clears: ANY_RUN, marks: { lacksFault: true } },
   assumption: { reason: 'only', clears: ANY_RUN },

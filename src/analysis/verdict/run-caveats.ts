@@ -16,6 +16,8 @@ import { fitRangeCaveat } from '../origins/fit-uncertainty.js';
 import { assumptionCaveat } from '../origins/assumed-values.js';
 import { omittedFaultCaveat } from '../metrics/omitted-faults.js';
 import { batchRunCaveat, slowedByBatches } from '../metrics/during-batches.js';
+import { scheduledRunCheck } from '../schedules/caveat.js';
+import { sharedStateCaveat } from '../records/shared-state.js';
 import { growingBacklogCaveat } from './growing-backlog.js';
 import { unbilledFilesCaveat } from '../origins/unbilled-files.js';
 import { measuredCallRates } from '../call-rates.js';
@@ -50,6 +52,8 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     (estimate, expectation) => unstatedValueCaveat(estimate, expectation, architecture, steady),
     (estimate, expectation) => fitRangeCaveat(estimate, expectation, results, fit, arrivals),
     (estimate, expectation) => batchRunCaveat(estimate, expectation, { architecture, results }, aroundBatches),
+    scheduledRunCheck(measured),
+    (estimate, expectation) => sharedStateCaveat(estimate, expectation, architecture),
     (estimate, expectation) => growingBacklogCaveat(estimate, expectation, { network, experiment, measurements, results }, steadyState),
     (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results),
     (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),

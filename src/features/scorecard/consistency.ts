@@ -21,6 +21,7 @@ import { compareLosses, lossesOf, type LosingRun } from './fault-outcome.js';
 import { countOfWrites, lossOf, lossSentence, lossText, staleText, totalLoss } from './wording.js';
 import { anomalyText, ANOMALY_WORDS, wholeCases, type Anomaly } from '../report/anomalies.js';
 import { hazardsOf } from '../../analysis/hazards/index.js';
+import { uncountedStateText } from '../../analysis/records/shared-state.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 
 /** Share of stale reads from which a store needs a review (our estimate). */
@@ -148,6 +149,8 @@ function gapOf(architecture: Architecture, run: Results, stores: readonly StoreL
       (staleReads?.value === null && (staleReads.bounds?.high ?? 1) >= NOTABLY_STALE && isRead(component)) || isNotModelled(staleReads),
   );
   if (unread) return `The stale reads of \`${unread.component}\` are not known: ${unread.staleReads?.method ?? ''}.`;
+  const uncounted = uncountedStateText(architecture);
+  if (uncounted !== undefined) return `A record outlives its request: ${uncounted}.`;
   const open = faults.find(({ problem, losses }) => problem !== undefined || losses.length > 0);
   const [unfollowed] = run.anomalies ? [] : hazardsOf(architecture);
   if (!open) return unfollowed && `\`${unfollowed.component}\` can have wrong data, which no run has counted.`;

@@ -11,6 +11,8 @@ export const CAVEAT_TYPES = [
   'unstated-value',
   'fit-range',
   'batch-run',
+  'scheduled-run',
+  'shared-state',
   'growing-backlog',
   'omitted-fault',
   'assumption',

@@ -1,0 +1,189 @@
+// The evidence about scheduled runs that an estimate lacks: the solver has averaged them, or the simulation has ended before them.
+import { isAccumulated } from '../../catalogue/contracts/metrics/accumulated.js';
+import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
+import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import { formatQuantity, type Expectation } from '../../model/index.js';
+import { LISTED_ARRIVALS } from '../../queueing/network/index.js';
+import { SHORTEST_RUN } from '../capacity/batches.js';
+import { resourcesOf } from '../capacity/index.js';
+import { involvedIn } from '../capacity/involved.js';
+import { isUtilisation } from '../metrics/simulated.js';
+import { solveOnce } from '../solved-network.js';
+import type { MeasuredRun } from '../verdict/measured-run.js';
+import { overloadsDuring, whileText, type RunOverload } from './overloads.js';
+import { betweenRuns, canOverlap, duringRuns, isMissed, peakFactorOf, scheduledRunsOf, type Phase, type ScheduledRun } from './runs.js';
+
+/** Saturation during a run below which its requests delay no others. */
+const LIGHT = 0.1;
+/** Share of the time below which a run moves no percentile of another flow. */
+const BRIEF = 1e-3;
+/** The other load, as a share of the excess of a run, that the backlog formula of the solver may leave out. */
+const FEW_OTHERS = 0.1;
+/** Metrics that are means over the interval by their definition. */
+const RATES = /^(?:throughput|offered|goodput)$/;
+
+interface Question {
+  readonly measured: MeasuredRun;
+  readonly estimate: LimitEstimate;
+  /** Without its period, which solved results lack. */
+  readonly expectation: Expectation;
+  readonly mean: Phase;
+  readonly solved: (phase: Phase) => Results;
+}
+
+export function scheduledRunCheck(measured: MeasuredRun): (estimate: LimitEstimate, expectation: Expectation) => Caveat | null {
+  const { compiled, measurements, scenario, peakLoad, metricsAt, results } = measured;
+  const runs = scheduledRunsOf(compiled);
+  if (runs.length === 0 || measurements.error !== undefined) return () => null;
+  const { run: simulation } = measurements;
+  const missed = runs.filter((run) => simulation && isMissed(run, simulation));
+  const mean: Phase = { network: compiled.network, load: peakLoad };
+  const known = new Map<object, Results>([[measurements, results]]);
+  const solved = ({ network, load }: Phase): Results => {
+    const solution = solveOnce(network, { load });
+    const metrics = known.get(solution) ?? metricsAt(solution, { load, disruptions: [] });
+    known.set(solution, metrics);
+    return metrics;
+  };
+  return (estimate, { period: _, ...expectation }) => {
+    if (isAccumulated(expectation.metric, estimate.unit)) return null;
+    const question: Question = { measured, estimate, expectation, mean, solved };
+    if (isUtilisation(expectation.metric)) return loadCaveat(question, scenario ? missed : runs);
+    return simulation ? missedRunCaveat(question, missed) : averagedRunCaveat(question, runs);
+  };
+}
+
+/** Each run alone, and then with those that can overlap it. */
+function combinationsOf(runs: readonly ScheduledRun[]): (readonly ScheduledRun[])[] {
+  const groups = runs.map((run) => runs.filter((other) => canOverlap(run, other))).filter(({ length }) => length > 1);
+  return [...runs.map((run) => [run]), ...new Map(groups.map((group) => [group.map(({ source }) => source).join(), group])).values()];
+}
+
+function valueIn({ expectation, solved }: Question, phase: Phase): number | null {
+  const found = metricOf(expectation, solved(phase));
+  return found?.unbounded ? Infinity : (found?.value ?? null);
+}
+
+/** A load is judged during a run, as it is during a job. */
+function loadCaveat(question: Question, runs: readonly ScheduledRun[]): Caveat | null {
+  const { estimate, expectation, mean, measured } = question;
+  const { comparison, limit, subject } = expectation;
+  if (estimate.meets === false || !comparison.startsWith('<')) return null;
+  for (const group of combinationsOf(runs.filter((run) => peakFactorOf(run, SHORTEST_RUN) > 1))) {
+    const demand = valueIn(
+      question,
+      duringRuns(mean, group, () => SHORTEST_RUN),
+    );
+    // Requests that arrive at once have no rate: they keep their servers busy.
+    const value = Math.min(demand ?? 0, group.every(({ spread }) => spread >= SHORTEST_RUN) ? Infinity : 1);
+    if (holds(value, comparison, limit) || !holds(valueIn(question, betweenRuns(mean, group)) ?? 0, comparison, limit)) continue;
+    if (measured.scenario) return missedCaveat(group);
+    const why = `${subject ?? 'the design'} is ${value > 1 ? 'overloaded' : `${formatQuantity(value, 'percent')} busy`} ${whileText(group)}`;
+    if (group.length > 1) return { type: 'scheduled-run', effect: 'opens-pass', text: `${why}; separate them with \`at\`` };
+    const size = value === Infinity ? { value: null, unbounded: true as const } : { value };
+    return { type: 'scheduled-run', effect: 'fails', details: { ...size, accuracy: 'rough', why } };
+  }
+  return null;
+}
+
+function averagedRunCaveat(question: Question, runs: readonly ScheduledRun[]): Caveat | null {
+  const group = question.estimate.meets === true ? breakingRunsOf(question, runs) : undefined;
+  if (!group) return null;
+  const text = `the limit can break ${whileText(group)}, and the solver has only the mean load; simulate more than ${intervalText(group)}, or raise \`jitter\``;
+  return { type: 'scheduled-run', effect: 'opens-pass', text, details: { needsSimulation: true } };
+}
+
+/** The runs during which the limit breaks, apart from those whose backlog the solver computes. */
+function breakingRunsOf(question: Question, runs: readonly ScheduledRun[]): readonly ScheduledRun[] | undefined {
+  const { expectation, mean, measured } = question;
+  if (RATES.test(expectation.metric)) return undefined;
+  const flow = expectation.subjectKind === 'flow' && measured.compiled.architecture.flows.find(({ name }) => name === expectation.subject);
+  const shortestOf = ({ schedule, spread, every }: ScheduledRun): number =>
+    spread > (flow && flow.origin !== schedule ? BRIEF * every : 0) ? 0 : SHORTEST_RUN;
+  const heavy = runs.filter((run) => isHeavy(question, run, peakFactorOf(run, shortestOf(run))));
+  return combinationsOf(heavy).find((group) => {
+    const during = duringRuns(mean, group, shortestOf);
+    if (holdsAfter(question, measured.measurements.run ? betweenRuns(mean, group) : mean, during)) return false;
+    const overloads = overloadsOnPath(question, group, during);
+    return overloads.length === 0 || !overloads.every((overload) => group.every((run) => hasBacklogFormula(run, overload)));
+  });
+}
+
+/** The components that the requests of a run reach. */
+function reachOf({ measured, expectation }: Question, { schedule }: ScheduledRun): ReadonlySet<string> {
+  const { architecture } = measured.compiled;
+  const calledBy = (subject: string): string[] => [
+    ...(involvedIn(architecture, { ...expectation, metric: 'errors', subjectKind: 'flow', subject }) ?? []),
+  ];
+  return new Set(architecture.flows.flatMap(({ origin, name }) => (origin === schedule ? calledBy(name) : [])));
+}
+
+/** An upper bound that spares a light run its own solution. */
+function isHeavy(question: Question, run: ScheduledRun, factor: number): boolean {
+  if (factor === 1) return false;
+  const reach = reachOf(question, run);
+  return resourcesOf(question.solved(question.mean)).some((each) => reach.has(each.component) && saturationOf(each) * factor > LIGHT);
+}
+
+/** True when the estimate meets its limit after the change that the solver finds between two phases, or when it has no value for either. */
+function holdsAfter(question: Question, from: Phase, to: Phase): boolean {
+  const { comparison, limit } = question.expectation;
+  const [before, after] = [valueIn(question, from), valueIn(question, to)];
+  if (before === after) return true;
+  const { value } = question.estimate;
+  return after !== null && holds(value === null || before === null ? after : value + after - before, comparison, limit);
+}
+
+function overloadsOnPath({ measured, expectation, mean, solved }: Question, runs: readonly ScheduledRun[], during: Phase): RunOverload[] {
+  const involved = involvedIn(measured.compiled.architecture, expectation);
+  const overloads = overloadsDuring(solved(during), () => solved(betweenRuns(mean, runs)));
+  return overloads.filter(({ resource }) => involved?.has(resource.component) !== false);
+}
+
+/** The solver has the backlog of a run that overloads a resource alone, and by far more than the other load. */
+function hasBacklogFormula({ count, spread, every }: ScheduledRun, { resource, usual }: RunOverload): boolean {
+  const alone = saturationOf(resource) - usual;
+  if (spread === 0 && usual === 0) return true;
+  const isBurst = count > LISTED_ARRIVALS || (alone > 2 && spread < every / 2);
+  return isBurst && usual < FEW_OTHERS * (alone - 1);
+}
+
+/** A simulation without a run passes when the solver shows that the run changes too little. */
+function missedRunCaveat(question: Question, missed: readonly ScheduledRun[]): Caveat | null {
+  const { estimate, expectation, mean, solved } = question;
+  if (missed.length === 0 || estimate.meets !== true || (estimate.accuracy ?? 'simulated') !== 'simulated') return null;
+  const reaching = missed.filter((run) => reachOf(question, run).has(expectation.subject ?? ''));
+  const between = betweenRuns(mean, missed);
+  const rateIn = (phase: Phase): number => metricOf({ ...expectation, metric: 'throughput' }, solved(phase))?.value ?? 0;
+  // The bound of an unseen anomaly holds only for the calls that were made.
+  const lacksCalls = rateIn(between) < rateIn(mean) / 2 || (estimate.value === null && reaching.length > 0);
+  if (lacksCalls && !RATES.test(expectation.metric)) return missedCaveat(reaching.length > 0 ? reaching : missed);
+  if (!holdsAfter(question, between, mean)) return missedCaveat(missed);
+  const found = metricOf(expectation, solved(mean));
+  const hasFormula = typeof found?.value === 'number' && !found.doubt;
+  if (!hasFormula && canBreakByBacklog(question, missed)) return missedCaveat(missed);
+  const group = breakingRunsOf(question, missed);
+  return group ? missedCaveat(group) : null;
+}
+
+/** True when some runs overload the path of an expectation. A limit on a time must lack the room for their whole backlog. */
+function canBreakByBacklog(question: Question, runs: readonly ScheduledRun[]): boolean {
+  const { estimate, expectation, mean } = question;
+  const shortestOf = ({ every }: ScheduledRun): number => Math.min(SHORTEST_RUN, BRIEF * every);
+  const seconds = Math.max(...runs.map((run) => run.every / peakFactorOf(run, shortestOf(run))));
+  return overloadsOnPath(question, runs, duringRuns(mean, runs, shortestOf)).some(({ resource }) => {
+    const wait = (saturationOf(resource) - 1) * seconds;
+    return estimate.unit !== 's' || !holds((estimate.value ?? 0) + wait, expectation.comparison, expectation.limit);
+  });
+}
+
+function missedCaveat(runs: readonly ScheduledRun[]): Caveat {
+  const text = `the simulation lacks the time ${whileText(runs)}; raise its duration above ${intervalText(runs)}, or shorten \`every\``;
+  return { type: 'scheduled-run', effect: 'opens-pass', text, details: { value: null } };
+}
+
+function intervalText(runs: readonly ScheduledRun[]): string {
+  return formatQuantity(Math.max(...runs.map(({ every }) => every)), 'duration');
+}
