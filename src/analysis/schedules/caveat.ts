@@ -47,7 +47,8 @@ export function scheduledRunCheck(measured: MeasuredRun): (estimate: LimitEstima
     known.set(solution, metrics);
     return metrics;
   };
-  return (estimate, { period: _, ...expectation }) => {
+  return (estimate, written) => {
+    const { period: _, ...expectation } = written;
     if (isAccumulated(expectation.metric, estimate.unit)) return null;
     const question: Question = { measured, estimate, expectation, mean, solved };
     if (isUtilisation(expectation.metric)) return loadCaveat(question, scenario ? missed : runs);
