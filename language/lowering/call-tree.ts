@@ -165,12 +165,14 @@ export class CallTreeBuilder {
       const to = entered[0]?.start ?? targetId;
       const then: Steps = [];
       const options = this.options(hop);
+      const mode = this.components.modeOf(hop, from);
       const call: MutableCall = {
         step: 'call',
         from,
         to,
         // A relay makes a call with an outbox, so the caller does not wait for it.
-        mode: options.outbox === undefined ? this.components.modeOf(hop, from) : 'async',
+        mode: options.outbox === undefined ? mode : 'async',
+        ...(mode === 'async' && hop.arrow === '->' && { isWrittenSync: true }),
         ...calledBy(hop),
         ...(isPush && { isPush }),
         ...labelOf(hop),

@@ -1,13 +1,13 @@
 // Completion and hover for texts that the host knows, such as the names of regions and machine types.
 import { CstUtils, type CstNode, type LangiumDocument } from 'langium';
 import { CompletionItemKind, type Hover } from 'vscode-languageserver';
-import { unquoteText, type Component } from '../../src/model/index.js';
+import { unquoteText } from '../../src/model/index.js';
 import { isComponent, isProperty, isText } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
 import type { ArchLanguageServices } from './all-services.js';
 import type { Offer } from './completion/values.js';
 import { escapeSnippet } from './samples.js';
-import { shownDesignOf } from './shown-design.js';
+import { componentNamed } from './shown-design.js';
 
 /** The title of a component, or the value of one of its properties. */
 interface TextSlot {
@@ -15,12 +15,6 @@ interface TextSlot {
   readonly kind: KindTable | null | undefined;
   /** Null for the title. */
   readonly property: string | null;
-}
-
-/** The component of a statement in the shown design. For a statement in a composite, its first instance. */
-function componentNamed(name: string, document: LangiumDocument, { arch }: ArchLanguageServices): Component | null {
-  const components = shownDesignOf(document, arch.architectures)?.architecture.components ?? [];
-  return components.find(({ id }) => id === name) ?? components.find((each) => each.name === name) ?? null;
 }
 
 /** The known texts for a slot. `isQuoted` is true when the cursor is behind the opening quotation mark. */
@@ -33,7 +27,7 @@ export function textOffers(
   const { insight } = services.arch.context;
   if (!kind || !insight?.knownTexts) return [];
   const lineage = kind.lineage.flatMap((each) => each.name ?? []);
-  return insight.knownTexts(lineage, property, componentNamed(name, document, services)).map(({ text, detail }) => {
+  return insight.knownTexts(lineage, property, componentNamed(name, document, services.arch.architectures)).map(({ text, detail }) => {
     const label = isQuoted ? text : JSON.stringify(text);
     return { label, kind: CompletionItemKind.Value, snippet: escapeSnippet(label), detail, description: detail, rank: 6 };
   });
@@ -45,7 +39,7 @@ export function textHover(root: CstNode, offset: number, document: LangiumDocume
   if (!leaf?.text.startsWith('"')) return undefined;
   const property = isText(leaf.astNode) && isProperty(leaf.astNode.$container) ? leaf.astNode.$container : null;
   const statement = property ? property.$container : leaf.astNode;
-  const component = isComponent(statement) ? componentNamed(statement.name ?? '', document, services) : null;
+  const component = isComponent(statement) ? componentNamed(statement.name ?? '', document, services.arch.architectures) : null;
   const name = property?.declaration?.$refText ?? null;
   // The shown design can be that of an earlier text.
   const isCurrent = (name === null ? component?.title : component?.properties[name]) === unquoteText(leaf.text);

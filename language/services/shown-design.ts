@@ -1,5 +1,5 @@
 import { DocumentState, type LangiumDocument } from 'langium';
-import type { Architecture } from '../../src/model/index.js';
+import type { Architecture, Component } from '../../src/model/index.js';
 import type { Architectures } from '../lowering/architectures.js';
 import { designOf } from '../workspace/designs.js';
 
@@ -35,4 +35,10 @@ export function shownDesignOf(file: LangiumDocument, architectures: Architecture
   const shown = architecture && { architecture, text: document.textDocument.getText(), partial: !whole, stale: false };
   if (shown && !hasSyntaxErrors) lastParsed.set(document, shown);
   return shown;
+}
+
+/** The component of a statement in the shown design. For a statement in a composite, its first instance. */
+export function componentNamed(name: string, document: LangiumDocument, architectures: Architectures): Component | null {
+  const components = shownDesignOf(document, architectures)?.architecture.components ?? [];
+  return components.find(({ id }) => id === name) ?? components.find((each) => each.name === name) ?? null;
 }

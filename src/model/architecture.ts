@@ -177,6 +177,8 @@ export interface CallStep {
   readonly from: string;
   readonly to: string;
   readonly mode: CallMode;
+  /** Set for an asynchronous call that is written with `->`, because its caller has only that mode. */
+  readonly isWrittenSync?: true;
   /** An operation of the callee's kind. The call of an endpoint has the one that the endpoint states, or none. */
   readonly operation: string | null;
   /** The endpoint or named query of the callee. */

@@ -29,6 +29,7 @@ import { keyword, componentOffer, StatementOffers } from './statements.js';
 import { suppressionOffers } from './suppressions.js';
 import { quantitiesOf, quantityOffer, ValueOffers, withUnits, type Offer } from './values.js';
 import { CursorReader, type Cursor } from '../cursor.js';
+import { effectiveOffers } from './effective-offers.js';
 import { textOffers } from '../known-texts.js';
 import { doc } from '../markdown.js';
 import { anyQuantity, quantitiesAround } from '../quantity-suggestions.js';
@@ -109,7 +110,7 @@ export class ArchCompletion implements CompletionProvider {
       return takesFile ? this.#imports.dataFiles(document).then(list) : nothing;
     }
     if (cursor.quantity !== null) return list(withUnits(cursor.quantity, this.#quantities(cursor.site, symbols)));
-    const offers = this.#offers(cursor.site, symbols, position, before);
+    const offers = effectiveOffers(this.#offers(cursor.site, symbols, position, before), cursor.site, document, this.#services);
     const marks = markOffers(cursor.site, offers, before);
     const others = this.#otherWords(cursor, offers, symbols);
     return list([

@@ -85,7 +85,7 @@ export type Body =
 
 /** The position of a value: a property of a body, and the steps from there into a list, a field or an argument. */
 export interface Slot {
-  readonly body: Body | { readonly of: 'hop' };
+  readonly body: Body | { readonly of: 'hop'; readonly callee?: readonly string[] };
   readonly property: string;
   readonly into: readonly Step[];
 }
@@ -157,7 +157,12 @@ export function siteIn(frames: readonly Frame[], frame: Frame, isComplete: boole
   }
   if (isHop(frame.head)) {
     if (words.at(-1) === ':') return { at: 'value', slot: { body: { of: 'hop' }, property: words.at(-2) ?? '', into: [] } };
-    return { at: 'key', slot: { body: { of: 'hop' }, property: '', into: [] }, written: frame.keys };
+    const call = inChain(frame.head);
+    return {
+      at: 'key',
+      slot: { body: { of: 'hop', ...(call.at === 'hop' && { callee: call.callee }) }, property: '', into: [] },
+      written: frame.keys,
+    };
   }
   return inBody(bodyOf(frames), words, frame.keys);
 }

@@ -1,18 +1,21 @@
-// The verdicts that hold only because a design omits its network or the timeouts of its clients. They keep their results.
+// The verdicts that hold only because a design omits its network, the timeouts of its clients or the wait for a consumer. They keep their results.
 import { memoiseByObject, withFields } from '../../base/index.js';
 import type { Architecture, Expectation, Scenario } from '../../model/index.js';
-import type { ExpectationResult, Omission, Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { lastingPeak, shapesOf } from '../../queueing/network/index.js';
 import { compile, compiledOf } from '../compile.js';
 import { steadyMetrics } from '../metrics/results-of.js';
+import { awaitedDeliveriesOf, deliveryTimeOf, withAwaitedDeliveries } from './awaited-deliveries.js';
 import { networkMayTurn } from './network-reach.js';
 import { mayTimeOut, withTypicalTimeouts } from './typical-client.js';
 import { withTypicalNetwork } from './typical-network.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';
 
 const DELIVERY = /^(?:end_to_end|oldest_age|delivery_p\d+)$/;
-const VARIANTS = { network: withTypicalNetwork, timeout: withTypicalTimeouts };
+const VARIANTS = { network: withTypicalNetwork, timeout: withTypicalTimeouts, wait: withAwaitedDeliveries };
+
+type Variant = keyof typeof VARIANTS;
 
 /** Adds `failsWith` to the verdicts of a design or a scenario. A simulated verdict has that of the timeout from its run. */
 export function withOmissions(design: Architecture, results: Results): Results {
@@ -21,15 +24,18 @@ export function withOmissions(design: Architecture, results: Results): Results {
     const expectation = (scenario ?? design).expectations[index];
     const { value, passed, engine } = result;
     if (!expectation || passed !== true || value === null) return result;
-    const tried: Omission[] = [];
+    const tried: Variant[] = [];
     if (networkMayTurn(design, expectation, value, results)) tried.push('network');
     if (engine === 'solver' && mayTimeOut(design, expectation, results)) tried.push('timeout');
+    if (awaitedDeliveriesOf(design, expectation).length > 0) tried.push('wait');
     return tried.reduce((own, omission) => {
       const typical = solution(design, scenario, omission);
       const isSolved = engine === 'solver' && result.load === undefined;
-      const moved = isSolved
+      const solved = isSolved
         ? valueIn(typical, expectation)
         : value + changeOf(expectation, design, solution(design, scenario, null), typical);
+      const least = omission === 'wait' ? deliveryTimeOf(design, expectation, results) : null;
+      const moved = least === null || solved > least ? solved : least;
       if (Number.isNaN(moved) || holds(moved, expectation.comparison, expectation.limit)) return own;
       return { ...own, failsWith: { ...own.failsWith, [omission]: moved === Infinity ? null : Math.max(0, moved) } };
     }, result);
@@ -58,7 +64,7 @@ function valueIn(results: Results, expectation: Expectation): number {
 const solutions = memoiseByObject<Architecture, Map<string, Results>>(() => new Map());
 
 /** The metrics at the highest lasting load, without faults. A variant leaves the incremental state of the editor as it is. */
-function solution(design: Architecture, scenario: Scenario | undefined, omission: Omission | null): Results {
+function solution(design: Architecture, scenario: Scenario | undefined, omission: Variant | null): Results {
   const factors = scenario?.load ?? [];
   const key = JSON.stringify([omission, factors]);
   const known = solutions(design).get(key);

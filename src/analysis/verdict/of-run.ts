@@ -9,6 +9,7 @@ import { withShortcut } from '../metrics/shortcut-errors.js';
 import { withLoad } from './simulated-load.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { largestOverloadOf } from './passing-overload.js';
+import { peakAboveLimit } from './peak-lag.js';
 import { excludedWorkOf } from './excluded-work.js';
 import { bySolvedBill } from './solved-bill.js';
 import { valueWithoutLateAnswers } from '../origins/typical-client.js';
@@ -49,12 +50,15 @@ function estimateIn(measured: MeasuredRun, expectation: Expectation, steadyState
 }
 
 function remarksOnPass(
-  { compiled, measurements, results }: MeasuredRun,
+  measured: MeasuredRun,
   estimate: LimitEstimate,
   expectation: Expectation,
 ): Pick<ExpectationResult, 'excludes' | 'failsWith' | 'overload'> {
+  const { compiled, measurements, results } = measured;
   const excludes = excludedWorkOf(expectation, results);
   const timeout = valueWithoutLateAnswers(estimate, expectation, compiled, measurements);
   const overload = largestOverloadOf(expectation, compiled.architecture, results);
-  return { ...(excludes && { excludes }), ...(timeout !== null && { failsWith: { timeout } }), ...(overload && { overload }) };
+  const peak = peakAboveLimit(expectation, measured);
+  const failsWith = timeout === null ? peak !== null && { peak } : { timeout };
+  return { ...(excludes && { excludes }), ...(failsWith && { failsWith }), ...(overload && { overload }) };
 }

@@ -6,6 +6,7 @@ import type { OWN_PROGRAM, SoftwareOf } from '../contracts/container.js';
 import type { KindName, PlacedProperties, Properties } from '../contracts/generated/kinds.js';
 import type { Replication } from '../contracts/replication.js';
 import type { Rule } from '../contracts/rule.js';
+import type { StatementSupport } from '../contracts/statement-support.js';
 import type { SizingOf } from '../contracts/sizing.js';
 import type { Estimate } from '../../queueing/network/index.js';
 
@@ -57,6 +58,8 @@ interface CommonParts<K extends KindName> {
   readonly clouds: Clouds<K> | typeof inherited;
   /** Properties that have no effect on metrics on purpose: rules check them, or people read them. */
   readonly descriptive?: readonly (keyof Properties[K])[];
+  /** Its containers and arrows. Default: those of the kind that it extends. */
+  readonly statements?: StatementSupport;
 }
 
 interface PlacedParts<K extends KindName> {
@@ -79,6 +82,7 @@ export interface KindDefinition {
   readonly rules: readonly Rule[];
   readonly clouds: CloudParts | typeof inherited;
   readonly descriptive: readonly string[];
+  readonly statements?: StatementSupport;
   readonly sizing: Part<SizingOf>;
   readonly partition: Part<Replication>;
   readonly container: Part<SoftwareOf | typeof OWN_PROGRAM>;

@@ -28,7 +28,7 @@ import { engineOf as streamEngine } from './compute/stream_processor/engines/ind
 import { engineOfComponent } from './engine-registry.js';
 import { engineOf as queueEngine } from './messaging/message_queue/engines/index.js';
 import { lacksThreads } from './messaging/message_queue/partitioning.js';
-import { KINDS } from './registry.js';
+import { isExported, KINDS, statementSupportOf } from './registry.js';
 import { machineSizeOf } from '../contracts/deployment/machine.js';
 import { typeWithoutSpeed } from '../contracts/deployment/machine-speed.js';
 import { hasClusterVolume, profileOf } from '../contracts/deployment/profiles.js';
@@ -360,11 +360,13 @@ export function hasMachineType(component: Component): boolean {
   return isKind(component, 'placed') && !conditionsOf(component).instance;
 }
 
-/** The properties that a component cannot use, such as the settings of other engines. Editors do not offer them. */
+/** The properties and operations that a component cannot use, such as the settings of other engines. Editors do not offer them. */
 export function foreignPropertiesOf(component: Component): string[] {
-  return Object.entries(conditionsOf(component)).flatMap(([property, ignoring]) =>
-    ignoring && (ignoring.cause === 'other_engine' || ignoring.cause === 'not_applicable') ? property : [],
-  );
+  const foreign = Object.entries(conditionsOf(component)).flatMap(([property, ignoring]) => {
+    if (!ignoring || ignoring.cause === 'needs_property') return [];
+    return ignoring.cause === 'not_modelled' && isExported(component, property) ? [] : property;
+  });
+  return [...foreign, ...(statementSupportOf(component)?.misleading ?? [])];
 }
 
 /** The values of a component that differ from the defaults of its standard kind and have no effect. */

@@ -1,3 +1,4 @@
+import type { Component } from '../../model/index.js';
 import { taskLines } from '../aws-resources/machine-bill.js';
 import { server } from '../contracts/primitives/server.js';
 import { defineKind, inherited, none } from './define-kind.js';
@@ -10,6 +11,7 @@ export const componentKind = defineKind('component', {
   behaviour: NOT_A_SERVER,
   rules: [],
   descriptive: ['owner', 'tags'],
+  statements: { containers: {}, arrows: ['sync', 'async'] },
   clouds: {},
 });
 
@@ -32,4 +34,14 @@ export const dataStoreKind = defineKind('data_store', {
 
 export const sourceKind = defineKind('source', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });
 export const placeKind = defineKind('place', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });
-export const factKind = defineKind('fact', { behaviour: NOT_A_SERVER, rules: [], clouds: inherited });
+export const factKind = defineKind('fact', {
+  behaviour: NOT_A_SERVER,
+  rules: [],
+  clouds: inherited,
+  // A dataset can be written in the store that `holds` it, and a job in the cluster that it runs `on`.
+  statements: { containers: { placed: (fact, host) => refersTo(fact, host) || refersTo(host, fact) }, arrows: [] },
+});
+
+function refersTo({ written, properties }: Component, { id }: Component): boolean {
+  return written.some(({ name }) => [properties[name]].flat().includes(id));
+}

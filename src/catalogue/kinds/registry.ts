@@ -7,6 +7,7 @@ import type { Behaviour } from '../contracts/behaviour.js';
 import { OWN_PROGRAM, type SoftwareOf } from '../contracts/container.js';
 import type { Replication } from '../contracts/replication.js';
 import type { SizeRange } from '../contracts/sizing.js';
+import type { StatementSupport } from '../contracts/statement-support.js';
 import { viewOf } from '../contracts/view.js';
 import { inherited, type Absent, type CloudParts, type KindDefinition, type Part, type PricedMetricsOf } from './define-kind.js';
 import { KINDS } from './generated/definitions.js';
@@ -91,6 +92,11 @@ export function isOwnProgram(component: Component): boolean {
 export function noContainerReason(component: Component): string | null {
   const container = partOf(component, (definition) => definition.container);
   return typeof container === 'object' && container !== null ? container.absent : null;
+}
+
+/** The containers and arrows that the kind of a component supports. Null for a kind that extends none. */
+export function statementSupportOf(component: Lineage): StatementSupport | null {
+  return present(partOf<StatementSupport>(component, ({ statements }) => statements ?? inherited));
 }
 
 /** True when a property has no effect on metrics on purpose. */

@@ -49,6 +49,7 @@ const BASES: ReadonlyMap<string, 'text' | 'load' | 'calls' | 'callers' | 'option
   ['assumption/open', 'none'],
   ['assumption/question', 'none'],
   ['load/not-solved', 'none'],
+  ['component/unsupported', 'none'],
   ['reliability/spof', 'callers'],
   ['load/no-replicas', 'text'],
   ['scenario/no-effect', 'text'],

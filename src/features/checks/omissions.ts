@@ -1,14 +1,16 @@
 // The warnings for verdicts with `failsWith`, and the fixes that write the typical values.
 import { shortList } from '../../base/index.js';
 import { TYPICAL_TIMEOUT, type Architecture, type Change, type Expectation, type Finding, type Fix } from '../../model/index.js';
+import { awaitedDeliveriesOf } from '../../analysis/origins/awaited-deliveries.js';
 import { patientCallsOf } from '../../analysis/origins/typical-client.js';
 import { typicalNetworkOf } from '../../analysis/origins/typical-network.js';
 import { setCallOption } from '../../catalogue/contracts/call-options.js';
 import type { ExpectationResult, Omission } from '../../catalogue/contracts/metrics/results.js';
 import { wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
-import { omissionText, OMISSIONS } from '../../catalogue/contracts/scenarios/caveat-text.js';
+import { omissionAdvice, omissionText, OMISSIONS } from '../../catalogue/contracts/scenarios/caveat-text.js';
 
-const CODES = { network: 'expectation/no-network', timeout: 'expectation/no-client-timeout' };
+const OTHER_READING = 'expectation/other-reading';
+const CODES = { network: 'expectation/no-network', timeout: 'expectation/no-client-timeout', wait: OTHER_READING, peak: OTHER_READING };
 
 export const omissionRules: readonly Rule[] = [
   omissionRule('network', {
@@ -29,6 +31,11 @@ export const omissionRules: readonly Rule[] = [
       },
     ],
   }),
+  omissionRule('wait', {
+    title: 'An expectation holds only in one reading of the text',
+    doc: '`->` behind a queue is a delivery, for which the publisher does not wait. Write `~>` if that is meant, or let the publisher call the consumer directly. In a scenario, `lag` is a mean, which a longer run lowers. Expect `oldest_age` for the worst moment, or ignore the finding if the mean is meant. The rule reports only expectations that fail with the wait or at the peak. The verdict keeps its result.',
+    sources: [{ text: 'The Arch language: supported statements', url: 'reference/language.md#supported-statements' }],
+  }),
 ];
 
 function omissionRule(omission: Omission, texts: Pick<Rule, 'title' | 'doc' | 'sources'>): Rule {
@@ -47,10 +54,17 @@ export function isOmission({ code }: Pick<Finding, 'code'>): boolean {
 export function omissionFindings(design: Architecture, expectation: Expectation, result: ExpectationResult | undefined): Finding[] {
   return OMISSIONS.flatMap((omission): Finding[] => {
     const text = result && omissionText(result, omission);
-    if (!text) return [];
+    if (!text || (omission === 'peak' && !isPossible(omission, design, expectation))) return [];
+    const advice = CODES[omission] === OTHER_READING ? `: ${omissionAdvice(omission)}` : '';
     const fixes = fixesOf(omission, design, expectation);
     return [
-      { code: CODES[omission], severity: 'warning', message: `${expectation.text} holds, but ${text}`, source: expectation.source, fixes },
+      {
+        code: CODES[omission],
+        severity: 'warning',
+        message: `${expectation.text} holds, but ${text}${advice}`,
+        source: expectation.source,
+        fixes,
+      },
     ];
   });
 }
@@ -60,9 +74,7 @@ export function possibleOmissions(design: Architecture): Finding[] {
   if (design.suppressions.length === 0) return [];
   const expectations = [design, ...design.scenarios].flatMap((each) => each.expectations);
   return expectations.flatMap((expectation) =>
-    OMISSIONS.filter((each) =>
-      each === 'network' ? typicalNetworkOf(design) !== null : patientCallsOf(design, expectation).length > 0,
-    ).map((each): Finding => ({
+    OMISSIONS.filter((each) => isPossible(each, design, expectation)).map((each): Finding => ({
       code: CODES[each],
       severity: 'warning',
       message: expectation.text,
@@ -72,13 +84,39 @@ export function possibleOmissions(design: Architecture): Finding[] {
   );
 }
 
-/** A fix makes its expectation fail, and states a fact that only a person knows. */
+function isPossible(omission: Omission, design: Architecture, expectation: Expectation): boolean {
+  switch (omission) {
+    case 'network':
+      return typicalNetworkOf(design) !== null;
+    case 'timeout':
+      return patientCallsOf(design, expectation).length > 0;
+    case 'wait':
+      return awaitedDeliveriesOf(design, expectation).length > 0;
+    case 'peak':
+      // A mean time is chosen over `oldest_age` and the percentiles, so the remark of its verdict is enough.
+      return expectation.metric === 'lag' && !design.expectations.includes(expectation);
+  }
+}
+
+/** A fix states a fact that only a person knows. */
 function fixesOf(omission: Omission, design: Architecture, expectation: Expectation): Fix[] {
   if (omission === 'network') return placement(design);
+  if (omission === 'wait') return asynchronousArrows(design, expectation);
+  if (omission === 'peak') return [];
   const calls = patientCallsOf(design, expectation);
   const arrows = new Set(calls.map(({ from, to }) => `${from} -> ${to}`));
   const changes = calls.flatMap((call) => setCallOption(call, 'timeout', `${TYPICAL_TIMEOUT}s`).changes);
   return [{ title: `Add \`timeout: ${TYPICAL_TIMEOUT}s\` on ${shortList([...arrows], 2)}`, changes, interactive: true }];
+}
+
+function asynchronousArrows(design: Architecture, expectation: Expectation): Fix[] {
+  // The instances of a composite share their text.
+  const calls = [...new Map(awaitedDeliveriesOf(design, expectation).map(({ call }) => [JSON.stringify(call.source), call])).values()];
+  const changes = calls.map(({ source: { file, start } }): Change => {
+    return { change: 'replace', source: { file, start, end: { ...start, character: start.character + '->'.length } }, text: '~>' };
+  });
+  const arrows = new Set(calls.map(({ from, to }) => `\`${from} ~> ${to}\``));
+  return [{ title: `Write ${shortList([...arrows], 2)}, if the publisher does not wait`, changes, interactive: true }];
 }
 
 function placement(design: Architecture): Fix[] {

@@ -3,11 +3,13 @@ import { standardCatalogue } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { NOT_MEASURED } from '../../../src/catalogue/contracts/metrics/missing-notes.js';
 import type { Architecture, KindDeclaration } from '../../../src/model/index.js';
-import { ignoredValuesOf } from '../../../src/catalogue/kinds/ignored-values.js';
+import { foreignPropertiesOf, ignoredValuesOf } from '../../../src/catalogue/kinds/ignored-values.js';
 import { isDescriptive } from '../../../src/catalogue/kinds/registry.js';
 import { designOf, differInExport, differInMetrics, plainResults, valuesOf, variedProperties } from './catalogue.js';
 import { design } from './design.js';
 import { DESCRIPTIVE_PROPERTIES, EVERYWHERE, isListed } from './descriptive-properties.js';
+import { arrowFaults, containerFaults, optionFaults } from './statement-faults.js';
+import { unsupportedStatementsOf } from '../../../src/catalogue/kinds/unsupported-statements.js';
 import { folderOf } from './folders.js';
 
 const { kinds } = await standardCatalogue(LIBRARY);
@@ -22,7 +24,9 @@ function says(architecture: Architecture, name: string): boolean {
 /** True when `check` and the verdicts name the property of `x` as one without an effect. */
 function reports(architecture: Architecture, name: string): boolean {
   return architecture.components.some(
-    (each) => each.id === 'x' && ignoredValuesOf(each, architecture).some(({ property }) => property === name),
+    (each) =>
+      each.id === 'x' &&
+      [...ignoredValuesOf(each, architecture), ...unsupportedStatementsOf(each, architecture)].some(({ property }) => property === name),
   );
 }
 
@@ -59,6 +63,32 @@ describe.each(concrete.map((kind) => [kind.name, kind] as const))('%s', (name, k
       ...unsaid.map((each) => `\`${each}\` has no effect, and no note says so: add it to \`descriptive\` in ${folder}/index.ts`),
     ]).toEqual([]);
   });
+
+  test('each property that editors leave out is reported when it is written', async () => {
+    const { components } = await design(designOf(name, isPlaced(kind), {}));
+    const hidden = components.filter(({ id }) => id === 'x').flatMap(foreignPropertiesOf);
+    for (const property of variedProperties(kind).filter((each) => hidden.includes(each.name))) {
+      let isReported = false;
+      for (const value of valuesOf(name, property))
+        isReported ||= reports(await design(designOf(name, isPlaced(kind), { [property.name]: value }, {})), property.name);
+      expect.soft(isReported, property.name).toBe(true);
+    }
+  });
+
+  if (isPlaced(kind))
+    test('each container shares its machines, or gets a warning', async () => {
+      expect(await containerFaults(kind, concrete.filter(isPlaced))).toEqual([]);
+    });
+
+  if (kind.operations.some((each) => each.name === 'write')) {
+    test('each arrow has its plain meaning, or gets a warning', async () => {
+      expect(await arrowFaults(kind)).toEqual([]);
+    });
+
+    test('each option of a call changes a result or the export, or gets a finding', async () => {
+      expect(await optionFaults(kind, kinds.find((each) => each.name === 'call').properties)).toEqual([]);
+    });
+  }
 
   test('each metric has a value or a reason for its absence', async () => {
     const results = plainResults(await design(designOf(name, isPlaced(kind), {})));

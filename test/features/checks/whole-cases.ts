@@ -24,6 +24,18 @@ export const WHOLE_CASES: readonly Case[] = [
     `${ENTRY} app_server s { time: 5s  concurrency: 50 } flow f { u -> s } expect errors(f) < 1%`,
     `${ENTRY} app_server s { time: 5s  concurrency: 50 } flow f { u -> s { timeout: 10s } } expect errors(f) < 1%`,
   ),
+  fixed(
+    'expectation/other-reading',
+    'write the arrow of a delivery',
+    'users u { rate: 1/min } message_queue q worker w { time: 2s } flow f { u -> q -> w } expect p99(f) < 1s',
+    'users u { rate: 1/min } message_queue q worker w { time: 2s } flow f { u -> q ~> w } expect p99(f) < 1s',
+  ),
+  quiet(
+    'component/unsupported',
+    'with a topic on the brokers of a queue',
+    'cache redis { ttl: 1m } message_queue jobs { engine: redis  in: redis }',
+    'message_queue redis { engine: redis } message_queue jobs { engine: redis  in: redis }',
+  ),
   // Chains of calls
   fixed(
     'flows/timeout-above-caller',

@@ -3,11 +3,13 @@ import { formatQuantity, TYPICAL_TIMEOUT } from '../../../model/index.js';
 import type { ExpectationResult, Omission } from '../metrics/results.js';
 import { DIMENSION_OF } from '../metrics/units.js';
 
-export const OMISSIONS: readonly Omission[] = ['network', 'timeout'];
+export const OMISSIONS: readonly Omission[] = ['network', 'timeout', 'wait', 'peak'];
 
 const WORDS = {
   network: ['with a typical network', 'each component needs a region (`in`), and all users a location (`from`)'],
   timeout: [`when users give up after ${TYPICAL_TIMEOUT}s`, 'write their `timeout`'],
+  wait: ['if the publisher waits for the consumer', '`->` behind a queue does not wait; write `~>`, or call the consumer directly'],
+  peak: ['at its peak', 'the value is a mean; `oldest_age` judges the worst moment'],
 } as const;
 
 /** `fails with a typical network, at about 150ms`. Null when the omission does not turn the verdict. */
@@ -20,11 +22,15 @@ export function omissionText({ passed, failsWith, unit, limit }: ExpectationResu
   return `fails ${WORDS[omission][0]}, at about ${text(value, digits)}`;
 }
 
-/** The same with the values to write, for an output without fixes. */
+export function omissionAdvice(omission: Omission): string {
+  return WORDS[omission][1];
+}
+
+/** The texts of all omissions with the values to write, for an output without fixes. */
 export function omissionRemarks(result: ExpectationResult): string[] {
   return OMISSIONS.flatMap((omission) => {
     const text = omissionText(result, omission);
-    return text === null ? [] : `${text}: ${WORDS[omission][1]}`;
+    return text === null ? [] : `${text}: ${omissionAdvice(omission)}`;
   });
 }
 

@@ -1,3 +1,4 @@
+import { foreignPropertiesOf } from '../../../catalogue/kinds/ignored-values.js';
 import type { Hint, Insight } from '../../../../language/context.js';
 import { commandLink } from '../../../../language/services/markdown.js';
 import { isFailedExpectation, RULES, SOLVED_RULES } from '../../../features/checks/index.js';
@@ -47,6 +48,7 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
   return {
     rules: RULES,
     knownTexts: knownNames,
+    foreignProperties: foreignPropertiesOf,
     describeText: describeName,
     findings: (architecture) => {
       const analysis = analyses.get(architecture);

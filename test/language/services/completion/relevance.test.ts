@@ -132,3 +132,21 @@ describe('completion after `arch-ignore`', () => {
     expect(await labels('// arch-ignore cache/no-ttl: <|>')).toEqual([]);
   });
 });
+
+test.each([
+  ['partitions', 'message_queue x { engine: kafka', 'message_queue x { engine: sqs'],
+  ['queue', 'app_server x {', 'message_queue x {'],
+  ['scaling', 'app_server x {', 'sql_database x {'],
+  ['read_capacity', 'key_value_store x { engine: dynamodb', 'key_value_store x { engine: etcd'],
+])('completion offers `%s` only where it has an effect', async (property, effective, ignored) => {
+  expect(await labels(`${effective}\n <|> }`)).toContain(property);
+  expect(await labels(`${ignored}\n <|> }`)).not.toContain(property);
+});
+
+test('completion offers the options and operations that the callee uses', async () => {
+  const inFlow = (call: string) => labels(`${DESIGN}message_queue jobs\nflow f { people -> api -> ${call} }`);
+  const special = (all: string[]) => all.filter((label) => /^(?:timeout|lock|units|fan_out|publish|consume)$/.test(label));
+  expect(special(await inFlow('store: read { <|> }'))).toEqual(['timeout', 'lock']);
+  expect(special(await inFlow('entry { <|> }'))).toEqual(['timeout']);
+  expect(special(await inFlow('jobs: <|>publish'))).toEqual(['publish']);
+});

@@ -7,12 +7,14 @@ import { messageQueueRules } from './checks.js';
 import { defineKind } from '../../define-kind.js';
 import { engineOf } from './engines/index.js';
 import { messageReplicas } from './messages.js';
+import { queueStatements } from './statements.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
 
 export const messageQueueKind = defineKind('message_queue', {
   behaviour: messageQueue,
   rules: messageQueueRules,
   descriptive: ['ordered'],
+  statements: queueStatements,
   clouds: { aws: { plan: messageQueueOnAws, bill: queueBill } },
   sizing: ({ component, replicas, replication_factor: copies }) => {
     if (operationOf(component).hosting === 'serverless') return [];
