@@ -80,7 +80,7 @@ describe.each(concrete.map((kind) => [kind.name, kind] as const))('%s', (name, k
       expect(await containerFaults(kind, concrete.filter(isPlaced))).toEqual([]);
     });
 
-  if (kind.operations.some((each) => each.name === 'write')) {
+  if (kind.operations.includes('write')) {
     test('each arrow has its plain meaning, or gets a warning', async () => {
       expect(await arrowFaults(kind)).toEqual([]);
     });

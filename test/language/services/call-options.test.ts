@@ -14,7 +14,7 @@ test.each([
   ['conditional: <|>', 'fenced', 'primary'],
   ['conditional: <|>', 'on', 'db'],
   ['lock: <|>', 'on', 'newer'],
-  ['<|>', 'atomic', 'newer'],
+  ['<|>', 'outbox', 'atomic'],
 ])('completion of `%s` has %s and not %s', async (options, right, wrong) => {
   const labels = (await (await editor(textWith(options))).completion()).map(({ label }) => label);
   expect(labels).toContain(right);

@@ -145,8 +145,8 @@ test.each([
 
 test('completion offers the options and operations that the callee uses', async () => {
   const inFlow = (call: string) => labels(`${DESIGN}message_queue jobs\nflow f { people -> api -> ${call} }`);
-  const special = (all: string[]) => all.filter((label) => /^(?:timeout|lock|units|fan_out|publish|consume)$/.test(label));
-  expect(special(await inFlow('store: read { <|> }'))).toEqual(['timeout', 'lock']);
+  const special = (all: string[]) => all.filter((label) => /^(?:timeout|lock|atomic|units|fan_out|publish|consume)$/.test(label));
+  expect(special(await inFlow('store: read { <|> }'))).toEqual(['timeout', 'lock', 'atomic']);
   expect(special(await inFlow('entry { <|> }'))).toEqual(['timeout']);
   expect(special(await inFlow('jobs: <|>publish'))).toEqual(['publish']);
 });
