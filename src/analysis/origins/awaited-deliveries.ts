@@ -22,7 +22,7 @@ const ambiguousRows = selector((design) =>
 /** The deliveries that the subject of an expectation would wait for. */
 export function awaitedDeliveriesOf(design: Architecture, { metric, subject, subjectKind }: Expectation): CallRow[] {
   if (!OF_REQUESTS.test(metric)) return [];
-  const subjects = (subjectKind === 'system' && systemAt(design, subject ?? '')?.members) || [subject];
+  const subjects = systemAt(design, subject ?? '')?.members ?? [subject];
   return ambiguousRows(design).filter(({ flow, parent }) => {
     if (subjectKind === 'flow' || subject === null) return parent?.isAwaited === true && (subject ?? flow.name) === flow.name;
     for (let row = parent; row?.call.mode === 'sync'; row = row.parent) if (subjects.includes(row.call.from)) return true;
