@@ -1,5 +1,5 @@
 import { lazy } from '../../base/index.js';
-import { isKind, table, isStopped, type Component, type Scenario } from '../../model/index.js';
+import { isKind, table, isStopped, type Component, type Period, type Scenario } from '../../model/index.js';
 import type { Estimate, Experiment, Measurements, Network, StationMeasure, Transfer, Visits } from '../../queueing/network/index.js';
 import type { Measured, Outage } from '../../catalogue/contracts/behaviour.js';
 import { chargesOf, totalOf, type Bill, type CallTraffic } from '../../catalogue/contracts/bill.js';
@@ -22,6 +22,7 @@ import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import type { Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { outagesIn } from './recoveries.js';
 import { effectsOn } from '../scenarios/effects-on.js';
+import { stoppedSteps } from '../scenarios/machines-down.js';
 import { RULED_OUT } from '../records/ruled-out.js';
 import { takenShareIn } from '../../catalogue/kinds/batch-runs.js';
 import type { CallRates } from '../../catalogue/contracts/call-table.js';
@@ -59,6 +60,7 @@ export interface Run {
   readonly timeline: Results['timeline'];
   readonly scenario: Scenario | null;
   readonly experiment: Experiment;
+  readonly period: Period;
   /** The cost of other components. Only recovery plans and jobs get it. */
   readonly costs: Measured['costs'];
 }
@@ -179,10 +181,13 @@ export function measuredOf(component: Component, run: Run): Measured {
       if (subject !== undefined) recordFact({ type: 'outages', subject });
       return outagesOf(station, experiment);
     },
-    isDisrupted: (id, effects) => {
-      if (effects.includes('down')) recordFact({ type: 'outages', subject: id });
-      return effectsOn(id, experiment.disruptions, compiled).some((each) => effects.includes(each));
+    stoppedSteps: (id) => {
+      if (!scenario || !measurements.timeline) return [];
+      recordFact({ type: 'outages', subject: id });
+      return stoppedSteps(id, compiled, experiment.disruptions, measurements.timeline);
     },
+    period: run.period,
+    isDisrupted: (id, effects) => effectsOn(id, experiment.disruptions, compiled).some((each) => effects.includes(each)),
     scenario,
     costs,
     timeSeries: (name) => {

@@ -59,6 +59,7 @@ export function runOf(compiled: Compiled, measurements: Measurements, { scenario
     sockets: () => Object.assign(table<Sockets>(), Object.fromEntries(sockets())),
     scenario: () => scenario && withMemberFaults(scenario, compiled.architecture),
     experiment: () => experiment,
+    period: () => extent,
     costs: () => new Map(),
   });
 }

@@ -1,6 +1,7 @@
 import type { Component } from '../../model/index.js';
 import { MAIN } from '../../catalogue/contracts/primitives/server.js';
-import type { Disruption, Timeline } from '../../queueing/network/index.js';
+import type { Disruption, Effect, Timeline } from '../../queueing/network/index.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
 import type { Compiled } from '../compile.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 
@@ -43,6 +44,17 @@ export function machinesDown(
       stations.reduce((sum, station) => sum + stoppedAt(station), 0),
     );
   });
+}
+
+/** For each step of a timeline, whether all machines of a component are down or paused. It is empty when none ever is. */
+export function stoppedSteps(id: string, compiled: Compiled, disruptions: readonly Disruption[], timeline: Timeline): boolean[] {
+  const component = componentAt(compiled.architecture, id);
+  const asStop = (each: Effect): Effect => (each.effect === 'pause' ? { ...each, effect: 'down' } : each);
+  const stops = disruptions.map((each) => ({ ...each, effects: each.effects.map(asStop) }));
+  const counts = component && machinesDown(component, compiled, stops, timeline);
+  if (!counts) return [];
+  const machines = Math.max(1, deploymentOf(compiled.architecture, component).machines ?? 0);
+  return counts.map((count) => count >= machines);
 }
 
 /** The stations whose replicas are different machines. Further stations model other resources of the same machines. */

@@ -7,6 +7,7 @@ import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
 import { shortList, withFields } from '../../base/index.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { sharedBrokers } from '../../catalogue/kinds/messaging/message_queue/brokers.js';
 import { missingRestore } from './missing-restore.js';
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { disruptionsOf, faultText, experimentOf, partitionOf } from './experiment.js';
@@ -32,7 +33,7 @@ export function withUnsimulatedFaults(
   const { overflows = [] } = experimentOf(scenario, compiled);
   const faults = results.faults.map((fault, index): Fault => {
     const event = scenario.events[index];
-    const reason = event && omissionOf(event, compiled, overflows, end, runs);
+    const reason = event && omissionOf(event, scenario, compiled, overflows, end, runs);
     return reason ? { ...fault, notSimulated: { reason, subjects: subjectsOf(event, compiled) } } : fault;
   });
   return withFields(results, {
@@ -44,6 +45,7 @@ export function withUnsimulatedFaults(
 /** The reason why a run of `end` seconds lacks an effect of a fault. Null when it lacks none. */
 function omissionOf(
   event: FaultEvent,
+  scenario: Scenario,
   compiled: CompiledDesign,
   overflows: readonly LogOverflow[],
   end: number,
@@ -63,7 +65,8 @@ function omissionOf(
     missingLog(outcome, overflows, end, compiled) ??
     missingRestore(outcome, compiled) ??
     missingPoison(outcome, runs, compiled) ??
-    unplacedText(event, architecture);
+    unplacedText(event, architecture) ??
+    sparedContentsText(event, scenario, architecture);
   return missing === undefined ? null : `${faultText(event)} is simulated only in part: ${missing}`;
 }
 
@@ -77,6 +80,20 @@ function unplacedText({ fault, target }: FaultEvent, architecture: Architecture)
   );
   if (unplaced.length === 0) return undefined;
   return `it misses components without a region; write \`in: ${region.id}\` on ${shortList(unplaced.map(({ id }) => id))}`;
+}
+
+/** Names the components that keep running although the component around them stops. Only topics share the machines of their container. */
+function sparedContentsText({ fault, target }: FaultEvent, { events }: Scenario, architecture: Architecture): string | undefined {
+  if (!['fail', 'pause', 'restart'].includes(fault) || !viewAt(architecture, target.component, 'placed')) return undefined;
+  const spared = architecture.components.filter(
+    (each) =>
+      each.container === target.component &&
+      isKind(each, 'placed') &&
+      !sharedBrokers(each, (id) => componentAt(architecture, id)) &&
+      !events.some((other) => other.fault === fault && other.target.component === each.id),
+  );
+  if (spared.length === 0) return undefined;
+  return `it misses the components in ${target.component}; add the same fault for ${shortList(spared.map(({ id }) => id))}`;
 }
 
 /** True for a wrong clock in a component that is known not to use it. */

@@ -15,6 +15,7 @@ import { limitsOfRun, defaultItemTimeCaveat, exceededLimitCaveat, instantDetecti
 import { fitRangeCaveat } from '../origins/fit-uncertainty.js';
 import { assumptionCaveat } from '../origins/assumed-values.js';
 import { omittedFaultCaveat } from '../metrics/omitted-faults.js';
+import { unreadFaultCaveat } from './unread-faults.js';
 import { batchRunCaveat, slowedByBatches } from '../metrics/during-batches.js';
 import { growingBacklogCaveat } from './growing-backlog.js';
 import { unbilledFilesCaveat } from '../origins/unbilled-files.js';
@@ -51,7 +52,7 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     (estimate, expectation) => fitRangeCaveat(estimate, expectation, results, fit, arrivals),
     (estimate, expectation) => batchRunCaveat(estimate, expectation, { architecture, results }, aroundBatches),
     (estimate, expectation) => growingBacklogCaveat(estimate, expectation, { network, experiment, measurements, results }, steadyState),
-    (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results),
+    (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results) ?? unreadFaultCaveat(estimate, expectation, measured),
     (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),
   ];
 }

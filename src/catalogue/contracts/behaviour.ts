@@ -212,6 +212,10 @@ export interface Measured {
   readonly flowShare: FlowShare;
   /** The outages of a station in the scenario, in the order of its events. */
   outages(station: number): readonly Outage[];
+  /** For each step of the timeline, whether all machines of a component are down or paused. It is empty when none ever is. */
+  stoppedSteps(component: string): readonly boolean[];
+  /** The part of the run that is measured. The timeline can be longer. */
+  readonly period: Period;
   /** True when the scenario has one of these effects on the machines, the data or the incoming calls of a component. */
   isDisrupted(component: string, effects: readonly Effect['effect'][]): boolean;
   /** The simulated scenario. Null for the design without one. */

@@ -475,6 +475,8 @@ export type Effect =
    * corrected expire that much later.
    */
   | { readonly effect: 'skew'; readonly store: number; readonly seconds: number }
+  /** The entries of a store that gets no new ones age `factor` times as slowly. None is left after `ttl` seconds. */
+  | { readonly effect: 'slow_expiry'; readonly store: number; readonly factor: number; readonly ttl: number }
   /**
    * Removes a ratio of the store's capacity. Entries that no longer fit are evicted. With a policy that never evicts they stay until they
    * expire.

@@ -372,6 +372,7 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
         case 'flush':
         case 'shrink':
         case 'skew':
+        case 'slow_expiry':
           if (!exists(effect.store, network.stores)) return 'A disruption hits a store that does not exist.';
           if (effect.effect === 'shrink' && !isProbability(effect.share))
             return 'The capacity that a disruption removes from a store must be from 0% to 100%.';

@@ -51,7 +51,7 @@ test('a measured metric lacks the facts of the formulas and the bill of its comp
 });
 
 test('a formula over the design has read nothing that shows a fault', () => {
-  expect(factsOf('makespan', 'report').filter(({ type }) => ['measurement', 'timeline', 'outages'].includes(type))).toEqual([]);
+  expect(factsOf('makespan', 'spark').filter(({ type }) => ['measurement', 'timeline', 'outages'].includes(type))).toEqual([]);
 });
 
 test('an edit computes only the components that have read it, or the whole network', async () => {

@@ -37,18 +37,18 @@ describe('a simulated alert', () => {
   });
 
   test('fires for a fault that is shorter than `for` and stays in the window', async () => {
-    const fault = 'at 60s: fail api for 20s';
+    const fault = 'at 60s: fail 100% of api for 20s';
     await expectDetection(watched('when: availability(f) < 95%  for: 1m', fault), 0.05 * 285 + 60 + 35);
     expect(value(await run(watched('when: availability(f) < 95%  for: 1m  window: 30s', fault)), 'components.a.pages')).toBe(0);
   });
 
   test('counts each second with its requests', async () => {
     // 400 failures per second are half of the requests of the window after t s, where 400 t = 100 (285 - t).
-    await expectDetection(watched('when: errors(f) > 50%', 'at 60s: fail api for 2m  at 60s: surge u to 4x for 2m'), 57 + 35);
+    await expectDetection(watched('when: errors(f) > 50%', 'at 60s: fail 100% of api for 2m  at 60s: surge u to 4x for 2m'), 57 + 35);
   });
 
   test('on throughput counts failed requests', async () => {
-    const fault = 'at 60s: fail api for 5m';
+    const fault = 'at 60s: fail 100% of api for 5m';
     expect(value(await run(watched('when: throughput(f) < 50/s', fault)), 'components.a.pages')).toBe(0);
     // 300 requests per second raise the mean of the window from 100 to 200 in half of 285 s.
     await expectDetection(watched('when: throughput(f) > 200/s', `${fault}  at 60s: surge u to 3x for 5m`), 285 / 2 + 35, 5);

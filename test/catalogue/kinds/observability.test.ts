@@ -174,7 +174,7 @@ describe('resources of the monitoring system', () => {
 });
 
 describe('alerts', () => {
-  const WATCHED = (alert: string, more = '', faults = 'at 60s: fail api for 3m'): string =>
+  const WATCHED = (alert: string, more = '', faults = 'at 60s: fail 100% of api for 3m'): string =>
     `users u { rate: 20/s } app_server api { time: 1ms  instrument: [metrics] }
     prometheus p { scrape_interval: 15s  evaluation_interval: 10s } alertmanager m { receiver: "oncall"  group_wait: 5s ${more} }
     alert broken { when: errors(f) > 50%  window: 30s  for: 30s ${alert} }
@@ -211,7 +211,7 @@ describe('alerts', () => {
 
   test('short faults, silenced alerts and alerts without a receiver or metrics are undetected', async () => {
     for (const text of [
-      WATCHED('', '', 'at 60s: fail api for 25s'),
+      WATCHED('', '', 'at 60s: fail 100% of api for 25s'),
       WATCHED('', 'silences: [broken]'),
       WATCHED('severity: info'),
       WATCHED('').replace('receiver: "oncall"', ''),

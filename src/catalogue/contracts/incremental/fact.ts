@@ -4,7 +4,7 @@ export type Fact =
   | { readonly type: 'property'; readonly subject: string; readonly property: string }
   /** A result of the engine, as a mean or over time. It includes the simulated faults. */
   | { readonly type: 'measurement' | 'timeline'; readonly subject: string }
-  /** The faults of the scenario at a component, also when it has none. */
+  /** The times at which the scenario stops the machines of a component. */
   | { readonly type: 'outages'; readonly subject: string }
   /** The work that is sent to a subject, or its monthly cost. Neither shows an outage. */
   | { readonly type: 'load' | 'cost'; readonly subject: string }

@@ -22,12 +22,14 @@ export interface AlertPath {
   readonly pending: number;
   /** Time from then until the notification of its group is sent, in seconds. */
   readonly sent: number;
+  /** The ids of the scraped components that expose its metric. */
+  readonly targets: readonly string[];
   readonly prometheus: View<'prometheus'>;
   readonly manager: View<'alertmanager'> | null;
 }
 
 /** The path of an alert, or the reason why it sends no messages: its metric is scraped, its condition is evaluated and must last, and alerts are grouped. */
-export function alertPath(alert: Alert, { architecture }: Measured): AlertPath | string {
+export function alertPath(alert: Alert, { architecture }: Pick<Measured, 'architecture'>): AlertPath | string {
   const known = paths(architecture);
   let path = known.get(alert.id);
   if (path === undefined) known.set(alert.id, (path = compute(() => findPath(alert, architecture))));
@@ -43,8 +45,8 @@ function findPath(alert: Alert, architecture: Architecture): AlertPath | string 
   const prometheus = evaluatorOf(alert, architecture);
   if (!prometheus) return 'no Prometheus evaluates it';
   const observed = observedComponents(alert, architecture);
-  if (!scrapedBy(prometheus, architecture).some(({ id }) => observed.has(id)))
-    return `${prometheus.name} scrapes no component that exposes ${alert.when.text}`;
+  const targets = scrapedBy(prometheus, architecture).flatMap(({ id }) => (observed.has(id) ? id : []));
+  if (targets.length === 0) return `${prometheus.name} scrapes no component that exposes ${alert.when.text}`;
   if (isWindowTooShort(alert, prometheus)) return `its window is too short for the scrape interval of ${prometheus.name}`;
   const managers = viewsOf(architecture, 'alertmanager');
   const manager = viewAt(architecture, prometheus.alerts_to, 'alertmanager') ?? managers[0] ?? null;
@@ -52,7 +54,15 @@ function findPath(alert: Alert, architecture: Architecture): AlertPath | string 
   if (manager?.silences?.includes(alert.id) === true) return 'it is silenced';
   const { scrape_interval: scrape, evaluation_interval: evaluation } = prometheus;
   const pending = evaluation > 0 ? Math.ceil(alert.for / evaluation) * evaluation : alert.for;
-  return { span: sampledSpan(alert, prometheus), seen: scrape + evaluation, pending, sent: manager?.group_wait ?? 0, prometheus, manager };
+  return {
+    span: sampledSpan(alert, prometheus),
+    seen: scrape + evaluation,
+    pending,
+    sent: manager?.group_wait ?? 0,
+    targets,
+    prometheus,
+    manager,
+  };
 }
 
 /** The server that evaluates the rule of an alert. */
@@ -86,7 +96,7 @@ function calledIn(flows: readonly Flow[]): ReadonlySet<string> {
 function firingPeriods(alert: Alert, measured: Measured): readonly FiringPeriod[] | string {
   const path = alertPath(alert, measured);
   if (typeof path === 'string') return path;
-  const found = alert.when && episodesOf(alert.when, path.span, measured);
+  const found = alert.when && episodesOf(alert.when, path, measured);
   if (!found) return `only a simulation has a time series of ${alert.when?.text ?? 'it'}, and only for some metrics`;
   const { scrape_interval: scrape, evaluation_interval: evaluation } = path.prometheus;
   const shortest = path.pending + Math.max(scrape, evaluation) / 2;
@@ -126,6 +136,9 @@ function isSentTo(manager: View<'alertmanager'>, alert: Alert, measured: Measure
   return typeof path !== 'string' && path.manager?.id === manager.id;
 }
 
+/** Seconds after which Prometheus sends a firing alert again: the default of `--rules.alert.resend-delay`. */
+const RESEND_DELAY = 60;
+
 /** The messages of a group of alerts. Alerts without a time series are ignored. */
 function groupMessages(alerts: readonly Alert[], manager: View<'alertmanager'>, measured: Measured): readonly Notification[] {
   const firing = (alert: Alert | null): readonly FiringPeriod[] => {
@@ -136,10 +149,24 @@ function groupMessages(alerts: readonly Alert[], manager: View<'alertmanager'>, 
     muted,
     times: firing(viewAt(measured.architecture, by, 'alert')),
   }));
+  const stopped = measured.stoppedSteps(manager.id);
+  const step = measured.measurements.timeline?.step ?? 1;
+  const isStopped = (at: number): boolean => stopped[Math.min(stopped.length - 1, Math.floor(at / step))] === true;
+  // A manager that is down before its first message gets the alert again after its return.
+  const received = (period: FiringPeriod): FiringPeriod[] => {
+    const missed = [period.from + manager.group_wait, period.from].find(isStopped);
+    if (missed === undefined) return [period];
+    const back = stopped.indexOf(false, Math.floor(missed / step));
+    return back < 0 ? [] : received({ ...period, from: back * step + RESEND_DELAY });
+  };
   return notificationsOf(
-    alerts.flatMap(firing),
+    alerts
+      .flatMap(firing)
+      .flatMap(received)
+      .filter(({ from, to }) => from <= to),
     { wait: manager.group_wait, interval: manager.group_interval, repeat: manager.repeat },
-    ({ alert }, at) => muting.some(({ muted, times }) => muted === alert && times.some(({ from, to }) => from <= at && at <= to)),
+    ({ alert }, at) =>
+      isStopped(at) || muting.some(({ muted, times }) => muted === alert && times.some(({ from, to }) => from <= at && at <= to)),
   );
 }
 

@@ -1,6 +1,7 @@
 // The condition of an alert over the time of a run, as its Prometheus rule computes it.
 import type { Measured, View } from '../../contracts/behaviour.js';
 import { holds } from '../../contracts/scenarios/expectations.js';
+import { uncountedSteps, unevaluatedSteps } from './blind-times.js';
 
 type Condition = NonNullable<View<'alert'>['when']>;
 
@@ -20,17 +21,29 @@ interface Course {
   readonly healthy?: readonly [amount: number, weight: number];
 }
 
+/** The sources of a rule. `span` is in seconds, and `targets` are the ids of the scraped components. */
+interface RuleInputs {
+  readonly span: number;
+  readonly targets: readonly string[];
+  readonly prometheus: View<'prometheus'>;
+}
+
 /** The share of the requests above the 99th percentile. */
 const TAIL = 0.01;
 
 /** The episodes of a condition whose metric is taken over the last `span` seconds, and the end of the run. Null without a time series. */
-export function episodesOf(when: Condition, span: number, measured: Measured): { episodes: Episode[]; end: number } | null {
+export function episodesOf(
+  when: Condition,
+  { span, targets, prometheus }: RuleInputs,
+  measured: Measured,
+): { episodes: Episode[]; end: number } | null {
   const step = measured.measurements.timeline?.step;
-  const course = when.subjectKind === 'flow' ? flowCourse(when, measured) : gaugeCourse(when, measured);
+  const course = when.subjectKind === 'flow' ? flowCourse(when, targets, measured) : gaugeCourse(when, measured);
   if (!course || step === undefined) return null;
   const firstFault = Math.min(...(measured.scenario?.events ?? []).map(({ at }) => at));
   const values = movingValues(course, Math.max(1, span / step), Math.floor(firstFault / step));
-  const isTrue = values.map((value) => value !== null && holds(value, when.comparison, course.limit));
+  const isUnevaluated = unevaluatedSteps(prometheus.id, targets, Math.max(1, Math.ceil(span / step)), measured);
+  const isTrue = values.map((value, index) => value !== null && !isUnevaluated(index) && holds(value, when.comparison, course.limit));
   const episodes: Episode[] = [];
   for (let index = 0; index < isTrue.length; index++) {
     if (isTrue[index] !== true || isTrue[index - 1] === true) continue;
@@ -41,13 +54,18 @@ export function episodesOf(when: Condition, span: number, measured: Measured): {
 }
 
 /** Each step counts with its requests, as it does in a quotient of counters. */
-function flowCourse({ subject, metric, limit }: Condition, { architecture, measurements }: Measured): Course | null {
+function flowCourse({ subject, metric, limit }: Condition, targets: readonly string[], measured: Measured): Course | null {
+  const { architecture, measurements } = measured;
   const flow = measurements.timeline?.flows[architecture.flows.findIndex(({ name }) => name === subject)];
   if (!flow) return null;
-  const { throughput: answers, errors, p99, service } = flow;
-  const failures = service?.failures ?? errors.map((share, step) => failuresOf(share, answers[step] ?? 0));
+  const { throughput, errors, p99, service } = flow;
+  const isUncounted = uncountedSteps(subject, targets, measured);
+  const counted = (rates: readonly number[]): number[] => rates.map((rate, step) => (isUncounted(step) ? 0 : rate));
+  const answers = counted(throughput);
+  const failed = service?.failures ?? errors.map((share, step) => failuresOf(share, throughput[step] ?? 0));
+  const failures = counted(failed);
   const requests = answers.map((count, step) => count + (failures[step] ?? 0));
-  const usual = sum(requests) / Math.max(1, requests.length);
+  const usual = (sum(throughput) + sum(failed)) / Math.max(1, requests.length);
   const steps = requests.map(() => 1);
   switch (metric) {
     case 'errors':

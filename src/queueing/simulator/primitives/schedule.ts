@@ -148,6 +148,10 @@ class Planner {
           case 'flush':
             this.add({ at, do: 'flush', store: effect.store, share: effect.share ?? 1, node: effect.node ?? null });
             break;
+          case 'slow_expiry':
+            for (const { after, seconds } of expiryDelays(Math.min(end - at, effect.ttl), effect.factor))
+              this.add({ at: at + after, do: 'skew', store: effect.store, seconds: -seconds });
+            break;
           case 'skew': {
             const { store, seconds } = effect;
             this.addPair(at, end, { do: 'skew', store, seconds }, { do: 'skew', store, seconds: -seconds });
@@ -433,4 +437,15 @@ function append(spans: Map<number, Span[]>, key: number, span: Span): void {
 
 function product(values: readonly number[]): number {
   return values.reduce((factor, value) => factor * value, 1);
+}
+
+const EXPIRY_STEPS = 40;
+
+/** The steps that slow a clock by a factor for some seconds. The first ones are the shortest, because the run can end long before. */
+function expiryDelays(seconds: number, factor: number): { readonly after: number; readonly seconds: number }[] {
+  const startOf = (step: number): number => seconds * (step / EXPIRY_STEPS) ** 2;
+  return Array.from({ length: EXPIRY_STEPS }, (_, step) => ({
+    after: startOf(step),
+    seconds: (startOf(step + 1) - startOf(step)) * (1 - 1 / factor),
+  }));
 }

@@ -4,6 +4,7 @@ import type { Behaviour } from '../../../contracts/behaviour.js';
 import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
 import { componentAt, viewsOf } from '../../../contracts/view.js';
 import { coresOf, roughEstimate, workOf, type Work } from '../job-work.js';
+import { delayedTo, longestOutage } from './outage.js';
 import { batchLimitsOf, limitedByText } from '../../../contracts/deployment/batch-limits.js';
 
 export const job: Behaviour<'job'> = {
@@ -15,7 +16,8 @@ export const job: Behaviour<'job'> = {
     }
   },
   visit: (_, visit) => visit.then(),
-  measure: (view, { architecture, costs, flowShare }) => {
+  measure: (view, measured) => {
+    const { architecture, costs, flowShare } = measured;
     const work = workOf(view, architecture, flowShare);
     if (typeof work === 'string') {
       const missing = unknown(work);
@@ -32,10 +34,15 @@ export const job: Behaviour<'job'> = {
     }
     const cluster = viewsOf(architecture, 'analytics_cluster').find(({ id }) => id === view.on);
     const cores = cluster ? coresOf(cluster) : 1;
+    const outage = cluster ? longestOutage(cluster.id, measured) : 0;
     return {
-      makespan: roughEstimate(
-        work.makespan,
-        `reading in waves, shuffling and processing in each later stage, then writing${limitedByText(work.transfers, flowShare)}`,
+      // A run is due within each interval of the outage.
+      makespan: delayedTo(
+        outage - view.every,
+        roughEstimate(
+          work.makespan,
+          `reading in waves, shuffling and processing in each later stage, then writing${limitedByText(work.transfers, flowShare)}`,
+        ),
       ),
       data_read: known(work.bytes, 'size of the dataset'),
       shuffle_bytes: known(work.shuffled, 'size × shuffle × (stages - 1)'),
@@ -43,7 +50,7 @@ export const job: Behaviour<'job'> = {
       core_utilisation: roughEstimate(Math.min(1, work.coreSeconds / (work.makespan * cores)), 'core time of its tasks / cores × makespan'),
       stragglers: roughEstimate(work.waiting, 'time of the slowest task beyond the mean, over all stages'),
       cost_per_run: costOf(work, cores, costs.get(view.on ?? '')),
-      freshness: roughEstimate(view.every + work.makespan, 'interval + makespan'),
+      freshness: delayedTo(outage, roughEstimate(view.every + work.makespan, 'interval + makespan')),
     };
   },
 };

@@ -1,9 +1,9 @@
 import { restOf, type FlowStep } from '../../../../model/index.js';
-import type { Estimate, Popularity, Step, Store } from '../../../../queueing/network/index.js';
+import type { Effect, Estimate, Popularity, Step, Store } from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
 import { withinGrace } from '../../../contracts/primitives/cache-staleness.js';
 import { byLocation } from '../../../contracts/primitives/by-location.js';
-import { callsByCallee, ownCall, perSecond } from '../../../contracts/call-graph.js';
+import { callsByCallee, ownCall, perSecond, type CallIn } from '../../../contracts/call-graph.js';
 import { datasetSize } from '../../../contracts/metrics/storage-use.js';
 import { derive, known, unknown } from '../../../contracts/metrics/estimate.js';
 import { popularityOf } from '../../../contracts/metrics/records.js';
@@ -15,11 +15,16 @@ import { recordSize } from '../../../contracts/record-size.js';
 import { unsafeRequestsOf } from '../../../contracts/unsafe-requests.js';
 import { sizeOf } from '../../../contracts/call-size.js';
 import { sum } from '../../../../base/index.js';
+import { durationOf } from '../../../contracts/scenarios/duration.js';
+import { originOutages } from './origin-outages.js';
 
 type Cdn = View<'cdn'>;
 
 /** Share of text that compression saves. Our estimate. */
 const TEXT_COMPRESSION = 0.7;
+
+/** Share of the entries that may expire too early in an outage of the origin. Below it, the fluid model can run the scenario. */
+const VISIBLE_EXPIRY = 0.02;
 
 /**
  * Requests are spread evenly over P points of presence. One store represents all of them: it has the capacity of one point, receives all requests, and
@@ -44,6 +49,21 @@ export const cdn: Behaviour<'cdn'> = {
     const stores = cachesOf(view, net).flatMap(({ role }) => net.lookup(view.id, role) ?? []);
     if (stores.length === 0 || event.target.part !== null) return null;
     return [{ at: event.at, duration: null, effects: stores.map((store) => ({ effect: 'flush', store, share: event.amount ?? 1 })) }];
+  },
+
+  // Without new entries, the store is like the real points when its entries age P times as slowly.
+  derivedDisruptions: (view, disruptions, net, scenario) => {
+    if (view.mode === 'push' || view.stale_while_revalidate) return [];
+    const fetches = fetchesOf(view, net).map(({ call }) => call.onMiss ?? onward(view, { call, onMiss: null }));
+    return originOutages(fetches, disruptions, net).flatMap(({ from, to }) => {
+      const seconds = Math.min(to, durationOf(scenario) ?? Infinity) - from;
+      const effects = cachesOf(view, net).flatMap(({ role, store: { represents: factor = 1 } }): Effect[] => {
+        const store = net.lookup(view.id, role);
+        const isVisible = view.ttl > 0 && (factor - 1) * seconds > VISIBLE_EXPIRY * view.ttl;
+        return store !== null && isVisible ? [{ effect: 'slow_expiry', store, factor, ttl: view.ttl }] : [];
+      });
+      return effects.length > 0 ? { at: from, duration: to === Infinity ? null : to - from, effects } : [];
+    });
   },
 
   measure: (view, measured) => {
@@ -90,11 +110,14 @@ interface Cache {
   readonly store: Store;
 }
 
+/** The calls that its caches can answer. */
+function fetchesOf(view: Cdn, { architecture }: Pick<NetworkBuilder, 'architecture'>): CallIn[] {
+  return (callsByCallee(architecture).get(view.id) ?? []).filter(({ call }) => unsafeRequestsOf(call, architecture).share < 1);
+}
+
 /** A client with a cache key of its own fills its entries alone, as a point of presence does. */
 function cachesOf(view: Cdn, net: Pick<NetworkBuilder, 'architecture'>): Cache[] {
-  const fetches = (callsByCallee(net.architecture).get(view.id) ?? []).filter(
-    ({ call }) => unsafeRequestsOf(call, net.architecture).share < 1,
-  );
+  const fetches = fetchesOf(view, net);
   const groups = new Map(fetches.map(({ call: { cachedFor } }) => [cachedFor?.users, cachedFor?.clients ?? 1]));
   if (groups.size === 0) groups.set(undefined, 1);
   return [...groups].map(([users, clients], index) => ({
@@ -139,7 +162,7 @@ function refresh(view: Cdn, store: Store, index: number, origin: Step, net: Netw
 }
 
 /** The next steps of the flow, or a call of the origin when the flow has none. */
-function onward(view: Cdn, visit: Visit): readonly FlowStep[] {
+function onward(view: Cdn, visit: Pick<Visit, 'call' | 'onMiss'>): readonly FlowStep[] {
   const { then } = visit.call;
   if (view.origin === undefined || then.length > 0 || visit.onMiss !== null) return then;
   return [ownCall(view.id, view.origin, null, visit.call)];

@@ -1,4 +1,5 @@
-import type { Behaviour } from '../../../contracts/behaviour.js';
+import type { Estimate } from '../../../../queueing/network/index.js';
+import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js';
 import { known, unknown } from '../../../contracts/metrics/estimate.js';
 import { detectionOf, isCausedByFault, messages, measuredInRun, alertPath } from '../alarms.js';
 
@@ -12,7 +13,9 @@ export const alert: Behaviour<'alert'> = {
       return { detection_time: unknown(`undetected: ${path}`), pages: known(0, path), false_alarms: known(0, path) };
     const sent = messages(view, measured);
     const delay = known(path.span + path.seen + path.pending + path.sent, 'maximum: window + scrape + evaluation + `for` + group wait');
-    if (typeof sent === 'string') return { detection_time: delay, pages: unknown(sent), false_alarms: unknown(sent) };
+    const hasFaults = Boolean(measured.measurements.run && measured.scenario?.events.length);
+    if (typeof sent === 'string')
+      return { detection_time: hasFaults ? unknown(sent) : delay, pages: unknown(sent), false_alarms: unknown(sent) };
     const faults = (measured.scenario?.events ?? []).flatMap((event) => {
       const found = detectionOf(event, measured, [view]);
       return found ? [found.after] : [];
@@ -21,9 +24,10 @@ export const alert: Behaviour<'alert'> = {
       detection_time:
         measured.scenario === null || measured.scenario.events.length === 0
           ? delay
-          : faults.length > 0
-            ? measuredInRun(Math.max(...faults), 'longest time from a fault to its first message')
-            : unknown('undetected: its condition was never true for long enough'),
+          : (missedByOutage(view, measured) ??
+            (faults.length > 0
+              ? measuredInRun(Math.max(...faults), 'longest time from a fault to its first message')
+              : unknown('undetected: its condition was never true for long enough'))),
       pages: measuredInRun(sent.length, 'messages during the run'),
       false_alarms: measuredInRun(
         sent.filter((message) => !isCausedByFault(message, measured)).length,
@@ -32,3 +36,18 @@ export const alert: Behaviour<'alert'> = {
     };
   },
 };
+
+/** The least detection time of a fault that only an outage hides from the alert. Null without such a fault. */
+function missedByOutage(view: View<'alert'>, measured: Measured): Estimate | null {
+  // A spread would compute all fields.
+  const running = Object.create(measured, { stoppedSteps: { value: () => [] } }) as Measured;
+  const missed = measured.scenario?.events.filter((event) => !detectionOf(event, measured, [view]) && detectionOf(event, running, [view]));
+  if (!missed?.length) return null;
+  const end = measured.period.until ?? 0;
+  return {
+    ...unknown(
+      'undetected: nobody is notified while its Prometheus or its Alertmanager is down, or no request reaches a scraped component',
+    ),
+    atLeast: Math.max(0, end - Math.max(...missed.map(({ at }) => at))),
+  };
+}

@@ -6,6 +6,8 @@ import { addStation, MAIN, stationFault } from '../../../contracts/primitives/se
 import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
 import { serviceTime } from '../../../contracts/primitives/service-time.js';
 import { viewAt } from '../../../contracts/view.js';
+import { ownerRole } from '../../../contracts/primitives/network-builder.js';
+import { periodsWithoutMaster } from './masters.js';
 import { healthTimes } from './health.js';
 import { itemsPerCall, callsByCallee } from '../../../contracts/call-graph.js';
 import { engineOf } from './engines/index.js';
@@ -56,6 +58,14 @@ export const searchEngine: Behaviour<'search_engine'> = {
     // Shards are assigned to the nodes in turn.
     const node = part === 'node' ? index : (((index ?? 1) - 1) % nodesOf(view)) + 1;
     return stationFault(view.id, { ...event, target: { ...event.target, part: 'replica', index: node } }, net);
+  },
+
+  // A cluster without a master rejects writes and answers queries: the default of `cluster.no_master_block`.
+  derivedDisruptions: (view, disruptions, net) => {
+    const to = net.lookup(view.id, ownerRole(INDEX));
+    if (to === null) return [];
+    const effects = [{ effect: 'errors', from: null, to, share: 1, cause: 'unavailable' }] as const;
+    return periodsWithoutMaster(view, disruptions, net).map((period) => ({ ...period, effects }));
   },
 
   measure: (view, measured) => {

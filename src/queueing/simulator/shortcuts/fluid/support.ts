@@ -102,6 +102,7 @@ const FEATURES: Readonly<Record<string, string>> = {
   throttle: 'the throttling',
   pause_replication: 'the paused replication',
   skew: 'the clock skew',
+  slow_expiry: 'the expiry of entries without an origin',
   poison: 'the poison message',
   take_memory: 'the memory pressure',
 };

@@ -1,6 +1,7 @@
 import type { SearchEngine } from '../engine.js';
 
 export const solr: SearchEngine = {
+  hasCoordinator: true,
   container: () => ({ image: 'solr:9', command: ['solr-precreate', 'app'], port: 8983, data: '/var/solr' }),
   aws: { unsupported: 'Solr is not exported, because AWS has no managed Solr. Use `engine: opensearch`, or run it yourself.' },
   kubernetes: 'Solr Operator',

@@ -1,0 +1,38 @@
+// The times in which a CDN can fetch nothing.
+import { isKind, type FlowStep } from '../../../../model/index.js';
+import type { Disruption } from '../../../../queueing/network/index.js';
+import type { NetworkBuilder } from '../../../contracts/behaviour.js';
+
+/** The kinds that make their only call for every request. */
+const FORWARDERS = ['load_balancer', 'waf', 'app_server'];
+
+/** The periods in which a component is down that all fetches need, in seconds. They do not overlap. */
+export function originOutages(
+  fetches: readonly (readonly FlowStep[])[],
+  disruptions: readonly Disruption[],
+  net: NetworkBuilder,
+): { from: number; to: number }[] {
+  const [first = [], ...others] = fetches.map((steps) => neededBy(steps, net));
+  const needed = first.filter((id) => others.every((ids) => ids.includes(id)));
+  const outages = disruptions.filter((each) => needed.some((id) => stops(each, id, net)));
+  const merged: { from: number; to: number }[] = [];
+  for (const { at, duration } of outages.toSorted((one, other) => one.at - other.at)) {
+    const last = merged.at(-1);
+    const to = at + (duration ?? Infinity);
+    if (last && at <= last.to) last.to = Math.max(last.to, to);
+    else merged.push({ from: at, to });
+  }
+  return merged;
+}
+
+function neededBy([step, another]: readonly FlowStep[], net: NetworkBuilder): string[] {
+  if (another || step?.step !== 'call' || step.mode === 'async' || step.onFailure || step.onMiss) return [];
+  const callee = net.component(step.to);
+  return [step.to, ...(callee && FORWARDERS.some((kind) => isKind(callee, kind)) ? neededBy(step.then, net) : [])];
+}
+
+function stops({ effects }: Disruption, id: string, net: NetworkBuilder): boolean {
+  const stopped = effects.flatMap((each) => (each.effect === 'down' && each.replicas === null ? each.station : []));
+  const stations = net.stations(id);
+  return stations.length > 0 && stations.every((station) => stopped.includes(station));
+}
