@@ -48,7 +48,7 @@ export const FAULT_SUPPORT: Readonly<Partial<Record<KindName, FaultSupport>>> = 
   message_queue: {
     handled: 'lag_slope lost_messages dead_letters duplicates rebalances under_replicated duplicate_effects diverged_writes',
   },
-  cache: { design: 'hit_ratio_gain warm_up', handled: 'lost_writes stale_reads stale_age missed_own_writes lost_updates' },
+  cache: { design: 'hit_ratio_gain warm_up', handled: 'stampede_size lost_writes stale_reads stale_age missed_own_writes lost_updates' },
   data_store: { handled: 'missed_own_writes lost_updates duplicate_effects diverged_writes' },
   sql_database: { design: 'shard_imbalance scan_share', handled: `${REPLICATION} conflicts aborts` },
   document_database: { design: 'shard_imbalance', handled: `${REPLICATION} rolled_back_writes` },
