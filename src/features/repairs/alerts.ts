@@ -15,24 +15,29 @@ function alertsOn({ results, architecture, flows: harmed }: Site): Option[] {
     .map(({ to }) => to)
     .filter((id) => results.components[id]?.metrics.lag);
   const notify = viewsOf(architecture, 'alert').find((each) => each.notify !== undefined)?.notify;
-  const window = quantityLiteral(Math.max(60, 4 * (viewsOf(architecture, 'prometheus')[0]?.scrape_interval ?? 0)), 'duration');
+  const window = Math.max(60, 4 * (viewsOf(architecture, 'prometheus')[0]?.scrape_interval ?? 0));
   const receiver = notify === undefined ? '' : `  notify: ${quoteText(notify)}`;
-  const stalled = flows.map((flow) => [
-    flow,
-    `throughput(${flow}) < ${quantityLiteral((results.flows[flow]?.throughput?.value ?? 0) / 10, 'rate', 1)}`,
-  ]);
+  const fallenTo = (share: number): string[][] =>
+    flows.map((flow) => [
+      flow,
+      `throughput(${flow}) < ${quantityLiteral((results.flows[flow]?.throughput?.value ?? 0) * share, 'rate', 1)}`,
+    ]);
   const lagging = [...new Set(queues)].map((id) => [
     id,
     `lag(${id}) > ${Math.ceil(10 * (1 + (results.components[id]?.metrics.throughput?.value ?? 0)))}`,
   ]);
-  return [flows.map((flow) => [flow, `errors(${flow}) > 5%`]), stalled, lagging]
-    .filter((rules) => rules.length > 0)
-    .map((rules) => {
+  const lasting = `window: ${quantityLiteral(window, 'duration')}  for: 1m`;
+  return [
+    { rules: flows.map((flow) => [flow, `errors(${flow}) > 5%`]), timing: lasting },
+    { rules: fallenTo(0.1), timing: lasting },
+    { rules: lagging, timing: lasting },
+    // The rate of a dead target has a value only while its last samples are in the window.
+    { rules: fallenTo(0.5), timing: `window: ${quantityLiteral(2 * window, 'duration')}` },
+  ]
+    .filter(({ rules }) => rules.length > 0)
+    .map(({ rules, timing }) => {
       const text = rules
-        .map(
-          ([name = '', when]) =>
-            `alert ${name.replaceAll('.', '_')}_is_down { when: ${when}  window: ${window}  for: 1m  severity: page${receiver} }`,
-        )
+        .map(([name = '', when]) => `alert ${name.replaceAll('.', '_')}_is_down { when: ${when}  ${timing}  severity: page${receiver} }`)
         .join('\n');
       return { title: `Alert on ${rules.map(([, when]) => `\`${when}\``).join(', ')}`, changes: [{ change: 'add', after: null, text }] };
     });
