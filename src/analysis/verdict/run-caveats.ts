@@ -15,6 +15,7 @@ import { limitsOfRun, defaultItemTimeCaveat, exceededLimitCaveat, instantDetecti
 import { fitRangeCaveat } from '../origins/fit-uncertainty.js';
 import { assumptionCaveat } from '../origins/assumed-values.js';
 import { omittedFaultCaveat } from '../metrics/omitted-faults.js';
+import { unreadFaultCaveat } from './unread-faults.js';
 import { batchRunCaveat, slowedByBatches } from '../metrics/during-batches.js';
 import { scheduledRunCheck } from '../schedules/caveat.js';
 import { sharedStateCaveat } from '../records/shared-state.js';
@@ -55,7 +56,7 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     scheduledRunCheck(measured),
     (estimate, expectation) => sharedStateCaveat(estimate, expectation, architecture),
     (estimate, expectation) => growingBacklogCaveat(estimate, expectation, { network, experiment, measurements, results }, steadyState),
-    (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results),
+    (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results) ?? unreadFaultCaveat(estimate, expectation, measured),
     (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),
   ];
 }
