@@ -1,4 +1,4 @@
-// What the metrics of each kind support under a fault. A metric that the engine has not measured, and that is not listed here, is not known.
+// The metrics of each kind that are supported under a fault. A metric that the engine has not measured, and that is not listed here, is not known.
 import type { Architecture, Component, Value } from '../../model/index.js';
 import { callGraph } from '../contracts/call-graph.js';
 import type { KindName } from '../contracts/generated/kinds.js';
