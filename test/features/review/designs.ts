@@ -1,6 +1,16 @@
 import { createArchServices, loadArchitecture } from '../../../language/index.js';
 import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
-import { compareDesigns, designOf, reviewOf, type Comparison, type Design, type Review } from '../../../src/features/review/index.js';
+import {
+  compareDesigns,
+  designOf,
+  readPolicy,
+  reviewOf,
+  violations,
+  type Comparison,
+  type Design,
+  type Review,
+  type Simulate,
+} from '../../../src/features/review/index.js';
 
 export { exampleText as example } from '../../support/examples.js';
 
@@ -33,4 +43,27 @@ export function edited(text: string, find: string, replace: string, all = false)
   const parts = text.split(find);
   if (parts.length < 2 || (parts.length > 2 && !all)) throw new Error(`${JSON.stringify(find)} occurs ${parts.length - 1} times`);
   return parts.join(replace);
+}
+
+/** M/M/1 with a capacity of 100/s. */
+export const queue = (rate: number, more = ''): string =>
+  `users u { rate: ${rate}/s }\napp_server s { time: 10ms }\nflow f { u -> s }\nexpect mean(f) < 30ms\n${more}`;
+
+export const pool = (replicas: number, expectation = 'p99(f) < 1s'): string => `users u { rate: 50/s }
+app_server web { replicas: ${replicas}  time: 10ms }
+flow f { u -> web }
+scenario slowdown { duration: 10s  at 2s: slow web by 2x for 5s  ${expectation === '' ? '' : `expect ${expectation}`} }
+`;
+
+const CONDITIONS = 'breaking,objective,error,data-loss,fault,requirement,cost=1000%,never';
+
+/** The conditions that reject a change. */
+export function rejectedBy(reviewed: Review): string {
+  const policy = readPolicy(CONDITIONS);
+  if ('error' in policy) throw new Error(policy.error);
+  return violations(policy, [reviewed]).join();
+}
+
+export async function simulated(before: string, after: string, simulate: Simulate): Promise<Review> {
+  return reviewOf(await design(before), await design(after), { file: 'design.arch', simulate });
 }

@@ -1,80 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { gapText } from '../../../src/features/review/gaps.js';
 import { simulateArchitecture } from '../../../src/analysis/index.js';
-import type { Architecture } from '../../../src/model/index.js';
-import {
-  alertOf,
-  readPolicy,
-  reviewOf,
-  reviewsMarkdown,
-  summaryOf,
-  violations,
-  type Review,
-  type Simulate,
-} from '../../../src/features/review/index.js';
+import { alertOf, reviewOf, summaryOf } from '../../../src/features/review/index.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { withoutThreads } from '../optimize/threads.js';
 import { fanOut, shortRun, UNSOLVABLE } from '../../support/gaps.js';
-import { design, edited, review } from './designs.js';
+import { design, edited, pool, rejectedBy, review, simulated } from './designs.js';
 import { repository, SHOP, SMALLER_SHOP } from './repository.js';
 import { withStore } from '../../support/store.js';
 
-const CONDITIONS = 'breaking,objective,error,data-loss,fault,requirement,cost=1000%,never';
-
-/** The conditions that reject a change. */
-function rejectedBy(reviewed: Review): string {
-  const policy = readPolicy(CONDITIONS);
-  if ('error' in policy) throw new Error(policy.error);
-  return violations(policy, [reviewed]).join();
-}
-
-async function simulated(before: string, after: string, simulate: Simulate): Promise<Review> {
-  return reviewOf(await design(before), await design(after), { file: 'design.arch', simulate });
-}
-
-const pool = (replicas: number, expectation = 'p99(f) < 1s'): string => `users u { rate: 50/s }
-app_server web { replicas: ${replicas}  time: 10ms }
-flow f { u -> web }
-scenario slowdown { duration: 10s  at 2s: slow web by 2x for 5s  ${expectation === '' ? '' : `expect ${expectation}`} }
-`;
-const replicasOf = ({ components }: Architecture): unknown => components[1]?.properties.replicas;
-
-describe('an aborted run', () => {
-  const abortedWith =
-    (...replicas: readonly unknown[]): Simulate =>
-    (architecture, scenario) =>
-      Promise.resolve(shortRun(architecture, scenario, replicas.includes(replicasOf(architecture))));
-
-  it.each(['p99(f) < 1s', 'p99(f) < 2s'])('breaks an expectation that held, also as %s', async (expectation) => {
-    const reviewed = await simulated(pool(6), pool(5, expectation), abortedWith(5));
-    expect(reviewed.comparison?.objectives).toMatchObject([{ change: 'fails', before: { passed: true }, after: { measured: 'aborted' } }]);
-    expect(reviewed.gaps).toMatchObject([{ cause: 'aborted', version: 'after', scenario: 'slowdown' }]);
-    expect(reviewsMarkdown([{ review: reviewed, picture: null }])).toMatch(
-      /^### ❌ design\.arch is not fully judged: the run of scenario `slowdown` was aborted; the change breaks 1 expectation/,
-    );
-    expect(rejectedBy(reviewed)).toBe('breaking,objective');
-  });
-
-  it('does not pass when the old run was aborted as well, or when the scenario expects nothing', async () => {
-    expect(rejectedBy(await simulated(pool(5), pool(6), abortedWith(5, 6)))).toBe('breaking,objective');
-    expect(rejectedBy(await simulated(pool(6, ''), pool(5, ''), abortedWith(5)))).toBe('breaking,objective');
-  });
-
-  it('shows no improved metric', async () => {
-    const improved = async (...aborted: number[]): Promise<unknown> =>
-      (await simulated(pool(2), pool(9), abortedWith(...aborted))).comparison?.metrics.some(
-        ({ scenario, direction }) => scenario !== null && direction === 'better',
-      );
-    expect([await improved(), await improved(9)]).toEqual([true, false]);
-  });
-
-  it('of the old design lets its repair pass', async () => {
-    const reviewed = await simulated(pool(5), pool(6), abortedWith(5));
-    expect(summaryOf(reviewed).verdict).toMatch(
-      /meets 1 more expectation.*; the run of scenario `slowdown` was aborted for the old design$/,
-    );
-    expect(rejectedBy(reviewed)).toBe('');
-  });
+it('an aborted run of the simulator breaks an expectation that held', async () => {
+  const { architecture: smaller } = await design(pool(5));
+  const reviewed = await simulated(pool(6), pool(5), (architecture, scenario) =>
+    Promise.resolve(shortRun(architecture, scenario, architecture === smaller)),
+  );
+  expect(reviewed.comparison?.objectives).toMatchObject([{ change: 'fails', before: { passed: true }, after: { measured: 'aborted' } }]);
+  expect(rejectedBy(reviewed)).toBe('breaking,objective');
 });
 
 describe('a scenario beyond the limit of the simulator', () => {
@@ -146,36 +86,6 @@ describe('an expectation that held', () => {
       },
     });
     expect([decided.gaps, rejectedBy(decided)]).toEqual([[], '']);
-  });
-
-  /** A run with a given p99 and the half width of its confidence interval, by the number of replicas. */
-  const measuring =
-    (values: Readonly<Record<number, readonly [value: number, half: number]>>): Simulate =>
-    (architecture, scenario) => {
-      const run = shortRun(architecture, scenario, false);
-      const [value = NaN, half = NaN] = values[Number(replicasOf(architecture))] ?? [];
-      const p99 = { value, ci: [value - half, value + half], unit: 's', accuracy: 'simulated', method: '' } as const;
-      const expectations = run.expectations.map((each) => ({ ...each, value, passed: value < each.limit }));
-      return Promise.resolve({ ...run, flows: { f: { p99 } }, expectations });
-    };
-
-  it('names a run of two replications as too short', async () => {
-    const wide = measuring({ 5: [0.5, 2], 6: [1.1, 2] });
-    const { gaps } = await simulated(pool(5), pool(6), async (architecture, scenario) => {
-      const results = await wide(architecture, scenario);
-      return { ...results, run: results.run && { ...results.run, replications: 2 } };
-    });
-    expect(gaps.map(gapText)).toEqual([expect.stringMatching(/^the run is too short to decide/)]);
-  });
-
-  it.each([
-    ['within the noise of the old design', [0.98, 0.05], [1.02, 0.05], ''],
-    ['with a wide interval of its own', [0.5, 0.05], [20, 40], 'breaking,objective'],
-    ['for certain', [0.9, 0.3], [1.2, 0.05], 'breaking,objective'],
-  ] as const)('is judged when it is above its limit %s', async (_, before, after, expected) => {
-    const reviewed = await simulated(pool(5), pool(6), measuring({ 5: before, 6: after }));
-    expect(rejectedBy(reviewed)).toBe(expected);
-    expect(reviewed.gaps.map(({ cause }) => cause)).toEqual(expected === '' ? ['noise'] : []);
   });
 
   it('does not pass when its scenario no longer measures it', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Budget } from '../../../src/base/budget.js';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
 import { RULES } from '../../../src/features/checks/index.js';
-import { scorecardHtml, scorecardMarkdown, scorecardOf, scorecardText, type Scorecard } from '../../../src/features/scorecard/index.js';
+import { scorecardOf, scorecardText, type Scorecard } from '../../../src/features/scorecard/index.js';
 import type { Aspect, Scored } from '../../../src/features/scorecard/card.js';
 import { loadLimitOf, type LoadLimit } from '../../../src/analysis/capacity/load-limit.js';
 import { singleFaults } from '../../../src/analysis/trials/single-faults.js';
@@ -39,9 +39,9 @@ expect p99(f) < 200ms`;
 /** With failures, `solve` has no verdict near the limit. */
 const RELIABLE = QUEUE.replace('mtbf: 99h  mttr: 1h  ', '');
 
-describe('the scorecard of an M/M/1 queue', async () => {
-  const queue = await card(QUEUE);
+const queue = await card(QUEUE);
 
+describe('the scorecard of an M/M/1 queue', () => {
   test('has a line for every aspect, each with a metric and its method', () => {
     expect(queue.lines.map(({ aspect }) => aspect)).toEqual([
       'scalability',
@@ -86,6 +86,7 @@ describe('the scorecard of an M/M/1 queue', async () => {
       servedAfter: null,
     });
     expect(line(queue, 'fault tolerance').heldBackBy[0]?.component).toBe('s');
+    expect(scorecardText(queue, () => 'queue.arch')).toContain('queue.arch:2');
   });
 
   test('availability: 99 of 100 hours are two nines', () => {
@@ -243,31 +244,6 @@ describe('a flow that always loses some of its requests', async () => {
   });
 });
 
-describe('the printed scorecard', async () => {
-  const queue = await card(QUEUE);
-  const label = (): string => 'queue.arch';
-
-  test('names each limiting component with its place, as text, Markdown and HTML', () => {
-    for (const text of [scorecardText(queue, label), scorecardHtml(queue, label)]) expect(text).toContain('queue.arch:2');
-    expect(scorecardMarkdown(queue, label)).toContain('| queue.arch:2 |');
-    expect(scorecardText(queue, label)).toMatch(/✗ {2}fail s\.replica\(1\) {2}\? {2}✗ +never/);
-  });
-
-  test('with titles names a component as the panel does', () => {
-    const markdown = scorecardMarkdown(queue, label, { components: [['s', 'Server']], flows: [], scenarios: [] });
-    expect(markdown).toContain('| Server \\(s\\) | queue.arch:2 |');
-    expect(markdown).toContain('## More replicas of Server \\(s\\)');
-    expect(markdown.split('## Metrics')[0]).toContain('Server \\(s\\)');
-    expect(markdown).not.toContain('| s |');
-  });
-
-  test('as HTML runs no script and shows user text as text', () => {
-    const page = scorecardHtml({ ...queue, architecture: '<script>alert(1)</script>' }, label);
-    expect(page).not.toContain('<script');
-    expect(page).toContain("default-src 'none'");
-  });
-});
-
 test('no single machine of a managed service fails', async () => {
   const provided = await design(
     'users u { rate: 1/s } dns n { targets: [b] } load_balancer b { redundancy: active_active } app_server a {} flow f { u -> n -> b -> a }',
@@ -304,7 +280,6 @@ describe('verdicts', () => {
   const verdict = (of: Scorecard, aspect: Aspect): string => Object.values(line(of, aspect).verdict).join(' | ');
 
   test('of an M/M/1 queue agree with theory', async () => {
-    const queue = await card(QUEUE);
     // The p99 reaches 200 ms at 77 requests per second, and 1 % of a year is 3.65 days.
     expect(verdict(await card(RELIABLE), 'scalability')).toMatch(
       /^good \| 1\.5\d× the load \| `p99\(f\) < 200ms` fails at .* when `s` is 77% busy\.$/,

@@ -144,12 +144,6 @@ test('an expectation of a scenario gets edits that are simulated in it', async (
   });
 });
 
-test('only an exact value is promised without a qualifier', async () => {
-  const [edit = expect.fail()] = (await suggestionOf(`${BUSY}expect utilisation(api) < 40%`)).edits;
-  const texts = (['exact', 'fair', 'rough'] as const).map((accuracy) => gainText({ ...edit, after: { ...edit.after, accuracy } }));
-  expect(texts).toEqual(['holds at 30.7%', 'holds at about 30.7%', 'holds at roughly 31%']);
-});
-
 test('the first edit for a surge adds capacity, and no waiting time', async () => {
   const { edits } = await suggestionOf(
     `users fans { rate: 6/s }

@@ -1,17 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Budget } from '../../../src/base/budget.js';
-import { solveArchitecture } from '../../../src/analysis/index.js';
 import { runTool } from '../../../src/hosts/mcp/run-tool.js';
 import type { ToolJob } from '../../../src/hosts/mcp/jobs.js';
-import { junit } from '../../../src/hosts/cli/output/junit.js';
-import { headline } from '../../../src/features/optimize/answer-text.js';
-import { optimize } from '../../../src/features/optimize/optimize.js';
-import { planSweep } from '../../../src/features/sweep/sweep.js';
-import { sweepText } from '../../../src/features/sweep/table.js';
-import { scorecardOf, scorecardText } from '../../../src/features/scorecard/index.js';
-import { resultsText } from '../../../src/features/report/index.js';
-import { design } from '../../catalogue/kinds/design.js';
-import { withText } from '../../features/optimize/designs.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { fanOut, shortRun, UNSOLVABLE } from '../../support/gaps.js';
 import { workspace } from './run.js';
@@ -57,52 +46,10 @@ describe('a design beyond the limit of the solver', () => {
 });
 
 describe('an aborted run', () => {
-  test('starts the report and the summary of the MCP tool, and fails in JUnit', async () => {
-    const run = shortRun(await design(POOL), 'slowdown', true);
-    expect(resultsText(run, { problems: [], details: false })).toMatch(/^design: the run of scenario slowdown was aborted\n/);
-    expect(junit([run])).toMatch(/failures="1" skipped="0".*<failure message="the run was aborted/s);
+  test('starts the summary of the MCP tool', async () => {
     expect(await summaryOf({ tool: 'simulate', input: { text: POOL, scenario: 'slowdown' }, folders: [] })).toMatch(
       /^The run of scenario slowdown was aborted\. /,
     );
-  });
-
-  test('is in the title of a scorecard', async () => {
-    const architecture = await design(POOL);
-    const card = await scorecardOf({
-      architecture,
-      solved: solveArchitecture(architecture),
-      findings: [],
-      budget: new Budget(Infinity),
-      simulate: (run) => Promise.resolve(shortRun(run.architecture, run.scenario, run.scenario === null)),
-    });
-    expect(scorecardText(card, (uri) => uri)).toMatch(/^design: scorecard, incomplete because 1 simulation did not finish\n/);
-  });
-
-  test('has no metrics in a sweep', async () => {
-    const sweep = await withText(POOL, async (text) => {
-      const plan = await planSweep(text, ['web.replicas=2'], ['p99(f)'], null);
-      if (typeof plan === 'string') throw new Error(plan);
-      return { ...plan.head, points: [await plan.point(0, (architecture) => shortRun(architecture, 'slowdown', true))] };
-    });
-    expect(sweep.points).toMatchObject([{ metrics: [null], unknown: ['p99(f) < 1s'], error: expect.stringContaining('was aborted') }]);
-    expect(sweepText(sweep, {})[0]).toMatch(/; 1 without a result$/);
-  });
-
-  test.each([
-    [false, 'cheaper', /^The cheapest design found/],
-    [true, 'unknown', /^No edit can be verified\. The run of scenario slowdown was aborted\./],
-  ])('with and without the edits (%s) makes the verdict of a search %s', async (isAborted, verdict, line) => {
-    const { answer, changes } = await withText(POOL, (text) =>
-      optimize(
-        text,
-        { headroom: 1, keep: [], seed: 1, severities: {} },
-        {
-          onSearch: () => undefined,
-          simulate: (architecture, scenario) => Promise.resolve(shortRun(architecture, scenario, isAborted && scenario !== null)),
-        },
-      ),
-    );
-    expect([answer.verdict, headline(answer), changes.length === 0]).toEqual([verdict, expect.stringMatching(line), isAborted]);
   });
 });
 

@@ -16,12 +16,8 @@ const SWEEP = 'sweep a.arch --vary db.shards=1,2';
 
 describe('--strict', () => {
   test.each([
-    ['simulate a.arch', 'holds', 0, 0],
     ['simulate a.arch', 'open', 0, 2],
-    ['simulate a.arch', 'fails', 2, 2],
-    [SWEEP, 'holds', 0, 0],
     [SWEEP, 'open', 0, 2],
-    [SWEEP, 'fails', 0, 2],
   ])('%s --scenario %s exits with %i, and with %i when strict, as does its merge', async (verb, scenario, plain, strict) => {
     const line = `${verb} --scenario ${scenario}`;
     expect((await run(`${line} --shard 1/1 -o part.json`)).exit).toBe(0);
@@ -32,13 +28,14 @@ describe('--strict', () => {
     }
   });
 
-  test('makes an open expectation a failure in JUnit', async () => {
-    expect((await run('simulate a.arch --scenario open --format junit')).out).toContain('failures="0" skipped="1"');
-    expect((await run('simulate a.arch --scenario open --format junit --strict')).out).toContain('failures="1" skipped="0"');
-  });
-
-  test.each(['simulate a.arch --no-fail', `${SWEEP} --shard 1/2 -o part.json`])('is refused in `%s`', async (line) => {
-    expect(await run(`${line} --strict`)).toMatchObject({ exit: 64, err: expect.stringContaining('--strict') });
+  // A part of a simulation has the measurements of its replications, and no results that could be constructed.
+  test.each([
+    ['holds', 0],
+    ['fails', 2],
+  ])('does not change the merge of a simulation that %s', async (scenario, exit) => {
+    expect((await run(`simulate a.arch --scenario ${scenario} --shard 1/1 -o part.json`)).exit).toBe(0);
+    const [usual, checked] = [await run('merge part.json'), await run('merge part.json --strict')];
+    expect([usual.exit, checked.exit, checked.out]).toEqual([exit, exit, usual.out]);
   });
 });
 

@@ -17,13 +17,10 @@ const spandrel = (args: string): ReturnType<typeof command> => withoutThreads(()
 test('report lists weaknesses, which do not change its exit code', async () => {
   const weaknesses = [{ id: 'retry-storm/api', file: 'storm.arch', line: 2 }];
   expect(await spandrel('report storm.arch --format json')).toMatchObject({ exit: 0, json: { weaknesses, search: { leftOut: [] } } });
-  expect((await spandrel('report storm.arch')).out).toMatch(/Weaknesses.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
+  const { out } = await spandrel('report storm.arch');
+  expect(out).toMatch(/fault tolerance +Review.*has\s+a\s+weakness:\s+retry\s+storm/s);
+  expect(out).toMatch(/Weaknesses.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
   expect((await spandrel('report storm.arch --format json --no-search')).json).not.toHaveProperty('weaknesses');
-});
-
-test('an aspect with a weakness is not good', async () => {
-  expect((await spandrel('report storm.arch --no-search')).out).toMatch(/fault tolerance +Good/);
-  expect((await spandrel('report storm.arch')).out).toMatch(/fault tolerance +Review.*has\s+a\s+weakness:\s+retry\s+storm/s);
 });
 
 test.each([

@@ -1,0 +1,118 @@
+/** Small results for tests of rankings, sentences and exit codes. No engine computes them. */
+import { judge } from '../../src/analysis/verdict/judge.js';
+import type { ExpectationResult, MetricValue, Results } from '../../src/catalogue/contracts/metrics/results.js';
+import type { VerdictCause } from '../../src/catalogue/contracts/scenarios/cause.js';
+import { evaluate } from '../../src/catalogue/contracts/scenarios/expectations.js';
+import type { FaultTrial, Scorecard } from '../../src/features/scorecard/card.js';
+import type { SuggestedEdit } from '../../src/features/suggest/suggestion.js';
+import type { Weakness } from '../../src/features/weaknesses/weakness.js';
+import type { Architecture } from '../../src/model/index.js';
+
+const PLACE = { file: 'file:///design.arch', line: 2 };
+
+/** A failure without a cause starts the simulations that search for one. */
+export const KNOWN_CAUSE: VerdictCause = { type: 'latency', percentile: null, total: 1, delays: [] };
+
+export function expectationResult(fields: Partial<ExpectationResult> = {}): ExpectationResult {
+  return { text: 'p99(f) < 1s', value: 0.5, limit: 1, unit: 's', passed: true, reason: null, ...PLACE, ...fields };
+}
+
+interface RunValues {
+  /** Seconds, for every flow. Null when it was not measured. */
+  readonly latency?: number | null;
+  /** Half the width of its confidence interval. */
+  readonly half?: number;
+  readonly isAborted?: boolean;
+}
+
+/** A run of two replications with only the mean and the p99 of each flow, and the verdicts that follow from them. */
+export function constructedRun(architecture: Architecture, scenario: string | null, values: RunValues = {}): Results {
+  const { latency = 0.01, half = 0.001, isAborted = false } = values;
+  const ci = latency === null ? null : ([latency - half, latency + half] as const);
+  const time: MetricValue = { value: latency, ci, unit: 's', accuracy: 'simulated', method: 'constructed' };
+  const flows = Object.fromEntries(architecture.flows.map(({ name }) => [name, { mean: time, p99: time }]));
+  const figures = { flows, components: {}, whole: {} };
+  const run = { events: 1000, simulatedSeconds: 10, warmupSeconds: 0, wallSeconds: 0, replications: 2, ...(isAborted && { abortedAt: 7 }) };
+  const owner = scenario === null ? architecture : architecture.scenarios.find(({ name }) => name === scenario);
+  if (!owner) throw new Error(`There is no scenario ${scenario ?? ''}`);
+  const expectations = owner.expectations
+    .map((each) => judge({ ...evaluate(each, figures, run.abortedAt), engine: 'simulator' }, []))
+    .map((each) => (each.passed === false ? { ...each, cause: KNOWN_CAUSE } : each));
+  return {
+    architecture: architecture.name,
+    engine: 'simulator',
+    scenario,
+    seed: 1,
+    ...figures,
+    expectations,
+    faults: [],
+    timeline: null,
+    run,
+    notes: [],
+  };
+}
+
+/** The loss of a target such as `db.primary`, with the verdict on whether the flow `f` is served. */
+export function faultTrial(target: string, holds: boolean | null): FaultTrial {
+  const [component = target] = target.split('.');
+  const objectives = [{ text: 'f is served', flow: 'f', holds }];
+  return { fault: `fail ${target}`, component, scenario: '', objectives, servedAfter: holds ? 0 : null, lostWrites: null, losses: [] };
+}
+
+export function constructedCard(fields: Partial<Scorecard>): Scorecard {
+  return {
+    architecture: 'design',
+    lines: [],
+    expectations: [],
+    scenarios: [],
+    firstSteps: [],
+    growth: null,
+    faults: [],
+    leftOut: [],
+    stores: [],
+    anomalies: [],
+    partitions: [],
+    strategies: [],
+    gaps: [],
+    budget: { events: 1000, spent: 0, trials: 0, decided: 0, leftOut: [] },
+    notes: [],
+    ...fields,
+  };
+}
+
+export function weakness(fields: Partial<Weakness> = {}): Weakness {
+  return {
+    id: 'retry-storm/api',
+    mechanism: 'retry-storm',
+    component: 'api',
+    flows: ['f'],
+    text: 'A pause of `api` stops `f`.',
+    why: 'Retries overload it.',
+    impacts: [],
+    trigger: { faults: ['pause api'], seconds: 8, load: 1, isSmallest: true },
+    otherTriggers: [],
+    scenario: '',
+    isConfirmed: true,
+    remedies: null,
+    merged: [],
+    ...PLACE,
+    ...fields,
+  };
+}
+
+export function suggestedEdit(fields: Partial<SuggestedEdit>): SuggestedEdit {
+  const title = 'Set `replicas: 3` on api';
+  return {
+    title,
+    steps: [title],
+    after: expectationResult(),
+    price: 0,
+    breaks: [],
+    notChecked: [],
+    sideEffects: [],
+    conditions: [],
+    changes: [],
+    replacements: [],
+    ...fields,
+  };
+}
