@@ -31,8 +31,8 @@ export function constructedRun(architecture: Architecture, scenario: string | nu
   const ci = latency === null ? null : ([latency - half, latency + half] as const);
   const time: MetricValue = { value: latency, ci, unit: 's', accuracy: 'simulated', method: 'constructed' };
   const flows = Object.fromEntries(architecture.flows.map(({ name }) => [name, { mean: time, p99: time }]));
-  const figures = { flows, components: {}, whole: {} };
   const run = { events: 1000, simulatedSeconds: 10, warmupSeconds: 0, wallSeconds: 0, replications: 2, ...(isAborted && { abortedAt: 7 }) };
+  const figures = { flows, components: {}, whole: {}, run };
   const owner = scenario === null ? architecture : architecture.scenarios.find(({ name }) => name === scenario);
   if (!owner) throw new Error(`There is no scenario ${scenario ?? ''}`);
   const expectations = owner.expectations
@@ -47,7 +47,6 @@ export function constructedRun(architecture: Architecture, scenario: string | nu
     expectations,
     faults: [],
     timeline: null,
-    run,
     notes: [],
   };
 }
