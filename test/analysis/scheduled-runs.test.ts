@@ -35,13 +35,43 @@ test.each(['', 'count: 50', 'count: 100k  jitter: 3h', 'count: 3240k  jitter: 1d
 );
 
 test.each([
-  ['03:00', ['scheduled-run']],
-  ['06:00', undefined],
-])('runs add up only where they overlap: from 02:00 and from %s', async (at, caveats) => {
+  ['03:00', (200 + 50 + 50) / 400, 'separate them'],
+  ['06:00', (200 + 50 + 50 / 8) / 400, 'this is the load while'],
+])('runs add up only where they overlap: from 02:00 and from %s', async (at, load, reason) => {
   const run = 'count: 540k  jitter: 3h';
   const second = `schedule other { every: 1d  at: ${at}  ${run} }  flow more { other -> api }`;
   const { expectations } = await solved(`${shop(`at: 02:00  ${run}`)} ${second}  expect saturation(api) < 70%`);
-  expect(expectations[0]?.caveats).toEqual(caveats);
+  expect(expectations[0]?.value).toBeCloseTo(load, 2);
+  expect(expectations[0]?.reason).toContain(reason);
+});
+
+test.each([
+  ['90%', true],
+  ['70%', false],
+  ['40%', false],
+])('a limit of %s has the load during the run', async (limit, passed) => {
+  const text = `${shop('count: 1080k  jitter: 3h')} expect saturation(api) < ${limit}`;
+  for (const {
+    expectations: [verdict],
+  } of [await solved(text), await simulated(text, SHORT)]) {
+    expect(verdict?.passed).toBe(passed);
+    expect(verdict?.value).toBeCloseTo((200 + 100) / 400, 2);
+    expect(verdict?.reason ?? verdict?.why).toContain('while backfill runs');
+  }
+});
+
+test('a scenario with events describes its own minutes', async () => {
+  const text = `users u { rate: 5/s }  schedule nightly { every: 1d  count: 600k  jitter: 10m }
+    message_queue jobs { partitions: 4 }  worker w { replicas: 4  time: 50ms }  app_server biller { time: 1ms }
+    flow topup { u -> jobs: publish ~> w }  flow bill { nightly -> biller -> jobs: publish ~> w }
+    scenario s { duration: 4m  at 1m: fail w for 1m
+      expect oldest_age(jobs) < 10s after 3m  expect recovery_time(topup) < 2m
+      expect saturation(biller) < 50%  expect recovery_time(bill) < 2m }`;
+  const results = await simulated(text, { scenario: 's', duration: 240, replications: 2 });
+  expect(outcomes(results)).toEqual([true, true, null, null]);
+  expect(results.expectations[0]?.value).toBeGreaterThan(0);
+  expect(results.expectations[0]?.reason).toContain('the limit can break while nightly runs');
+  expect(results.outages?.bill).toEqual([]);
 });
 
 test('one long request occupies one server', async () => {

@@ -1,6 +1,7 @@
 import { lazy, withEntries, withFields } from '../../base/index.js';
 import { table, copyTable, type Period, type Scenario } from '../../model/index.js';
 import type { Metrics, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
+import { unknown } from '../../catalogue/contracts/metrics/estimate.js';
 import { metricValue } from '../../catalogue/contracts/metrics/units.js';
 import { APDEX_THRESHOLD, type Estimate, type Experiment, type Measurements } from '../../queueing/network/index.js';
 import type { Compiled } from '../compile.js';
@@ -32,12 +33,20 @@ export function outagesIn(
     scenario.events.every((each) => typeof disruptionsOf(each, compiled) !== 'string');
   const outages = table<readonly Period[]>();
   for (const [index, { name }] of architecture.flows.entries()) {
+    const lags = sendsNothing(index, compiled, measurements) ? [] : consumers[index];
     const course = faults.length > 0 ? courseOf(index, compiled, measurements, experiment) : null;
     const patience = network.flows[index]?.apdexThreshold ?? APDEX_THRESHOLD;
-    if (course) outages[name] = outagesOf(course, consumers[index]?.length ? [...faults, ...returns] : faults, patience, consumers[index]);
+    if (course) outages[name] = outagesOf(course, lags?.length ? [...faults, ...returns] : faults, patience, lags);
     else if (areAbsorbed) outages[name] = [];
   }
   return outages;
+}
+
+/** True for a flow with consumers that has no request in a run. Their lag is that of other flows. */
+function sendsNothing(flow: number, { network }: Compiled, { timeline }: Measurements): boolean {
+  if (deliveriesOf(network.flows[flow]?.body).length === 0) return false;
+  const { throughput = [], service } = timeline?.flows[flow] ?? {};
+  return service !== undefined && [throughput, service.failures, service.inFlight].every((series) => series.every((each) => each === 0));
 }
 
 /** Adds the outages and the recovery time of each flow to the results of a scenario. */
@@ -54,7 +63,9 @@ export function withRecoveries(
     const flow = compiled.architecture.flows.findLastIndex((each) => each.name === name);
     const others = biased().map((each) => recoveryTime(each[name]).value ?? 0);
     const later = others.some((each) => each > 0) ? [Math.max(...others) + batchTime(flow, compiled, measurements)] : [];
-    const time = withRange(recoveryTime(outages()[name]), [...others, ...later]);
+    const time = sendsNothing(flow, compiled, measurements)
+      ? unknown('the flow has no request in the run')
+      : withRange(recoveryTime(outages()[name]), [...others, ...later]);
     return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(time, 's') });
   };
   return withFields(results, {

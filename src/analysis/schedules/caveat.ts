@@ -21,6 +21,10 @@ const LIGHT = 0.1;
 const BRIEF = 1e-3;
 /** The other load, as a share of the excess of a run, that the backlog formula of the solver may leave out. */
 const FEW_OTHERS = 0.1;
+/** Share of its limit by which a run must raise a load to be named. */
+const NOTABLE = 0.05;
+/** Number of requests below which a scenario says nothing about their subject. */
+const FEW_REQUESTS = 10;
 /** Metrics that are means over the interval by their definition. */
 const RATES = /^(?:throughput|offered|goodput)$/;
 
@@ -30,6 +34,8 @@ interface Question {
   /** Without its period, which solved results lack. */
   readonly expectation: Expectation;
   readonly mean: Phase;
+  /** The runs before which the simulation ends. */
+  readonly missed: readonly ScheduledRun[];
   readonly solved: (phase: Phase) => Results;
 }
 
@@ -50,9 +56,9 @@ export function scheduledRunCheck(measured: MeasuredRun): (estimate: LimitEstima
   return (estimate, written) => {
     const { period: _, ...expectation } = written;
     if (isAccumulated(expectation.metric, estimate.unit)) return null;
-    const question: Question = { measured, estimate, expectation, mean, solved };
+    const question: Question = { measured, estimate, expectation, mean, missed, solved };
     if (isUtilisation(expectation.metric)) return loadCaveat(question, scenario ? missed : runs);
-    return simulation ? missedRunCaveat(question, missed) : averagedRunCaveat(question, runs);
+    return simulation ? missedRunCaveat(question) : averagedRunCaveat(question, runs);
   };
 }
 
@@ -71,22 +77,38 @@ function valueIn({ expectation, solved }: Question, phase: Phase): number | null
 function loadCaveat(question: Question, runs: readonly ScheduledRun[]): Caveat | null {
   const { estimate, expectation, mean, measured } = question;
   const { comparison, limit, subject } = expectation;
-  if (estimate.meets === false || !comparison.startsWith('<')) return null;
-  for (const group of combinationsOf(runs.filter((run) => peakFactorOf(run, SHORTEST_RUN) > 1))) {
-    const demand = valueIn(
-      question,
-      duringRuns(mean, group, () => SHORTEST_RUN),
-    );
-    // Requests that arrive at once have no rate: they keep their servers busy.
-    const value = Math.min(demand ?? 0, group.every(({ spread }) => spread >= SHORTEST_RUN) ? Infinity : 1);
+  if (!comparison.startsWith('<') || (measured.scenario && estimate.meets === false)) return null;
+  const loads = combinationsOf(runs.filter((run) => peakFactorOf(run, SHORTEST_RUN) > 1))
+    .map((group) => ({ group, value: loadDuring(question, group) }))
+    .sort((one, other) => one.group.length - other.group.length || other.value - one.value);
+  for (const { group, value } of estimate.meets === false ? [] : loads) {
     if (holds(value, comparison, limit) || !holds(valueIn(question, betweenRuns(mean, group)) ?? 0, comparison, limit)) continue;
-    if (measured.scenario) return missedCaveat(group);
+    if (measured.scenario) return missedCaveat(question, group);
     const why = `${subject ?? 'the design'} is ${value > 1 ? 'overloaded' : `${formatQuantity(value, 'percent')} busy`} ${whileText(group)}`;
-    if (group.length > 1) return { type: 'scheduled-run', effect: 'opens-pass', text: `${why}; separate them with \`at\`` };
-    const size = value === Infinity ? { value: null, unbounded: true as const } : { value };
-    return { type: 'scheduled-run', effect: 'fails', details: { ...size, accuracy: 'rough', why } };
+    if (group.length > 1)
+      return { type: 'scheduled-run', effect: 'opens-pass', text: `${why}; separate them with \`at\``, details: sizeOf(value) };
+    return { type: 'scheduled-run', effect: 'fails', details: { ...sizeOf(value), why } };
   }
-  return null;
+  const [highest] = loads;
+  return highest && !measured.scenario ? loadRemark(question, highest.group, highest.value) : null;
+}
+
+function loadDuring(question: Question, runs: readonly ScheduledRun[]): number {
+  const during = duringRuns(question.mean, runs, () => SHORTEST_RUN);
+  // Requests that arrive at once have no rate: they keep their servers busy.
+  return Math.min(valueIn(question, during) ?? 0, runs.every(({ spread }) => spread >= SHORTEST_RUN) ? Infinity : 1);
+}
+
+function sizeOf(value: number): NonNullable<Caveat['details']> {
+  return { ...(value === Infinity ? { value: null, unbounded: true } : { value }), accuracy: 'rough' };
+}
+
+/** A verdict that a run does not change has the load during that run too, so that the values of two designs can be compared. */
+function loadRemark(question: Question, runs: readonly ScheduledRun[], value: number): Caveat | null {
+  const { estimate, expectation, mean } = question;
+  if (estimate.value === null || (estimate.meets && !holds(value, expectation.comparison, expectation.limit))) return null;
+  if (value < Math.max(estimate.value, valueIn(question, mean) ?? 0) + NOTABLE * expectation.limit) return null;
+  return { type: 'scheduled-run', effect: 'remark', text: `this is the load ${whileText(runs)}`, details: sizeOf(value) };
 }
 
 function averagedRunCaveat(question: Question, runs: readonly ScheduledRun[]): Caveat | null {
@@ -152,21 +174,20 @@ function hasBacklogFormula({ count, spread, every }: ScheduledRun, { resource, u
 }
 
 /** A simulation without a run passes when the solver shows that the run changes too little. */
-function missedRunCaveat(question: Question, missed: readonly ScheduledRun[]): Caveat | null {
-  const { estimate, expectation, mean, solved } = question;
+function missedRunCaveat(question: Question): Caveat | null {
+  const { estimate, expectation, mean, missed, solved } = question;
   if (missed.length === 0 || estimate.meets !== true || (estimate.accuracy ?? 'simulated') !== 'simulated') return null;
   const reaching = missed.filter((run) => reachOf(question, run).has(expectation.subject ?? ''));
   const between = betweenRuns(mean, missed);
-  const rateIn = (phase: Phase): number => metricOf({ ...expectation, metric: 'throughput' }, solved(phase))?.value ?? 0;
   // The bound of an unseen anomaly holds only for the calls that were made.
-  const lacksCalls = rateIn(between) < rateIn(mean) / 2 || (estimate.value === null && reaching.length > 0);
-  if (lacksCalls && !RATES.test(expectation.metric)) return missedCaveat(reaching.length > 0 ? reaching : missed);
-  if (!holdsAfter(question, between, mean)) return missedCaveat(missed);
+  const lacksCalls = lacksRequests(question) || (estimate.value === null && reaching.length > 0);
+  if (lacksCalls && !RATES.test(expectation.metric)) return missedCaveat(question, reaching.length > 0 ? reaching : missed);
+  if (!holdsAfter(question, between, mean)) return missedCaveat(question, missed);
   const found = metricOf(expectation, solved(mean));
   const hasFormula = typeof found?.value === 'number' && !found.doubt;
-  if (!hasFormula && canBreakByBacklog(question, missed)) return missedCaveat(missed);
+  if (!hasFormula && canBreakByBacklog(question, missed)) return missedCaveat(question, missed);
   const group = breakingRunsOf(question, missed);
-  return group ? missedCaveat(group) : null;
+  return group ? missedCaveat(question, group) : null;
 }
 
 /** True when some runs overload the path of an expectation. A limit on a time must lack the room for their whole backlog. */
@@ -180,7 +201,23 @@ function canBreakByBacklog(question: Question, runs: readonly ScheduledRun[]): b
   });
 }
 
-function missedCaveat(runs: readonly ScheduledRun[]): Caveat {
+/** A scenario with events describes its own minutes, and any other run the long term. */
+function hasEvents({ measured }: Question): boolean {
+  return Boolean(measured.scenario?.events.length);
+}
+
+/** True when the missed runs send most requests of the subject. In a scenario with events, next to none may remain. */
+function lacksRequests(question: Question): boolean {
+  const { expectation, mean, missed, measured, solved } = question;
+  const rateIn = (phase: Phase): number => metricOf({ ...expectation, metric: 'throughput' }, solved(phase))?.value ?? 0;
+  const rate = rateIn(betweenRuns(mean, missed));
+  const seconds = measured.measurements.run?.simulatedSeconds ?? 0;
+  return rate < rateIn(mean) / 2 && (!hasEvents(question) || rate * seconds < FEW_REQUESTS);
+}
+
+function missedCaveat(question: Question, runs: readonly ScheduledRun[]): Caveat {
+  if (hasEvents(question) && !lacksRequests(question))
+    return { type: 'scheduled-run', effect: 'remark', text: `the limit can break ${whileText(runs)}, which is outside this scenario` };
   const text = `the simulation lacks the time ${whileText(runs)}; raise its duration above ${intervalText(runs)}, or shorten \`every\``;
   return { type: 'scheduled-run', effect: 'opens-pass', text, details: { value: null } };
 }
