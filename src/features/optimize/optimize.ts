@@ -1,6 +1,6 @@
 import { expectationSentence } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { solveArchitecture } from '../../analysis/solve.js';
-import { checkArchitecture, type Severities } from '../checks/index.js';
+import { type Severities } from '../checks/index.js';
 import { systemAt, variantOf, type Architecture, type Change } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, shortcutGapOf, type RunGap } from '../../catalogue/contracts/metrics/run-gap.js';
@@ -21,8 +21,7 @@ import { OVER_BUDGET } from '../../base/budget.js';
 import { Draft } from '../../analysis/sizer/draft.js';
 import { whiteboardOf } from '../../analysis/sizer/whiteboard.js';
 import { contextOf } from '../checks/context.js';
-import { isOverload } from '../checks/overload-codes.js';
-import { sizedStart, type Start } from './search/start.js';
+import { sizedStart } from './search/start.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
 
 export interface OptimizeSettings {
@@ -95,9 +94,7 @@ export async function optimize(
     runGapOf(solved) ??
     (assumptions.length > 0 ? { cause: 'assumed', scenario: null, reason: `Confirm ${assumptionsText(assumptions)}.` } : null);
   if (open) return unknown([open], { variables: usual.length, designs: 0, simulations: 0, isAtLimit: false });
-  const { variables, choice }: Start = checkArchitecture(architecture, solved).some(isOverload)
-    ? sizedStart(text, solved, usual, headroom, patterns, skipped)
-    : { variables: usual };
+  const { variables, choice } = sizedStart(text, solved, usual, headroom, patterns, skipped);
   const space = spaceOf(architecture, variables, headroom, severities, choice, skipped);
   const steps = cheapestDesign(space);
   let step = steps.next();

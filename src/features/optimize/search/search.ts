@@ -79,7 +79,12 @@ export class Search {
         }
         if (step) break;
       }
-      if (!step) break;
+      if (!step) {
+        if (last.stride === 1) break;
+        // A long step can skip all sizes that pass.
+        last = { variable: -1, stride: 1 };
+        continue;
+      }
       const { variable } = step.move;
       // A size that is far too small grows in ever longer steps.
       last = { variable, stride: variable === last.variable && limit === Infinity ? 2 * last.stride : 1 };

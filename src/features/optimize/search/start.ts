@@ -4,15 +4,26 @@ import { isRange, valueOf, type SizeChange } from '../../../analysis/sizer/draft
 import { machineSizeOf, machineSizeWith } from '../../../catalogue/contracts/deployment/machine.js';
 import { countRange, type Size } from '../../../catalogue/contracts/sizing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import { fieldText, formatQuantity, parseQuantity, property, inOwnSpelling, type Component, type Fields } from '../../../model/index.js';
-import { SIZE_FOR_LOAD } from '../../checks/overload-codes.js';
+import {
+  fieldText,
+  formatQuantity,
+  parseQuantity,
+  property,
+  inOwnSpelling,
+  type Architecture,
+  type Component,
+  type Fields,
+} from '../../../model/index.js';
+import { checkArchitecture } from '../../checks/index.js';
+import { isOverload, SIZE_FOR_LOAD } from '../../checks/overload-codes.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { isEditableIn, sized } from '../../edits/sized.js';
 import { isNamedBy, spelled, type Choice, type Variable } from '../../edits/variables.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
 import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
+import { groupsFailingInRuns, withLastingRuns } from './run-loads.js';
 
-export interface Start {
+interface Start {
   readonly variables: readonly Variable[];
   /** Absent when the search starts with the written sizes. */
   readonly choice?: Choice;
@@ -28,6 +39,8 @@ export function sizedStart(
   skipped: SkippedCandidates,
 ): Start {
   const { architecture } = text;
+  const isOverloaded = checkArchitecture(architecture, solved).some(isOverload);
+  const groups = groupsFailingInRuns(architecture, solved);
   const isEditable = isEditableIn(text);
   const canChange = (change: SizeChange): boolean => {
     const component = componentAt(architecture, change.component);
@@ -39,7 +52,14 @@ export function sizedStart(
   };
   // The headroom takes the place of the surges.
   const loaded = { ...atLoad(architecture, headroom), scenarios: [] };
-  const changes = skipped.attempt(SIZE_FOR_LOAD, () => sized(loaded, canChange, skipped).changes) ?? [];
+  const isOfGroup = ({ component, property: name }: SizeChange): boolean =>
+    groups.some(({ consumer, queue }) => component === consumer || (component === queue && name === 'partitions'));
+  const changesAt = (design: Architecture): readonly SizeChange[] =>
+    skipped.attempt(SIZE_FOR_LOAD, () => sized(design, canChange, skipped).changes) ?? [];
+  const changes = [
+    ...(isOverloaded ? changesAt(loaded).filter((change) => !isOfGroup(change)) : []),
+    ...(groups.length > 0 ? changesAt(withLastingRuns(loaded)).filter(isOfGroup) : []),
+  ];
   if (changes.length === 0) return { variables: usual };
   const variables = new Map(usual.map((each) => [each.id, each]));
   const chosen = new Map<string, string>();
