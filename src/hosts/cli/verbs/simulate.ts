@@ -110,6 +110,7 @@ async function simulateAll(
     const onProgress = ({ ratio, flows, isQuick = false, early }: SimulationProgress): void => {
       if (early) {
         terminal.note(quickAnswerText(early.results));
+        isAnnounced = true;
         // The first long run answers for the later ones too.
         wantsQuickAnswers = false;
         return;
