@@ -29,7 +29,7 @@ export interface Trial extends Timing {
 
 /** Metrics of the fault itself, which cover the whole run. All others describe a state, and count after the reaction. */
 const OF_THE_FAULT =
-  /^(?:lost_.*|rolled_back_writes|rpo|rto|leader_changes|rebalances|(?:failover|takeover|detection|leaderless|red|yellow)_time)$/;
+  /^(?:lost_.*|rolled_back_writes|rpo|rto|leader_changes|rebalances|pages|false_alarms|(?:failover|takeover|detection|leaderless|red|yellow)_time)$/;
 
 /** False for a limit that is the reserve for faults, and for one on a total of days. */
 export function appliesToFaults({ metric = '', unit }: ExpectationResult): boolean {

@@ -1,6 +1,7 @@
 import type { Architecture, FaultEvent, Flow } from '../../../model/index.js';
 import type { Estimate } from '../../../queueing/network/index.js';
 import type { Measured, View } from '../../contracts/behaviour.js';
+import { isInPeriod } from '../../contracts/scenarios/period.js';
 import { selector } from '../../contracts/selector.js';
 import { callsOf } from '../../contracts/call-graph.js';
 import { compute, recordComputation, type Computed } from '../../contracts/incremental/computation.js';
@@ -170,7 +171,7 @@ function groupMessages(alerts: readonly Alert[], manager: View<'alertmanager'>, 
   );
 }
 
-/** Number of messages of a manager, or the reason why it is unknown. */
+/** Number of messages of a manager in the measured period, or the reason why it is unknown. */
 export function managerMessages(manager: View<'alertmanager'>, measured: Measured): number | string {
   const groups = new Map<string, Alert[]>();
   let reason = 'no alert is sent to it';
@@ -186,7 +187,9 @@ export function managerMessages(manager: View<'alertmanager'>, measured: Measure
     groups.set(key, [...(groups.get(key) ?? []), alert]);
   }
   if (groups.size === 0) return reason;
-  return [...groups.values()].reduce((count, alerts) => count + groupMessages(alerts, manager, measured).length, 0);
+  return [...groups.values()]
+    .flatMap((alerts) => groupMessages(alerts, manager, measured))
+    .filter(({ at }) => isInPeriod(at, measured.period)).length;
 }
 
 /** The group of an alert. Alerts of a group have the same receiver, because each route has its own groups, and the same labels. */
@@ -202,6 +205,12 @@ function labelOf(alert: Alert, label: string): string {
   return '';
 }
 
+/** False for a fault of the monitoring itself, unless a flow calls that component or the alert is about it. */
+function canTrigger({ target: { component } }: FaultEvent, alert: Alert, architecture: Architecture): boolean {
+  const monitor = viewAt(architecture, component, 'prometheus') ?? viewAt(architecture, component, 'alertmanager');
+  return !monitor || alert.when?.subject === monitor.id || called(architecture).has(monitor.id);
+}
+
 /** The first alert that notified people of a fault, and the time from the fault to its message. Only alerts whose condition began during the fault count. */
 export function detectionOf(
   event: FaultEvent,
@@ -212,7 +221,7 @@ export function detectionOf(
   let found: { readonly alert: string; readonly after: number } | null = null;
   for (const alert of alerts) {
     const sent = messages(alert, measured);
-    if (typeof sent === 'string') continue;
+    if (typeof sent === 'string' || !canTrigger(event, alert, measured.architecture)) continue;
     for (const { at, began } of sent) {
       // A condition that began during the fault is caused by it, also when its message is sent after the fault.
       if (began < event.at - 1 || began > end) continue;
@@ -224,11 +233,11 @@ export function detectionOf(
 }
 
 /** True when a fault may be the cause of a message: its condition began during the fault or soon after. */
-export function isCausedByFault({ began }: Message, measured: Measured): boolean {
+export function isCausedByFault({ began }: Message, alert: Alert, measured: Measured): boolean {
   return (measured.scenario?.events ?? []).some((event) => {
     const end = event.duration === null ? Infinity : event.at + event.duration;
     // Queues can still be long for a minute after a fault.
-    return began >= event.at - 1 && began <= end + 60;
+    return began >= event.at - 1 && began <= end + 60 && canTrigger(event, alert, measured.architecture);
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Architecture } from '../../../../model/index.js';
 import { keyGroups, storeState, type Estimate, type StoreMeasure } from '../../../../queueing/network/index.js';
 import type { Measured, View } from '../../../contracts/behaviour.js';
+import { isInPeriod } from '../../../contracts/scenarios/period.js';
 import { derive, known, NEEDS_RECORDS, notModelled, rough, total, unknown } from '../../../contracts/metrics/estimate.js';
 import { callsByCallee } from '../../../contracts/call-graph.js';
 import { staleShare, warmUp, withinGrace } from '../../../contracts/primitives/cache-staleness.js';
@@ -119,11 +120,11 @@ export function lostWrites(view: Cache, measured: Measured): Estimate {
 }
 
 /** The number of times that a scenario makes the cache fail. The failure of one shard counts as 1 / shards. */
-function losses(view: Cache, { architecture, scenario }: Measured): number {
+function losses(view: Cache, { architecture, scenario, period }: Measured): number {
   const region = regionOf(architecture, view.component)?.id;
   const shards = Math.max(1, Math.round(view.shards));
-  return (scenario?.events ?? []).reduce((sum, { fault, target: { component, part, index } }) => {
-    if (fault !== 'fail' || (component !== view.id && component !== region)) return sum;
+  return (scenario?.events ?? []).reduce((sum, { at, fault, target: { component, part, index } }) => {
+    if (fault !== 'fail' || !isInPeriod(at, period) || (component !== view.id && component !== region)) return sum;
     if (part === null) return sum + 1;
     return part === 'shard' || (part === 'replica' && (index ?? 1) === 1) ? sum + 1 / shards : sum;
   }, 0);

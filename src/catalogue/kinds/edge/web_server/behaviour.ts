@@ -1,5 +1,6 @@
 import type { Estimate, Step } from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js';
+import { isInPeriod } from '../../../contracts/scenarios/period.js';
 import { withDefaultTimeout } from '../../../contracts/default-timeout.js';
 import { derive, known, notModelled, unknown } from '../../../contracts/metrics/estimate.js';
 import { addResponseCache, cacheHitRatio, throughCache } from '../../../contracts/response-cache.js';
@@ -50,7 +51,7 @@ export const webServer: Behaviour<'web_server'> = {
 function lostSessions(view: View<'web_server'>, measured: Measured): Estimate {
   if (view.stateless) return known(0, 'it stores no sessions');
   const station = measured.index(MAIN);
-  const outages = station === null ? [] : measured.outages(station);
+  const outages = station === null ? [] : measured.outages(station).filter(({ from }) => isInPeriod(from, measured.period));
   const kept = outages.reduce(
     (rest, { replicas }) => rest * (replicas ? 1 - replicas.length / Math.max(1, replicaRange(view).initial) : 0),
     1,

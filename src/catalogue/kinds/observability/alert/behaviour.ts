@@ -1,5 +1,7 @@
+import type { FaultEvent } from '../../../../model/index.js';
 import type { Estimate } from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js';
+import { isInPeriod, secondsInPeriod } from '../../../contracts/scenarios/period.js';
 import { known, unknown } from '../../../contracts/metrics/estimate.js';
 import { detectionOf, isCausedByFault, messages, measuredInRun, alertPath } from '../alarms.js';
 
@@ -16,7 +18,9 @@ export const alert: Behaviour<'alert'> = {
     const hasFaults = Boolean(measured.measurements.run && measured.scenario?.events.length);
     if (typeof sent === 'string')
       return { detection_time: hasFaults ? unknown(sent) : delay, pages: unknown(sent), false_alarms: unknown(sent) };
-    const faults = (measured.scenario?.events ?? []).flatMap((event) => {
+    const pages = sent.filter(({ at }) => isInPeriod(at, measured.period));
+    const events = eventsInPeriod(measured);
+    const faults = events.flatMap((event) => {
       const found = detectionOf(event, measured, [view]);
       return found ? [found.after] : [];
     });
@@ -27,22 +31,28 @@ export const alert: Behaviour<'alert'> = {
           : (missedByOutage(view, measured) ??
             (faults.length > 0
               ? measuredInRun(Math.max(...faults), 'longest time from a fault to its first message')
-              : unknown('undetected: its condition was never true for long enough'))),
-      pages: measuredInRun(sent.length, 'messages during the run'),
+              : unknown(
+                  events.length > 0 ? 'undetected: its condition was never true for long enough' : 'this part of the scenario has no fault',
+                ))),
+      pages: measuredInRun(pages.length, 'messages during the run'),
       false_alarms: measuredInRun(
-        sent.filter((message) => !isCausedByFault(message, measured)).length,
+        pages.filter((message) => !isCausedByFault(message, view, measured)).length,
         'messages without a fault as the cause',
       ),
     };
   },
 };
 
+function eventsInPeriod({ scenario, period }: Measured): FaultEvent[] {
+  return (scenario?.events ?? []).filter(({ at, duration }) => secondsInPeriod(at, at + (duration ?? Infinity), period) > 0);
+}
+
 /** The least detection time of a fault that only an outage hides from the alert. Null without such a fault. */
 function missedByOutage(view: View<'alert'>, measured: Measured): Estimate | null {
   // A spread would compute all fields.
   const running = Object.create(measured, { stoppedSteps: { value: () => [] } }) as Measured;
-  const missed = measured.scenario?.events.filter((event) => !detectionOf(event, measured, [view]) && detectionOf(event, running, [view]));
-  if (!missed?.length) return null;
+  const missed = eventsInPeriod(measured).filter((event) => !detectionOf(event, measured, [view]) && detectionOf(event, running, [view]));
+  if (missed.length === 0) return null;
   const end = measured.period.until ?? 0;
   return {
     ...unknown(

@@ -117,7 +117,7 @@ function health(view: Engine, measured: Measured, size: number): Readonly<Record
   if (outages.length === 0) return { yellow_time: known(0, 'no node is lost'), red_time: known(0, 'no node is lost') };
   const [nodes, copies, shards] = [nodesOf(view), copiesOf(view), Math.max(1, Math.round(view.shards))];
   const end = measured.measurements.run?.simulatedSeconds ?? 0;
-  const { yellow, red } = healthTimes({ nodes, copies, shards, load: (size * copies) / nodes }, outages, end);
+  const { yellow, red } = healthTimes({ nodes, copies, shards, load: (size * copies) / nodes }, outages, end, measured.period);
   const method = 'time until nodes are back, or until their shards are rebuilt: a minute + data / 40 MiB/s';
   return { yellow_time: known(yellow, method), red_time: known(red, 'time until one node of each shard is back') };
 }

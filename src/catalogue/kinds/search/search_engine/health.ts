@@ -1,3 +1,5 @@
+import type { Period } from '../../../../model/index.js';
+import { secondsInPeriod } from '../../../contracts/scenarios/period.js';
 import type { Outage } from '../../../contracts/behaviour.js';
 
 /** The distribution of shards in a cluster. Shard i has its replicas on the nodes i, i + 1 and so on. */
@@ -32,7 +34,7 @@ interface Loss {
 }
 
 /** Time in which a cluster was yellow and red until `end`, with temporary failures of nodes. */
-export function healthTimes(cluster: Cluster, outages: readonly Outage[], end: number): HealthTimes {
+export function healthTimes(cluster: Cluster, outages: readonly Outage[], end: number, period: Period): HealthTimes {
   const losses = outages.flatMap(({ from, to, replicas }) =>
     (replicas ?? Array.from({ length: cluster.nodes }, (_, node) => node)).map((node): Loss => ({
       node,
@@ -47,7 +49,7 @@ export function healthTimes(cluster: Cluster, outages: readonly Outage[], end: n
   const seconds = { green: 0, yellow: 0, red: 0 };
   times.forEach((from, index) => {
     const to = times[index + 1] ?? end;
-    seconds[statusAt((from + to) / 2, cluster, losses)] += to - from;
+    seconds[statusAt((from + to) / 2, cluster, losses)] += secondsInPeriod(from, to, period);
   });
   return seconds;
 }
