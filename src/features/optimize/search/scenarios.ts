@@ -45,6 +45,8 @@ export function failuresOf(architecture: Architecture, before: Results, after: R
       { scenario, subject: expectation.subject, text: `${expectationSentence(now)}, ${where}${more}` },
     ];
     if (was.passed === true ? now.passed !== true : !isHeld(expectation, now)) return failure('');
+    // An anomaly that the run has not seen passes by its bound, and has no interval.
+    if (now.value === null) return [];
     const [old, own] = [worstOf(expectation, before), worstOf(expectation, after)];
     if (holds(own, expectation.comparison, expectation.limit)) return [];
     // The design as written can be as near to the limit. The proposal must then be no worse, within the noise.
