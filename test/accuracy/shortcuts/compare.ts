@@ -1,7 +1,7 @@
 // Compares the coarsest shortcuts that may give a verdict with the full run of the same scenario.
 import { prepareRun, simulateArchitecture } from '../../../src/analysis/simulate.js';
 import { VERDICT_EVENTS } from '../../../src/analysis/verdict/index.js';
-import { judge } from '../../../src/analysis/verdict/judge.js';
+import { confirmedBy } from '../../../src/analysis/verdict/confirmation.js';
 import { runsOf, type Budget, type Run } from '../../../src/analysis/verdict/runs.js';
 import type { Metrics, MetricValue, Results } from '../../../src/catalogue/contracts/metrics/results.js';
 import { holds } from '../../../src/catalogue/contracts/scenarios/expectations.js';
@@ -97,7 +97,7 @@ export function compareShortcut(architecture: Architecture, full: Measured) {
 function compared(run: Run, cases: readonly { truth: Value; expectation: Expectation; factor: number }[], full: Measured) {
   const { results } = run;
   const verdicts = cases.map(({ truth, expectation, factor }, index) => {
-    const { passed } = judge({ expectation, index, solved: null, hasDoubt: false, isWanted: true }, run, null)!.result;
+    const { passed } = confirmedBy({ expectation, index, solved: null, hasDoubt: false, isWanted: true }, run, null)!.result;
     const ends = [truth.low, truth.high].map((end) => holds(end, expectation.comparison, expectation.limit));
     return { text: expectation.text, factor, passed, isWrong: passed !== null && !ends.includes(passed) };
   });

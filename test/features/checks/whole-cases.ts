@@ -33,8 +33,8 @@ export const WHOLE_CASES: readonly Case[] = [
   quiet(
     'component/unsupported',
     'with a topic on the brokers of a queue',
-    'cache redis { ttl: 1m } message_queue jobs { engine: redis  in: redis }',
-    'message_queue redis { engine: redis } message_queue jobs { engine: redis  in: redis }',
+    'cache host { ttl: 1m } message_queue jobs { engine: redis  in: host }',
+    'message_queue host { engine: redis } message_queue jobs { engine: redis  in: host }',
   ),
   // Chains of calls
   fixed(
