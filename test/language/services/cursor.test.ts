@@ -82,7 +82,7 @@ describe('the site of the cursor', () => {
     ['flow f {\n  a ->\n   <|>\n}', { at: 'callee', isInFlow: true }],
     ['flow f {\n  a -> b: <|>', { at: 'operation', callee: ['b'] }],
     ['flow f {\n  a -> us.db: <|>', { at: 'operation', callee: ['us', 'db'] }],
-    ['flow f {\n  a -> b: read { <|>', { at: 'key', slot: { body: { of: 'hop' }, property: '', into: [] }, written: [] }],
+    ['flow f {\n  a -> b: read { <|>', { at: 'key', slot: { body: { of: 'hop', callee: ['b'] }, property: '', into: [] }, written: [] }],
     ['flow f {\n  a -> b { timeout: <|>', { at: 'value', slot: { body: { of: 'hop' }, property: 'timeout', into: [] } }],
     ['flow f {\n  a -> us.db: read <|>', { at: 'hop', callee: ['us', 'db'], hasOptions: false }],
     ['flow f {\n  a -> b { timeout: 1s } <|>', { at: 'hop', callee: ['b'], hasOptions: true }],
