@@ -36,7 +36,7 @@ interface Scope {
   readonly longestTime: number;
   /** A flow reaches each server once, so that a line that starts there has one meaning. */
   readonly reached: Set<Server>;
-  /** Whether a retry or a redelivery can repeat the call. */
+  /** True when a retry or a redelivery can repeat the call. */
   readonly isRetried: boolean;
 }
 
