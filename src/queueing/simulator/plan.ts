@@ -100,7 +100,9 @@ export function plan(design: Network, experiment: Experiment, options: Simulatio
   const events = rate * periods.reduce((sum, { until, isShared }) => sum + (isShared ? 0 : until), duration);
   const missesPeak = peakPeriod(network, duration)?.isReached === false;
   if (missesPeak) notes.push('The run ends before the load has reached the peak of its shape.');
-  const affordable = Math.max(1, Math.floor((chosen === null ? AFFORDABLE : 4 * AFFORDABLE) / events));
+  // Every period counts as a pass here, because the shard parts of released versions have that number of replications.
+  const weight = rate * periods.reduce((sum, { until }) => sum + until, duration);
+  const affordable = Math.max(1, Math.floor((chosen === null ? AFFORDABLE : 4 * AFFORDABLE) / weight));
   const replications = options.shortcut ? asked : Math.min(asked, affordable);
   if (replications < asked)
     notes.push(

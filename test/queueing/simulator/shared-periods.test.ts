@@ -96,3 +96,10 @@ test('periods that last to the end add no events, and none to the plan', () => {
     periods: expect.anything() as unknown,
   });
 });
+
+test('a large run has the same number of replications in both', () => {
+  const network = balanced('random', 2, 0.3);
+  const duration = 40e6 / planOf(network, OUTAGE, { seed: 1, duration: 1 }).eventRate;
+  const plans = [null, duration].map((until) => planOf(network, { ...OUTAGE, periods: [{ from: 10, until }] }, { seed: 1, duration }));
+  expect(plans).toMatchObject([{ replications: 2 }, { replications: 2 }]);
+});
