@@ -1,5 +1,4 @@
-import { callTimeoutOf } from '../../catalogue/kinds/edge/load_balancer/call-timeout.js';
-import { engineOf as webServerEngineOf } from '../../catalogue/kinds/edge/web_server/engines/index.js';
+import { proxyTimeoutOf } from '../../catalogue/kinds/call-timeouts.js';
 import { formatQuantity, isKind, type Component } from '../../model/index.js';
 import { longerTimeoutHelps } from '../../catalogue/contracts/answer-time.js';
 import { at, rule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
@@ -35,7 +34,7 @@ export const proxyTimeoutRules: readonly Rule[] = [
         const callees = context.callees(component.id).filter((callee) => !isKind(callee, 'identity_provider'));
         if (share > 0) report('timeout', timeout, share, callees.length === 1 && callees[0] ? callees[0].name : 'the work behind it');
       }
-      const timeout = engineTimeoutOf(component, context);
+      const timeout = proxyTimeoutOf(component, context.architecture);
       if (timeout === undefined) return;
       for (const callee of context.callees(component.id)) {
         const share = ownTimeouts(callee, timeout, context);
@@ -44,11 +43,6 @@ export const proxyTimeoutRules: readonly Rule[] = [
     },
   ),
 ];
-
-function engineTimeoutOf(component: Component, { architecture }: RuleContext): number | undefined {
-  if (isKind(component, 'web_server')) return webServerEngineOf(component.properties).timeout;
-  return isKind(component, 'load_balancer') ? callTimeoutOf(architecture, component) : undefined;
-}
 
 /** The ratio of the calls to a component that a timeout ends because of their work. 0 when it is small, or when another timeout may end them. */
 function ownTimeouts({ id, properties }: Component, timeout: number, context: RuleContext): number {

@@ -1,5 +1,6 @@
 import type { Comparison, Consequence, Direction, FindingChange, MetricChange, ObjectiveChange, Topic } from './comparison.js';
 import { costRatio, isIncomparable } from './cost.js';
+import { tighterDependences } from './dependence.js';
 import type { Sides } from './edits.js';
 import { numberOf } from './metrics.js';
 import { weakenedBy } from './weakened.js';
@@ -60,6 +61,7 @@ export function consequencesOf(comparison: Comparison, sides: Sides): Consequenc
     ...scenarios(comparison),
     ...cost(comparison),
     ...byRelevance(metrics, comparison).flatMap(metric),
+    ...tighterDependences(sides).map(({ components, text }) => ranked('safeguard', 'safeguard', 'worse', components, text)),
     ...edits.flatMap((edit) => weakenedBy(edit, sides).map((text) => ranked('safeguard', 'safeguard', 'worse', edit.components, text))),
     ...(capacity
       ? [

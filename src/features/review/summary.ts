@@ -147,7 +147,10 @@ function verdictOf(name: string, status: Review['status'], comparison: Compariso
   const [harm, gain] = [harmOf(comparison), gainOf(comparison)];
   const all = isOnlyCostWorse(consequences) ? [...harm, ...gain] : harm;
   const effects = all.length > 0 ? all : ['leaves expectations and metrics as they are'];
-  return `${name}: the change ${listed(effects.slice(0, SHOWN))}`;
+  // Expectations are the stated goal, so a headline of harm still names those that now hold.
+  const met = consequences.filter(({ topic, direction }) => topic === 'objective' && direction === 'better');
+  const [goal] = isOnlyCostWorse(consequences) ? [] : gainOf({ ...comparison, consequences: met });
+  return `${name}: the change ${listed(effects.slice(0, SHOWN))}${goal === undefined ? '' : `, but ${goal}`}`;
 }
 
 /** One phrase for each topic with consequences in a direction, in their order. */

@@ -8,6 +8,9 @@ import {
   type Expectation,
   type Value,
 } from '../../model/index.js';
+import { retriesOf } from '../../catalogue/contracts/async-invocation.js';
+import { rowsOf, rowsAfter, type CallRow } from '../../catalogue/contracts/call-table.js';
+import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { visibilityOf } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
@@ -22,7 +25,9 @@ import { acksOf, hasAddedStandby } from '../../catalogue/contracts/deployment/ac
 export function weakenedBy(edit: Edit, sides: Sides): string[] {
   if (edit.subject === 'call') {
     const isFlowRemoved = edit.flows.length > 0 && !sides.after.flows.some(({ name }) => edit.flows.includes(name));
-    return isFlowRemoved ? [] : [...weakenedCall(edit), ...(edit.change === 'removed' ? lostCall(edit, sides) : [])];
+    return isFlowRemoved
+      ? []
+      : [...weakenedCall(edit, sides), ...(edit.change === 'removed' ? [...lostSource(edit, sides), ...lostCall(edit, sides)] : [])];
   }
   if (edit.subject !== 'component' || edit.change === 'added') return [];
   const name = `\`${edit.name}\``;
@@ -35,9 +40,35 @@ export function weakenedBy(edit: Edit, sides: Sides): string[] {
   if (!old || !current) return [];
   const edited = new Set(edit.properties.map((each) => modelName(current.lineage, each.name.split('.')[0] ?? '')));
   const [was, is] = [withDerivedDefaults(old, sides.before), withDerivedDefaults(current, sides.after)];
-  const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && isWeaker(each, was, is)).map(({ effect }) => effect);
+  const [machines, left] = [deploymentOf(sides.before, old).machines, deploymentOf(sides.after, current).machines];
+  const applies = ({ path: [property = ''] }: Safeguard): boolean => {
+    if (MACHINE_COUNTS.has(property)) return machines !== null && left !== null && (left < machines || property === 'master_eligible');
+    if (OF_MACHINES.has(property) && (machines === null) !== (left === null)) return false;
+    return NEVER_IMPLIED.has(property) || (declares(sides.before, old, property) && declares(sides.after, current, property));
+  };
+  const effects = SAFEGUARDS.filter((each) => edited.has(each.path[0] ?? '') && applies(each) && isWeaker(each, was, is)).map(
+    ({ effect }) => effect,
+  );
   if (edited.has('when') && isKind(current, 'alert') && firesLater(old, current, sides)) effects.push('fires only in a worse outage');
   return [...new Set(effects)].map((effect) => `${name} ${effect}`);
+}
+
+const MACHINE_COUNTS: ReadonlySet<string> = new Set(['replicas', 'nodes', 'master_eligible']);
+/** Properties whose values on machines say nothing about those of a serverless service. */
+const OF_MACHINES: ReadonlySet<string> = new Set(
+  'scaling zones redundancy concurrency queue memory storage iops partitions shards replication_factor acks min_in_sync failover'.split(
+    ' ',
+  ),
+);
+
+/** Protections that a kind without the property does not give. */
+const NEVER_IMPLIED: ReadonlySet<string> = new Set(
+  'authentication authorization validate_requests rate_limit backup snapshots versioning'.split(' '),
+);
+
+/** False for a property that the kind does not have. Its absence is no weaker value then. */
+function declares({ catalogue }: Architecture, { lineage }: Component, property: string): boolean {
+  return lineage.some((kind) => catalogue.kinds.find(({ name }) => name === kind)?.properties.some(({ name }) => name === property));
 }
 
 /** The default `visibility_timeout` of a queue depends on its consumers, and the `acks` of a database on its standby. */
@@ -69,27 +100,18 @@ function firesLater(before: Component, after: Component, { matching }: Sides): b
   return was.key === is.key && isLooser(is, was);
 }
 
-function weakenedCall({ name, change, properties, formerCall, components: [from = '', to = ''] }: Edit): string[] {
-  const isFallback = formerCall?.on === 'failure';
-  if (change === 'removed' && isFallback) return [`\`${from}\` no longer falls back to \`${to}\` when a call fails`];
-  const isSource = formerCall?.on === 'miss';
-  if (change === 'removed' && isSource) return [`\`${from}\` no longer asks \`${to}\` after a cache miss`];
+function weakenedCall({ name, change, properties, flows, components: [from = '', to = ''] }: Edit, sides: Sides): string[] {
   if (change !== 'changed') return [];
+  const calls = sides.after.flows.flatMap((flow) => (flows.includes(flow.name) ? callsIn(flow) : []));
+  const [caller, callee] = [componentAt(sides.after, from), componentAt(sides.after, to)];
+  const isRetried = calls.some((call) => call.from === from && call.to === to && callee !== null && retriesOf(call, caller, callee) > 0);
   return properties.flatMap(({ name: setting, before, after }) => {
     const rise = amountOf(after) - amountOf(before);
-    if (setting === 'mode' && after === 'sync') return `\`${from}\` now waits for \`${to}\` and fails with it`;
-    if (setting === 'when' && isFallback) return `\`${from}\` no longer falls back to \`${to}\` when a call fails`;
-    if (setting === 'timeout' && after === null) return `\`${from}\` waits without a limit when \`${to}\` hangs`;
-    if (setting === 'timeout' && before !== null && rise > 0) return `\`${from}\` waits longer when \`${to}\` hangs`;
-    if (setting === 'retries' && rise > 0) return `\`${name}\` sends up to ${amountOf(after) + 1} times the load while \`${to}\` fails`;
-    if (setting === 'retries' && after === null) return `\`${name}\` fails at the first error`;
-    if (setting === 'optional' && isOn(before) && !isOn(after) && formerCall?.mode === 'sync')
-      return `\`${from}\` no longer catches a failure of \`${to}\``;
     if (setting === 'circuit_breaker' && after === null) return `\`${from}\` keeps calling \`${to}\` while that fails`;
     const isLoosened = after === null || (before !== null && rise > 0);
     if (setting === 'concurrency_limit' && isLoosened) return `more requests of \`${from}\` wait when \`${to}\` hangs`;
-    if (setting === 'retry_budget' && isLoosened) return `\`${name}\` sends more retries while \`${to}\` fails`;
-    if (setting === 'backoff' && rise < 0) return `\`${name}\` retries sooner, while \`${to}\` still fails`;
+    if (setting === 'retry_budget' && isLoosened && isRetried) return `\`${name}\` sends more retries while \`${to}\` fails`;
+    if (setting === 'backoff' && rise < 0 && isRetried) return `\`${name}\` retries sooner, while \`${to}\` still fails`;
     const anomaly = isOn(before) && !isOn(after) ? WITHOUT_OPTION.get(setting) : undefined;
     return anomaly === undefined ? [] : `\`${name}\` ${anomaly}`;
   });
@@ -109,6 +131,16 @@ function isOn(text: string | null): boolean {
   return text !== null && text !== 'off';
 }
 
+/** The effect of a removed call after a cache miss, unless its flows still reach that source or another one. */
+function lostSource({ formerCall, flows, components: [from = '', to = ''] }: Edit, { after }: Sides): string[] {
+  if (formerCall?.on !== 'miss') return [];
+  const isReplaced = (row: CallRow): boolean =>
+    row.call.from === from &&
+    (row.part === 'miss' || [row, ...rowsAfter(row)].some(({ call }) => call.to === to && call.operation === formerCall.operation));
+  const isLost = after.flows.some((flow) => flows.includes(flow.name) && !rowsOf(flow).some(isReplaced));
+  return isLost ? [`\`${from}\` no longer asks \`${to}\` after a cache miss`] : [];
+}
+
 /** Kinds that protect the components behind them. */
 const GUARDS = ['waf', 'api_gateway', 'identity_provider'];
 
@@ -124,7 +156,6 @@ function lostCall({ formerCall, flows, components: [, to = ''] }: Edit, { after 
     const left = callsIn(flow).filter((call) => call.to === to);
     if (GUARDS.some((kind) => isKind(callee, kind))) return left.length === 0 ? `requests of \`${flow.name}\` bypass \`${to}\`` : [];
     if (wasAsync && left.length === 0) return `\`${to}\` no longer gets the messages of \`${flow.name}\``;
-    if (wasAsync && left.every(({ mode }) => mode === 'sync')) return `\`${flow.name}\` now waits for \`${to}\` and fails with it`;
     const isLost = isChange && !left.some((call) => calledName(call) === operation);
     return isLost ? `\`${to}\` no longer gets the operation \`${operation}\` of \`${flow.name}\`` : [];
   });
