@@ -3,6 +3,7 @@ import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import type { Range } from '../../model/index.js';
 import type { Anomaly } from '../report/anomalies.js';
 import type { SkippedCandidate } from '../../base/skipped-candidates.js';
+import type { ExpectationFix, RiskFix } from './risk-fix.js';
 
 export type Mechanism =
   | 'peak-overload'
@@ -118,4 +119,7 @@ export interface WeaknessReport {
   /** The worst first. */
   readonly weaknesses: readonly Weakness[];
   readonly search: Coverage;
+  /** The fixes of the largest risks of the error budget. */
+  readonly riskFixes?: readonly RiskFix[];
+  readonly expectationFixes?: readonly ExpectationFix[];
 }
