@@ -19,6 +19,12 @@ interface TriedRisk extends Risk {
   readonly lastingShare?: number;
   /** The reason why a trial or the scenario has measured nothing. */
   readonly problem?: string;
+  /** The mechanism of the harm, without a full stop. Names and code are between backticks. Absent when no run has shown one. */
+  readonly why?: string;
+  /** The id of the component at which the mechanism works. */
+  readonly component?: string;
+  /** The most harmful trial as a scenario that can be appended to the design. A risk of the type `scenario` is its own replay. */
+  readonly replay?: string;
 }
 
 export interface BudgetRisk extends TriedRisk {

@@ -6,6 +6,7 @@ export function riskName({ type, subject, zone }: Risk, name = subject): string 
     machine: `a lost machine of ${name}`,
     zone: `an outage of zone ${zone ?? 1} of ${name}`,
     region: `an outage of the region ${name}`,
+    deployment: `a deployment of ${name}`,
     provider: `an outage of ${name}`,
     scenario: `the scenario ${name}`,
     steady: 'errors without a fault',

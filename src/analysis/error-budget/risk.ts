@@ -6,7 +6,7 @@ export type Range = readonly [low: number, high: number];
 /** One cause of failed requests of a flow. A bad second is one in which all requests fail, or two in which half of them do. */
 export interface Risk {
   /** `steady` stands for the requests that fail without a fault. */
-  readonly type: 'machine' | 'zone' | 'region' | 'provider' | 'scenario' | 'steady';
+  readonly type: 'machine' | 'zone' | 'region' | 'deployment' | 'provider' | 'scenario' | 'steady';
   /** The id of the component or the region, or the name of the scenario or the flow. */
   readonly subject: string;
   readonly zone?: number;
