@@ -1,5 +1,5 @@
 import type { Disk, Source } from '../../language/index.js';
-import { withRemedies } from '../features/remedies/index.js';
+import { withRemedies } from '../features/suggest/weakness-goal.js';
 import { reportOf } from '../features/weaknesses/report.js';
 import { searchWeaknesses, type Search, type SearchOptions } from '../features/weaknesses/search.js';
 import type { WeaknessReport } from '../features/weaknesses/weakness.js';

@@ -29,7 +29,7 @@ export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
     results,
     context: contextOf(architecture, results),
     text,
-    flows: architecture.flows.filter((flow) => failing.some((each) => flowsOf({ architecture, expectation: each }).includes(flow))),
+    flows: architecture.flows.filter((flow) => failing.some((each) => flowsOf({ ...problem, expectation: each }).includes(flow))),
     faulty: faultyIn(events, architecture),
     deadline: deadlines.length > 0 ? Math.min(...deadlines) : undefined,
   };

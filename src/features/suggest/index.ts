@@ -1,24 +1,23 @@
 // The edits that help a failing expectation most. Each is applied to the text and judged like any design.
-import { isOverloaded } from '../../analysis/capacity/index.js';
 import { withSimulatedCauses } from '../../analysis/causes/latency.js';
 import { solveArchitecture } from '../../analysis/solve.js';
 import { listed } from '../../base/index.js';
 import type { Expectation } from '../../model/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
-import { contextOf } from '../checks/context.js';
 import type { DesignText } from '../edits/design-text.js';
 import { adviceFor } from './advice.js';
 import { anomalyOf } from './anomaly-levers.js';
 import { firstRepairOf, sizingLever } from './first-repair.js';
-import { flowsOf, hasOverload, involvement, type Problem } from './lever.js';
+import { flowsOf } from './lever.js';
 import { outageAdvice } from './outages.js';
 import { leversOf } from './levers.js';
-import { byRank, estimateOf, expectedRank, isClean, isComplete, judgedOf, ledBy, titleOf, type Judge, type Judged } from './ranking.js';
-import { candidatesOf, intrusionOf, type Candidate } from './search.js';
+import { estimateOf, expectedRank, isClean, isComplete, judgedOf, ledBy, titleOf, type Judge, type Judged } from './ranking.js';
+import { byRank, intrusionOf } from './rank.js';
+import { problemOf } from './problem.js';
+import { searchFixes, type Candidate } from './search.js';
 import { summaryOf } from './text.js';
-import { loadsIn } from './sizing.js';
 import type { Suggestion } from './suggestion.js';
-import { expectationsIn, SUGGESTION_EVENTS, Trials, WITH_RESERVE, writtenRun, type TrialSettings } from './trials.js';
+import { expectationsIn, SUGGESTION_EVENTS, Trials, WITH_RESERVE, writtenRun, type Trial, type TrialSettings } from './trials.js';
 import { Budget } from '../../base/budget.js';
 import { rejudge } from '../../analysis/verdict/judge.js';
 
@@ -34,6 +33,8 @@ export type Stage = 'sized' | 'explained' | 'improved' | 'done';
 export interface SuggestionOptions extends Partial<TrialSettings> {
   /** Leaves out the expectations that this flow has no part in. */
   readonly flow?: string | undefined;
+  /** Ends the search when no other edit can become the first one. */
+  readonly isFirstOnly?: boolean;
   /** Called with the progress of the verdicts that precede the search. */
   readonly onJudging?: (ratio: number) => void;
   /** Called with each new state of a suggestion. */
@@ -90,7 +91,15 @@ export async function suggestionFor(
   design: DesignText,
   index: number,
   verdict: ExpectationResult,
-  { scenario = null, seed = 1, events: most = SUGGESTION_EVENTS, budget = new Budget(Infinity), onProgress, onFound }: SuggestionOptions,
+  {
+    scenario = null,
+    seed = 1,
+    events: most = SUGGESTION_EVENTS,
+    budget = new Budget(Infinity),
+    onProgress,
+    onFound,
+    isFirstOnly,
+  }: SuggestionOptions,
 ): Promise<Suggestion> {
   const { architecture } = design;
   const expectation = expectationsIn(architecture, scenario)[index];
@@ -99,8 +108,9 @@ export async function suggestionFor(
   const events = Math.min(most, budget.left / WITH_RESERVE);
   const trials = new Trials(design, solved, index, verdict, { scenario, seed, events, budget, onProgress });
   const judge: Judge = { design, trials, index, scenario, failing: verdict };
+  const stated = architecture.scenarios.find(({ name }) => name === scenario) ?? null;
   let failing = verdict;
-  let problem = problemOf(design, { solved, expectation, cause: verdict.cause }, scenario);
+  let problem = problemOf(design, { solved, expectation, cause: verdict.cause }, stated);
   const first = await firstRepairOf(design, problem, trials);
   const elsewhere = first && !first.trial ? `${first.option.title}. That changes an imported file, so it was not tried.` : null;
 
@@ -129,7 +139,7 @@ export async function suggestionFor(
     onFound?.(suggestion, stage);
     return suggestion;
   };
-  const confirm = async (candidate: Candidate): Promise<void> => {
+  const confirm = async (candidate: Candidate<Trial>): Promise<void> => {
     const title = titleOf(candidate.trial);
     // A sizing that was not enough may have stronger options by now.
     if (judged.get(title)?.isEnough) return;
@@ -153,7 +163,7 @@ export async function suggestionFor(
     at === index ? verdict : rejudge(verdict, { type: 'not-run', effect: 'opens' }),
   );
   failing = withSimulatedCauses(architecture, { ...solved, scenario, expectations }, { seed }).expectations[index] ?? verdict;
-  problem = problemOf(design, { solved, expectation, cause: failing.cause }, scenario);
+  problem = problemOf(design, { solved, expectation, cause: failing.cause }, stated);
   publish('explained');
 
   problem = { ...problem, others: trials.failingIn(trials.baseline().run).filter((each) => each !== expectation) };
@@ -164,9 +174,10 @@ export async function suggestionFor(
     if (screened && screened.ratio >= 1) judged.delete(first.option.title);
     else await confirm({ trial: screened ?? first.trial, levers: [], stronger: [], position: 0 });
   }
+  if (isFirstOnly && first?.isForLoad && judged.get(first.option.title)?.isEnough) return publish('done');
   const sizing = first?.trial ? [await sizingLever(design, problem, trials)] : [];
-  const early = new Set<Candidate>();
-  const candidates = await candidatesOf(leversOf(problem, sizing), trials, async (candidate) => {
+  const early = new Set<Candidate<Trial>>();
+  const candidates = await searchFixes(trials, leversOf(problem, sizing), async (candidate) => {
     const isWanted = candidate.levers[0] === sizing[0] || !(scenario === null ? best().some(({ isEnough }) => isEnough) : trials.isMended);
     if (!isWanted || candidate.trial.ratio >= 1 || intrusionOf(candidate.trial) > (scenario === null ? 1 : 2) || early.size >= MOST_EARLY)
       return;
@@ -187,13 +198,4 @@ export async function suggestionFor(
     await confirm(candidate);
   }
   return publish('done');
-}
-
-function problemOf(design: DesignText, known: Pick<Problem, 'solved' | 'expectation' | 'cause'>, name: string | null): Problem {
-  const { architecture } = design;
-  const scenario = architecture.scenarios.find((each) => each.name === name) ?? null;
-  const isInvolved = involvement({ ...known, architecture });
-  const loads = loadsIn(contextOf(architecture, known.solved), scenario).filter(({ component }) => isInvolved(component));
-  const isShort = hasOverload(known.cause) || loads.some((load) => load.type !== 'rate limit' && isOverloaded(load));
-  return { ...known, architecture, text: design.edited([]), scenario, loads, isOverloaded: isShort };
 }

@@ -17,6 +17,8 @@ export interface Problem {
   readonly expectation: Expectation;
   /** The further expectations of the scenario that fail. One repair should mend all. */
   readonly others?: readonly Expectation[];
+  /** The flows that a risk harms. The expectation then stands for each of them. */
+  readonly flows?: readonly string[];
   readonly cause: VerdictCause | undefined;
   /** The anomalies of its run, when a failing expectation limits one. */
   readonly anomalies?: Results['anomalies'];
@@ -40,7 +42,7 @@ export function isCost({ metric }: Expectation): boolean {
   return metric === 'cost' || metric === 'efficiency';
 }
 
-type Subject = Pick<Problem, 'architecture' | 'expectation'>;
+type Subject = Pick<Problem, 'architecture' | 'expectation' | 'flows'>;
 
 function subjectsOf({ architecture, expectation: { subject, subjectKind } }: Subject): readonly string[] {
   return subject === null || subjectKind === 'flow' ? [] : (systemAt(architecture, subject)?.members ?? [subject]);
@@ -52,13 +54,17 @@ export function flowsOf(problem: Subject): readonly Flow[] {
   const subjects = subjectsOf(problem);
   return problem.architecture.flows.filter((flow) =>
     subjectKind === 'flow'
-      ? flow.name === subject
+      ? (problem.flows ?? [subject]).includes(flow.name)
       : subject === null || subjects.includes(flow.origin) || callsIn(flow).some(({ to }) => subjects.includes(to)),
   );
 }
 
 /** The test for the components whose capacity can change the metric. A request does not fail with work that it does not wait for. */
-export function involvement({ architecture, expectation }: Subject): (id: string) => boolean {
+export function involvement({ architecture, expectation, flows }: Subject): (id: string) => boolean {
+  if (flows) {
+    const tests = flows.map((subject) => involvement({ architecture, expectation: { ...expectation, subject } }));
+    return (id) => tests.some((isInvolved) => isInvolved(id));
+  }
   const isAnswer = expectation.subjectKind === 'flow' && expectation.metric !== 'end_to_end';
   const involved = involvedIn(architecture, isAnswer ? { ...expectation, metric: 'mean' } : expectation);
   return (id) => involved?.has(id) !== false;

@@ -1,15 +1,15 @@
 // The levers for a problem in the order of the search, whose budget can end before the last one.
 import { isOverloaded, saturationOf } from '../../analysis/capacity/index.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import { repairsFor } from '../repairs/catalogue.js';
-import { choices, joined, onComponent } from '../repairs/site.js';
+import { repairsFor, type Cause } from '../repairs/catalogue.js';
+import { choices, joined, onComponent, type Site } from '../repairs/site.js';
 import { anomalyLevers } from './anomaly-levers.js';
 import { diagnosisOf, strainedIn } from './diagnosis.js';
 import { hasOverload, suspectsOf, type Lever, type Option, type Problem } from './lever.js';
 import { stoppedComponent } from './outages.js';
-import { intrusionOf, type Levers } from './search.js';
+import { intrusionOf } from './rank.js';
+import type { Attempt, Levers } from './search.js';
 import { conditionOf, sizeLevers } from './size-levers.js';
-import type { Trial } from './trials.js';
 import { raisedRateLimit } from '../../catalogue/contracts/advised-values.js';
 
 /** Mean utilisation of a run from which a component can be overloaded during a fault. */
@@ -34,23 +34,36 @@ export function leversOf(problem: Problem, sizing: readonly Lever[]): Levers {
     const position = (lever: Lever): number =>
       suspects.includes(lever.component) ? suspects.indexOf(lever.component) : suspects.length + Number(sizes.includes(lever));
     const all = [...sizing, ...[...anomalies, ...sizes, ...repairs].sort((a, b) => position(a) - position(b))];
-    return { after: () => all, rest: [] };
+    return { after: () => all, rest: () => Promise.resolve([]) };
   }
   const strained = [...strainedIn(problem), ...(isOutage ? [] : suspectsOf({ ...problem, scenario: null }))];
   const sizesOf = (ids: readonly string[]): Lever[] => ids.flatMap((id) => sizes.filter(({ component }) => component === id));
-  const settings = [...quotaLevers(problem), ...repairs.filter((lever) => intrusionOf(lever) <= 1)];
-  const structure = repairs.filter((lever) => intrusionOf(lever) > 1).sort((a, b) => intrusionOf(a) - intrusionOf(b));
-  const after = ({ run, options }: Trial): Lever[] => {
+  const defences = [...quotaLevers(problem), ...repairs];
+  const after = ({ run, options }: Attempt): Lever[] => {
     // An edit can move load to a component: a fallback does.
     const loaded = Object.entries(options.length > 0 ? (run?.components ?? {}) : {}).flatMap(([id, { metrics }]) =>
       (metrics.utilisation?.value ?? 0) > Math.max(BUSY, 1.5 * (solved.components[id]?.metrics.utilisation?.value ?? 0)) ? id : [],
     );
     const own = sizesOf([...strained, ...loaded]);
-    const ordered =
-      problem.isOverloaded && !isOutage ? [...sizing, ...settings, ...own, ...structure] : [...settings, ...sizing, ...structure, ...own];
-    return [...new Set([...anomalies, ...ordered])];
+    const isShort = problem.isOverloaded && !isOutage;
+    return [...new Set([...anomalies, ...inOrder(defences, isShort ? [...sizing, ...own] : sizing), ...own])];
   };
-  return { after, rest: sizes };
+  return { after, rest: () => Promise.resolve(sizes) };
+}
+
+/** Settings, structure and engines come before more machines. An edit that replaces or drops an answer hides any fault, so it comes last. */
+function inOrder(repairs: readonly Lever[], machines: readonly Lever[]): Lever[] {
+  const substitutes = repairs.filter((lever) => intrusionOf(lever) > 1).sort((a, b) => intrusionOf(a) - intrusionOf(b));
+  return [...repairs.filter((lever) => !substitutes.includes(lever)), ...machines, ...substitutes];
+}
+
+/** The levers against a mechanism that a run has shown. Their options are tried from the mildest one on. */
+export function leversAgainst(cause: Cause, site: Site): Lever[] {
+  // The protections of a record are alternatives, and not forms of one repair.
+  const levers = repairsFor([[cause, site]]).flatMap((lever) =>
+    cause === 'wrong-data' ? lever.options.map((each) => ({ ...lever, options: [each] })) : lever,
+  );
+  return inOrder(levers, []).map((lever) => ({ ...lever, type: 'choices' }));
 }
 
 /** Raises all exceeded rate limits on the way at once, because the one that is left rejects the same requests. */

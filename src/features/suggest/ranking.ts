@@ -7,20 +7,15 @@ import { hidesFailures, newErrorsOf, priceOf, shortfallsOf, sideEffectsOf } from
 import { joined } from '../repairs/site.js';
 import { keyOf } from './lever.js';
 import { failingConsumers, MOST_ERRORS, risesBetween, type Rise } from './rises.js';
-import { intrusionOf, type Candidate } from './search.js';
+import { byRank, rankOf, UNTESTED, type Rank } from './rank.js';
+import type { Candidate } from './search.js';
+import { brokenBy, isHiddenHarm } from './verification.js';
 import type { SuggestedEdit } from './suggestion.js';
-import { expectationsIn, isMeasured, type Trial, type Trials } from './trials.js';
+import { isMeasured, type Trial, type Trials } from './trials.js';
 import { rejudge } from '../../analysis/verdict/judge.js';
 
 /** Stronger options that are tried for a candidate whose verdict does not hold. */
 const MOST_RAISED = 2;
-
-/** Compared from the first number on. The smaller one is better. */
-type Rank = readonly number[];
-
-export function byRank({ rank: a }: { readonly rank: Rank }, { rank: b }: { readonly rank: Rank }): number {
-  return a.map((each, index) => each - (b[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
-}
 
 export interface Judged {
   readonly edit: SuggestedEdit;
@@ -75,22 +70,14 @@ function isEnoughIn(result: ExpectationResult | undefined, { design, trials }: J
   return isUnstated && [result.value, ...(result.ci ?? [])].every((value) => trials.ratioIn(design.architecture, { value }) < 1);
 }
 
-/** Edits that hold come first: those without harm, then those without a condition, then the cheaper ones. Others go by their gain. */
-export function expectedRank(candidate: Candidate, { written }: Trials): Rank {
+/** The rank of a candidate before its verdict. */
+export function expectedRank(candidate: Candidate<Trial>, { written }: Trials): Rank {
   const { trial } = candidate;
-  if (trial.ratio >= 1) return [1, trial.ratio];
+  if (trial.ratio >= 1) return rankOf({ ...trial, isEnough: false, price: null });
   const breaks = trial.solved.expectations.some(({ passed }, at) => passed === false && written.solved.expectations[at]?.passed !== false);
   const harms = sideEffectsOf(trial, written).length > 0;
   const isPartial = hidesFailures(trial, trial.run);
-  return [
-    0,
-    Number(isPartial),
-    Number(breaks),
-    Number(harms),
-    intrusionOf(trial),
-    priceOf(trial, written) ?? Number.MAX_VALUE,
-    trial.ratio,
-  ];
+  return rankOf({ ...trial, isEnough: true, isPartial, breaks, hasSideEffects: harms, price: priceOf(trial, written) });
 }
 
 export interface Judge {
@@ -102,7 +89,7 @@ export interface Judge {
 }
 
 /** Judges a candidate in full. Null when its gain is not confirmed. */
-export async function judgedOf(candidate: Candidate, judge: Judge): Promise<Judged | null> {
+export async function judgedOf(candidate: Candidate<Trial>, judge: Judge): Promise<Judged | null> {
   const { design, trials, index, scenario } = judge;
   let { trial } = candidate;
   let run = await trials.verdicts(trial, scenario);
@@ -126,19 +113,18 @@ export async function judgedOf(candidate: Candidate, judge: Judge): Promise<Judg
   const rises = scenario === null ? [] : risesIn(run, trial, judge);
   if (rises.some(({ errors }) => errors > MOST_ERRORS)) return null;
 
-  const breaks: SuggestedEdit['breaks'][number][] = [];
   const notChecked: string[] = [];
-  for (const name of [null, ...trial.architecture.scenarios.map((each) => each.name)]) {
-    if (expectationsIn(trial.architecture, name).length === 0) continue;
-    const verdicts = name === scenario ? own : (await trials.verdicts(trial, name)).expectations;
-    if (name !== null && name !== scenario && verdicts.some((each) => each.overBudget && !isMeasured(each))) notChecked.push(name);
-    else
-      for (const [at, is] of verdicts.entries()) {
-        if (is.passed === true || is === after || is.caveats?.includes('one-replication') === true) continue;
-        const was = trials.verdictsBefore(name).expectations[at]?.passed;
-        if (is.passed === false ? was !== false : was === true) breaks.push({ scenario: name, after: is });
-      }
-  }
+  const regressions = await brokenBy(design.architecture, trial.architecture, Infinity, async ({ architecture, scenario: name }) => {
+    if (architecture === design.architecture) return trials.verdictsBefore(name);
+    if (name === scenario) return run;
+    const other = await trials.verdicts(trial, name);
+    if (name === null || !other.expectations.some((each) => each.overBudget && !isMeasured(each))) return other;
+    notChecked.push(name);
+    return { ...other, expectations: [] };
+  });
+  const breaks = regressions
+    .filter((each) => each.after !== after && each.after.passed !== each.before.passed && !each.after.caveats?.includes('one-replication'))
+    .map((each) => ({ scenario: each.scenario, after: each.after }));
   const described = editOf(trial, judge);
   const sideEffects = [
     ...rises.map(({ text }) => `${text} in the scenario`),
@@ -149,33 +135,27 @@ export async function judgedOf(candidate: Candidate, judge: Judge): Promise<Judg
   ];
   const edit = { ...described, after, breaks, notChecked, sideEffects };
   const ratio = trials.ratioIn(design.architecture, after);
-  const price = edit.price ?? Number.MAX_VALUE;
-  // The user sees the price of every edit, so a broken limit of the cost is no hidden harm.
   const isHarmful =
     scenario !== null &&
-    (rises.length > 0 ||
-      risesBetween(trials.written.solved, trial.solved, trial.architecture).length > 0 ||
-      breaks.some((each) => each.after.passed === false && each.after.unit !== 'USD/mo'));
-  if (!isEnoughIn(after, judge)) return { edit, isEnough: false, isHarmful, rank: [isHarmful ? 4 : 2, ratio, price] };
-  const unmet = scenario === null ? 0 : own.filter(({ passed }) => passed === false).length;
-  const broken = breaks.some((each) => scenario === null || each.after.passed === false);
-  const isExpensive = scenario !== null && isLargeExpense(edit.price ?? 0, trials.written.solved);
-  // A large expense follows the edits with a condition, and precedes those with a substitute.
-  const intrusion = Math.max(intrusionOf(trial), isExpensive ? 1.5 : 0);
-  const order = scenario === null ? 0 : candidate.position;
-  const isPartial = hidesFailures(trial, run);
-  const rank = [
-    isHarmful ? 3 : 0,
-    Number(isPartial),
-    Number(broken),
-    unmet,
-    Number(sideEffects.length > 0),
-    intrusion,
-    price,
-    order,
+    (rises.length > 0 || risesBetween(trials.written.solved, trial.solved, trial.architecture).length > 0 || breaks.some(isHiddenHarm));
+  const isEnough = isEnoughIn(after, judge);
+  const isPartial = isEnough && hidesFailures(trial, run);
+  const rank = rankOf({
+    options: trial.options,
+    isEnough,
+    isHarmful,
+    isPartial,
     ratio,
-  ];
-  return { edit, isEnough: true, isHarmful, isPartial, rank };
+    price: edit.price,
+    breaks: breaks.some((each) => scenario === null || each.after.passed === false),
+    hasSideEffects: sideEffects.length > 0,
+    ...(scenario !== null && {
+      unmet: own.filter(({ passed }) => passed === false).length,
+      isExpensive: isLargeExpense(edit.price ?? 0, trials.written.solved),
+      position: candidate.position,
+    }),
+  });
+  return { edit, isEnough, isHarmful, isPartial, rank };
 }
 
 const ONE_RUN = 'the budget allows only one replication';
@@ -195,9 +175,8 @@ function risesIn(run: Results, { architecture, run: screening }: Trial, { trials
   return [...risesBetween(before, run, architecture), ...screened.filter((each) => !isKnown(each))];
 }
 
-/** A sizing without a verdict ranks between the edits that are enough and the others. */
 export function estimateOf(trial: Trial, judge: Judge): Judged {
-  return { edit: { ...editOf(trial, judge), isEstimate: true }, isEnough: false, rank: [1] };
+  return { edit: { ...editOf(trial, judge), isEstimate: true }, isEnough: false, rank: UNTESTED };
 }
 
 /** An edit as the solver sees it. */

@@ -24,7 +24,7 @@ export interface Rise {
 }
 
 /** The flows that fail more or are much slower. The requests of attackers do not count. */
-export function risesBetween(before: Results, after: Results, architecture: Architecture): Rise[] {
+export function risesBetween(before: Results, after: Results, architecture: Architecture, only?: 'errors'): Rise[] {
   const noise = after.run ? NOISE : { errors: 0, p99: 0 };
   const served = architecture.flows.filter(({ origin }) => viewAt(architecture, origin, 'users')?.malicious !== true);
   return served.flatMap(({ name: flow }) => {
@@ -34,12 +34,11 @@ export function risesBetween(before: Results, after: Results, architecture: Arch
       const text = `${metric}(${flow}) ${now.unbounded ? 'grows without end' : `rises from ${rough(was)} to about ${rough(now)}`}`;
       return [{ flow, metric, errors: metric === 'errors' ? (now.value ?? 1) - was.value : 0, text }];
     };
+    const errors = rise('errors', (value) => value + MORE_ERRORS + noise.errors * value * (1 - value));
+    if (only) return errors;
     // The slowest 1% can be requests that timed out before, and were in no percentile then.
     const saved = (before.flows[flow]?.timed_out?.value ?? 0) - (after.flows[flow]?.timed_out?.value ?? 0);
-    return [
-      ...rise('errors', (value) => value + MORE_ERRORS + noise.errors * value * (1 - value)),
-      ...rise(after.run && saved > 0.01 ? 'p50' : 'p99', (value) => Math.max(value * SLOWER, value + noise.p99)),
-    ];
+    return [...errors, ...rise(after.run && saved > 0.01 ? 'p50' : 'p99', (value) => Math.max(value * SLOWER, value + noise.p99))];
   });
 }
 

@@ -1,5 +1,4 @@
 // Applies edits to the text of a design and judges them, within a budget that does not depend on the clock.
-import { solveOnDemand } from '../../analysis/solve.js';
 import { plannedEvents, verdictsOf } from '../../analysis/verdict/index.js';
 import { simulateProbe } from '../../analysis/trials/probe.js';
 import { wantsRecords } from '../../analysis/records/wanted.js';
@@ -17,9 +16,11 @@ import { overloadsOf, saturationOf } from '../../analysis/capacity/index.js';
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { ratioOf } from '../optimize/search/conditions.js';
 import { joined } from '../repairs/site.js';
-import { involvement, keyOf, type Option } from './lever.js';
+import { involvement, type Option } from './lever.js';
 import { Budget } from '../../base/budget.js';
 import { SkippedCandidates, unskippable } from '../../base/skipped-candidates.js';
+import type { Goal } from './search.js';
+import { editedDesign, fits } from './verification.js';
 
 /** Events of all simulations for one expectation: a few seconds of one core. Half is for the search, the rest for its results. */
 export const SUGGESTION_EVENTS = 24_000_000;
@@ -106,7 +107,7 @@ export function writtenRun(
   return run;
 }
 
-export class Trials {
+export class Trials implements Goal<Trial> {
   /** True after a repair of a scenario has held without harm. The search then only looks for alternatives. */
   isMended = false;
   readonly skipped = new SkippedCandidates();
@@ -149,6 +150,13 @@ export class Trials {
     return this.settings.scenario !== null && this.searched > this.mostSearched / 2;
   }
 
+  /** A smaller size overloads nothing and fails no further expectation. */
+  isHarmless({ overloaded, solved }: Trial): boolean {
+    const { written } = this;
+    const stays = solved.expectations.every(({ passed }, index) => passed === true || written.solved.expectations[index]?.passed !== true);
+    return stays && overloaded.every((id) => written.overloaded.includes(id));
+  }
+
   /** An expensive repair leaves twice the events for a cheaper one. */
   mended(price: number): void {
     if (this.settings.scenario === null) return;
@@ -186,15 +194,15 @@ export class Trials {
   }
 
   private async firstTried(options: readonly Option[], changes: readonly Change[]): Promise<Trial | null> {
-    if (new Set(changes.map(keyOf)).size < changes.length || !this.design.canEdit(changes)) return null;
+    if (!fits(this.design, changes)) return null;
     if (this.loads >= this.mostLoads || (this.isBlind && !this.maySearch())) {
       this.isAtLimit = true;
       return null;
     }
     await this.report();
     this.loads++;
-    const { architecture } = await this.design.load(changes);
-    return architecture && this.screened(options, architecture);
+    const edited = await editedDesign(this.design, changes, this.written.solved, MOST_ERRORS);
+    return edited && this.screened(options, edited.architecture, edited.results);
   }
 
   /** The verdicts of a run of a proposed edit. A rough value of the failing expectation is replaced by a simulated one. */
@@ -236,13 +244,10 @@ export class Trials {
     await unskippable(() => onProgress?.(Math.min(1, Math.max(this.loads / this.mostLoads, budget.spent / Math.max(1, events)))));
   }
 
-  private screened(options: readonly Option[], architecture: Architecture): Trial | null {
+  private screened(options: readonly Option[], architecture: Architecture, solved: Results): Trial | null {
     const { scenario, events } = this.settings;
-    const solved = solveOnDemand(architecture);
     const expectation = expectationsIn(architecture, scenario)[this.index];
-    const addedErrors = (flow: string): number =>
-      (solved.flows[flow]?.errors?.value ?? 0) - (this.written.solved.flows[flow]?.errors?.value ?? 0);
-    if (!expectation || architecture.flows.some(({ name }) => addedErrors(name) > MOST_ERRORS)) return null;
+    if (!expectation) return null;
     if (scenario !== null) return this.screenedInScenario(options, architecture, solved);
     let result = this.isBlind ? undefined : solved.expectations[this.index];
     const isDoubted = result?.unbounded !== true && metricOf(expectation, solved)?.ignores !== undefined;

@@ -92,7 +92,10 @@ test('a pause of a consumer lasts until its queue refuses the publishers', async
     worker runner { time: 5ms }  flow f { u -> jobs: publish ~> runner }  expect delivery_p99(jobs) < 10s`;
   const entry = (await searched(text)).weaknesses.find(({ id }) => id === 'full-queue/jobs');
   expect(entry?.trigger.seconds).toBe(480);
-  expect(entry?.remedies?.[0]?.title).toContain('storage: 80MiB');
+  const [engine, memory] = entry?.remedies ?? [];
+  expect(engine.title).toContain('engine: rabbitmq');
+  expect(memory.title).toContain('storage: 80MiB');
+  expect(engine.price).toBeLessThan(memory.price!);
   expect(await found(text.replace('8MiB', '1GiB'), /^pause runner/)).toEqual([]);
 });
 

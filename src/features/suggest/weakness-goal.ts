@@ -1,50 +1,49 @@
-// The remedies of weaknesses. Each is applied to the text, and run against its scenario and the expectations of the design.
+// A weakness as a goal of the search. An edit reaches it when the harm is gone from its scenario.
 import { RECOVERY_TIME } from '../../analysis/metrics/recoveries.js';
-import { solveOnDemand } from '../../analysis/solve.js';
 import { problemOf as problemIn } from '../../analysis/trials/outcome.js';
 import { withScenario } from '../../analysis/trials/trial.js';
-import { regressionsInSteps } from '../../analysis/verdict/regressions.js';
-import { answeredLater } from '../../base/answered.js';
-import { lazy, shortList, isDeepEqual } from '../../base/index.js';
+import { lazy, isDeepEqual } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { contextOf } from '../checks/context.js';
 import type { DesignText } from '../edits/design-text.js';
-import { priceOfChanges } from '../edits/price.js';
-import type { Option } from '../suggest/lever.js';
-import { sizingFor } from '../suggest/sizing.js';
-import { reaches, servedFlows } from '../weaknesses/exposure.js';
+import { isLargeExpense, priceOfChanges } from '../edits/price.js';
+import type { Option } from './lever.js';
+import { sizingFor } from './sizing.js';
+import { reaches } from '../weaknesses/exposure.js';
 import { idOf, isSameHarm, type Harm } from '../weaknesses/harm.js';
 import { harmsIn } from '../weaknesses/harms.js';
 import { outageIn } from '../weaknesses/observation.js';
 import { probeOf, scenarioFor, triggerCode, type Probe, type Stage } from '../weaknesses/probe.js';
 import { Prober, type Effort } from '../weaknesses/prober.js';
 import { confirm, type Entry, type Search, type SearchOptions } from '../weaknesses/search.js';
-import { floodOf, mapEvents, type Design } from '../weaknesses/triggers.js';
+import { floodOf, mapEvents } from '../weaknesses/triggers.js';
 import type { Remedy } from '../weaknesses/weakness.js';
 import { repairedAndMerged } from '../weaknesses/merging.js';
-import { repairsFor } from '../repairs/catalogue.js';
 import { dividedPool, missLimit } from '../repairs/limits.js';
 import { isRebuild, rebuildOf } from '../weaknesses/read-replicas.js';
 import { moreReplicas } from '../repairs/processes.js';
-import type { Site } from '../repairs/site.js';
+import { choices, type Site } from '../repairs/site.js';
 import { unprotectedAt } from '../repairs/unprotected.js';
-import { faultyIn } from '../suggest/diagnosis.js';
-import { MOST_ERRORS, risesBetween, type Rise } from '../suggest/rises.js';
+import { faultyIn } from './diagnosis.js';
+import { MOST_ERRORS, risesBetween, type Rise } from './rises.js';
 import { freeBytesOf } from '../weaknesses/full-disk.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
+import { leversAgainst } from './levers.js';
+import { byRank, rankOf } from './rank.js';
+import { searchFixes, type Attempt, type Goal } from './search.js';
+import { editedDesign, remarksUnlessHarmful, TOLERATED_ERRORS } from './verification.js';
 
-/** Forms of one repair, the mildest first. */
-type Ladder = readonly Option[];
+interface RemedyAttempt extends Attempt {
+  readonly remedy?: Remedy;
+}
 
+/** A partial remedy reaches the goal without a margin, so the search tries its stronger forms. */
+const PARTIAL = 0.95;
 const NOT_ENOUGH = 'not enough for';
 const MOST_REMEDIES = 2;
 /** The events without which no edit is tried, in mean screenings: its own, and its confirmation. */
 const LEAST = 3;
-/** The most events for the expectations and scenarios of an edited design. */
-const REGRESSION_EVENTS = 4_000_000;
-/** Share of a flow's requests that a remedy may fail without a fault. */
-const MORE_ERRORS = 0.002;
 /** Utilisations at the worst moment, for more capacity. */
 const TARGETS = [0.7, 0.4];
 
@@ -92,45 +91,58 @@ export async function withRemedies(search: Search, text: DesignText, options: Se
 
 /** Null when the budget has ended before the first remedy. Machines are bought only when no defence is enough. */
 async function remediesOf(task: Task, { probeEvents, entries }: Search): Promise<Remedy[] | null> {
-  const remedies: Remedy[] = [];
-  const partial: Remedy[] = [];
-  const { budget } = task.prober;
-  const hasBudget = (): boolean => !task.prober.isCut && budget.left > (remedies.length > 0 ? budget.events / 2 : probeEvents);
-  const climb = async (ladder: Ladder, excused: readonly string[] = []): Promise<void> => {
-    for (const option of ladder) {
-      // An edit that contains a remedy adds nothing.
-      if (remedies.some((each) => contains(option, task.edits.get(each)))) return;
-      const remedy = hasBudget() && remedies.length < MOST_REMEDIES ? await verified(option, task, excused) : null;
-      if (!remedy || task.prober.isCut) continue;
-      task.edits.set(remedy, option);
-      const { isPartial } = remedy;
-      (isPartial ? partial : remedies).push(remedy);
-      if (!isPartial || excused.length > 0) return;
-    }
-  };
-  const { harm } = task.entry;
-  const lesser = entries.slice(entries.indexOf(task.entry) + 1).map((each) => each.harm);
-  await climb(
-    dividedPool(
-      siteOf(task),
-      lesser.flatMap((each) => (sharePool(harm, each) ? (each.source ?? []) : [])),
-    ),
+  const { prober, entry, stage, edits } = task;
+  const { harm } = entry;
+  const site = siteOf(task);
+  const lesser = entries.slice(entries.indexOf(entry) + 1).map((each) => each.harm);
+  const division = dividedPool(
+    site,
+    lesser.flatMap((each) => (sharePool(harm, each) ? (each.source ?? []) : [])),
   );
-  if (remedies.length > 0) return remedies;
-  for (const ladder of laddersOf(task)) await climb(ladder);
-  if (remedies.length === 0 && harm.mechanism === 'cold-cache') {
-    // A limit rejects the readers of a cache while it fills. That must end a collapse, or save another flow.
-    const site = siteOf(task);
-    const readers = site.flows.filter((flow) => reaches(flow, site.source)).map(({ name }) => name);
-    await climb(missLimit(site), harm.lasts || readers.length < harm.flows.length ? readers : []);
-  }
-  if (remedies.length + partial.length === 0 && hasBudget()) await climb(await moreCapacity(task));
-  const all = [...remedies, ...partial].slice(0, MOST_REMEDIES);
-  return all.length > 0 || hasBudget() ? all : null;
+  // A limit rejects the readers of a cache while it fills. That must end a collapse, or save another flow.
+  const limits = harm.mechanism === 'cold-cache' ? missLimit(site) : [];
+  const readers = site.flows.filter((flow) => reaches(flow, site.source)).map(({ name }) => name);
+  const excused = harm.lasts || readers.length < harm.flows.length ? readers : [];
+  const complete: Option[] = [];
+  let isSettled = false;
+  const hasBudget = (): boolean => !prober.isCut && prober.budget.left > (complete.length > 0 ? prober.budget.events / 2 : probeEvents);
+  const goal: Goal<RemedyAttempt> = {
+    baseline: () => ({ options: [], ratio: 1 }),
+    isOver: () => isSettled || complete.length >= MOST_REMEDIES || !hasBudget(),
+    // Each result is below the goal, so the search combines no options.
+    tried: async ([option]) => {
+      // An edit that contains a remedy adds nothing.
+      if (!option || complete.some((each) => limits.includes(option) || contains(option, each))) return null;
+      const remedy = await verified(option, task, limits.includes(option) ? excused : []);
+      if (!remedy || prober.isCut) return null;
+      edits.set(remedy, option);
+      if (!remedy.isPartial) complete.push(option);
+      isSettled = remedy.isPartial ? limits.includes(option) && excused.length > 0 : division.includes(option);
+      return { options: [option], ratio: remedy.isPartial ? PARTIAL : 0, remedy };
+    },
+  };
+  const cause = harm.mechanism === 'no-reserve' && isRebuild(entry.probe.trigger.events) ? 'lost-read-replicas' : harm.mechanism;
+  const found = await searchFixes(goal, {
+    after: () => [
+      ...choices(harm.component, 'pool', division),
+      ...leversAgainst(cause, site),
+      ...choices(harm.component, 'misses', limits),
+    ],
+    rest: async () => choices(harm.component, 'sizes', await moreCapacity(task)),
+  });
+  const ranked = found.flatMap(({ trial: { remedy, ...trial }, position }) => {
+    if (!remedy) return [];
+    return {
+      remedy,
+      rank: rankOf({ ...trial, ...remedy, position, isEnough: true, isExpensive: isLargeExpense(remedy.price ?? 0, stage.results) }),
+    };
+  });
+  const best = ranked.sort(byRank).slice(0, MOST_REMEDIES);
+  return best.length > 0 || hasBudget() ? best.map(({ remedy }) => remedy) : null;
 }
 
-function contains({ changes }: Option, part: Option | undefined): boolean {
-  return part?.changes.every((change) => changes.some((each) => isDeepEqual(each, change))) ?? false;
+function contains({ changes }: Option, part: Option): boolean {
+  return part.changes.every((change) => changes.some((each) => isDeepEqual(each, change)));
 }
 
 function sharePool(one: Harm, other: Harm): boolean {
@@ -153,15 +165,7 @@ function siteOf({ text, stage: { architecture, results }, entry: { harm, probe }
   };
 }
 
-function laddersOf(task: Task): Ladder[] {
-  const { mechanism } = task.entry.harm;
-  const cause = mechanism === 'no-reserve' && isRebuild(task.entry.probe.trigger.events) ? 'lost-read-replicas' : mechanism;
-  const ladders = repairsFor([[cause, siteOf(task)]]).map(({ options }) => options);
-  // The protections of a record are alternatives, and not forms of one repair.
-  return cause === 'wrong-data' ? ladders.flat().map((each) => [each]) : ladders;
-}
-
-async function moreCapacity(task: Task): Promise<Ladder> {
+async function moreCapacity(task: Task): Promise<Option[]> {
   const { text, stage } = task;
   const { harm, probe } = task.entry;
   const [expectation] = harm.witnesses;
@@ -197,14 +201,13 @@ async function remedyOf(
   { text, stage: before, entry, prober, unrepaired }: Task,
   excused: readonly string[],
 ): Promise<Remedy | null> {
-  const architecture = text.canEdit(changes) ? (await text.load(changes)).architecture : null;
-  if (!architecture) return null;
+  const edited = await editedDesign(text, changes, before.results, TOLERATED_ERRORS);
+  if (!edited) return null;
+  const { architecture } = edited;
   const { events } = entry.probe.trigger;
   // No fault names an added replica, so it would only escape from the scenario.
   if (isRebuild(events) && rebuildOf(events[0].target.component, architecture).length > events.length) return null;
-  const stage = { ...before, architecture, results: solveOnDemand(architecture) };
-  const errorsIn = ({ results }: Design, flow: string): number => results.flows[flow]?.errors?.value ?? 0;
-  if (servedFlows(architecture).some(({ name }) => errorsIn(stage, name) > errorsIn(before, name) + MORE_ERRORS)) return null;
+  const stage = { ...before, ...edited };
   const probe = probeAfter(entry.probe, stage);
   const { harm } = entry;
   const isExcused = (flow?: string | null): boolean => excused.includes(flow ?? '');
@@ -230,12 +233,8 @@ async function remedyOf(
       (each) => each.name === flow && !probe.trigger.events.some(({ target }) => reaches(each, target.component)),
     );
   if (rises.some((each) => each.errors > MOST_ERRORS && isBystander(each))) return null;
-  const regressions = await answeredLater(
-    regressionsInSteps(before.architecture, architecture, Math.min(REGRESSION_EVENTS, prober.budget.left)),
-    (run) => prober.simulate(run),
-  );
-  if (regressions.some(({ after }) => after.passed === false)) return null;
-  const open = regressions.map(({ scenario, after }) => `\`${scenario ?? after.text}\``);
+  const open = await remarksUnlessHarmful(before.architecture, architecture, prober);
+  if (!open) return null;
   const fault = triggerCode(probe.trigger);
   const limits = await limitOf(entry, stage, prober);
   const remarks = [
@@ -246,7 +245,7 @@ async function remedyOf(
     ...tradeOffs,
     ...(fault === triggerCode(entry.probe.trigger) ? [] : [`one client is then \`${fault}\``]),
     ...(probe.duration > entry.probe.duration ? [`the scenario then needs \`duration: ${probe.duration}s\``] : []),
-    ...(open.length > 0 ? [`its effect on ${shortList(open, 3)} is not known`] : []),
+    ...open,
   ];
   return {
     title,
