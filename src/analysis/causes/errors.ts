@@ -15,6 +15,7 @@ import {
   type Observation,
   type Weighted,
 } from './observation.js';
+import { coldStartBehind } from './cold-start.js';
 import { busiestGroup, fullSockets, queueOn, resourceAt, slowestIn } from './resources.js';
 
 /** Saturation from which a queue is named as the reason of timeouts. */
@@ -121,7 +122,7 @@ function originsIn(step: Step, component: string, seen: Observation, due = 0): O
 }
 
 /** The targets of a split with their measured shares, which a failover moves. Null for any other step. */
-function measuredTargets(split: Step, component: string, seen: Observation): Weighted[] | null {
+export function measuredTargets(split: Step, component: string, seen: Observation): Weighted[] | null {
   if (split.do !== 'choose' || split.split === undefined) return null;
   const targets = split.choices.flatMap(({ step }) => {
     const owner = outerCalls({ step, weight: 1 }, seen)[0]?.step.owner;
@@ -176,10 +177,14 @@ function mechanismOf(call: Call, kind: Cause, fault: string | undefined, seen: O
       const callee = seen.compiled.builder.component(componentOf(seen, call.owner));
       const isDefault = callee && isKind(callee, 'function') && !isSet(callee, 'timeout') && property(callee, 'timeout') === timeout;
       const separated = inside === undefined ? [] : separatedIn(call, seen);
+      const [coldStart] = calleesOf(call, seen).flatMap((id) => coldStartBehind(id, seen) ?? []);
+      const waitsForStart =
+        coldStart && time < timeout && coldStart.seconds + time > timeout && calleesOf(call, seen).includes(coldStart.component);
       return {
         by: 'timeout',
         timeout,
         time,
+        ...(waitsForStart && { coldStart }),
         ...(isDefault && { isDefault }),
         ...(isElsewhere && { heldFor }),
         ...(inside === undefined ? busy && { busy } : { fault: inside }),

@@ -4,6 +4,7 @@ import { LOG } from '../../catalogue/contracts/primitives/log-roles.js';
 import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import { demandOf, requestRate } from '../../queueing/network/index.js';
 import { bottleneckOf, isOverloaded, saturationOf, type MeasuredResource } from '../capacity/index.js';
+import { startFromZero } from './cold-start.js';
 import { calleesOf } from './errors.js';
 import { faultAt, hitRatioIn, largest, type Observation } from './observation.js';
 import { redeliveryOf } from './redelivery.js';
@@ -84,15 +85,6 @@ export function lagCause(queue: string, tail: number | null, seen: Observation, 
   // By Little's law, the demand is the number of messages in work.
   if (!busy && saturationOf(group) < SPARE) return { ...cause, mostly: lagOf(group) > 2 * group.demand ? 'waiting' : 'processing' };
   return size < consumers ? { ...cause, limit: { by: 'partitions', partitions, consumers } } : cause;
-}
-
-/** Seconds until a consumer without replicas serves. Undefined when it usually has one, or when its messages wait much longer. */
-function startFromZero({ component, part }: MeasuredResource, { compiled: { network }, measurements }: Observation): number | undefined {
-  const index = network.scalers?.findIndex(({ owner, min }) => owner === component && min === 0) ?? -1;
-  const scaler = network.scalers?.[index];
-  if (!scaler || !('group' in part) || (measurements.scalers?.[index]?.instances.value ?? 1) >= 1) return undefined;
-  const start = scaler.tick + scaler.delay;
-  return (measurements.logs?.[part.index]?.groups[part.group]?.wait.value ?? Infinity) < 2 * start ? start : undefined;
 }
 
 /** The cause of the lag of a stream processor that falls behind, or whose sink is full. */

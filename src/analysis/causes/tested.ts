@@ -16,7 +16,8 @@ import type { Diagnosis } from '../../catalogue/contracts/scenarios/diagnosis.js
 import { endOfDisruption } from '../diagnosis/stories.js';
 import { blamedFaults, outcomeOf, type Outcome } from './blame.js';
 import { impactsIn } from '../diagnosis/impact.js';
-import { causeOf, hasChangingLoad, needsWindow, observer, withCause } from './index.js';
+import { interruptionOf } from '../diagnosis/interruption.js';
+import { causeOf, hasChangingLoad, isWait, needsWindow, observer, withCause } from './index.js';
 import { measure, withFaults, type Rerun } from './rerun.js';
 import { harmTo, worstWindow, type Span } from '../diagnosis/window.js';
 import { figureFields } from '../metrics/figures.js';
@@ -128,7 +129,13 @@ class CauseTests {
 
   private diagnosisOf({ subject, subjectKind, metric }: Expectation, cause: VerdictCause, blamed: Rerun): Diagnosis | undefined {
     const haveEnded = blamed.experiment.disruptions.every((each) => endOfDisruption(each) < this.plan.duration);
-    if (subjectKind === 'flow') return haveEnded ? missingRecoveryOf(this.diagnosed(), subject ?? '') : undefined;
+    if (subjectKind === 'flow') {
+      const flow = subject ?? '';
+      const [only, second] = this.run.scenario?.events ?? [];
+      const isLoss = only?.duration === null && !second && !isWait(metric) && (cause.type === 'errors' || cause.type === 'fault');
+      const interruption = isLoss ? interruptionOf(only, flow, this.run.compiled, this.diagnosed()) : undefined;
+      return (haveEnded ? missingRecoveryOf(this.diagnosed(), flow) : undefined) ?? interruption;
+    }
     if (cause.type !== 'lag' && metric !== 'throughput') return undefined;
     const concerned = cause.type === 'lag' ? cause.resource.component : subject;
     return starvationsIn(this.diagnosed()).find(
@@ -137,10 +144,11 @@ class CauseTests {
     );
   }
 
-  /** The run for the timeline of `windowOf` shows it. */
-  private impactOn({ subject, subjectKind }: Expectation): Impact | undefined {
+  /** The run for the timeline of `windowOf` shows it. An impact outside of the judged period explains nothing. */
+  private impactOn({ subject, subjectKind, period }: Expectation): Impact | undefined {
     const whole = subjectKind === 'flow' ? this.measured('windows', this.faults, 1, []) : undefined;
-    return whole && impactsIn(this.run, whole.measurements, whole.results).find(({ flow }) => flow === subject);
+    const isJudged = ({ from, seconds }: Impact): boolean => from + seconds > (period?.from ?? 0) && from < (period?.until ?? Infinity);
+    return whole && impactsIn(this.run, whole.measurements, whole.results).find((each) => each.flow === subject && isJudged(each));
   }
 
   private windowOf(expectation: Expectation, blamed: Rerun, peak: Span | null): Span | undefined {

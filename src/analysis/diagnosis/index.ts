@@ -36,7 +36,7 @@ export function laggingIn(run: DiagnosedRun): string[] {
   return eventsIn(run).flatMap((each) => (each.type === 'lag_peaked' || each.type === 'lag_remains' ? each.component : []));
 }
 
-function obstaclesIn(run: DiagnosedRun, flow: string): readonly Obstacle[] {
+export function obstaclesIn(run: DiagnosedRun, flow: string): readonly Obstacle[] {
   return eventsIn(run).flatMap((event) => (event.type === 'flow_not_recovered' && event.flow === flow ? event.causes : []));
 }
 

@@ -1,7 +1,7 @@
 // Divides a scenario into stories, and merges the events of its replications.
 import { behaviourOf } from '../../catalogue/kinds/registry.js';
 import { groupBy, withFields } from '../../base/index.js';
-import type { Scenario } from '../../model/index.js';
+import type { FaultEvent, Scenario } from '../../model/index.js';
 import { fullnessSeries } from '../../catalogue/contracts/metrics/fullness.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Story, StoryEvent, TimedHappening } from '../../catalogue/contracts/metrics/story.js';
@@ -13,6 +13,8 @@ import { lagCoursesOf, lagTest, type LagCourse } from '../scenarios/consumer-lag
 import { courseOf } from '../scenarios/course.js';
 import { disruptionsOf, experimentOf } from '../scenarios/experiment.js';
 import { outagesOf } from '../scenarios/recovery.js';
+import { measuredMakespan } from '../schedules/measured-makespan.js';
+import { solvedRunsOf } from '../schedules/solved-run.js';
 import { laggingIn } from './index.js';
 import { lostComponents } from './lost-components.js';
 import { obstaclesOf, type ActiveFault, type Evidence } from './obstacles.js';
@@ -46,7 +48,7 @@ function storiesOf(
   const steps = Math.min(...faultRuns.map(({ flows }) => flows[0]?.answers.length ?? 0));
   // An aborted replication ends before the others.
   const seconds = run.abortedAt ?? run.simulatedSeconds;
-  const faults = activeFaults(scenario, compiled, faultRuns).filter(({ at }) => at < seconds);
+  const faults = activeFaults(scenario, compiled, measurements, experiment).filter(({ at }) => at < seconds);
   const groups = overlapping(faults, results, faultRuns);
   if (groups.length === 0) return undefined;
   const disruptions = faults.flatMap((fault) => fault.disruptions);
@@ -104,15 +106,26 @@ export function endOfDisruption({ at, duration, effects }: Disruption): number {
   return effects.every(({ effect }) => effect === 'flush') ? at : at + (duration ?? Infinity);
 }
 
-function activeFaults({ events }: Scenario, compiled: Compiled, runs: readonly FaultRun[]): ActiveFault[] {
+function activeFaults({ events }: Scenario, compiled: Compiled, measurements: Measurements, { load }: Experiment): ActiveFault[] {
+  const { faultRuns: runs = [] } = measurements;
   return events
     .flatMap((event, index) => {
       const disruptions = disruptionsOf(event, compiled);
       if (typeof disruptions === 'string') return [];
       const lost = event.target.part === 'zone' ? lostComponents(disruptions, compiled.network, runs) : [];
-      return [{ index, at: event.at, end: Math.max(event.at, ...disruptions.map(endOfDisruption)), disruptions, lost }];
+      const end = endOfRun(event, compiled, measurements, { load, disruptions }) ?? Math.max(event.at, ...disruptions.map(endOfDisruption));
+      return [{ index, at: event.at, end, disruptions, lost }];
     })
     .sort((a, b) => a.at - b.at);
+}
+
+/** The measured end of the run of a schedule, or Infinity when it outlasts the scenario. Undefined for other events. */
+function endOfRun({ fault, target, at }: FaultEvent, compiled: Compiled, measured: Measurements, own: Experiment): number | undefined {
+  const run = fault === 'run' ? solvedRunsOf(compiled, own.load).find(({ id }) => id === target.component) : undefined;
+  if (!run) return undefined;
+  const { value, atLeast = Infinity } = measuredMakespan(run, measured, own);
+  const last = (measured.run?.simulatedSeconds ?? 0) - (measured.timeline?.step ?? 0);
+  return at + (value ?? (at + atLeast < last ? atLeast : Infinity));
 }
 
 /** Groups the faults. One joins the earlier ones while one of them has yet to end, a flow is down, or a takeover is under way. */

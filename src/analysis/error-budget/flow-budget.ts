@@ -7,6 +7,8 @@ import { isKind, SECONDS_PER_YEAR, type Component } from '../../model/index.js';
 import { compiledOf, type Compiled } from '../compile.js';
 import { problemOf, type TrialOutcome } from '../trials/outcome.js';
 import type { Baseline } from '../trials/trial.js';
+import { deploymentKey } from './deployment-trials.js';
+import { deploymentExplanation, scenarioExplanation, steadyExplanation, trialExplanation, type RiskExplanation } from './explanation.js';
 import { machineOccurrence, placeOccurrence, rangeOf, type Occurrence } from './frequencies.js';
 import { badSecondsIn, harmIn } from './measured-harm.js';
 import { ranked, secondsOf, type Range, type Risk } from './risk.js';
@@ -19,15 +21,9 @@ interface TriedRisk extends Risk {
   readonly lastingShare?: number;
   /** The reason why a trial or the scenario has measured nothing. */
   readonly problem?: string;
-  /** The mechanism of the harm, without a full stop. Names and code are between backticks. Absent when no run has shown one. */
-  readonly why?: string;
-  /** The id of the component at which the mechanism works. */
-  readonly component?: string;
-  /** The most harmful trial as a scenario that can be appended to the design. A risk of the type `scenario` is its own replay. */
-  readonly replay?: string;
 }
 
-export interface BudgetRisk extends TriedRisk {
+export interface BudgetRisk extends TriedRisk, RiskExplanation {
   /** The range of `secondsPerYear`, from that of a typical frequency. */
   readonly range: Range | null;
 }
@@ -47,11 +43,14 @@ export interface FlowBudget {
 /** Bad seconds a year that count as no harm. */
 const HARMLESS = 0.5;
 
-/** `scenarios` has the runs of the design's own scenarios, by name. */
+/** `scenarios` has the runs of the design's own scenarios, by name, and those of `deploymentTrials`. */
 export function flowBudgets(baseline: Baseline, trials: readonly TrialOutcome[], scenarios: ReadonlyMap<string, Results>): FlowBudget[] {
   const { architecture, results, verdicts } = baseline;
   const compiled = compiledOf(architecture);
   const trialsOf = groupBy(trials, ({ event }) => event.target.component);
+  const trialsFor = ({ type, subject, zone }: Risk): TrialOutcome[] =>
+    (trialsOf.get(subject) ?? []).filter(({ event }) => (type !== 'zone' && type !== 'region') || event.target.index === (zone ?? null));
+  const runFor = ({ type, subject }: Risk): Results | undefined => scenarios.get(type === 'deployment' ? deploymentKey(subject) : subject);
   return architecture.flows.flatMap(({ name: flow, origin }): FlowBudget | [] => {
     const solved = solvedRisksOf(compiled, flow);
     const judged = verdicts.find(
@@ -67,11 +66,15 @@ export function flowBudgets(baseline: Baseline, trials: readonly TrialOutcome[],
       return component ? componentRisk(component, 0, compiled) : [];
     });
     const outages = [...solved.risks, ...others].map((risk): TriedRisk => {
-      if (risk.type === 'scenario') return withRun(risk, scenarios.get(risk.subject), flow, usual);
-      const isPlace = risk.type === 'zone' || risk.type === 'region';
-      const own = (trialsOf.get(risk.subject) ?? []).filter(({ event }) => !isPlace || event.target.index === (risk.zone ?? null));
-      return withTrials(risk, own, flow, usual, compiled);
+      if (risk.type !== 'scenario' && risk.type !== 'deployment') return withTrials(risk, trialsFor(risk), flow, usual, compiled);
+      return risk.secondsEach === null ? withRun(risk, runFor(risk), flow, usual) : { ...risk, faults: [] };
     });
+    const explanationOf = (risk: Risk): RiskExplanation => {
+      const own = { baseline, flow, usual };
+      if (risk.type === 'steady') return steadyExplanation(own);
+      if (risk.type === 'scenario') return scenarioExplanation(risk.subject, runFor(risk), own);
+      return risk.type === 'deployment' ? deploymentExplanation(risk, runFor(risk), own) : trialExplanation(risk, trialsFor(risk), own);
+    };
     const steady = steadyRisk(flow, (1 - faultlessShare(usual, solved)) * (SECONDS_PER_YEAR - secondsOf(outages)));
     const all = ranked([...outages, steady]).map((risk) => ({ ...risk, range: rangeOf(risk) }));
     const endOf = (end: 0 | 1): number => Math.min(SECONDS_PER_YEAR, sum(all.map(({ range }) => range?.[end] ?? 0)));
@@ -81,7 +84,7 @@ export function flowBudgets(baseline: Baseline, trials: readonly TrialOutcome[],
       secondsPerYear: secondsOf(all),
       range: [endOf(0), endOf(1)],
       ceiling: 1 - secondsOf(all) / SECONDS_PER_YEAR,
-      risks: all.filter((risk) => !isHarmless(risk)),
+      risks: all.filter((risk) => !isHarmless(risk)).map((risk) => ({ ...risk, ...explanationOf(risk) })),
     };
   });
 }

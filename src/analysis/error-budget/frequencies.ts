@@ -12,11 +12,14 @@ import type { Range, Risk } from './risk.js';
 /** About 1,000 failures a year among 1,800 servers (Dean, "Software Engineering Advice from Building Large-Scale Distributed Systems"). */
 const MACHINE_MTBF = 1.8 * SECONDS_PER_YEAR;
 
+/** A week divides the high performers of DORA's State of DevOps reports (daily to weekly) from the medium ones (weekly to monthly). */
+const DEPLOYMENT_INTERVAL = 7 * 86_400;
+
 /**
  * The range of a typical frequency, as factors. Dean's talks also give a server a failure rate of 4% and two crashes a year. The defaults of
  * a region are targets that a provider mostly beats, and their range is our estimate.
  */
-const FACTORS = { machine: [0.04 * 1.8, 2 * 1.8], place: [0.1, 2] } as const;
+const FACTORS = { machine: [0.04 * 1.8, 2 * 1.8], deployment: [7 / 30, 7], place: [0.1, 2] } as const;
 
 export interface Occurrence extends Pick<Risk, 'frequency'> {
   readonly timesPerYear: number;
@@ -27,7 +30,7 @@ export interface Occurrence extends Pick<Risk, 'frequency'> {
 /** The bad seconds a year within the range of the frequency. */
 export function rangeOf({ type, frequency, secondsPerYear }: Risk): Range | null {
   if (secondsPerYear === null) return null;
-  const [low, high] = frequency === 'typical' ? FACTORS[type === 'machine' ? 'machine' : 'place'] : [1, 1];
+  const [low, high] = frequency === 'typical' ? FACTORS[type === 'machine' || type === 'deployment' ? type : 'place'] : [1, 1];
   return [low * secondsPerYear, high * secondsPerYear];
 }
 
@@ -58,6 +61,11 @@ export function placeOccurrence(region: Component, { target }: FaultEvent): Occu
     lasts: view.mttr,
     frequency: isSet(region, name) ? 'stated' : 'typical',
   };
+}
+
+export function deploymentOccurrence(server: Component): Omit<Occurrence, 'lasts'> {
+  const { every } = viewOf<'app_server'>(server).deployments ?? {};
+  return { timesPerYear: SECONDS_PER_YEAR / (every ?? DEPLOYMENT_INTERVAL), frequency: every === undefined ? 'typical' : 'stated' };
 }
 
 /** Null for a scenario without `mtbf`. */

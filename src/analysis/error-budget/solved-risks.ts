@@ -20,6 +20,7 @@ import { compile, type Compiled } from '../compile.js';
 import { BASELINE, disruptionsOf } from '../scenarios/experiment.js';
 import { solveOnce } from '../solved-network.js';
 import { placeFaults } from '../trials/single-faults.js';
+import { deploymentRisk, riskyDeployments } from './deployments.js';
 import { machineOccurrence, placeOccurrence, timesPerYearOf, withTypicalFailures } from './frequencies.js';
 import type { Risk } from './risk.js';
 
@@ -59,15 +60,17 @@ function risksByFlow(compiled: Compiled): Map<string, () => SolvedRisks> {
     placeFaults(component, typical).map((fault) => placeRisk(component, fault, typical, downtimes)),
   );
   const scenarios = design.scenarios.filter((each) => each.events.length > 0 || timesPerYearOf(each) !== null).map(scenarioRisk);
-  const risksOf = ({ steps }: Flow, flow: number): SolvedRisks => {
+  const deployments = riskyDeployments(compiled);
+  const risksOf = (own: Flow, flow: number): SolvedRisks => {
     const { ratio, most, parts } = downtimes.ofFlow(flow);
     const losses = groupBy([...parts], ([{ owner }]) => owner);
-    const awaited = [...callsOf(steps, 'awaited')].map(({ to }) => to);
+    const awaited = [...callsOf(own.steps, 'awaited')].map(({ to }) => to);
     const called = [...new Set([...awaited, ...losses.keys()])].flatMap((id) => componentAt(design, id) ?? []);
     const regions = new Set(called.flatMap((each) => regionOf(design, each)?.id ?? []));
     const risks = [
       ...called.map((each) => componentRisk(each, sum((losses.get(each.id) ?? []).map(([, loss]) => loss)), compiled)),
       ...places.map((riskOf) => riskOf(flow, regions)),
+      ...deployments.flatMap((each) => deploymentRisk(each, own, flow, typical, downtimes)),
       ...scenarios,
     ];
     return { risks, statedUptime: 1 - stated.ofFlow(flow).ratio, doubt: (most - ratio) * SECONDS_PER_YEAR };

@@ -40,9 +40,12 @@ export function runCaveat(estimate: LimitEstimate, expectation: Expectation, mea
   if (lacking || !run) return lacking;
   const text = `this is the value while ${run.id} runs`;
   if (estimate.meets !== false) return { type, effect: 'remark', text: estimate.meets ? text : `${text}; ${scenarioText(run)}` };
-  // A limit that breaks without the run has another cause.
+  // A limit that breaks without the run has another cause, unless the backlog of the run is most of the wait.
   const usual = metricOf(expectation, run.between())?.value ?? null;
-  if (usual !== null && !holds(usual, expectation.comparison, expectation.limit)) return { type, effect: 'remark', text };
+  if (usual !== null && !holds(usual, expectation.comparison, expectation.limit)) {
+    const isMost = estimate.unit === 's' && (estimate.value ?? 0) > 2 * usual && backlogFor(run, subject, metric);
+    return { type, effect: 'remark', text, ...(isMost && { details: { why: whyOf(run, subject, metric) } }) };
+  }
   return { type, effect: estimate.provisional ? 'remark' : 'fails', details: { why: whyOf(run, subject, metric) } };
 }
 

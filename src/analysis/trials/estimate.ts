@@ -5,18 +5,11 @@ import { isOverloaded, saturationOf, type Resource } from '../../catalogue/contr
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { property, type FaultEvent } from '../../model/index.js';
-import {
-  distantVotersOf,
-  dailyPeak,
-  shapesOf,
-  sourceRates,
-  type LoadShape,
-  type Network,
-  type ReplicaSet,
-} from '../../queueing/network/index.js';
+import { dailyPeak, shapesOf, sourceRates, type LoadShape, type Network } from '../../queueing/network/index.js';
 import { suppliesOf, type Supply } from '../capacity/supplies.js';
 import { dailyPeakOf } from '../solve.js';
 import { effectsOf } from './single-faults.js';
+import { afterFailovers, stoppedBy } from './stopped.js';
 import { socketLimitOf, socketsOf } from '../callers/open-sockets.js';
 import { downOf } from '../callers/socket-periods.js';
 
@@ -95,81 +88,6 @@ function only(station: number, up: number): number[] {
   replicas[station] = up;
   return replicas;
 }
-
-export function hasFollowers({ compiled }: SolvedDesign, component: string): boolean {
-  return compiled.builder.stations(component).some((station) => shardsOf(compiled.network).has(station));
-}
-
-/** The reason why a store accepts no write after a fault, although machines are left. Null without one. */
-export function blockAfter(design: SolvedDesign, fault: FaultEvent): 'no-majority' | 'no-standby' | null {
-  const { network, builder } = design.compiled;
-  const stopped = stoppedBy(design, fault);
-  for (const station of stopped.keys()) {
-    const shard = shardsOf(network).get(station);
-    if (!shard) continue;
-    const { vote, replication, acknowledgements, patience = Infinity } = shard.set;
-    const followers = builder.stationAt(shard.followers).replicas;
-    const distant = distantVotersOf(network, shard.set, shard.set.primaries.indexOf(shard.primary));
-    const members = distant.reduce((all, { machines }) => all + machines, followers + 1);
-    const stations = [shard.primary, shard.followers, ...distant.map((each) => each.station)];
-    const left = stations.reduce((rest, each) => rest - (stopped.get(each) ?? 0), members);
-    if (vote && 2 * left <= members) return 'no-majority';
-    const awaited = acknowledgements ?? { sync: followers, semi_sync: 1, async: 0, shared: 0 }[replication];
-    if (!stopped.has(shard.primary) && patience === Infinity && left - 1 < awaited) return 'no-standby';
-  }
-  return null;
-}
-
-/** True when a fault leaves a component without a machine, or without one that accepts writes. */
-export function isStoppedBy(design: SolvedDesign, fault: FaultEvent, component: string): boolean {
-  const { builder } = design.compiled;
-  const stopped = stoppedBy(design, fault);
-  const stations = builder.stations(component);
-  if (!stations.some((station) => stopped.has(station))) return fault.target.component === component && fault.target.part === null;
-  const isLost = (station: number): boolean => (stopped.get(station) ?? 0) >= builder.stationAt(station).replicas;
-  const isReplaced = (station: number): boolean => {
-    const shard = shardsOf(design.compiled.network).get(station);
-    return shard ? !isLost(shard.primary) || !isLost(shard.followers) : builder.stationAt(station).takeover > 0;
-  };
-  return stations.some((station) => isLost(station) && !isReplaced(station)) || blockAfter(design, fault) !== null;
-}
-
-/** The number of machines that a fault stops, by station. */
-function stoppedBy({ compiled }: SolvedDesign, fault: FaultEvent): Map<number, number> {
-  const stopped = new Map<number, number>();
-  for (const each of effectsOf(fault, compiled))
-    if (each.effect === 'down') stopped.set(each.station, each.replicas?.length ?? compiled.builder.stationAt(each.station).replicas);
-  return stopped;
-}
-
-/** A standby replaces a stopped machine, and a follower that becomes the primary is missing among the followers. */
-function afterFailovers(stopped: ReadonlyMap<number, number>, network: Network): Map<number, number> {
-  const missing = new Map<number, number>();
-  for (const [station, count] of stopped) {
-    if (network.stations[station]?.takeover) continue;
-    const donor = shardsOf(network).get(station)?.followers ?? station;
-    missing.set(donor, (missing.get(donor) ?? 0) + count);
-  }
-  return missing;
-}
-
-interface Shard {
-  readonly set: ReplicaSet;
-  readonly primary: number;
-  readonly followers: number;
-}
-
-/** The shards with followers, by each of their two stations. */
-const shardsOf = memoiseByObject(({ replicaSets }: Network): ReadonlyMap<number, Shard> => {
-  const shards = new Map<number, Shard>();
-  for (const set of replicaSets.filter(({ remoteCopy }) => remoteCopy === undefined)) {
-    for (const [index, primary] of set.primaries.entries()) {
-      const followers = set.followers[index] ?? null;
-      if (followers !== null) for (const station of [primary, followers]) shards.set(station, { set, primary, followers });
-    }
-  }
-  return shards;
-});
 
 /** By component, its supplies with the factor from the load at the daily peak to the one that a trial has at least. */
 const loadedSupplies = memoiseByObject((design: SolvedDesign): ReadonlyMap<string, readonly { supply: Supply; factor: number }[]> => {

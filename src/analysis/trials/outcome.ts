@@ -10,7 +10,7 @@ import { deliveriesOf } from '../scenarios/consumer-lag.js';
 import { dailyPeakOf } from '../solve.js';
 import { reachedPart, type ReachedPart } from './parts/reached-part.js';
 import { unsettledIn } from './parts/unsettled.js';
-import { isStoppedBy } from './estimate.js';
+import { isStoppedBy } from './stopped.js';
 import { LONGEST_REACTION, reactionOf, scalingDelay, SETTLING } from './reaction.js';
 import { isWithinChance } from './sampling-error.js';
 import { trialOf, type Baseline, type Trial } from './trial.js';

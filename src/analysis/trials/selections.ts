@@ -23,7 +23,7 @@ export function trialSelection({ design, scenario: { expectations } }: ReachedPa
     flows: 'all',
     components: [...subjects, ...further, ...read.map(({ id }) => id)],
     systems: subjects,
-    parts: ['timeline', 'anomalies', 'strategies', ...(subjects.length < expectations.length ? (['whole'] as const) : [])],
+    parts: ['timeline', 'anomalies', 'strategies', 'stories', ...(subjects.length < expectations.length ? (['whole'] as const) : [])],
   };
 }
 

@@ -2,7 +2,7 @@
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { countName, type Component, type Scenario } from '../../model/index.js';
-import { isStoppedBy } from './estimate.js';
+import { isStoppedBy } from './stopped.js';
 import type { Baseline } from './trial.js';
 
 function hasStatedRedundancy({ lineage, written, properties, assumesDefaults }: Component): boolean {

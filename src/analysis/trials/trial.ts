@@ -100,9 +100,15 @@ export function withScenario(architecture: Architecture, scenario: Scenario): Ar
   return { ...architecture, scenarios: [scenario] };
 }
 
+/** The seconds of a trial that also waits for a recovery plan. */
+export function fullDuration({ duration, wait }: Trial): number {
+  return duration + Math.ceil(wait * (1 + LAST_PART));
+}
+
 /** The trial as text for the design. It includes the wait for a recovery plan. */
-export function trialText({ scenario, fault, at, wait, recoveries, duration: simulated }: Trial): string {
-  const duration = simulated + Math.ceil(wait * (1 + LAST_PART));
+export function trialText(trial: Trial): string {
+  const { scenario, fault, at, wait, recoveries } = trial;
+  const duration = fullDuration(trial);
   const expectations = [
     ...scenario.expectations.map(
       (each) => `  expect ${textInScenario(each)}${each.period ? ` after ${each.period.from + Math.ceil(wait)}s` : ''}`,

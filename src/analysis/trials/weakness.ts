@@ -4,8 +4,9 @@ import { deploymentOf, zonesOf } from '../../catalogue/contracts/deployment/inde
 import { isOverloaded, saturationOf } from '../../catalogue/contracts/metrics/resource.js';
 import { metricText } from '../../catalogue/contracts/metrics/value-text.js';
 import type { Component, FaultEvent } from '../../model/index.js';
-import { blockAfter, hasFollowers, lastingLoads, strainsAfter, type SolvedDesign, type Strain } from './estimate.js';
+import { lastingLoads, strainsAfter, type SolvedDesign, type Strain } from './estimate.js';
 import { canLoseMachine, failureOf, machineFaults } from './single-faults.js';
+import { blockAfter, hasFollowers } from './stopped.js';
 
 export const LOSSES = ['machine', 'zone'] as const;
 export type Loss = (typeof LOSSES)[number];
@@ -22,7 +23,7 @@ export function weaknessOf(design: SolvedDesign, component: Component, loss: Los
   if (members === 1) return { cause: shards > 1 ? 'one-per-shard' : 'one-machine' };
   if (loss === 'zone' && zones.length === 1) return { cause: 'one-zone' };
   if (hasFollowers(design, component.id) && changesOf(component.id, architecture).length > 0) {
-    const [cause] = faultsOf(design, component, loss).flatMap((fault) => blockAfter(design, fault) ?? []);
+    const [cause] = faultsOf(design, component, loss).flatMap((fault) => blockAfter(design, fault, component.id) ?? []);
     if (cause) return { cause };
   }
   const strain = isBusy(design, component) ? strainOf(design, component, loss) : undefined;

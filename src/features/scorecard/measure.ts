@@ -1,6 +1,7 @@
 // Runs the simulations of a scorecard within one budget.
 import { loadLimitInSteps, MOST_LOAD, type LoadLimit } from '../../analysis/capacity/load-limit.js';
 import { compiledOf } from '../../analysis/compile.js';
+import { deploymentTrials } from '../../analysis/error-budget/deployment-trials.js';
 import { fillEvents, leastOfSearch, replicationEvents } from '../../analysis/trials/efforts.js';
 import { untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import { singleFaults } from '../../analysis/trials/single-faults.js';
@@ -23,7 +24,7 @@ import { trialTasks } from './trials.js';
 export interface Measured {
   readonly baseline: Baseline;
   readonly scenarios: readonly ScenarioOutcome[];
-  /** The runs of the design's own scenarios, by name. */
+  /** The runs of the design's own scenarios, by name, and those of its deployments. */
   readonly scenarioRuns: ReadonlyMap<string, Results>;
   /** Null before its search, which takes many solutions. */
   readonly limit: LoadLimit | null;
@@ -105,15 +106,29 @@ export async function measure(written: Baseline, measuring: Measuring): Promise<
     if (outcome && outcome.run.absence !== 'over-budget') trials = trials.with(index, outcome);
     report();
   });
+  const deployed = await share.share(deploymentTasks(baseline, simulate).map((task) => skippable(task, skipped)));
   // The protocol of a store gives its class in a partition. The runs only add counts, so they come last.
   const partitioned = await share.share(cuts.map((task) => skippable(task, skipped)));
   return {
     ...faultless,
+    scenarioRuns: new Map([...own.runs, ...deployed.flatMap((each) => (each ? [each] : []))]),
     trials: faults.map((fault, index) => outcomes[index] ?? withSkipNote(untried(baseline, fault), skipped)),
     partitioned: partitioned.flatMap((each) => each ?? []),
     leftOut: [...own.leftOut, ...faultless.leftOut, ...share.leftOut],
     ...skipped.field,
   };
+}
+
+function deploymentTasks(baseline: Baseline, simulate: Simulate): Task<readonly [string, Results]>[] {
+  const { architecture } = baseline;
+  return [...deploymentTrials(baseline)].map(([name, scenario]) => {
+    const run = { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1 };
+    return {
+      name,
+      least: replicationEvents(compiledOf(architecture), scenario),
+      run: async (share) => [name, await simulate({ ...run, select: { flows: 'all', parts: ['stories'] } }, share)],
+    };
+  });
 }
 
 /** A task that throws has no value, and does not run again. */

@@ -58,7 +58,7 @@ export async function judgeScenarios(
     frequent.map(({ name }): Task<Results> => ({
       name: `the scenario ${name}`,
       least: Math.min(plannedEvents(architecture, name), SHORTCUTS),
-      run: (own) => recorded({ architecture, scenario: name, replications: 1, select: { flows: 'all' } }, own),
+      run: (own) => recorded({ architecture, scenario: name, replications: 1, select: { flows: 'all', parts: ['stories'] } }, own),
     })),
   );
   return {

@@ -1,5 +1,5 @@
 // Edits with which components outlast the loss of a machine or a zone.
-import { isStoppedBy } from '../../analysis/trials/estimate.js';
+import { isStoppedBy } from '../../analysis/trials/stopped.js';
 import { effectsOf } from '../../analysis/trials/single-faults.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';

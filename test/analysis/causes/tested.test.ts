@@ -126,7 +126,9 @@ test('requests fail first at the entry of a lost region, and then at the followe
     disaster_recovery dr { strategy: warm_standby  decide: 1m  primary: east  secondary: west }
     flow f { u -> route -> gate -> api -> db: write  route -> gate_w -> api_w -> db_w: write }`;
   const { why } = await failure(text, 'duration: 4m\n at 20s: fail east\n expect errors(f) < 1%');
-  expect(why).toMatch(/^from 20s to .* fail at gate after .*; then .* refused by db_w, which accepts no writes until it is promoted$/);
+  expect(why).toMatch(
+    /^from 20s to .* fail at gate after .*; then .* refused by db_w, which accepts no writes until it is promoted; .* the recovery steps of dr are done$/,
+  );
 });
 
 test('a latency without traces names the slow callee with its measured time', async () => {

@@ -33,6 +33,7 @@ async function whyOf(text: string, scenario: string | null = null): Promise<stri
 test.each([
   ['spread/notifier/telecom', 'pause telecom for 300s', /messages for telecom block the others at notifier, so mobile_push gets/i, PAGER],
   ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills its replicas/i, LOCK_SERVICE],
+  ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills/i, LOCK_SERVICE.replace('zookeeper', 'etcd')],
 ])('%s is the only weakness of `%s`, and its scenario fails with the same cause', async (id, fault, sentence, text) => {
   const found = await weaknessesOf(text, fault);
   expect(found.map((each) => each.id)).toEqual([id]);

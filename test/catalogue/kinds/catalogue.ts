@@ -252,6 +252,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   liveness: ['{}', '{ interval: 100ms, calls: [s] }'],
   restart_backoff: ['{}', '{ first: 1s }'],
   acu: ['{ max: 4 }', '{ min: 2, max: 32 }'],
+  deployments: ['{ every: 1d }', '{ in_place: on }'],
   rollout: ['{ batch: 1 }', '{ batch: 2 }'],
   command: ['["a"]', '["b"]'],
   env: ['{ A: "1" }', '{ A: "2" }'],

@@ -58,7 +58,7 @@ const SENTENCES: Table<VerdictCause, 'type', [value: number | null]> = {
   },
   lag: ({ resource, limit, busy, fault, start, redelivery, mostly }) => {
     const { component, size } = resource;
-    const load = `${component} gets ${rate(resource.rate)}, and ${counted(size, 'consumer')} can process ${rate(resource.serves)} at ${time(resource.time)} a message${heldText(resource)}`;
+    const load = `${component} gets ${rate(resource.rate)}, and ${size > 0 ? counted(size, 'consumer') : 'its consumers, which run only part of the time,'} can process ${rate(resource.serves)} at ${time(resource.time)} a message${heldText(resource)}`;
     if (fault !== undefined) return `messages pile up after the fault "${fault}"`;
     if (start !== undefined) return `${component} scales to zero, so a message waits up to ${time(start)} for its first replica`;
     if (redelivery) return redeliveryText(redelivery, component);
@@ -135,11 +135,13 @@ const FAILURES: Table<Failure, 'by', [component: string]> = {
   rate_limit: ({ limit, clients, rate: offered }, at) =>
     `are refused by the rate limit of ${at}: it gets ${rate(offered)} and allows ${rate(limit)}${clients > 1 ? ` for each of ${number(clients)} clients or partitions` : ''}`,
   timeout: (failure, at) => {
-    const { timeout, busy, fault, separated } = failure;
+    const { timeout, busy, fault, separated, coldStart } = failure;
     const late = failure.isDefault
       ? `exceed the default \`timeout\` of ${time(timeout)} of ${at}`
       : `exceed the timeout of ${time(timeout)} of the call to ${at}`;
     if (fault !== undefined) return `${late} after the fault "${fault}"${separated ? `, which cuts calls to ${listed(separated)}` : ''}`;
+    if (coldStart)
+      return `${late}, because ${coldStart.component} scales to zero, and its cold start takes up to ${time(coldStart.seconds)}`;
     if (busy) return `${late}, because ${stateText(busy)}`;
     return `${late}, which takes ${time(failure.time)} on average without waits${heldText(failure)}`;
   },
@@ -279,7 +281,7 @@ export function causeText(cause: VerdictCause, value: number | null = null): str
   const [from, until] = [during.from, during.until].map((each) => formatQuantity(each, 'duration'));
   const window = `from ${from} to ${until}${during.isAtPeak ? ', at the peak of the load' : ''}`;
   const isUntimed = cause.type === 'fault' && !cause.slowest;
-  if (isUntimed && others.length === 0) return main;
+  if (isUntimed && overloaded.length === 0 && (others.length === 0 || cause.impact)) return [main, ...others].join('; ');
   const text = (isUntimed ? others : [main, ...others]).join('; ');
   const named = faultsNamedBy(cause);
   const faults = during.faults.filter((fault) => !named.includes(fault));

@@ -46,6 +46,8 @@ export type Failure =
       readonly time: number;
       readonly heldFor?: string;
       readonly busy?: Resource;
+      /** The call waits for a job whose consumer has no replica at first. */
+      readonly coldStart?: { readonly component: string; readonly seconds: number };
       readonly fault?: string;
       /** The components on the way of the call that a partition separates from some of their callers. */
       readonly separated?: readonly string[];
@@ -133,7 +135,7 @@ export type VerdictCause = Mechanism & {
   readonly overloaded?: readonly Resource[];
   /** The cause of the first failures, when they arise before `during` and at another component. */
   readonly first?: VerdictCause;
-  /** The reason why the subject has not recovered, or the work that starves behind a queue. */
+  /** The reason why a loss fails the subject or why it has not recovered, or the work that starves behind a queue. */
   readonly diagnosis?: Diagnosis;
 };
 

@@ -1,4 +1,5 @@
 // The mechanisms that a run with faults shows, and their sentences. The cause of a verdict and a weakness print the same ones.
+import { listed } from '../../../base/index.js';
 import { formatQuantity } from '../../../model/index.js';
 import type { CrashCause } from '../../../queueing/network/index.js';
 
@@ -30,7 +31,37 @@ export type Aftermath = { readonly component: string } & (
   | { readonly type: 'retry_storm' | 'health_checks' | 'backlog_stays' | 'no_primary' | 'breaker_open' }
 );
 
-export type Diagnosis = Crash | Starvation | Aftermath;
+/** A flow needs a component that a fault has stopped. The `others` stop for the same reason. */
+export interface Stoppage {
+  readonly type: 'stopped';
+  readonly component: string;
+  readonly others: readonly string[];
+  readonly by: 'one-machine' | 'one-per-shard' | 'one-zone' | 'one-region' | 'no-majority' | 'no-standby' | 'no-fallback';
+}
+
+/** The reaction that the requests wait for after a loss or in a deployment, or the one that is missing. */
+export type Interruption = { readonly component: string } & (
+  | { readonly type: 'failover' | 'recovery_plan' | 'no_headroom' | 'late_scaling' | 'overlap' | 'full_restart' | 'no_readiness' }
+  | { readonly type: 'detection' | 'no_health_check' | 'dns_ttl' | 'cold_restart' | 'short_drain'; readonly target: string }
+);
+
+export type Diagnosis = Crash | Starvation | Aftermath | Stoppage | Interruption;
+
+/** Each follows "db has". */
+const STOPPAGES: Readonly<Record<Stoppage['by'], string>> = {
+  'one-machine': 'one machine, so nothing takes over until the repair',
+  'one-per-shard': 'one machine for each shard, so nothing takes over until the repair',
+  'one-zone': 'no machine in another zone, so nothing takes over until the zone returns',
+  'one-region': 'no replacement in another region',
+  'no-majority': 'no majority left to accept writes',
+  'no-standby': 'no other replica to confirm a write',
+  'no-fallback': 'no fallback, and the flow needs the answer',
+};
+
+function stoppageText({ component, others, by }: Stoppage, code: (name: string) => string): string {
+  const names = [code(component), ...(others.length > 2 ? [`${others.length} other components`] : others.map((each) => code(each)))];
+  return `${listed(names)} ${others.length > 0 ? 'have' : 'has'} ${STOPPAGES[by]}`;
+}
 
 const rate = (perSecond: number): string => formatQuantity(perSecond, 'rate', 2);
 
@@ -65,6 +96,32 @@ export function diagnosisText(diagnosis: Diagnosis, code: (name: string) => stri
       return `no replica of ${name} becomes its primary`;
     case 'breaker_open':
       return `the circuit breaker of ${name} stays open`;
+    case 'stopped':
+      return stoppageText(diagnosis, code);
+    case 'failover':
+      return `calls to ${name} fail until its failover is done`;
+    case 'recovery_plan':
+      return `requests fail until the recovery steps of ${name} are done`;
+    case 'no_headroom':
+      return `the remaining capacity of ${name} is too small for its load`;
+    case 'late_scaling':
+      return `${name} is overloaded until its autoscaler has added replicas`;
+    case 'overlap':
+      return `another machine of ${name} can fail before the first is repaired`;
+    case 'full_restart':
+      return `no replica of ${name} serves while the new version starts`;
+    case 'no_readiness':
+      return `${name} has no readiness probe, so its new replicas get requests before they can answer`;
+    case 'detection':
+      return `${name} calls a lost replica of ${code(diagnosis.target)} until its health check removes it`;
+    case 'no_health_check':
+      return `${name} has no health check, so it keeps calling a lost replica of ${code(diagnosis.target)}`;
+    case 'dns_ttl':
+      return `clients call ${code(diagnosis.target)} until ${name} has detected the loss and its TTL has passed`;
+    case 'cold_restart':
+      return `each restart of ${name} empties its part of ${code(diagnosis.target)}`;
+    case 'short_drain':
+      return `the requests of ${code(diagnosis.target)} take longer than ${name} drains a replica`;
   }
 }
 

@@ -16,7 +16,7 @@ function words(text: string): ReadonlySet<string> {
 
 /** Properties that describe a program, or that its target deploys. */
 const DEPLOYED = words(`owner system tags cost description technology icon links fitted in replicas zones zone scaling instance encryption
-  public managed existing mtbf mttr instrument trace_sampling memory liveness readiness restart_backoff rollout spot image command port env
+  public managed existing mtbf mttr instrument trace_sampling memory liveness readiness restart_backoff rollout deployments spot image command port env
   secrets writable runtime engine stateless idempotent tls routing runs_in`);
 
 const PLAYED = words(`time workload wait measured_on concurrency workers threads cpu_share queue queue_timeout drop_cancelled contention

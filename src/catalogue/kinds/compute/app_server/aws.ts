@@ -40,6 +40,7 @@ export const SERVER_PROPERTIES = {
     queue_timeout: 'is a setting of the application in the container',
     routing: 'is fixed by Service Connect, which takes the tasks in turn',
     drop_cancelled: 'is up to the application in the container',
+    deployments: 'is up to your pipeline; ECS starts new tasks before it stops the old ones',
     socket_limit: 'is a setting of the application in the container',
     startup_calls: 'is up to the application in the container',
     threads: 'is a setting of the application in the container',

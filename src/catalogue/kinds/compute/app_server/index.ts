@@ -12,7 +12,7 @@ import { onlySpot } from './spot-checks.js';
 export const appServerKind = defineKind('app_server', {
   behaviour: appServer,
   rules: [...appServerRules, ...workerRules, ...scalingRules, onlySpot],
-  descriptive: ['authentication', 'readiness'],
+  descriptive: ['authentication', 'readiness', 'deployments'],
   clouds: { aws: { plan: appServerOnAws, bill: serviceBill } },
   sizing: (view, architecture) => serviceSizing(view, architecture, { cpus: view.cpu_share, memory: view.memory }),
   partition: none('stores no data'),

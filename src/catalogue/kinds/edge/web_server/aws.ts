@@ -33,6 +33,7 @@ export const webServerOnAws = cloudKind<'web_server'>({
     queue_timeout: 'is a setting of the application in the container',
     routing: 'is fixed by Service Connect, which takes the tasks in turn',
     drop_cancelled: 'is up to the application in the container',
+    deployments: 'is up to your pipeline; ECS starts new tasks before it stops the old ones',
     socket_limit: 'is a setting of the application in the container',
     validate_requests: APPLICATION,
     authentication: APPLICATION,

@@ -10,7 +10,7 @@ import { defineKind } from '../../define-kind.js';
 export const webServerKind = defineKind('web_server', {
   behaviour: webServer,
   rules: webServerRules,
-  descriptive: ['authentication', 'readiness', 'stateless', 'tls'],
+  descriptive: ['authentication', 'readiness', 'deployments', 'stateless', 'tls'],
   clouds: { aws: { plan: webServerOnAws, bill: serviceBill } },
   sizing: (view, architecture) => serviceSizing(view, architecture, {}),
   partition: webServerReplication,
