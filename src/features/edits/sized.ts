@@ -12,6 +12,8 @@ import type { DesignText } from './design-text.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
 import type { SkippedCandidates } from '../../base/skipped-candidates.js';
+import type { SizerHost } from '../../analysis/sizer/fitting.js';
+import { withoutSpareCapacity } from './shrunk.js';
 
 /** The properties that the fix of a limit may set, besides the count of a component. Its other fixes change behaviour. */
 const SIZES: ReadonlySet<string> = new Set([
@@ -19,13 +21,16 @@ const SIZES: ReadonlySet<string> = new Set([
   ...['read_capacity', 'write_capacity', 'concurrency_limit', 'connections'],
 ]);
 
-/** The design with the sizes for its load. `canChange` is asked once for each property. */
-export function sized(architecture: Architecture, canChange: (change: SizeChange) => boolean, skipped: SkippedCandidates): Draft {
+/**
+ * The design with the sizes for its load. Its engines and its calls stay. `canChange` is asked once for each property.
+ * With `shrinks`, oversized components with a stated time also get fewer or smaller machines.
+ */
+export function sized(architecture: Architecture, canChange: (change: SizeChange) => boolean, skipped: SkippedCandidates, { shrinks = false }: { readonly shrinks?: boolean } = {}): Draft {
   const context = contextOf(architecture, null);
   // A time that includes waiting gives no number for more capacity.
   const doubted = architecture.components.flatMap((each) => (signsOfWaiting(each, context).length > 0 ? each.id : []));
   const answers = new Map<string, boolean>();
-  return size(architecture, {
+  const host: SizerHost = {
     contextOf,
     skipped,
     limitSteps: (own) => limitSteps(own, architecture),
@@ -37,7 +42,9 @@ export function sized(architecture: Architecture, canChange: (change: SizeChange
       answers.set(key, answer);
       return answer;
     },
-  });
+  };
+  const draft = size(architecture, host);
+  return shrinks ? withoutSpareCapacity(draft, host) : draft;
 }
 
 /** True for a count above the range that its kind declares. */
