@@ -28,6 +28,7 @@ import { unchangedPartOf } from './last-valid.js';
 import { designOf } from '../workspace/designs.js';
 import { architectureFor } from './parts.js';
 import { addWorkload } from './actions/workloads.js';
+import { withPreviews, type FixAction } from './actions/previews.js';
 
 /**
  * Code actions at the cursor: fixes, and changes that keep the meaning of the text. They use the diagnostics of the server, because those
@@ -52,9 +53,9 @@ export class ArchCodeActions implements CodeActionProvider {
       const isWanted = context.only ? context.only.some((only) => within(kind, only)) : !within(kind, CodeActionKind.Source);
       if (isWanted) actions.push(...provide(request));
     }
-    const withFirst = (first: readonly CodeAction[]): CodeAction[] => {
+    const withFirst = (first: readonly FixAction[]): CodeAction[] => {
       announce(request, [...first, ...actions]);
-      return [...(wantsFixes ? deferredFixes(request, context) : []), ...first, ...actions];
+      return withPreviews(request, [...(wantsFixes ? deferredFixes(request, context) : []), ...first, ...actions]);
     };
     const wantsFixes = context.only?.some((only) => within(CodeActionKind.QuickFix, only)) ?? true;
     const tried = wantsFixes ? expectationFixes(request, context) : [];
@@ -95,19 +96,19 @@ function deferredFixes({ services, document, range }: ActionRequest, context: Co
 function expectationFixes(
   { services, document, range }: ActionRequest,
   context: CodeActionParams['context'],
-): CodeAction[] | Promise<CodeAction[]> {
+): FixAction[] | Promise<FixAction[]> {
   const { insight } = services.arch.context;
   const architecture = architectureFor(document, services.arch.architectures);
   const diagnostic = document.diagnostics?.find((each) => insight?.isVerdict(String(each.code)) === true && touches(each.range, range));
   if (!architecture || !diagnostic) return [];
   const text = document.textDocument.getText();
   const common = { kind: CodeActionKind.QuickFix, diagnostics: [clientCopy(diagnostic, context.diagnostics)] };
-  const actionsOf = (fixes: readonly Fix[]): CodeAction[] =>
+  const actionsOf = (fixes: readonly Fix[]): FixAction[] =>
     // The text can change during the search.
-    (document.textDocument.getText() === text ? fixes : []).flatMap((fix): CodeAction[] => {
+    (document.textDocument.getText() === text ? fixes : []).flatMap((fix): FixAction[] => {
       if (fix.changes.length === 0) return [{ title: fix.title, ...common }];
       const planned = planEdit(fix.changes, architecture, services.shared.workspace.LangiumDocuments);
-      return planned ? [{ title: fix.title + effectsText(planned), ...common, edit: planned.edit }] : [];
+      return planned ? [{ title: fix.title + effectsText(planned), ...common, edit: planned.edit, fix }] : [];
     });
   const fixes =
     insight?.expectationFixes?.(
@@ -170,7 +171,7 @@ function within(kind: string, other: string): boolean {
 function quickFixes(
   { services, document, range }: ActionRequest,
   context: CodeActionParams['context'],
-): CodeAction[] | Promise<CodeAction[]> {
+): FixAction[] | Promise<FixAction[]> {
   const offers: { readonly fix: Fix; readonly effects: string; readonly action: Omit<CodeAction, 'title'> }[] = [];
   const valid = architectureFor(document, services.arch.architectures);
   const architecture = valid ?? unchangedPartOf(document);
@@ -193,8 +194,12 @@ function quickFixes(
       offers.push({ fix, effects: effectsText({ ...planned, scope: isOfRule ? scope : null }), action });
     }
   }
-  const actionsOf = (titled: readonly Fix[]): CodeAction[] =>
-    offers.map(({ fix, effects, action }, index) => ({ title: (titled[index] ?? fix).title + effects, ...action }));
+  const actionsOf = (titled: readonly Fix[]): FixAction[] =>
+    offers.map(({ fix, effects, action }, index) => ({
+      title: (titled[index] ?? fix).title + effects,
+      ...action,
+      fix: titled[index] ?? fix,
+    }));
   const all = offers.map(({ fix }) => fix);
   const isInvoked = context.triggerKind === CodeActionTriggerKind.Invoked;
   const priced =

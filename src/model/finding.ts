@@ -42,6 +42,10 @@ export interface Fix {
   readonly aroundPlace?: readonly [before: string, after: string];
   /** Lines that explain its values. */
   readonly details?: readonly string[];
+  /** The lines of `details` that a person needs for the decision: edits, conditions, price, load and remaining limits. */
+  readonly summary?: readonly string[];
+  /** Dollars a month. Null when the price is not known, and absent before it is computed. */
+  readonly price?: number | null;
   /** True when the fix can be applied without review: it takes no decision for the user and adds no cost. */
   readonly safe?: true;
   /** True when the fix adds calls to a flow, or states or removes a fact that only a person knows. Only a person applies it, never `--fix-all`. */

@@ -200,6 +200,7 @@ export interface ClientOptions {
   readonly explainsLatency?: boolean;
   readonly listsMetrics?: boolean;
   readonly revealsStatements?: boolean;
+  readonly previewsFixes?: boolean;
   readonly suggestsEdits?: boolean;
   readonly reportsVisibility?: boolean;
   /** The client answers the requests of `file-protocol.ts`. A server on Node sends them only for schemes other than `file`. */

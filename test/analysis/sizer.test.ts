@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { applyEdits } from '../../language/index.js';
 import { solveArchitecture } from '../../src/analysis/solve.js';
 import { whileOpen } from '../../src/api/open.js';
-import { sizingFix, tableComment } from '../../src/api/size.js';
+import { sizingFixes } from '../../src/api/size.js';
 import { machinesFor, machinesLeft } from '../../src/catalogue/contracts/reserve.js';
 import { isEditableIn, sized } from '../../src/features/edits/sized.js';
 import { variablesOf } from '../../src/features/edits/variables.js';
@@ -23,13 +23,15 @@ function sizesOf(text: string): Promise<Record<string, string>> {
   });
 }
 
-/** The text after the quick fix of an editor. */
-function fixed(text: string, environment?: string): Promise<string> {
+const fixed = async (text: string, environment?: string): Promise<string> => (await sizing(text, environment)).text;
+
+/** The text after the quick fix of an editor, and the details of that fix. */
+function sizing(text: string, environment?: string): Promise<{ text: string; details: string }> {
   const source = { uri: 'file:///sized.arch', text, variant: environment === undefined ? {} : { environment } };
   return whileOpen(source, { read: () => undefined, list: () => [] }, ({ architecture, findings: errors }, editsOf) => {
     if (!architecture) throw new Error(errors[0]?.message);
-    const fix = sizingFix(architecture, editsOf);
-    return applyEdits(text, (fix && editsOf([...fix.changes, tableComment(fix, architecture, text)])?.get(source.uri)) ?? []);
+    const [fix] = sizingFixes(architecture, editsOf);
+    return { text: applyEdits(text, editsOf(fix.changes)?.get(source.uri) ?? []), details: fix.details!.join('\n') };
   });
 }
 
@@ -99,9 +101,9 @@ describe('the sizer', () => {
 
   test('grows for an expectation only when that makes it hold', async () => {
     expect(await sizesOf(`${api()}expect utilisation(api) < 40%`)).toEqual({ 'api.replicas': '26' });
-    const text = await fixed(`${api()}expect mean(f) < 50ms`);
+    const { text, details } = await sizing(`${api()}expect mean(f) < 50ms`);
     expect(text).toContain('replicas: 18');
-    expect(text).toContain('Still fails: mean(f)');
+    expect(details).toContain('Still fails: mean(f)');
   });
 
   test('lowers no written size, and raises the maximum of autoscaling', async () => {
@@ -143,12 +145,10 @@ describe('the sizer', () => {
     expect(await sizesOf(text)).toEqual({ 'c.shards': '2' });
   });
 
-  test('writes its table once', async () => {
-    const first = await fixed(api());
-    expect(first).toMatch(/api +100\/s .* cpu: 100\/s × 100ms = 10 of 18 cores +56% +83% +18 × 1 vCPU +\$/);
-    const second = await fixed(first.replace('100/s', '200/s'));
-    expect(second.match(/cpu: \S+/g)).toEqual(['cpu: 200/s']);
-    await design(second);
+  test('has a table, and does not write it into the text', async () => {
+    const { text, details } = await sizing(api());
+    expect(details).toMatch(/api +100\/s .* cpu: 100\/s × 100ms = 10 of 18 cores +56% +83% +18 × 1 vCPU +\$/);
+    expect(text).not.toContain('//');
   });
 });
 

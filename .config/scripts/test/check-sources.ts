@@ -4,6 +4,7 @@ import { cloudNamesInProject } from './cloud-names.js';
 import { projectSources } from './project-sources.js';
 import { rivalDiagnoses } from './rival-diagnoses.js';
 import { rivalRates } from './rival-rates.js';
+import { rivalSizes } from './rival-sizes.js';
 import { ruleFormulas } from './rule-formulas.js';
 import { forbiddenSentenceMatches } from './sentence-matches.js';
 import { writtenVerdicts } from './written-verdicts.js';
@@ -27,5 +28,6 @@ forbid(
   'This code decides by reading a sentence. Add a typed field where the fact arises. List a text of another tool in sentence-matches.ts.',
 );
 forbid(sources.flatMap(writtenVerdicts), 'This code makes or changes a verdict. Pass a caveat to src/analysis/verdict/judge.ts.');
+forbid(sources.flatMap(rivalSizes), 'This code calculates a size. Pass its demand to src/catalogue/contracts/reserve.ts.');
 forbid(sources.flatMap(rivalRates), 'This code derives rates of calls. Read one of the three rates of src/analysis/call-rates.ts.');
 forbid(sources.flatMap(rivalDiagnoses), 'This code diagnoses a run. Ask src/analysis/diagnosis/index.ts, or add the mechanism there.');

@@ -43,5 +43,5 @@ export const surgeLoads = memoiseByObject((context: RuleContext): readonly Load[
   context.architecture.scenarios
     .map((scenario): Scenario => ({ ...scenario, events: scenario.events.filter(({ fault }) => fault === 'surge') }))
     .filter(({ expectations, events, load }) => expectations.length > 0 && (events.length > 0 || load.some(({ factor }) => factor > 1)))
-    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting')),
+    .flatMap((scenario) => worstLoadsOf(context, scenario, 'lasting').map((load) => ({ ...load, scenario: scenario.name }))),
 );

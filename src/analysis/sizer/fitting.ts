@@ -1,7 +1,7 @@
 // Repeats the steps of all resources until each one has room.
 import { groupBy, memoiseByObject } from '../../base/index.js';
 import { isOverloaded, saturationOf } from '../../catalogue/contracts/metrics/resource.js';
-import { FAULT_UTILISATION, USUAL_GOAL, type Goal } from '../../catalogue/contracts/reserve.js';
+import { SURGE_GOAL, USUAL_GOAL, type Goal } from '../../catalogue/contracts/reserve.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { propertiesOfHost, countName, isInherited, property, type Fix } from '../../model/index.js';
@@ -112,7 +112,7 @@ export class Fitting {
       .map((load) => ({ load, goal: { ...USUAL_GOAL, target: Math.min(USUAL_GOAL.target, targets.get(load.name) ?? 1) } }));
     const surges = surgeLoads(context);
     const rank = ({ load: { part } }: Shortage): number => ['station', 'split', 'group', 'pool'].indexOf(part.primitive);
-    return [...usual, ...surges.map((load) => ({ load, goal: { target: FAULT_UTILISATION, hasReserve: false } }))]
+    return [...usual, ...surges.map((load) => ({ load, goal: SURGE_GOAL }))]
       .map((each) => ({ ...each, growth: growthOf(each.load, context, each.goal) }))
       .filter(({ load, growth }) => load.type !== 'rate limit' && growth > REACHED)
       .sort((a, b) => rank(a) - rank(b) || b.growth - a.growth);

@@ -26,7 +26,11 @@ import { roundUp } from '../../catalogue/contracts/primitives/rate-limit.js';
 import { primariesOf, membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 /** A resource under its usual load, or at a moment of a scenario. */
-export type Load = MeasuredResource & Partial<Pick<MomentLoad, 'fullSize' | 'lostZones'>>;
+export type Load = MeasuredResource &
+  Partial<Pick<MomentLoad, 'fullSize' | 'lostZones'>> & {
+    /** The scenario whose surge gives this load. */
+    readonly scenario?: string;
+  };
 
 /** Alternatives that bring a resource to its goal. */
 export function stepsFor(load: Load, context: RuleContext, goal: Goal = USUAL_GOAL): Fix[] {

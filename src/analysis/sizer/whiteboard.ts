@@ -8,7 +8,7 @@ import { needsOf } from '../capacity/needs.js';
 import { atPeak, type ContextOf } from './demand.js';
 import type { Draft } from './draft.js';
 import { guessedTimes } from './guessed-times.js';
-import { saturationWithoutZone } from './steps.js';
+import { saturationWithoutZone, type Load } from './steps.js';
 import { dataOf } from './storage-steps.js';
 import { demandedRates } from '../call-rates.js';
 import { pushTrafficAt } from '../pushes/way.js';
@@ -16,6 +16,8 @@ import { pushTrafficAt } from '../pushes/way.js';
 /** One component at the peak. */
 export interface WhiteboardRow {
   readonly component: string;
+  /** The scenario whose surge decides its size. Requests, bytes and `limit` are then those of the surge. */
+  readonly scenario?: string;
   /** The calls that it gets in a second, and their bytes with the answers and its pushes. */
   readonly requests: number;
   readonly bytes: number;
@@ -47,7 +49,7 @@ export interface WhiteboardRow {
   readonly guesses: readonly string[];
 }
 
-export function whiteboardOf(draft: Draft, contextOf: ContextOf): WhiteboardRow[] {
+export function whiteboardOf(draft: Draft, contextOf: ContextOf, deciding: readonly Load[] = []): WhiteboardRow[] {
   const { design } = draft;
   const context = atPeak(draft, contextOf);
   const needs = groupBy(needsOf(context), ({ component }) => component);
@@ -63,15 +65,22 @@ export function whiteboardOf(draft: Draft, contextOf: ContextOf): WhiteboardRow[
     const { type, cores, slots } = machine;
     // A CDN answers with its objects, whose size the calls do not have.
     const egress = isKind(component, 'cdn') ? context.results?.components[id]?.metrics.egress?.value : null;
-    const load = machines ? fullestOf((needs.get(id) ?? []).filter((need) => need.type !== 'rate limit' && need.rate > 0)) : undefined;
+    const usual = machines ? fullestOf((needs.get(id) ?? []).filter((need) => need.type !== 'rate limit' && need.rate > 0)) : undefined;
+    const surge = deciding.find((each) => each.component === id && each.scenario !== undefined);
+    const factor = surge ? surge.rate / (needs.get(id)?.find(({ name }) => name === surge.name)?.rate || surge.rate) : 1;
+    const load = surge ?? usual;
     const limit = load && { type: load.type, rate: load.rate, demand: load.demand, size: load.size, saturation: saturationOf(load) };
     return [
       {
         component: id,
-        requests: sum('calls'),
-        bytes: sum('bytes') + (egress ? egress - sum('responseBytes') : 0) + pushTrafficAt(id, design, callRates).bytes,
+        ...(surge?.scenario !== undefined && { scenario: surge.scenario }),
+        requests: factor * sum('calls'),
+        bytes: factor * (sum('bytes') + (egress ? egress - sum('responseBytes') : 0) + pushTrafficAt(id, design, callRates).bytes),
         storage: dataOf(component, context),
-        limit: limit && Number.isFinite(limit.saturation) ? { ...limit, withoutZone: saturationWithoutZone(load, context) } : null,
+        limit:
+          limit && Number.isFinite(limit.saturation)
+            ? { ...limit, withoutZone: surge ? null : saturationWithoutZone(load, context) }
+            : null,
         machines: machines
           ? { count: scaling?.max ?? machines, scales: scaling !== null, type, cores, slots, standbys: shards * roles.standbys }
           : null,

@@ -83,7 +83,7 @@ function editKeyOf({ changes }: Fix): string {
 }
 
 /** Null when the text has errors after the edits. `file` is the key of the source among them. */
-async function editedDesign(
+export async function editedDesign(
   source: Source,
   disk: Disk,
   file: string,

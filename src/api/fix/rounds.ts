@@ -12,6 +12,9 @@ const MAX_ROUNDS = 50;
 /** Further edits of a round, for the errors that its fixes uncover: more replicas can need more connections. */
 const MAX_FOLLOW_UPS = 3;
 
+const CHANGES_STRUCTURE =
+  'it changes the structure, and sizes alone cost much more; to accept it, make the listed edits or use its quick fix in the editor';
+
 export interface ChosenFix {
   readonly finding: Finding;
   readonly fix: Fix;
@@ -77,6 +80,10 @@ export class Rounds {
         )
         .flatMap((finding) => {
           const fix = selection.choose(finding);
+          if (fix?.interactive && fix.sizesDesign) {
+            this.rejected.set(keyOf({ finding, fix }), CHANGES_STRUCTURE);
+            this.awaitsCapacity = true;
+          }
           if (!fix || fix.interactive || this.rejected.has(keyOf({ finding, fix }))) return [];
           const edits = editsOf(fix.changes);
           return edits && [...edits.keys()].every((file) => file === versions.uri) ? [{ finding, fix }] : [];

@@ -28,7 +28,7 @@ export async function skippedFixesOf(
           ? inBase(finding, variants, selection.environment).length > 0
           : rounds.has(environment) && !isInBase(finding, variants);
       const fix = isReported && finding.source.file === versions.uri ? selection.choose(finding) : null;
-      return fix && !fix.interactive ? [{ finding, fix }] : [];
+      return fix && (!fix.interactive || fix.sizesDesign) ? [{ finding, fix }] : [];
     });
     if (wanted.length === 0) continue;
     await versions.withEdits(text, environment, (design, editsOf) => {

@@ -2,7 +2,7 @@ import { batchLoadsOf, batchText, fullestInBatch } from '../../analysis/capacity
 import { flowShareIn } from '../../catalogue/contracts/deployment/batch-limits.js';
 import { batchSaturationOf, isFull } from '../../catalogue/contracts/metrics/resource.js';
 import { repair, setProperty, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
-import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { demandFor } from '../../catalogue/contracts/reserve.js';
 import { formatQuantity, property, type Fix } from '../../model/index.js';
 import { spareRate } from '../../analysis/schedules/demands.js';
 import { judgedRunsOf } from '../../analysis/schedules/needs.js';
@@ -43,7 +43,7 @@ export const batchRule: Rule = wholeRule(
 /** There is no fix when the run would outlast its interval. */
 function spreadOut(run: SolvedRun): Fix[] {
   const { component, count, every = Infinity } = run.view;
-  const rates = run.demands().all.flatMap((each) => (run.isShared(each) ? spareRate(each, TARGET_UTILISATION) : []));
+  const rates = run.demands().all.flatMap((each) => (run.isShared(each) ? spareRate(each, demandFor(1)) : []));
   const seconds = 60 * (Math.floor(count / Math.min(...rates) / 60 + 1e-3) + 1);
   return seconds < every ? [setProperty(component, 'jitter', `${seconds / 60}m`)] : [];
 }
@@ -53,7 +53,7 @@ function throttled(store: string, context: RuleContext): Fix[] {
   const flowShare = flowShareIn(context.compiled.network.stations, context.demanded().stations);
   const loads = batchLoadsOf(context.compiled, context.demanded()).filter(({ limit }) => limit.store === store);
   const all = [...new Set(loads.map(({ by }) => by))].flatMap((id) => context.component(id) ?? []);
-  const room = Math.min(...loads.map(({ limit }) => limit.rate * (TARGET_UTILISATION - flowShare(limit))));
+  const room = Math.min(...loads.map(({ limit }) => demandFor(limit.rate) - limit.rate * flowShare(limit)));
   const megabytes = Math.floor(room / all.length / 1e6 + 1e-9);
   const faster = all.filter((each) => Number(property(each, 'bandwidth') ?? Infinity) > megabytes * 1e6);
   if (megabytes < 1 || faster.length === 0) return [];

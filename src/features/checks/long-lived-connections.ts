@@ -1,18 +1,17 @@
 import { socketLimitOf, socketsOf } from '../../analysis/callers/open-sockets.js';
 import { listed } from '../../base/index.js';
-import { countName, formatQuantity } from '../../model/index.js';
+import { formatQuantity } from '../../model/index.js';
 import { roundUp } from '../../catalogue/contracts/primitives/rate-limit.js';
 import { at, setProperty, wholeRule, type Rule } from '../../catalogue/contracts/rule.js';
-import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { capacityFor, unitsFor } from '../../catalogue/contracts/reserve.js';
 import { busiestShare, causeText, spreadFixes, unevenSpreads } from './saturated-replicas.js';
-import { MOST_REPLICAS } from '../../analysis/sizer/socket-steps.js';
+import { socketReplicas } from '../../analysis/sizer/socket-steps.js';
 import { fanOutOf, pushesIn } from '../../catalogue/contracts/pushes.js';
 import { wayOf } from '../../analysis/pushes/way.js';
-import { machinesFor } from '../../catalogue/contracts/reserve.js';
 import { zonesOf } from '../../catalogue/contracts/deployment/index.js';
 
 /** Load of the busiest replica, as a multiple of the mean, from which the rule reports it. At 70 % on average that replica is full. */
-const UNEVEN = 1 / TARGET_UTILISATION;
+const UNEVEN = capacityFor(1);
 
 export const longLivedConnectionRules: readonly Rule[] = [
   wholeRule(
@@ -64,14 +63,11 @@ export const longLivedConnectionRules: readonly Rule[] = [
         const { each, replicas } = limit;
         const names = listed(holders.map((holder) => context.component(holder)?.name ?? holder));
         const accepts = `${formatQuantity(each * (replicas ?? 1), 'number')}${replicas === null || replicas === 1 ? '' : ` with ${replicas} replicas`}`;
-        const needed = wanted / TARGET_UTILISATION;
-        const more = machinesFor(wanted / each, TARGET_UTILISATION, zonesOf(architecture, component).length);
+        const [more] = replicas === null ? [] : socketReplicas(component, unitsFor(wanted, each, zonesOf(architecture, component).length));
         found(
           at({ component }, limit.property),
           `${component.name} gets ${formatQuantity(wanted, 'number')} long-lived connections from ${names} and accepts ${accepts}: it rejects ${formatQuantity(rejected, 'percent')} of them`,
-          replicas === null || more > MOST_REPLICAS || component.properties.scaling !== undefined
-            ? setProperty(component, limit.property, String(roundUp(needed / (replicas ?? 1))))
-            : setProperty(component, countName(component), String(more)),
+          more ?? setProperty(component, limit.property, String(roundUp(capacityFor(wanted) / (replicas ?? 1)))),
         );
       }
     },

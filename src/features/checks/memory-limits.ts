@@ -6,7 +6,7 @@ import { operationOf } from '../../catalogue/contracts/deployment/operation.js';
 import { EVICTION } from '../../catalogue/contracts/redis.js';
 import { at, repair, rule, setProperty, type Rule } from '../../catalogue/contracts/rule.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
-import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { capacityFor } from '../../catalogue/contracts/reserve.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
 import { datasetMemory } from '../../catalogue/kinds/data/key_value_store/memory.js';
 import { largerTypes } from '../../catalogue/contracts/deployment/machine-choice.js';
@@ -37,7 +37,7 @@ export const memoryLimitRules: readonly Rule[] = [
         found(
           at(view, 'holds'),
           `${name} refuses all writes: ${datasetOf(architecture, component)?.name ?? ''} needs ${formatQuantity(needed, 'size')} of memory, and it has ${room}`,
-          ...moreMemory(component, needed / TARGET_UTILISATION),
+          ...moreMemory(component, capacityFor(needed)),
         );
       else if (storage > limit)
         found(

@@ -8,7 +8,7 @@ import { formatQuantity, property, type Scenario } from '../../model/index.js';
 import { withDoubt } from './capacity-doubts.js';
 import { capacityText, loadText, stationName } from './load.js';
 import { stepsFor } from '../../analysis/sizer/steps.js';
-import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { SURGE_GOAL } from '../../catalogue/contracts/reserve.js';
 
 export const scenarioRules: readonly Rule[] = [
   wholeRule(
@@ -35,7 +35,7 @@ export const scenarioRules: readonly Rule[] = [
       severity: 'info',
       solved: true,
       title: 'A scenario overloads a component',
-      doc: 'The design carries its normal load, but not the load of this scenario. Meanwhile a queue grows, and must be processed afterwards. The rule counts the load and the surges of the scenario, machines that fail or slow down, and clients that DNS redirects; components that scale count with their maximum. It names the worst moment. Requests that a WAF or a rate limit rejects do not count, and a consumer is busy until its calls return. The fix sets the number that keeps utilisation at or below 70% meanwhile.',
+      doc: 'The design carries its normal load, but not the load of this scenario. Meanwhile a queue grows, and must be processed afterwards. The rule counts the load and the surges of the scenario, machines that fail or slow down, and clients that DNS redirects; components that scale count with their maximum. It names the worst moment. Requests that a WAF or a rate limit rejects do not count, and a consumer is busy until its calls return. The fix sets the number that keeps utilisation at or below 90% meanwhile.',
       sources: [
         {
           text: 'Kleinrock, “Queueing Systems, Volume 1: Theory”, Wiley 1975, chapter 3: a queue has a steady state only while less is offered than its servers can do',
@@ -69,9 +69,7 @@ export const scenarioRules: readonly Rule[] = [
             ...withDoubt(
               { component, rate, load },
               `in ${scenario.name}${moment === 0 ? '' : `, from ${formatQuantity(moment, 'duration')} on`}, ${loaded ? stationName(loaded) : resource.name} ${demandText(resource)}${loaded ? ` with ${capacityText(loaded)}` : ''}: ${loadText(load)} its capacity${condition}`,
-              property(component, 'scaling') === undefined
-                ? stepsFor(resource, context, { target: TARGET_UTILISATION, hasReserve: false })
-                : [],
+              property(component, 'scaling') === undefined ? stepsFor(resource, context, SURGE_GOAL) : [],
               context,
             ),
             see(component, `${component.name} is overloaded`),

@@ -13,7 +13,7 @@ import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { socketReplicas } from '../../analysis/sizer/socket-steps.js';
 import { requiredComponents } from '../../catalogue/contracts/call-need.js';
 import { withMachines } from '../../analysis/sizer/steps.js';
-import { FAULT_UTILISATION, roundedUp } from '../../catalogue/contracts/reserve.js';
+import { survivorsFor } from '../../catalogue/contracts/reserve.js';
 import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 
 /** Rules from the quick estimate of the trials. */
@@ -115,7 +115,7 @@ function reserveFix(architecture: Architecture, component: Component, { machines
   const { members, scaling, zones } = deploymentOf(architecture, component);
   // Partitions do not divide evenly among other numbers of consumers.
   const isUneven = type === 'consumers' || type === 'partitions';
-  const needed = isUneven ? machines : Math.min(machines, roundedUp((left * saturation) / FAULT_UTILISATION));
+  const needed = isUneven ? machines : Math.min(machines, survivorsFor(left * saturation));
   const lostWith = (more: number): number => (zones.length > 1 ? Math.ceil((Math.max(members, machines) + more) / zones.length) : 1);
   let added = 1;
   while (machines + added - lostWith(added) < needed) added++;

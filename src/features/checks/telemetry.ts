@@ -1,7 +1,7 @@
 import { formatQuantity, isKind, property, type Architecture, type Component, type Fix } from '../../model/index.js';
 import { needsOf } from '../../analysis/capacity/needs.js';
 import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
-import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
+import { unitsFor } from '../../catalogue/contracts/reserve.js';
 import { datasetOf, familyOf, has, PERSONAL } from '../../catalogue/contracts/declarations.js';
 import { unusedName } from '../../catalogue/contracts/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule } from '../../catalogue/contracts/rule.js';
@@ -146,7 +146,7 @@ export const telemetryRules: readonly Rule[] = [
         ({ component, type, background }) => component === placed.id && type === 'rate limit' && background,
       );
       if (!need || saturationOf(need) <= 1) return;
-      const wanted = Math.ceil((limit * saturationOf(need)) / TARGET_UTILISATION / 1e6);
+      const wanted = unitsFor(limit * saturationOf(need), 1e6);
       found(
         at(placed, 'ingestion_limit'),
         `${placed.name} gets ${isKind(placed.component, 'loki') ? 'log lines' : 'spans'} at ${formatQuantity(need.rate, 'rate')}, and its ingestion limit admits ${formatQuantity(need.size, 'rate')}: it drops the others`,

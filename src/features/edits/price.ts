@@ -23,14 +23,20 @@ export function priceOfChanges(changes: readonly Change[], before: Results, afte
 }
 
 /** A large expense exceeds both: dollars a month, and a share of the bill before it. */
-const LARGE = { amount: 1000, share: 0.25 };
+export const LARGE_AMOUNT = 1000;
+const LARGE_SHARE = 0.25;
 
 export function isLargeExpense(price: number, before: Results): boolean {
-  return price > Math.max(LARGE.amount, LARGE.share * costOf(before));
+  return price > Math.max(LARGE_AMOUNT, LARGE_SHARE * costOf(before));
 }
 
 /** Dollars a month below which a price is not shown. */
 const NEGLIGIBLE = 0.5;
+
+/** True when a price raises the bill, or is not known. */
+export function costsMoney(price: number | null): boolean {
+  return price === null || price >= NEGLIGIBLE;
+}
 
 export function priceText({ price }: { readonly price: number | null }): string {
   if (price === null) return 'price not known';

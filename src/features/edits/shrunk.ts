@@ -15,7 +15,9 @@ export function withoutSpareCapacity(start: Draft, host: SizerHost): Draft {
   const fitting = new Fitting(host, start);
   if (start.solved().error !== undefined || loadTypeOf(fitting.unsolved(start)) === 'closed') return start;
   const peak = atPeak(start, host.contextOf);
-  const short = new Set([peak, fitting.unsolved(start)].flatMap((context) => fitting.shortages(start, context)).map(({ load }) => load.component));
+  const short = new Set(
+    [peak, fitting.unsolved(start)].flatMap((context) => fitting.shortages(start, context)).map(({ load }) => load.component),
+  );
   const limits = host.limitSteps(peak).length;
   const suffices = (draft: Draft): boolean => {
     const hasRoom = (context: typeof peak): boolean => fitting.shortages(draft, context).every(({ load }) => short.has(load.component));

@@ -25,7 +25,12 @@ const SIZES: ReadonlySet<string> = new Set([
  * The design with the sizes for its load. Its engines and its calls stay. `canChange` is asked once for each property.
  * With `shrinks`, oversized components with a stated time also get fewer or smaller machines.
  */
-export function sized(architecture: Architecture, canChange: (change: SizeChange) => boolean, skipped: SkippedCandidates, { shrinks = false }: { readonly shrinks?: boolean } = {}): Draft {
+export function sized(
+  architecture: Architecture,
+  canChange: (change: SizeChange) => boolean,
+  skipped: SkippedCandidates,
+  { shrinks = false }: { readonly shrinks?: boolean } = {},
+): Draft {
   const context = contextOf(architecture, null);
   // A time that includes waiting gives no number for more capacity.
   const doubted = architecture.components.flatMap((each) => (signsOfWaiting(each, context).length > 0 ? each.id : []));

@@ -9,8 +9,10 @@ export const WHITEBOARD_TITLE = 'Sizes at the peak';
 /** The head, a row for each component, and the total. Empty columns are left out. */
 export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
   const total = rows.reduce((sum, { cost }) => sum + (cost ?? 0), 0);
-  const body = rows.map(({ component, requests, bytes, storage, limit, machines, cost }) => [
+  const usual = rows.some(({ scenario }) => scenario !== undefined) ? 'peak' : '';
+  const body = rows.map(({ component, scenario = usual, requests, bytes, storage, limit, machines, cost }) => [
     component,
+    scenario,
     shown(requests, 'rate'),
     shown(bytes, 'bandwidth'),
     shown(storage, 'size'),
@@ -21,9 +23,20 @@ export function whiteboardCells(rows: readonly WhiteboardRow[]): string[][] {
     cost === null ? 'not known' : formatQuantity(cost, 'price'),
   ]);
   return [
-    ['Component', 'Requests', 'Bytes', 'Data in a year', 'Fullest resource', 'Busy', 'Busy without a zone', 'Machines', 'Cost'],
+    ['Component', 'Load', 'Requests', 'Bytes', 'Data in a year', 'Fullest resource', 'Busy', 'Busy without a zone', 'Machines', 'Cost'],
     ...body,
-    ['Total', '', '', '', '', '', '', '', `${rows.some(({ cost }) => cost === null) ? 'at least ' : ''}${formatQuantity(total, 'price')}`],
+    [
+      'Total',
+      '',
+      '',
+      '',
+      '',
+      '',
+      '',
+      '',
+      '',
+      `${rows.some(({ cost }) => cost === null) ? 'at least ' : ''}${formatQuantity(total, 'price')}`,
+    ],
   ].map((row) => row.filter((_, column) => body.some((each) => each[column] !== '')));
 }
 

@@ -26,7 +26,8 @@ import { conditionOf } from './size-levers.js';
 import { stepsFor, sets } from '../../analysis/sizer/steps.js';
 import { misses } from '../../analysis/sizer/expectations.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
-import { isEditableIn, sized } from '../edits/sized.js';
+import { editsOfSized, sizedDesigns } from '../edits/restructured.js';
+import { joined } from '../repairs/site.js';
 import { raisedRateLimit } from '../../catalogue/contracts/advised-values.js';
 import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
@@ -112,7 +113,8 @@ function delaysMessages(load: MomentLoad, { architecture, scenario }: Problem): 
 
 const draftOf = memoiseByObject((design: DesignText) => {
   const skipped = new SkippedCandidates();
-  return { draft: sized(design.architecture, isEditableIn(design), skipped), failures: skipped.all };
+  const [best] = sizedDesigns(design.architecture, (changes) => design.canEdit(changes) && !design.losesExpression(changes), skipped);
+  return { best, failures: skipped.all };
 });
 
 /** The edit of "Size for this load". Null when the expectation needs more, such as a higher rate limit or an edit of another file. */
@@ -121,11 +123,15 @@ async function sizingForLoad(
   { architecture: written, expectation }: Problem,
   skipped: SkippedCandidates,
 ): Promise<Sizing | null> {
-  const { draft, failures } = draftOf(design);
+  const { best, failures } = draftOf(design);
+  const { draft, structure } = best;
+  const edits = editsOfSized(best);
   skipped.include(failures);
-  if (draft.edits.length === 0 || misses(draft, written.expectations.indexOf(expectation))) return null;
-  const { architecture } = await design.load(draft.edits);
-  return architecture && { option: optionOf(draft.edits, architecture), architecture, isForLoad: true };
+  if (edits.length === 0 || misses(draft, written.expectations.indexOf(expectation))) return null;
+  const { architecture } = await design.load(edits);
+  if (!architecture) return null;
+  const sizes = draft.edits.length > 0 ? [optionOf(draft.edits, architecture)] : [];
+  return { option: joined([...structure, ...sizes]), architecture, isForLoad: true };
 }
 
 function capacityChanges(load: MomentLoad, context: RuleContext, { cause, scenario }: Problem, target: number): readonly Change[] {

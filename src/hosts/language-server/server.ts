@@ -31,6 +31,7 @@ import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.
 import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
 import * as protocol from '../../protocol/designs.js';
+import { FIX_PREVIEW, type FixPreviewParams, type FixPreviewResult } from '../../protocol/fix-preview.js';
 import { REPAIRS, type RepairsParams, type RepairsResult } from '../../protocol/repairs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
@@ -150,6 +151,11 @@ export function startServer(
   };
   addOptimize(connection, searches, sources);
   addWeaknesses(connection, weaknesses, sources, (uri) => language.texts(uri));
+  connection.onRequest<FixPreviewResult, unknown>(FIX_PREVIEW, async (params: FixPreviewParams, token: CancellationToken) => {
+    await language.waitUntilBuilt(params.uri, token);
+    const current = currentDesign(params.uri, language, designs);
+    return current.ok ? advice.preview(current.architecture, params) : current;
+  });
   connection.onRequest<RepairsResult, unknown>(REPAIRS, async (params: RepairsParams, token: CancellationToken): Promise<RepairsResult> => {
     await language.waitUntilBuilt(params.uri, token);
     const current = currentDesign(params.uri, language, designs);

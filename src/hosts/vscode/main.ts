@@ -24,6 +24,7 @@ import { createServer, type Server } from './connection/server.js';
 import { Simulations } from './results/simulation.js';
 import { ExpectationTests } from './testing/tests.js';
 import { reportVisibility } from './connection/visibility.js';
+import { PREVIEW_COMMAND, type FixPreviewParams } from '../../protocol/fix-preview.js';
 import { suggestEdits } from './optimize/suggest-edits.js';
 
 /** The parts of the active extension, for the features of one platform. */
@@ -147,6 +148,14 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
   context.subscriptions.push(checklist);
   command(CHECKLIST_COMMAND, () => checklist.show());
   command(REVEAL_COMMAND, revealStatement);
+  command(PREVIEW_COMMAND, async (params, next) =>
+    (await import('./optimize/preview-fix.js')).previewFix(
+      params as FixPreviewParams,
+      next as vscode.Command | undefined,
+      services,
+      proposals,
+    ),
+  );
   command(EDITS_COMMAND, (argument) => suggestEdits(argument, services));
   command('arch.new', (name, origin) => newArchitecture(name, origin, (uri) => panels.show(uri)));
   command('arch.restartServer', () => server.restart());

@@ -1,3 +1,4 @@
+import type { FixPreviewParams, FixPreviewResult } from '../../protocol/fix-preview.js';
 import type { FlowDetail } from '../../features/diagram/flow/flow.js';
 import type { Position } from '../../model/index.js';
 import type { WhatIfAnswer } from '../../features/what-if/values.js';
@@ -74,6 +75,7 @@ export interface Requests {
   readonly 'arch/report': readonly [ReportParams, ReportResult];
   readonly 'arch/weaknesses': readonly [WeaknessesParams, WeaknessesResult];
   readonly 'arch/addScenario': readonly [AddScenarioParams, EditResult];
+  readonly 'arch/fixPreview': readonly [FixPreviewParams, FixPreviewResult];
   readonly 'arch/sizes': readonly [DocumentParams, SizesResult];
   readonly 'arch/optimize': readonly [OptimizeParams, OptimizeResult];
   readonly 'arch/repairs': readonly [RepairsParams, RepairsResult];

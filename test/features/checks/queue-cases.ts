@@ -174,6 +174,12 @@ export const QUEUE_CASES: readonly Case[] = [
     'users u { rate: 100/s } message_queue q { partitions: 6 } worker w { time: 30ms  concurrency: 2  replicas: 3 } flow f { u -> q: publish  q ~> w }',
   ),
   fixed(
+    'queue/batch-only-fetches',
+    'the worker writes in batches',
+    `${PUBLISHED} message_queue q worker w { batch: 500 } sql_database db flow f { u -> s -> q: publish  q ~> w -> db: write }`,
+    `${PUBLISHED} message_queue q worker w { batch: 500 } sql_database db flow f { u -> s -> q: publish  q ~> w -> db: write { batch: 500, linger: 1s } }`,
+  ),
+  fixed(
     'queue/short-retention',
     'raise the retention above the length of the outage',
     `${PUBLISHED} message_queue q { retention: 1h } worker w flow f { u -> s -> q: publish  q ~> w } scenario x { at 1m: fail w for 2h }`,

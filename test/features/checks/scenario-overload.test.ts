@@ -12,7 +12,7 @@ const API = 'users u { rate: 50/s } app_server api { time: 10ms }';
 
 test('the worst moment decides the size', async () => {
   const text = `${API} u -> api scenario s { at 5s: surge u to 3x for 5s  at 20s: surge u to 7x for 5s }`;
-  expect(await overloads(text)).toMatch(/from 20s on, api gets 350\/s.*\nAdd `replicas: 5` on api$/);
+  expect(await overloads(text)).toMatch(/from 20s on, api gets 350\/s.*\nAdd `replicas: 4` on api$/);
 });
 
 test('an overload behind another one names it, and threads do not count as capacity', async () => {
@@ -35,7 +35,7 @@ test('a consumer has one capacity, with its calls', async () => {
     overloads(`users u { rate: ${rate}/s } message_queue q { partitions: 2 } worker w { replicas: 2  time: 100ms }
       external_service mail { time: 400ms } flow f { u ~> q -> w -> mail } scenario s { load: u * 10 }`);
   expect(await at(3)).toMatch(
-    /^In s, the consumer group of w on q gets 30\/s and can serve 4\/s.*\nRun 25 consumers as 5 threads.*\nRun 22 consumers on 22 partitions/,
+    /^In s, the consumer group of w on q gets 30\/s and can serve 4\/s.*\nRun 20 consumers as 5 threads.*\nRun 17 consumers on 17 partitions/,
   );
   expect(await at(5)).toBe('');
 });

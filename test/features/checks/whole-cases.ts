@@ -263,19 +263,19 @@ export const WHOLE_CASES: readonly Case[] = [
     'scenario/overload',
     'add replicas for twice the load',
     'users u { rate: 80/s } app_server s { time: 10ms } flow f { u -> s } scenario peak { load: u * 2 }',
-    'users u { rate: 80/s } app_server s { time: 10ms  replicas: 3 } flow f { u -> s } scenario peak { load: u * 2 }',
+    'users u { rate: 80/s } app_server s { time: 10ms  replicas: 2 } flow f { u -> s } scenario peak { load: u * 2 }',
   ),
   fixed(
     'scenario/overload',
     'add replicas for the failure of one',
     'users u { rate: 150/s } app_server s { time: 10ms  replicas: 2 } flow f { u -> s } scenario one_gone { at 10s: fail s.replica(1) for 60s }',
-    'users u { rate: 150/s } app_server s { time: 10ms  replicas: 4 } flow f { u -> s } scenario one_gone { at 10s: fail s.replica(1) for 60s }',
+    'users u { rate: 150/s } app_server s { time: 10ms  replicas: 3 } flow f { u -> s } scenario one_gone { at 10s: fail s.replica(1) for 60s }',
   ),
   fixed(
     'scenario/overload',
     'add replicas for the clients that DNS redirects after a failure',
     `users u { rate: 160/s } dns n { routing: weighted  weights: { a: 1, b: 1 }  targets: [a, b]  ${WATCHED} } app_server a { time: 10ms  replicas: 2 } app_server b { time: 10ms } flow f { u -> n -> a  n -> b } scenario lost { at 10s: fail a }`,
-    `users u { rate: 160/s } dns n { routing: weighted  weights: { a: 1, b: 1 }  targets: [a, b]  ${WATCHED} } app_server a { time: 10ms  replicas: 2 } app_server b { time: 10ms  replicas: 3 } flow f { u -> n -> a  n -> b } scenario lost { at 10s: fail a }`,
+    `users u { rate: 160/s } dns n { routing: weighted  weights: { a: 1, b: 1 }  targets: [a, b]  ${WATCHED} } app_server a { time: 10ms  replicas: 2 } app_server b { time: 10ms  replicas: 2 } flow f { u -> n -> a  n -> b } scenario lost { at 10s: fail a }`,
   ),
   fixed(
     'alert/none-on-objective',

@@ -91,7 +91,7 @@ test.each([true, false])('a client gets the sizes for an overload on request, if
   if (!resolves) return;
   expect(first.isPreferred).toBe(true);
   const { edit } = await connection.sendRequest<any>('codeAction/resolve', first);
-  expect(applyEdits(text, edit.changes[uri])).toMatch(/replicas: 10.*\n.*replicas: 5[\s\S]*\n\/\/ \| Total/);
+  expect(applyEdits(text, edit.changes[uri])).toBe(text.replace('replicas: 2', 'replicas: 10').replace('replicas: 2', 'replicas: 5'));
   await write(uri, TEXT);
   expect(await connection.sendRequest('codeAction/resolve', first)).not.toHaveProperty('edit');
 });

@@ -88,6 +88,25 @@ describe('a language server process', () => {
     expect(client.diagnostics(file).map(({ code }) => code)).not.toContain('expectation/fails');
   });
 
+  test('a client with a preview gets a command for a fix that costs money, and its facts on request', async () => {
+    client = await own(server, null, { initializationOptions: { previewsFixes: true } });
+    await client.open(file, 'users u { rate: 100/s }\napp_server a { replicas: 2  time: 70ms }\nu -> a\n');
+    const finding = client.diagnostics(file).find(({ code }) => code === 'load/overload') ?? expect.unreachable();
+    const actions = await client.actions(file, finding);
+    for (const name of ['Size for this load', 'replicas: 10']) {
+      const { edit, command } = actions.find(({ title }) => title.includes(name)) ?? expect.unreachable();
+      expect([edit, command?.command]).toEqual([undefined, 'arch.previewFix']);
+      expect(await client.connection.sendRequest('arch/fixPreview', command?.arguments?.[0])).toMatchObject({
+        previews: [
+          {
+            edit: { changes: { [file]: [{ newText: '10' }] } },
+            summary: expect.arrayContaining([expect.stringContaining('Price: +$288/mo')]),
+          },
+        ],
+      });
+    }
+  });
+
   test('a fix that adds a component names the command that shows it, for a client that has the command', async () => {
     client = await own(server, null, { initializationOptions: { revealsStatements: true } });
     await client.open(file, 'app_server s\nmessage_queue q\nworker w\ns -> q\nq -> w\n');

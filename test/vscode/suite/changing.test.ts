@@ -21,8 +21,12 @@ async function taken(name: string, marked: string, title: RegExp, kind: vscode.C
     (found) => found.some((action) => title.test(action.title)),
   );
   const action = actions.find((each) => title.test(each.title));
-  assert.ok(action?.edit, `${String(title)} has an edit.`);
-  assert.ok(await vscode.workspace.applyEdit(action.edit));
+  if (action?.edit) assert.ok(await vscode.workspace.applyEdit(action.edit));
+  else {
+    // The command prices the fix, and applies a free one without a question.
+    assert.ok(action?.command, `${String(title)} has an edit or a command.`);
+    await vscode.commands.executeCommand(action.command.command, ...((action.command.arguments ?? []) as unknown[]));
+  }
   return document.getText();
 }
 

@@ -8,7 +8,7 @@ import { solvedMetric, at, removeProperty, repair, rule, see, setProperty, type 
 import { viewOf } from '../../contracts/view.js';
 import type { View } from '../../contracts/behaviour.js';
 import { isSmallObject, objectSizeOf } from './tiers.js';
-import { TARGET_UTILISATION } from '../../contracts/target-utilisation.js';
+import { capacityFor } from '../../contracts/reserve.js';
 import { countOf } from '../../contracts/deployment/scaling.js';
 
 const ON = 'storage';
@@ -167,7 +167,7 @@ export const storageRules: readonly Rule[] = [
       found(
         at(storage, what),
         `${storage.name} gets ${formatQuantity(load * most * replicas, dimension)}${metered} and is limited to ${formatQuantity(most * replicas, dimension)}`,
-        ...provision(storage, what, (load * most) / TARGET_UTILISATION),
+        ...provision(storage, what, capacityFor(load * most)),
       );
     },
   ),

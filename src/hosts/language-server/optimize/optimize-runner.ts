@@ -17,7 +17,7 @@ export function optimizeRunner({ start, count }: Helpers, diskOf: (source: FileS
   return (job: OptimizeJob | SuggestionJob | WeaknessJob | EvaluationJob | ShareJob, onProgress, ask) => {
     if ('share' in job) return runSimulationJob(job, () => undefined, helpers, 1);
     const disk = diskOf(ask, job.folders);
-    if ('failing' in job || 'fixes' in job || 'sizes' in job) return runSuggestionJob(job, disk, onProgress);
+    if ('failing' in job || 'fixes' in job || 'sizes' in job || 'preview' in job) return runSuggestionJob(job, disk, onProgress);
     if ('weaknesses' in job) return import('./weakness-job.js').then(({ runWeaknessJob }) => runWeaknessJob(job, disk, onProgress));
     if ('texts' in job) return evaluate(job, disk);
     return runOptimizeJob(

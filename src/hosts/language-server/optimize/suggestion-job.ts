@@ -3,7 +3,7 @@ import { whileOpen, withUnsaved } from '../../../api/open.js';
 import { suggestFor } from '../../../api/suggest.js';
 import type { Fix } from '../../../model/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
-import { pricesOf, priceTrialName } from '../../../api/fix/prices.js';
+import { priceIn, pricesOf, priceTrialName } from '../../../api/fix/prices.js';
 import { priceText, withPrice } from '../../../features/edits/price.js';
 import type { Suggestion } from '../../../features/suggest/suggestion.js';
 import { adviceText, gainText, remarksOf, summaryOf } from '../../../features/suggest/text.js';
@@ -11,6 +11,7 @@ import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { Repair } from '../../../protocol/repairs.js';
 import type { OptimizeJob } from './optimize-job.js';
 import { SkippedCandidates } from '../../../base/skipped-candidates.js';
+import type { FixPreviewParams } from '../../../protocol/fix-preview.js';
 
 /** A search for the edits that help one failing expectation, for a worker thread. */
 export interface SearchJob extends Omit<OptimizeJob, 'settings'> {
@@ -31,7 +32,12 @@ interface SizeJob extends Omit<OptimizeJob, 'settings'> {
   readonly sizes: true;
 }
 
-export type SuggestionJob = SearchJob | PriceJob | SizeJob;
+/** The facts about a chosen fix. The result is a fix with only a `summary`. */
+interface PreviewJob extends Omit<OptimizeJob, 'settings'> {
+  readonly preview: FixPreviewParams;
+}
+
+export type SuggestionJob = SearchJob | PriceJob | SizeJob | PreviewJob;
 
 /** The state of a search. The last one is its result. */
 export interface Found {
@@ -46,18 +52,27 @@ export type SuggestionPool = WorkerPool<SuggestionJob, Found, readonly Fix[]>;
 export async function runSuggestionJob(job: SuggestionJob, disk: Disk, onFound: (found: Found) => void): Promise<readonly Fix[]> {
   const { uri, text, variant = {}, unsaved } = job;
   if ('sizes' in job) {
-    const { sizingFix, tableComment } = await import('../../../api/size.js');
-    return whileOpen({ uri, text, variant }, withUnsaved(disk, unsaved), ({ architecture }, editsOf) => {
-      const fix = architecture && sizingFix(architecture, editsOf);
-      return fix ? [{ ...fix, changes: [...fix.changes, tableComment(fix, architecture, text)] }] : [];
-    });
+    const { sizingFixes } = await import('../../../api/size.js');
+    return whileOpen({ uri, text, variant }, withUnsaved(disk, unsaved), ({ architecture }, editsOf) =>
+      architecture ? sizingFixes(architecture, editsOf) : [],
+    );
+  }
+  if ('preview' in job) {
+    const { previewLines } = await import('../../../api/fix/preview.js');
+    const { title, edit, finding } = job.preview;
+    const edits = new Map(Object.entries(edit?.changes ?? {}));
+    return [{ title, changes: [], summary: await previewLines({ uri, text, variant }, withUnsaved(disk, unsaved), edits, finding) }];
   }
   if ('fixes' in job) {
     const skipped = new SkippedCandidates();
     const prices = await pricesOf(job.fixes, { uri, text, variant }, withUnsaved(disk, unsaved), skipped);
     return job.fixes.map((fix) => {
       const failure = skipped.all.find(({ candidate }) => candidate === priceTrialName(fix));
-      return { ...fix, title: withPrice(fix.title, prices.get(fix)) + (failure ? `; internal error: ${failure.error}` : '') };
+      return {
+        ...fix,
+        price: priceIn(prices, fix),
+        title: withPrice(fix.title, prices.get(fix)) + (failure ? `; internal error: ${failure.error}` : ''),
+      };
     });
   }
   const { scenario, index, failing, seed } = job;
@@ -89,6 +104,6 @@ function repairsOf({ edits }: Suggestion): Found['repairs'] {
     outcome: `${gainText(edit)}, ${priceText(edit)}`,
     holds: edit.after.passed,
     remarks: remarksOf(edit),
-    fix: { title: summaryOf(edit), changes: edit.changes },
+    fix: { title: summaryOf(edit), changes: edit.changes, price: edit.price },
   }));
 }

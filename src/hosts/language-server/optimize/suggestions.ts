@@ -1,5 +1,5 @@
 // The repairs of failing expectations, and the prices of other fixes. A job ends at the next edit.
-import { MessageType, type CodeAction, type Connection } from 'vscode-languageserver';
+import { MessageType, type CodeAction, type Connection, type WorkspaceEdit } from 'vscode-languageserver';
 import type { Insight } from '../../../../language/context.js';
 import { applyEdits } from '../../../../language/index.js';
 import type { LanguageHost } from '../../../../language/services/host.js';
@@ -15,6 +15,7 @@ import { CANCELLED, RepairSearch } from './repair-search.js';
 import type { Found, SearchJob, SuggestionPool } from './suggestion-job.js';
 import { assumptionsOf } from '../../../catalogue/contracts/assumptions.js';
 import { isOverload, SIZE_FOR_LOAD } from '../../../features/checks/overload-codes.js';
+import type { FixPreviewParams, FixPreviewResult } from '../../../protocol/fix-preview.js';
 
 /** Milliseconds after which a menu of quick fixes opens with the repairs found so far. */
 const REPAIR_WAIT = 2000;
@@ -27,6 +28,8 @@ const PRICE_WAIT = 250;
 /** Milliseconds for which the cursor rests on a finding before the prices of its fixes are computed in advance. */
 const REST = 300;
 
+const TEXT_CHANGED: FixPreviewResult = { ok: false, error: 'The text has changed. Ask for the fixes again.' };
+
 interface Search {
   readonly done: Promise<readonly Fix[]>;
   fixes?: readonly Fix[];
@@ -35,6 +38,8 @@ interface Search {
 interface Suggestions extends Required<Pick<Insight, 'expectationFixes' | 'pricedFixes' | 'deferredFix'>> {
   /** Answers `arch/repairs` for the current text of a design. */
   repairs(architecture: Architecture, params: RepairsParams, signal: AbortSignal): Promise<RepairsResult>;
+  /** Answers `arch/fixPreview`. */
+  preview(architecture: Architecture, params: FixPreviewParams): Promise<FixPreviewResult>;
 }
 
 type Failure = Pick<SearchJob, 'scenario' | 'index' | 'failing'>;
@@ -168,27 +173,52 @@ export function connectSuggestions(connection: Connection, language: LanguageHos
     offered.set(architecture.file, architecture);
     return SIZE_FOR_LOAD;
   };
-  connection.onCodeActionResolve(async (action) => {
+  const preview: Suggestions['preview'] = async (architecture, params) => {
+    const { signal } = edited;
+    const { file } = architecture;
+    const text = textOf(architecture);
+    const outcome = await pool.run(
+      { ...designOf(architecture, text), ...(params.edit ? { preview: params } : { sizes: true }) },
+      undefined,
+      signal,
+    );
+    if (outcome.type === 'failed') return { ok: false, error: `The fix could not be computed: ${outcome.error}` };
+    if (outcome.type !== 'done' || signal.aborted) return TEXT_CHANGED;
+    const previews = outcome.result.flatMap(({ changes, summary = [], details = summary, price }, index) => {
+      const planned = params.edit
+        ? { ok: true as const, edit: params.edit }
+        : language.editValues({ changes, constants: [] }, architecture);
+      return planned.ok ? { label: index === 0 ? 'Apply' : withPrice('Sizes Alone', price), edit: planned.edit, summary, details } : [];
+    });
+    if (previews.length === 0)
+      return { ok: false, error: 'No size of this file removes the overload. Calculations and shared constants stay as written.' };
+    if (!params.edit)
+      verdicts.fixes.offered(
+        architecture,
+        file,
+        text,
+        previews.map(
+          ({ edit }) =>
+            () =>
+              applyEdits(text, edit.changes?.[file] ?? []),
+        ),
+      );
+    return { ok: true, previews };
+  };
+  // A client without a preview gets the facts as a message.
+  connection.onCodeActionResolve(async (action): Promise<CodeAction> => {
     if (action.data === undefined) return action;
     const architecture = offered.get(action.data);
-    const { signal } = edited;
-    const text = architecture ? textOf(architecture) : '';
-    const outcome = architecture && (await pool.run({ ...designOf(architecture, text), sizes: true }, undefined, signal));
-    const refused = (reason: string): CodeAction => {
-      void connection.sendNotification('window/showMessage', { type: MessageType.Warning, message: reason });
-      return { ...action, disabled: { reason } };
-    };
-    if (outcome?.type === 'failed') return refused(`The design could not be sized: ${outcome.error}`);
-    if (!architecture || outcome?.type !== 'done' || signal.aborted) return refused('The text has changed. Ask for the fixes again.');
-    const [fix] = outcome.result;
-    const planned = fix && language.editValues({ changes: fix.changes, constants: [] }, architecture);
-    if (!planned?.ok) return refused('No size of this file removes the overload. Calculations and shared constants stay as written.');
-    verdicts.fixes.offered(architecture, architecture.file, text, [
-      () => applyEdits(text, planned.edit.changes?.[architecture.file] ?? []),
-    ]);
-    return { ...action, edit: planned.edit };
+    const result = architecture ? await preview(architecture, { uri: architecture.file, title: action.title }) : TEXT_CHANGED;
+    if (!result.ok) {
+      void connection.sendNotification('window/showMessage', { type: MessageType.Warning, message: result.error });
+      return { ...action, disabled: { reason: result.error } };
+    }
+    const [first] = result.previews;
+    void connection.sendNotification('window/showMessage', { type: MessageType.Info, message: first?.summary.join('\n') });
+    return { ...action, edit: first?.edit as WorkspaceEdit };
   });
-  return { expectationFixes, pricedFixes, deferredFix, repairs };
+  return { expectationFixes, pricedFixes, deferredFix, repairs, preview };
 }
 
 /** Advice or an error is a last fix without changes. */

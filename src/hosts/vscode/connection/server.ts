@@ -74,6 +74,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
         listsMetrics: true,
         explainsLatency: true,
         revealsStatements: true,
+        previewsFixes: true,
         suggestsEdits: true,
         reportsVisibility: true,
         readsFiles: true,

@@ -12,7 +12,7 @@ interface Versions {
   readonly exported: string;
 }
 
-/** Texts of an export that are in no file, for comparisons and merges with the existing files. */
+/** Texts of an export or a fix that are in no file, for comparisons and merges with the existing files. */
 export class Proposals implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #texts = new Map<string, string>();
   readonly #registration = vscode.workspace.registerTextDocumentContentProvider(SCHEME, this);
@@ -26,10 +26,20 @@ export class Proposals implements vscode.TextDocumentContentProvider, vscode.Dis
 
   /** Shows the differences between existing and proposed files in one editor. */
   async show(title: string, folder: vscode.Uri, files: readonly { readonly path: string; readonly text: string }[]): Promise<void> {
-    const changes = files.map(({ path, text }) => {
-      const current = vscode.Uri.joinPath(folder, path);
-      return [current, current, this.#documentOf(current, text)];
-    });
+    await this.compare(
+      title,
+      files.map(({ path, text }) => ({ uri: vscode.Uri.joinPath(folder, path), text })),
+    );
+  }
+
+  /** Shows a text that is in no file. */
+  async read(name: string, text: string): Promise<void> {
+    await vscode.window.showTextDocument(this.#documentOf(vscode.Uri.file(name), text), { preview: false });
+  }
+
+  /** The same as `show`, for files of any folders. */
+  async compare(title: string, files: readonly { readonly uri: vscode.Uri; readonly text: string }[]): Promise<void> {
+    const changes = files.map(({ uri, text }) => [uri, uri, this.#documentOf(uri, text)]);
     await vscode.commands.executeCommand('vscode.changes', title, changes);
   }
 

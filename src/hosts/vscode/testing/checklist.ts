@@ -11,6 +11,8 @@ interface Entry extends vscode.QuickPickItem {
 
 interface Choice extends vscode.QuickPickItem {
   readonly edit?: vscode.WorkspaceEdit;
+  /** The command that asks before it applies a fix that may cost money. */
+  readonly preview?: vscode.Command;
   readonly leave?: () => Thenable<unknown>;
 }
 
@@ -56,11 +58,15 @@ export class Checklist implements vscode.Disposable {
       const { version } = document;
       const options = { title: reminder.message, placeHolder: 'Choose a fix' };
       const choice = await vscode.window.showQuickPick(choicesFor(reminder, document, this.server), options);
-      if (!choice?.edit) {
+      if (choice?.preview && document.version === version) {
+        await vscode.commands.executeCommand(choice.preview.command, choice.preview.arguments?.[0]);
+        continue;
+      }
+      if (!choice || choice.leave) {
         await choice?.leave?.();
         return;
       }
-      if (document.version !== version || !(await vscode.workspace.applyEdit(choice.edit)))
+      if (document.version !== version || !choice.edit || !(await vscode.workspace.applyEdit(choice.edit)))
         throw new Error(`The fix was not applied: ${fileName(document.uri)} has changed or is read-only.`);
     }
   }
@@ -115,9 +121,10 @@ async function choicesFor(reminder: vscode.Diagnostic, document: vscode.TextDocu
   const actions = await server.quickFixes(document, reminder);
   const isSame = (other: vscode.Diagnostic): boolean => other.range.isEqual(range) && other.message === reminder.message;
   const rule = typeof code === 'object' ? code : null;
-  const fixes = actions.flatMap(({ title, edit, diagnostics }) =>
-    edit && diagnostics?.some(isSame) ? { label: `$(lightbulb) ${plain(title)}`, edit } : [],
-  );
+  const fixes = actions.flatMap(({ title, edit, command, diagnostics }): Choice[] => {
+    const way = edit ? { edit } : command && { preview: command };
+    return way && diagnostics?.some(isSame) ? [{ label: `$(lightbulb) ${plain(title)}`, ...way }] : [];
+  });
   const place = { selection: range, viewColumn: editorOf(document)?.viewColumn ?? vscode.ViewColumn.Active };
   return [
     ...fixes,

@@ -1,7 +1,7 @@
 import { formatQuantity, type Architecture } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { at, repair, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { hasRoom } from '../../../contracts/reserve.js';
 import { componentAt, viewAt, viewsOf } from '../../../contracts/view.js';
 import { coresOf, workOf, type Work } from '../job-work.js';
 import { firstIndex } from '../../../../base/index.js';
@@ -198,7 +198,7 @@ const MAX_NODES = 100_000;
 function nodesFor(job: View<'job'>, { nodes }: View<'analytics_cluster'>, architecture: Architecture, flowShare: FlowShare): number | null {
   const fits = (count: number): boolean => {
     const work = workOf(job, architecture, flowShare, count);
-    return typeof work !== 'string' && work.makespan <= TARGET_UTILISATION * job.every;
+    return typeof work !== 'string' && hasRoom(work.makespan, job.every);
   };
   return fits(MAX_NODES) ? firstIndex(Math.min(nodes + 1, MAX_NODES), MAX_NODES, fits) : null;
 }

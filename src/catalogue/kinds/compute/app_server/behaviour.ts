@@ -10,7 +10,7 @@ import { POOL } from '../../../contracts/primitives/guard-roles.js';
 import { addStation, MAIN, queueTimeout, scalingMetrics, serve, server, shedding } from '../../../contracts/primitives/server.js';
 import { sequence } from '../../../contracts/primitives/steps.js';
 import { serviceTime } from '../../../contracts/primitives/service-time.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { capacityFor, demandFor } from '../../../contracts/reserve.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
 import { workFactor } from '../../../contracts/deployment/machine-speed.js';
 import { replicaRange } from '../../../contracts/deployment/scaling.js';
@@ -87,12 +87,12 @@ export const appServer: Behaviour<'app_server'> = {
     if (!demand || (seconds === 0 && byThreads === Infinity))
       return { ...common, capacity: unknown('its service takes no time'), replicas_needed: known(1, 'its service takes no time') };
     const servers = serversOf(view);
-    const targetLoad = TARGET_UTILISATION * servers;
+    const targetLoad = demandFor(servers);
     const byServers = servers / (seconds * slowdownOf(view, concurrencyOf(view)));
     const capacityOf = (replicas: number): number => replicas * Math.min(byServers, byThreads);
     const method = byThreads < byServers ? 'threads / mean time that a request holds one' : CAPACITY;
-    const forServers = (demand.work * slowdownOf(view, targetLoad)) / targetLoad;
-    const forThreads = (held?.work ?? 0) / threads / TARGET_UTILISATION;
+    const forServers = capacityFor(demand.work * slowdownOf(view, targetLoad)) / servers;
+    const forThreads = capacityFor(held?.work ?? 0) / threads;
     return {
       ...common,
       capacity: view.scaling ? derive(method, [common.instances], capacityOf) : known(capacityOf(view.replicas), method),

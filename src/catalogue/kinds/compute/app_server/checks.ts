@@ -5,8 +5,9 @@ import { loadShapeOf } from '../../../contracts/load-shapes.js';
 import { neededShare, solvedMetric, at, rule, see, setProperty, wholeRule, type Rule, type RuleContext } from '../../../contracts/rule.js';
 import { viewOf, viewsOf } from '../../../contracts/view.js';
 import { reachable } from '../../../contracts/topology.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { unitsFor } from '../../../contracts/reserve.js';
 import { raisedTimeout } from '../../../contracts/advised-values.js';
+import { zonesOf } from '../../../contracts/deployment/index.js';
 
 const ON = 'app_server';
 
@@ -28,7 +29,7 @@ export const appServerRules: readonly Rule[] = [
       const load = neededShare(app, 'cpu', context);
       const peak = highestPeak(app.component, context);
       if (!peak || load >= 1 || load * peak.factor < 1) return;
-      const most = Math.ceil((load * peak.factor * app.replicas) / TARGET_UTILISATION - 1e-9);
+      const most = unitsFor(load * peak.factor * app.replicas, 1, zonesOf(context.architecture, app.component).length);
       found(
         app.component,
         `at the peak of ${peak.users.name}, the load of ${app.name} is ${formatQuantity(load * peak.factor, 'percent')} of the capacity of ${app.replicas === 1 ? 'its one replica' : `${app.replicas} replicas`}, and it does not scale`,

@@ -9,7 +9,7 @@ import { SCALER } from '../../../contracts/primitives/server.js';
 import { withField } from '../../../contracts/record-text.js';
 import { at, rule, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
 import { obstacleToZero } from '../../../contracts/scale-to-zero.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { demandFor } from '../../../contracts/reserve.js';
 
 const SOURCES = [{ text: 'Autoscaling', url: 'reference/language.md#autoscaling' }];
 
@@ -88,7 +88,7 @@ export function missingSignal(app: View<'placed'>, context: RuleContext): Signal
   if (!full || !(full.utilisation <= Math.min(1, scaler.target * (1 + SCALING_TOLERANCE))) || full.utilisation > 1 - 1e-9) return null;
   const value = full.isConsumer
     ? String(Math.ceil(Number((full.rate * BACKLOG).toPrecision(2)) + full.places))
-    : quantityLiteral(Number((full.rate * TARGET_UTILISATION).toPrecision(2)), 'rate');
+    : quantityLiteral(Number(demandFor(full.rate).toPrecision(2)), 'rate');
   return { field: full.isConsumer ? 'lag' : 'requests', value, utilisation: full.utilisation, target: scaler.target };
 }
 

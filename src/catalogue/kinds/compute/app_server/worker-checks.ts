@@ -4,7 +4,7 @@ import type { View } from '../../../contracts/behaviour.js';
 import { threadsOf } from '../../../contracts/primitives/machine-cores.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
 import { at, repair, rule, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { demandFor, hasRoom } from '../../../contracts/reserve.js';
 import { serversOf } from './behaviour.js';
 import { replicaRange } from '../../../contracts/deployment/scaling.js';
 
@@ -42,7 +42,7 @@ export const workerRules: readonly Rule[] = [
       const inside = context.results?.components[app.id]?.metrics.in_flight?.value ?? 0;
       // No caller waits for a worker.
       const mayWait = isKind(app.component, 'worker') || inside > WAITING * workOf(app, context);
-      if (load < BUSY || (load <= TARGET_UTILISATION && mayWait)) return;
+      if (load < BUSY || (hasRoom(load) && mayWait)) return;
       found(
         at(app, 'threads'),
         `the ${threads} threads of ${app.name} add no processor time: each replica has one CPU, and its requests need ${formatQuantity(load, 'percent')} of it`,
@@ -67,7 +67,7 @@ export const workerRules: readonly Rule[] = [
       if (concurrency < 2 || !isWritten(app, 'concurrency') || threadsOf(component) !== undefined) return;
       const metrics = context.results?.components[app.id]?.metrics;
       const [inside, replicas] = [metrics?.in_flight?.value ?? 0, Math.max(1, metrics?.instances?.value ?? app.replicas)];
-      if (inside < TARGET_UTILISATION * concurrency * replicas || workOf(app, context) > IDLE * concurrency * replicas) return;
+      if (inside < demandFor(concurrency * replicas) || workOf(app, context) > IDLE * concurrency * replicas) return;
       found(
         at(app, 'concurrency'),
         `each replica of ${app.name} has ${formatQuantity(inside / replicas, 'number', 2)} requests inside on average, and \`concurrency: ${concurrency}\` does not limit those that wait for a call`,

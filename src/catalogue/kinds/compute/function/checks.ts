@@ -12,7 +12,7 @@ import { INSTANCE, INSTANCES } from './instances.js';
 import { ownerRole } from '../../../contracts/primitives/network-builder.js';
 import { waitTime } from '../../../contracts/primitives/own-wait.js';
 import { distributionOf } from '../../../contracts/primitives/service-time.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { unitsFor } from '../../../contracts/reserve.js';
 
 const ON = 'function';
 
@@ -55,7 +55,7 @@ export const functionRules: readonly Rule[] = [
       found(
         at(fn, 'concurrency_limit'),
         `${fn.name} needs ${formatQuantity(busy, 'number')} instances at once on average and may have ${limit}`,
-        setProperty(fn.component, 'concurrency_limit', String(Math.ceil(busy / TARGET_UTILISATION))),
+        setProperty(fn.component, 'concurrency_limit', String(unitsFor(busy))),
       );
     },
   ),
@@ -80,7 +80,7 @@ export const functionRules: readonly Rule[] = [
       found(
         fn.component,
         `${sharing.map(({ name }) => name).join(', ')} need ${formatQuantity(busy, 'number')} instances at once on average, and the account has ${shared} for them together`,
-        ...(region ? [setProperty(region, 'concurrent_executions', String(reserved + Math.ceil(busy / TARGET_UTILISATION)))] : []),
+        ...(region ? [setProperty(region, 'concurrent_executions', String(reserved + unitsFor(busy)))] : []),
       );
     },
   ),
@@ -143,7 +143,7 @@ export const functionRules: readonly Rule[] = [
         found(
           at(fn, 'cold_start'),
           `${formatQuantity(often, 'percent')} of the requests of ${fn.name} wait ${formatQuantity(start, 'duration')} for a cold start, and \`${promise.text}\` is expected`,
-          setProperty(fn.component, 'provisioned', String(Math.max(1, Math.ceil(busyInstances(fn.id, context) / TARGET_UTILISATION)))),
+          setProperty(fn.component, 'provisioned', String(unitsFor(busyInstances(fn.id, context)))),
           see(promise.source, 'the expectation'),
         );
         return;

@@ -2,7 +2,7 @@ import { sum } from '../../../../base/index.js';
 import { formatQuantity, isKind, quantityLiteral } from '../../../../model/index.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
 import { solvedMetric, at, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { hasRoom } from '../../../contracts/reserve.js';
 import { inputsOf, loadOn } from './catch-up.js';
 import { FLINK_CHECKPOINTING, FLINK_LARGE_STATE, FLINK_WINDOWS } from './sources.js';
 import { checkpointTime, hasFullCheckpoints, intervalOf, transferTime } from './state.js';
@@ -104,9 +104,7 @@ export const streamRules: readonly Rule[] = [
       const load = loadWith(replicas - 1);
       // An overload without a crash has the rule `queue/lag-grows`.
       if (load < SLOW_CATCH_UP || loadWith(replicas) >= 1) return;
-      const enough = Array.from({ length: 2 * replicas }, (_, more) => replicas + more).find(
-        (each) => loadWith(each) <= TARGET_UTILISATION,
-      );
+      const enough = Array.from({ length: 2 * replicas }, (_, more) => replicas + more).find((each) => hasRoom(loadWith(each)));
       const outcome =
         load < 1 ? `each minute of its backlog takes ${formatQuantity((60 * load) / (1 - load), 'duration')}` : 'it never catches up';
       found(

@@ -1,7 +1,7 @@
 import type { Behaviour } from '../../../contracts/behaviour.js';
 import { callGraph } from '../../../contracts/call-graph.js';
 import { known } from '../../../contracts/metrics/estimate.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { unitsFor } from '../../../contracts/reserve.js';
 import { LOG, readerRole } from '../../../contracts/primitives/log-roles.js';
 import { threadsOf } from '../../../contracts/primitives/machine-cores.js';
 import { appServer, serversOf } from '../app_server/behaviour.js';
@@ -18,7 +18,7 @@ export const worker: Behaviour<'worker'> = {
         const [log, group] = [measured.indexOf(queue, LOG), measured.index(readerRole(queue))];
         return log === null || group === null ? 0 : (measured.published[log]?.work[group] ?? 0);
       });
-    const needed = Math.ceil(Math.max(0, ...busy) / (threadsOf(view.component) ?? serversOf(view)) / TARGET_UTILISATION - 1e-9);
+    const needed = busy.some((work) => work > 0) ? unitsFor(Math.max(...busy), threadsOf(view.component) ?? serversOf(view)) : 0;
     if (!(needed > (metrics.replicas_needed?.value ?? 0))) return metrics;
     return { ...metrics, replicas_needed: known(needed, 'busy consumers, calls included / consumers of a replica / 70 %') };
   },

@@ -2,7 +2,7 @@ import { formatQuantity, type Change, type Fix } from '../../../../model/index.j
 import type { View } from '../../../contracts/behaviour.js';
 import { at, repair, rule, setProperty, type Rule } from '../../../contracts/rule.js';
 import { capacityOf, hasFixedPartitions, partitionsOf, unitsOf } from './capacity-units.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { capacityFor } from '../../../contracts/reserve.js';
 import type { Operation, PartitionLimits } from '../../../contracts/capacity-units.js';
 import { engineOf } from './engines/index.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
@@ -42,7 +42,7 @@ export const keyValueStoreRules: readonly Rule[] = [
         found(
           at(store, `${operation}_capacity`),
           `${store.name} gets ${formatQuantity(asked, 'rate')} ${operation}s${each} and can serve ${formatQuantity(capacity, 'rate')}: ${formatQuantity(1 - capacity / asked, 'percent')} of them are rejected`,
-          provision(store, operation, (asked * units) / TARGET_UTILISATION, partition),
+          provision(store, operation, capacityFor(asked * units), partition),
         );
       }
     },

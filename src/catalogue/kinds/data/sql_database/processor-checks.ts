@@ -2,7 +2,7 @@ import { formatQuantity } from '../../../../model/index.js';
 import { machineSizeOf } from '../../../contracts/deployment/machine.js';
 import { at, rule, setProperty, type Rule } from '../../../contracts/rule.js';
 import { isSet } from '../../../contracts/stated.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { capacityFor } from '../../../contracts/reserve.js';
 import { typeForSlots } from '../../../contracts/deployment/machine-choice.js';
 import { moreCapacityUnits } from '../../../contracts/capacity-fixes.js';
 import { capacitySlowdown } from '../../../contracts/deployment/capacity-range.js';
@@ -26,7 +26,7 @@ export const assumedDiskWait: Rule = rule(
     const utilisation = results?.components[database.id]?.metrics.utilisation?.value ?? 0;
     const busy = (utilisation * Math.min(slots, database.connections ?? Infinity)) / capacitySlowdown(component);
     if (cores === null || busy <= cores || utilisation >= 1) return;
-    const needed = (slots * busy) / cores / TARGET_UTILISATION;
+    const needed = capacityFor((slots * busy) / cores);
     const type = typeForSlots(component, needed);
     found(
       at(database, 'time'),

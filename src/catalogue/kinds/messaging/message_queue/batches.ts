@@ -1,5 +1,5 @@
 // The batched calls of consumers.
-import { isKind, quantityLiteral, type Architecture, type Component, type Fix } from '../../../../model/index.js';
+import { isKind, quantityLiteral, type Architecture, type CallStep, type Component, type Fix } from '../../../../model/index.js';
 import { batchingOf, deliveryOf, obstacleToBatch } from '../../../contracts/batching.js';
 import { setCallOption } from '../../../contracts/call-options.js';
 import { rowsAfter } from '../../../contracts/call-table.js';
@@ -16,11 +16,24 @@ const USUAL_LINGER = 1;
 /** The stores for which a batch is less work than its items by default. */
 const STORES = ['sql_database', 'document_database', 'graph_database', 'key_value_store', 'storage'];
 
+/** The single writes of a consumer that can become batches, with the options that they get. */
+interface BatchedWrites {
+  readonly calls: readonly CallStep[];
+  readonly stores: string;
+  readonly options: { readonly batch: number; readonly linger: number };
+  readonly fix: Fix;
+}
+
 /** The fix that lets the consumers of a queue write in batches. It changes their code, so only a person applies it. */
 export function batchFixes(queue: Component, consumer: Component, context: RuleContext): Fix[] {
+  const writes = batchedWrites(queue, consumer, context);
+  return writes ? [writes.fix] : [];
+}
+
+export function batchedWrites(queue: Component, consumer: Component, context: RuleContext): BatchedWrites | null {
   const { architecture, largestBatch } = context;
   const { messages, seconds } = unacknowledgedLimits(queue, consumer, architecture);
-  const linger = quantityLiteral(Math.min(USUAL_LINGER, seconds / 2), 'duration');
+  const linger = Math.min(USUAL_LINGER, seconds / 2);
   const rows = new Set(context.callsOf(consumer.id).flatMap((row) => [row, ...rowsAfter(row)]));
   const writes = [...rows].flatMap((row) => {
     const { call } = row;
@@ -31,10 +44,13 @@ export function batchFixes(queue: Component, consumer: Component, context: RuleC
     return obstacleToBatch(row, architecture) === null ? { call, limit: largestBatch(store, call) } : [];
   });
   const size = Math.min(USUAL_BATCH, messages, ...writes.map(({ limit }) => limit));
-  if (writes.length === 0 || size < 2) return [];
+  if (writes.length === 0 || size < 2) return null;
   const stores = [...new Set(writes.map(({ call }) => call.to))].join(' and ');
-  const changes = writes.flatMap(({ call }) => setCallOption(call, 'batch', `${size}, linger: ${linger}`).changes);
-  return [{ title: `Write to ${stores} in batches of ${size}`, changes, interactive: true }];
+  const changes = writes.flatMap(
+    ({ call }) => setCallOption(call, 'batch', `${size}, linger: ${quantityLiteral(linger, 'duration')}`).changes,
+  );
+  const fix: Fix = { title: `Write to ${stores} in batches of ${size}`, changes, interactive: true };
+  return { calls: writes.map(({ call }) => call), stores, options: { batch: size, linger }, fix };
 }
 
 /** The most messages that one consumer of a queue can leave unacknowledged, and the seconds for which it can. An owner of partitions only has to poll. */

@@ -1,4 +1,4 @@
-import { formatQuantity, quantityLiteral, property, type Change, type CallStep } from '../../../../model/index.js';
+import { formatQuantity, isKind, quantityLiteral, property, type Change, type CallStep } from '../../../../model/index.js';
 import { selector } from '../../../contracts/selector.js';
 import { faultsOn } from '../../../contracts/design-index.js';
 import { at, repair, rule, see, setProperty, type Rule, type RuleContext } from '../../../contracts/rule.js';
@@ -18,7 +18,7 @@ import { consumerGroupName } from '../../../contracts/metrics/resource.js';
 import { defaultTimeText } from '../../../contracts/stated.js';
 import { callsOf } from '../../../contracts/call-graph.js';
 import { isChange } from '../../../contracts/data-calls.js';
-import { batchFixes } from './batches.js';
+import { batchedWrites, batchFixes } from './batches.js';
 import { lanesOf } from './partitioning.js';
 import { hasAddedDeadLetters } from './engine.js';
 
@@ -232,6 +232,30 @@ export const messageQueueRules: readonly Rule[] = [
           ...lagFixes(queue, group, context),
           ...batchFixes(queue.component, group.component, context),
           see(queue.component, `${queue.name} has the backlog`),
+        );
+      }
+    },
+  ),
+  rule(
+    'queue/batch-only-fetches',
+    {
+      on: ON,
+      severity: 'info',
+      title: 'A worker fetches batches and writes single messages',
+      doc: 'The `batch` of a worker is the number of messages that it fetches at once. It still makes its calls for each message, so a store gets and bills one write for each. A bulk write needs `batch` on the call.',
+      sources: [{ text: 'Definition of `batch` of a call', url: 'kinds/common.md#call' }],
+      fixable: true,
+      safe: false,
+    },
+    (queue, found, context) => {
+      for (const component of context.callees(queue.id)) {
+        const fetched = isKind(component, 'worker') ? Number(property(component, 'batch')) : 1;
+        const writes = fetched > 1 && batchedWrites(queue.component, component, context);
+        if (!writes) continue;
+        found(
+          at({ component }, 'batch'),
+          `${component.name} fetches ${fetched} messages at once from ${queue.name}, and still writes each one to ${writes.stores} on its own`,
+          writes.fix,
         );
       }
     },

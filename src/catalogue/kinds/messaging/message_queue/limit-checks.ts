@@ -1,7 +1,7 @@
 import { formatQuantity, isKind, quantityLiteral, type Change } from '../../../../model/index.js';
 import { LOG } from '../../../contracts/primitives/log-roles.js';
 import { neededShare, at, repair, rule, setProperty, type Found, type Rule, type RuleContext } from '../../../contracts/rule.js';
-import { TARGET_UTILISATION } from '../../../contracts/target-utilisation.js';
+import { unitsFor } from '../../../contracts/reserve.js';
 import { viewOf } from '../../../contracts/view.js';
 import { BANDWIDTH, brokerRate, transferOf } from './bandwidth.js';
 import { queuesOnBrokers } from './brokers.js';
@@ -66,7 +66,7 @@ export const limitRules: readonly Rule[] = [
       if (load < 1 || !largest) return;
       const { property, brokers, perPartition } = largest;
       const capacity = brokers * brokerRate(queue, property);
-      const needed = Math.ceil((brokers * load) / TARGET_UTILISATION);
+      const needed = unitsFor(brokers * load);
       const partitions = Math.ceil(needed / perPartition);
       const set = (name: string, value: number): Change => ({ change: 'set', component: queue.id, property: name, value: String(value) });
       const changes = [
@@ -78,7 +78,7 @@ export const limitRules: readonly Rule[] = [
         at(queue, property),
         `${queue.name} needs ${formatQuantity(load * capacity, 'bandwidth')} of ${property === 'network' ? 'network' : 'disk'} bandwidth, and has ${formatQuantity(capacity, 'bandwidth')} on ${brokers === 1 ? 'one broker' : `${brokers} brokers`}`,
         ...(canSpread ? [repair(`Spread the messages over ${needed} brokers`, ...changes)] : []),
-        setProperty(queue.component, property, `${Math.ceil((brokerRate(queue, property) * load) / TARGET_UTILISATION / MIB)}MiB/s`),
+        setProperty(queue.component, property, `${unitsFor(brokerRate(queue, property) * load, MIB)}MiB/s`),
       );
     },
   ),
@@ -168,7 +168,7 @@ function checkPublishers(queue: Queue, found: Found, context: RuleContext): void
     found(at(queue, 'key'), `a shard of ${queue.name} ${effect}. Its most popular record alone exceeds a shard`);
     return;
   }
-  const needed = Math.ceil(((asked / busiest.share) * skewOf(queue, context.architecture)) / (limit * TARGET_UTILISATION));
+  const needed = unitsFor((asked / busiest.share) * skewOf(queue, context.architecture), limit);
   found(
     at(queue, 'partitions'),
     `a shard of ${queue.name} ${effect}`,
@@ -186,7 +186,7 @@ function checkReaders(queue: Queue, found: Found, context: RuleContext): void {
   found(
     at(queue, 'partitions'),
     `${groups} consumer groups read ${formatQuantity(bytes, 'bandwidth')} from ${queue.name}, and its shards deliver ${formatQuantity(limit * queue.partitions, 'bandwidth')}`,
-    setProperty(queue.component, 'partitions', String(Math.min(MAX_COUNT, Math.ceil(bytes / limit / TARGET_UTILISATION)))),
+    setProperty(queue.component, 'partitions', String(Math.min(MAX_COUNT, unitsFor(bytes, limit)))),
     setProperty(queue.component, 'enhanced_fan_out', 'on'),
   );
 }

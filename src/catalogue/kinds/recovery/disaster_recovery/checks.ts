@@ -27,6 +27,7 @@ import { copiesOf, recoverySteps, RESTORING, secondsOf, stepsText } from '../pla
 import { primarySlots, standbyOf } from '../standby.js';
 import { checkDerivedSizes } from './derived-sizes.js';
 import { FAILOVER_TTL, NEW_CHECK_TEXT } from '../../../contracts/advised-values.js';
+import { unitsFor } from '../../../contracts/reserve.js';
 
 const DAY = 86_400;
 /** Difference up to which a `scale` describes a standby. */
@@ -271,7 +272,7 @@ export const disasterRecoveryRules: readonly Rule[] = [
       found(
         at(plan, 'scale'),
         `${plan.name} runs ${formatQuantity(share, 'percent')} of the machines, and ${worst.component.name} needs ${formatQuantity(worst.load, 'percent')} of them to carry the load`,
-        ...(isWritten ? [] : [setProperty(plan.component, 'scale', `${Math.min(100, Math.ceil((worst.load / 0.7) * 100))}%`)]),
+        ...(isWritten ? [] : [setProperty(plan.component, 'scale', `${Math.min(100, unitsFor(100 * worst.load))}%`)]),
         see(worst.component, `${worst.component.name} has the highest utilisation`),
       );
     },

@@ -1,0 +1,40 @@
+// The sentences that a person reads before accepting a fix. The editor and the command line share them.
+import { demandText } from '../../analysis/capacity/index.js';
+import { exceededLoads } from '../../analysis/sizer/deciding.js';
+import type { Draft } from '../../analysis/sizer/draft.js';
+import type { Load } from '../../analysis/sizer/steps.js';
+import { groupBy, listed } from '../../base/index.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { formatQuantity } from '../../model/index.js';
+import { contextOf } from '../checks/context.js';
+import { costOf, priceText } from './price.js';
+import { unservedUsage } from './unserved-usage.js';
+
+export function priceLines(price: number | null, before: Results, after: Results): string[] {
+  if (price === null) return ['Price: not known.'];
+  const usage = unservedUsage(before, after);
+  const bill = `${after.whole.cost?.value === null ? 'at least ' : ''}${formatQuantity(costOf(after), 'price')}`;
+  return [`Price: ${priceText({ price })}, for a bill of ${bill}.`, ...(usage && usage.amount <= price + 1 ? [`${usage.text}.`] : [])];
+}
+
+/** One line for the peak, and one for each deciding scenario. */
+export function loadLines(loads: readonly Load[]): string[] {
+  const textOf = ({ component, type, rate, demand }: Load): string =>
+    `${component} at ${type === 'sockets' ? `${formatQuantity(demand, 'number', 3)} connections` : formatQuantity(rate, 'rate', 3)}`;
+  return [...groupBy(loads, ({ scenario }) => scenario)].map(
+    ([scenario, own]) =>
+      `Sized for ${scenario === undefined ? 'the peak, with a reserve' : `the scenario ${scenario}`}: ${listed(own.map(textOf))}.`,
+  );
+}
+
+/** The quotas and the overloads that an edited design still has. */
+export function limitLines(draft: Draft): string[] {
+  return exceededLoads(draft, contextOf)
+    .sort((a, b) => Number(b.isQuota) - Number(a.isQuota))
+    .map(({ load, isQuota }) => {
+      const where = load.scenario === undefined ? '' : ` in ${load.scenario}`;
+      return isQuota
+        ? `No size overcomes the quota of ${load.component}${where}: it ${demandText(load)}.`
+        : `Still overloaded${where}: ${load.name} ${demandText(load)}.`;
+    });
+}

@@ -1,0 +1,68 @@
+// Sizes a design with each repair of its structure, and keeps those that save money or partitions.
+import { exceededLoads } from '../../analysis/sizer/deciding.js';
+import type { Draft } from '../../analysis/sizer/draft.js';
+import { misses } from '../../analysis/sizer/expectations.js';
+import { sum } from '../../base/index.js';
+import type { SkippedCandidates } from '../../base/skipped-candidates.js';
+import type { Architecture, Change } from '../../model/index.js';
+import { contextOf } from '../checks/context.js';
+import { restructuringsOf, type Restructuring } from '../repairs/structure.js';
+import { LARGE_AMOUNT, priceOfChanges } from './price.js';
+import { sized } from './sized.js';
+
+export interface SizedDesign {
+  readonly structure: readonly Restructuring[];
+  /** The sizes of the design with that structure. */
+  readonly draft: Draft;
+}
+
+/** Each one costs a run of the sizer. */
+const MOST_TRIED = 4;
+/** A change of the program must save dollars a month and a share of the bill, or a large amount, or partitions. Our estimates. */
+const WORTH = { amount: 100, share: 0.1, partitions: 24 };
+
+export function editsOfSized({ structure, draft }: SizedDesign): Change[] {
+  return [...structure.flatMap(({ changes }) => changes), ...draft.edits];
+}
+
+/** The cheapest sized design. When that has another structure, the sizes for the written one follow it. */
+export function sizedDesigns(
+  architecture: Architecture,
+  canEdit: (changes: readonly Change[]) => boolean,
+  skipped: SkippedCandidates,
+): [best: SizedDesign, sizesOnly?: SizedDesign] {
+  const sizes = (design: Architecture): Draft => sized(design, (change) => canEdit([change]), skipped);
+  const plain: SizedDesign = { structure: [], draft: sizes(architecture) };
+  // An environment shares its program with the base design.
+  if (architecture.environment !== undefined) return [plain];
+  const enlarged = new Set(plain.draft.changes.map(({ component }) => component));
+  const costOf = ({ relieves }: Restructuring): number => sum(relieves.map((id) => plain.draft.cost(id)));
+  const best = restructuringsOf(contextOf(architecture, null))
+    .filter(({ relieves, changes }) => relieves.some((id) => enlarged.has(id)) && canEdit(changes))
+    .sort((a, b) => costOf(b) - costOf(a))
+    .slice(0, MOST_TRIED)
+    .reduce((kept, repair) => {
+      const tried = (): SizedDesign => {
+        const next = { structure: [...kept.structure, repair], draft: sizes(repair.applied(kept.draft.written)) };
+        return isBetter(next.draft, kept.draft) && canEdit(editsOfSized(next)) ? next : kept;
+      };
+      return skipped.attempt(repair.title, tried) ?? kept;
+    }, plain);
+  return best === plain ? [plain] : [best, plain];
+}
+
+function isBetter(draft: Draft, other: Draft): boolean {
+  const price = priceOfChanges([], other.solved(), draft.solved());
+  if (price === null || price >= 1) return false;
+  const worth = Math.min(LARGE_AMOUNT, Math.max(WORTH.amount, WORTH.share * other.cost()));
+  if (-price < worth && partitionsOf(other) - partitionsOf(draft) < WORTH.partitions) return false;
+  const exceeded = new Set(exceededLoads(other, contextOf).map(({ load }) => load.name));
+  return (
+    exceededLoads(draft, contextOf).every(({ load }) => exceeded.has(load.name)) &&
+    draft.design.expectations.every((_, index) => !misses(draft, index) || misses(other, index))
+  );
+}
+
+function partitionsOf({ design }: Draft): number {
+  return sum(design.components.map(({ properties: { partitions } }) => (typeof partitions === 'number' ? partitions : 0)));
+}
