@@ -65,6 +65,7 @@ export function constructedCard(fields: Partial<Scorecard>): Scorecard {
     expectations: [],
     scenarios: [],
     errorBudget: [],
+    risks: [],
     firstSteps: [],
     growth: null,
     faults: [],

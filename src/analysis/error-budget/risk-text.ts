@@ -1,7 +1,7 @@
 import { formatQuantity } from '../../model/index.js';
 import type { Risk } from './risk.js';
 
-export function riskName({ type, subject, zone }: Risk, name = subject): string {
+export function riskName({ type, subject, zone }: Pick<Risk, 'type' | 'subject' | 'zone'>, name = subject): string {
   return {
     machine: `a lost machine of ${name}`,
     zone: `an outage of zone ${zone ?? 1} of ${name}`,

@@ -25,8 +25,9 @@ export interface Report {
   readonly notes: readonly string[];
 }
 
-export function reportMarkdown({ title, provenance, sections, notes }: Report): string {
-  const parts = [`# ${escaped(title)}`, escaped(provenance), ...markdownBlocks(sections)];
+/** `opening` is Markdown that follows the title. */
+export function reportMarkdown({ title, provenance, sections, notes }: Report, opening?: string): string {
+  const parts = [`# ${escaped(title)}`, ...(opening === undefined ? [] : [opening]), escaped(provenance), ...markdownBlocks(sections)];
   if (notes.length > 0) parts.push('## Notes', notes.map((note) => `- ${escaped(note)}`).join('\n'));
   return `${parts.join('\n\n')}\n`;
 }
@@ -73,7 +74,7 @@ function indented(lines: readonly string[]): string[] {
 }
 
 /** Formats a report as one HTML page without scripts. */
-export function reportHtml({ title, provenance, sections, notes }: Report): string {
+export function reportHtml({ title, provenance, sections, notes }: Report, opening = { html: '', style: '' }): string {
   const tables = nonEmpty(sections).map(({ title: heading, head, align, rows, addresses }) => {
     const table = htmlTable(head, rows, (content, column) => {
       const text = textOf(content);
@@ -92,11 +93,11 @@ export function reportHtml({ title, provenance, sections, notes }: Report): stri
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeHtml(plain(title))}</title>
-<style>${STYLE}</style>
+<style>${STYLE}${opening.style}</style>
 </head>
 <body>
 <main>
-<h1>${escapeHtml(plain(title))}</h1>
+<h1>${escapeHtml(plain(title))}</h1>${opening.html}
 <p>${escapeHtml(plain(provenance))}</p>
 ${tables.join('\n')}
 ${noteLines}

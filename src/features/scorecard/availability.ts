@@ -14,21 +14,20 @@ import { verdictOf, type Verdict } from '../report/verdict.js';
 import { computed, heldBack, scored, type HeldBack, type ScoreLine } from './card.js';
 import { ERROR_METRICS, flowsWithoutLimit, TOLERATED } from '../../analysis/capacity/failed-requests.js';
 import { firstWith, unknownText, type Objective } from './objectives.js';
+import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
+import { budgetVerdict } from './error-budget.js';
 
 const SHOWN = 3;
-/** Uptime of a good design, and the uptime below which it fails: three and two nines (our estimate). */
-const UPTIME = { good: 0.999, least: 0.99 } as const;
 
 interface Structure extends Uptime {
   readonly flow: string;
   /** True when a component that the flow waits for has `mtbf` or `availability`. */
   readonly isKnown: boolean;
-  /** The components without either, and the services among them that have no machines to state it for. */
+  /** The components without either, apart from services that have no machines to state it for. */
   readonly silent: readonly string[];
-  readonly services: readonly string[];
 }
 
-export function availability(architecture: Architecture, run: Results, objectives: readonly Objective[]): ScoreLine {
+export function availability(architecture: Architecture, run: Results, objectives: readonly Objective[], budgets: readonly FlowBudget[]): ScoreLine {
   const structures = structuresOf(architecture);
   const worst = structures.filter((each) => each.isKnown).sort((a, b) => a.availability - b.availability)[0];
   const silent = [...new Set(structures.flatMap((each) => each.silent))];
@@ -39,7 +38,7 @@ export function availability(architecture: Architecture, run: Results, objective
   return {
     aspect: 'availability',
     verdict:
-      rateFailures(architecture, run, objectives) ?? rate(objectives, worst && { ...worst, silent }, least, sourceOf(architecture, silent)),
+      rateFailures(architecture, run, objectives) ?? rate(objectives, budgets, least?.value),
     figures: [
       least
         ? scored(`successful requests of ${least.flow}`, least.share)
@@ -72,51 +71,19 @@ function rateFailures(architecture: Architecture, run: Results, objectives: read
   return undefined;
 }
 
-/** `worst` is the flow with the lowest uptime, and `least` the one with the lowest share of successful requests. */
-function rate(
-  objectives: readonly Objective[],
-  worst: Structure | undefined,
-  least: { readonly flow: string; readonly value: number } | undefined,
-  missing: string,
-): Verdict {
-  const succeeded = least ? `${metricText(least.value, 'ratio')} succeed` : 'no requests';
+/** `least` is the lowest share of successful requests of a flow. */
+function rate(objectives: readonly Objective[], budgets: readonly FlowBudget[], least: number | undefined): Verdict {
+  const succeeded = least === undefined ? 'no requests' : `${metricText(least, 'ratio')} succeed`;
+  const yearly = budgetVerdict(budgets);
   const failing = firstWith(objectives, ERROR_METRICS, false);
-  if (failing)
-    return verdictOf('bad', succeeded, `\`${failing.text}\` fails even without a fault${whyText(failing)}.`, 'failed-expectation');
-  if (!worst) {
-    return verdictOf(
-      'unrated',
-      succeeded,
-      `The uptime is not known: set ${missing.replace('`mtbf`', '`mtbf` and `mttr`')} on the components of the flows.`,
-    );
+  if (failing) {
+    const isYearly = failing.caveats?.includes('typical-failures');
+    const sentence = `\`${failing.text}\` fails${isYearly ? '' : ' even without a fault'}${whyText(failing)}.`;
+    return verdictOf('bad', yearly?.headline ?? succeeded, sentence, 'failed-expectation');
   }
-  const { flow, availability: uptime, parts, silent, services } = worst;
-  const [first, second] = parts.filter(({ loss }) => loss > 0);
-  const downtime = metricText((1 - uptime) * SECONDS_PER_YEAR, 's', 'fair');
-  const cause = first && (second ? `, and \`${first.component}\` has the largest part` : ` because of \`${first.component}\``);
-  const trusted = services.length > 0 ? ` Outages of ${counted(services.length, 'managed service')} are not counted.` : '';
-  const omitted = silent.length > 0 ? `; this omits ${counted(silent.length, 'component')} without ${missing}` : '';
-  // Omitted components can only lower the uptime.
-  const grade = uptime < UPTIME.least ? 'bad' : uptime < UPTIME.good ? 'warning' : silent.length > 0 ? 'unrated' : 'good';
+  if (!yearly) return verdictOf('unrated', succeeded, least === undefined ? 'No flow was measured.' : 'The error budget needs the trials.');
   const open = firstWith(objectives, ERROR_METRICS, null);
-  if (grade === 'good' && open) return verdictOf('unrated', succeeded, unknownText(open));
-  if (grade === 'good' && worst.least < UPTIME.good)
-    return verdictOf(
-      'unrated',
-      succeeded,
-      `The uptime of \`${flow}\` may be as low as ${metricText(worst.least, 'ratio')}: the effect of some failures is not known.`,
-    );
-  return verdictOf(
-    grade,
-    `${metricText(uptime, 'ratio')} uptime`,
-    `\`${flow}\` is down for ${downtime} a year${cause ?? ''}${omitted}.${trusted}`,
-  );
-}
-
-/** The properties that give the availability of some components. */
-function sourceOf(architecture: Architecture, components: readonly string[]): string {
-  const providers = components.filter((id) => viewAt(architecture, id, 'external_service')).length;
-  return providers === 0 ? '`mtbf`' : providers === components.length ? '`availability`' : '`availability` or `mtbf`';
+  return yearly.grade === 'good' && open ? verdictOf('unrated', yearly.headline, unknownText(open)) : yearly;
 }
 
 function structuresOf(architecture: Architecture): Structure[] {
@@ -130,7 +97,7 @@ function structuresOf(architecture: Architecture): Structure[] {
     const services = unstated.filter((each) => operationOf(each).hosting === 'serverless').map(({ id }) => id);
     const silent = unstated.map(({ id }) => id).filter((id) => !services.includes(id));
     const uptime = uptimeOf(index);
-    return { ...uptime, flow: name, isKnown: uptime.parts.length > 0 || unstated.length < called.length, silent, services };
+    return { ...uptime, flow: name, isKnown: uptime.parts.length > 0 || unstated.length < called.length, silent };
   });
 }
 

@@ -11,6 +11,7 @@ import type { Anomaly } from '../report/anomalies.js';
 import type { Verdict } from '../report/verdict.js';
 import type { SystemSummary } from '../report/systems.js';
 import type { WeaknessReport } from '../weaknesses/weakness.js';
+import type { RankedRisk } from './risks/ranked-risk.js';
 
 /** The aspects of the scorecard, in order. */
 export const ASPECTS = ['scalability', 'concurrency', 'consistency', 'fault tolerance', 'availability', 'efficiency', 'security'] as const;
@@ -148,13 +149,15 @@ export interface FirstStep extends Pick<HeldBack, 'file' | 'line'> {
 /** The scorecard that `spandrel report` prints. Units are SI. */
 export interface Scorecard extends Variant, Partial<SystemSummary>, Partial<WeaknessReport> {
   readonly architecture: string;
+  /** The ranked list, the worst first. */
+  readonly risks: readonly RankedRisk[];
   readonly lines: readonly ScoreLine[];
   /** The most urgent flow first. Empty until the trials have ended. */
   readonly errorBudget: readonly FlowBudget[];
   /** The verdicts of `solve`. */
   readonly expectations: readonly ExpectationResult[];
   readonly scenarios: readonly ScenarioOutcome[];
-  /** At most three, the most urgent first. */
+  /** The first three of `risks`. */
   readonly firstSteps: readonly FirstStep[];
   readonly growth: Growth | null;
   readonly faults: readonly FaultTrial[];
@@ -203,5 +206,5 @@ export function withFileNames(card: Scorecard, label: (uri: string) => string): 
   const lines = card.lines.map((line) => ({ ...line, heldBackBy: line.heldBackBy.map(named) }));
   const weaknesses = card.weaknesses && { weaknesses: card.weaknesses.map((each) => ({ ...named(each), merged: each.merged.map(named) })) };
   const scenarios = card.scenarios.map((each) => ({ ...named(each), expectations: each.expectations.map(named) }));
-  return { ...card, ...weaknesses, lines, scenarios, expectations: card.expectations.map(named), firstSteps: card.firstSteps.map(named) };
+  return { ...card, ...weaknesses, lines, scenarios, expectations: card.expectations.map(named), risks: card.risks.map(named), firstSteps: card.firstSteps.map(named) };
 }

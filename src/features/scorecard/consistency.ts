@@ -134,7 +134,7 @@ export function consistency(
 }
 
 /** True when one case is too many. The stores have the stale reads and the lost writes, and a repeated message counts at its consumers. */
-function isSerious({ metric, component }: Anomaly, architecture: Architecture): boolean {
+export function isSerious({ metric, component }: Anomaly, architecture: Architecture): boolean {
   if (metric === 'duplicate_effects') return !viewAt(architecture, component, 'message_queue');
   return metric !== 'stale_reads' && metric !== 'lost_writes';
 }

@@ -55,7 +55,7 @@ function withBaseline({ grade, headline, sentence }: Verdict, { leftOut, isOverl
 /** In the order in which a design should survive their loss. */
 const SCOPES = ['machine', 'zone', 'provider', 'region'] as const;
 
-function scopeOf(architecture: Architecture, { fault, component }: FaultTrial): (typeof SCOPES)[number] {
+export function scopeOf(architecture: Architecture, { fault, component }: Pick<FaultTrial, 'fault' | 'component'>): (typeof SCOPES)[number] {
   if (viewAt(architecture, component, 'region')) return fault === `fail ${component}` ? 'region' : 'zone';
   return viewAt(architecture, component, 'external_service') ? 'provider' : 'machine';
 }
@@ -72,7 +72,9 @@ function rate(architecture: Architecture, trials: readonly FaultTrial[]): Verdic
   const [first, ...others] = fatal;
   const [open, ...moreOpen] = trials.filter((trial) => survives(trial) === null);
   const survived = trials.filter(survives).length;
-  const headline = `survives ${survived}${open ? ` to ${trials.length - fatal.length}` : ''} of ${counted(trials.length, 'fault')}`;
+  const all = counted(trials.length, 'fault');
+  const partial = first ? `fails in ${fatal.length} of ${all}` : `${counted(moreOpen.length + 1, 'fault')} not decided`;
+  const headline = open ? partial : `survives ${survived} of ${all}`;
   const unknown =
     open && `The outcome of \`${open.fault}\`${moreOpen.length > 0 ? ` and ${counted(moreOpen.length, 'other fault')}` : ''} is not known.`;
   if (!first) return unknown === undefined ? rateSurvivor(trials, headline) : verdictOf('unrated', headline, unknown);

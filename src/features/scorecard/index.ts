@@ -23,13 +23,14 @@ import { computed, type Scorecard, type ScoreLine } from './card.js';
 import { concurrency } from './concurrency.js';
 import { consistency, storesOf } from './consistency.js';
 import { efficiency } from './efficiency.js';
-import { mostUrgentFirst, withErrorBudget } from './error-budget.js';
+import { mostUrgentFirst } from './error-budget.js';
 import { rowOf, totalOf } from './fault-outcome.js';
 import { faultTolerance } from './faults.js';
 import { beforeLoadLimit, scalability, type Scalability } from './scalability.js';
 import { attackSeconds, security } from './security.js';
 import { withRunOverloads } from './scheduled-runs.js';
-import { firstStepsOf } from './first-steps.js';
+import { measuredRows } from './risks/measured-rows.js';
+import { ranking } from './risks/ranking.js';
 import { measure, unmeasured, type Measured } from './measure.js';
 import { baselineOf, type Simulate } from './runs.js';
 import type { Objective } from './objectives.js';
@@ -163,7 +164,7 @@ function cardOf(
       fromRun(concurrency(architecture, solved, run)),
       fromRun(consistency(architecture, run, details, cutLosses)),
       faultTolerance(architecture, details.faults, { leftOut, isOverloaded }),
-      withErrorBudget(fromRun(availability(architecture, run, objectives)), errorBudget),
+      fromRun(availability(architecture, run, objectives, errorBudget)),
       fromRun(efficiency(architecture, written, hasDailyCurve(architecture) ? written : run, objectives)),
       security(architecture, findings, attack && { run: attack, seconds: attackSeconds(solved) }),
     ].map((each) => unlessAssumed(withOrigins(withRunOverloads(each, architecture), written), architecture)),
@@ -187,7 +188,7 @@ function cardOf(
     ...documentationOf(architecture),
   };
   const lines = card.lines.map((each) => withScenarios(each, card, architecture));
-  return { ...card, lines, firstSteps: firstStepsOf(card, findings) };
+  return { ...card, lines, ...ranking(measuredRows(card, cutLosses, findings, architecture)) };
 }
 
 /** Takes a good grade away when the run behind it did not end. */

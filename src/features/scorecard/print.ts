@@ -1,5 +1,5 @@
 import { skippedSentences } from '../../base/skipped-candidates.js';
-import { unsearchedIn } from '../weaknesses/wording.js';
+import { coverageText, unsearchedIn } from '../weaknesses/wording.js';
 import { expectationCountText, outcomeText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { withVariant } from '../../model/index.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
@@ -7,16 +7,15 @@ import { documentationSections } from '../report/about.js';
 import { anomalySections } from '../report/anomalies.js';
 import { markCell, metricText, provenance, withInterval } from '../report/metric-text.js';
 import { strategySection } from '../report/recovery.js';
-import { reportHtml, reportMarkdown, reportText, type Report, type Section } from '../report/sections.js';
-import { NO_STYLE, plain, tableLines, type TextFormat } from '../report/text.js';
+import { bodyLines, reportHtml, reportMarkdown, type Report, type Section } from '../report/sections.js';
+import { NO_STYLE, plain, tableLines, wrapped, type TextFormat } from '../report/text.js';
 import { nameText, sentenceText, type Titles } from '../report/titles.js';
 import { GRADE_LABELS } from '../report/verdict.js';
 import type { Scorecard } from './card.js';
-import { budgetSection } from './error-budget.js';
+import { ceilingText, spendingText } from './error-budget.js';
 import {
   budgetNotes,
   countOfWrites,
-  failingScenariosText,
   gradeOf,
   excludedIn,
   lossOf,
@@ -27,14 +26,15 @@ import {
   SCORECARD_METHOD,
   servedText,
   staleText,
-  survives,
   totalLoss,
   withoutText,
 } from './wording.js';
-import { weaknessDetails, weaknessList } from './weakness-sections.js';
+import { weaknessDetails } from './weakness-sections.js';
 import { systemSections } from '../report/systems.js';
 import { addedCostText, turningText } from '../../catalogue/contracts/scenarios/expectation-text.js';
 import { caveatsOf, faultlessText } from '../../catalogue/contracts/scenarios/caveat-text.js';
+import { MARKS, riskLines, risksHtml, risksMarkdown, RISKS_STYLE, TONES } from './risks/print.js';
+import { firstRows } from './risks/ranking.js';
 
 /** Converts the URI of a file to a readable path. */
 type Label = (uri: string) => string;
@@ -42,34 +42,37 @@ type Label = (uri: string) => string;
 type Name = (id: string) => string;
 
 export function scorecardText(card: Scorecard, label: Label, format?: TextFormat): string {
-  return reportText(reportOf(card, label), format);
+  return terminalText(reportOf(card, label), riskLines(card, label, 'full', format), format);
 }
 
-/** The verdicts and the first steps, for one screen. */
+/** The answer, the first rows of the list and a line for each aspect, for one screen. */
 export function scorecardSummary(card: Scorecard, label: Label, format?: TextFormat): string {
   const counts = card.expectations.length > 0 ? `${expectationCountText(card.expectations)}. ` : '';
-  const failing = sentenceText(undefined, failingScenariosText(card.scenarios));
-  const open = card.expectations.filter((each) => each.passed !== true || caveatsOf(each).length > 0);
-  return reportText(
-    {
-      title: titleOf(card),
-      provenance: `${counts}${failing && `${failing} `}--details adds the metrics and each fault.`,
-      sections: [
-        verdicts(card, undefined),
-        budgetSection(card.errorBudget, 'short'),
-        expected(open),
-        ownScenarios(card),
-        firstSteps(card, label, undefined),
-        ...weaknessList(card, 'short'),
-      ],
-      notes: [
-        ...budgetNotes(card).map((note) => sentenceText(undefined, note)),
-        ...skippedSentences(card.skipped),
-        ...new Set(card.gaps.map(({ reason }) => reason)),
-      ],
-    },
-    format,
-  );
+  // The list has the failures.
+  const open = card.expectations.filter((each) => each.passed === null || (each.passed && caveatsOf(each).length > 0));
+  const scenarios = card.scenarios.filter((each) => each.passed !== false && scenarioRemarks(each) !== '');
+  const aspects = verdicts(card, undefined);
+  const report = {
+    title: titleOf(card),
+    provenance: `${counts}${card.search ? `${coverageText(card.search)} ` : ''}--details adds the reasons, the metrics and each fault.`,
+    sections: [
+      { ...aspects, head: aspects.head.slice(0, -1), rows: aspects.rows.map((row) => row.slice(0, -1)) },
+      expected(open),
+      ownScenarios({ scenarios }),
+    ],
+    notes: [
+      ...budgetNotes(card).map((note) => sentenceText(undefined, note)),
+      ...skippedSentences(card.skipped),
+      ...new Set(card.gaps.map(({ reason }) => reason)),
+    ],
+  };
+  return terminalText(report, riskLines(card, label, 'short', format), format);
+}
+
+function terminalText(report: Report, list: readonly string[], format: TextFormat = {}): string {
+  const { style = NO_STYLE, width = Infinity } = format;
+  const method = wrapped(plain(report.provenance), width).map(style.detail);
+  return [style.heading(plain(report.title)), ...list, ...bodyLines(report, format), '', ...method, ''].join('\n');
 }
 
 /** The rows of a solved scorecard that need no fault. They have no grade, because a simulation can change it. */
@@ -82,38 +85,31 @@ export function solvedRowsText(card: Scorecard, format?: TextFormat): string {
   return [title, ...tableLines(rows, { align: ['left', 'left'], width: width - 2, style }).map((line) => `  ${line}`), ''].join('\n');
 }
 
-/** A line for each fault with a known outcome. */
-export function trialLines({ faults }: Scorecard): string[] {
-  return faults.flatMap((trial) => (survives(trial) === null ? [] : `${MARKS[gradeOf(trial)]} ${trial.fault}`));
-}
-
 /** With `titles`, components are named as in the panel. */
 export function scorecardMarkdown(card: Scorecard, label: Label, titles?: Titles): string {
-  return reportMarkdown(reportOf(card, label, titles));
+  return reportMarkdown(reportOf(card, label, titles), risksMarkdown(card, label, titles));
 }
 
 export function scorecardHtml(card: Scorecard, label: Label): string {
-  return reportHtml(reportOf(card, label));
+  return reportHtml(reportOf(card, label), { html: risksHtml(card, label), style: RISKS_STYLE });
 }
 
 function reportOf(card: Scorecard, label: Label, titles?: Titles): Report {
   const name: Name = (id) => nameText(titles?.components, id);
   return {
     title: titleOf(card),
-    provenance: SCORECARD_METHOD,
+    provenance: card.search ? `${SCORECARD_METHOD} ${coverageText(card.search)}` : SCORECARD_METHOD,
     sections: [
       verdicts(card, titles),
-      budgetSection(card.errorBudget, 'full', titles),
       expected(card.expectations),
       ownScenarios(card),
-      firstSteps(card, label, titles),
-      ...weaknessList(card, 'full', titles),
+      flows(card, titles),
       figures(card),
       ...systemSections({ systems: card.systems ?? [], owners: card.owners ?? [] }, name),
       holdbacks(card, label, name),
       growth(card, name),
       ...matrix(card, titles),
-      scenarios(card),
+      replays(card),
       ...weaknessDetails(card),
       ...anomalySections(card.anomalies, titles),
       stores(card, name),
@@ -137,12 +133,9 @@ function incompleteText({ gaps, budget, search, skipped }: Scorecard): string {
   return `, incomplete because ${gaps.length} ${gaps.length === 1 ? 'simulation' : 'simulations'} did not finish`;
 }
 
-const MARKS = { good: '✓', warning: '!', bad: '✗', unrated: '?' } as const;
-const TONES = { good: 'good', warning: 'warning', bad: 'bad', unrated: 'detail' } as const;
-
 function verdicts({ lines }: Scorecard, titles: Titles | undefined): Section {
   return {
-    title: 'Scorecard',
+    title: 'Characteristics',
     head: ['', 'Verdict', 'Result', 'Reason'],
     align: ['left', 'left', 'left', 'left'],
     rows: lines.map(({ aspect, verdict: { grade, headline, sentence } }) => [
@@ -170,7 +163,7 @@ function expected(expectations: Scorecard['expectations']): Section {
   };
 }
 
-function ownScenarios(card: Scorecard): Section {
+function ownScenarios(card: Pick<Scorecard, 'scenarios'>): Section {
   return {
     title: 'Scenarios',
     head: ['', 'Scenario', 'Result'],
@@ -179,16 +172,13 @@ function ownScenarios(card: Scorecard): Section {
   };
 }
 
-function firstSteps({ firstSteps: steps }: Scorecard, label: Label, titles: Titles | undefined): Section {
+/** The answer has the total of a single flow. */
+function flows({ errorBudget }: Scorecard, titles: Titles | undefined): Section {
   return {
-    title: 'Do first',
-    head: ['', 'Where', 'What'],
-    align: ['right', 'left', 'left'],
-    rows: steps.map(({ problem, fix, file, line }, index) => [
-      String(index + 1),
-      `${label(file)}:${line}`,
-      sentenceText(titles, fix === null ? problem : `${problem}. ${fix}`),
-    ]),
+    title: 'Availability of the flows',
+    head: ['Flow', 'Available', 'Failures'],
+    align: ['left', 'left', 'left'],
+    rows: errorBudget.length > 1 ? errorBudget.map((each) => [nameText(titles?.flows, each.flow), ceilingText(each), spendingText(each)]) : [],
   };
 }
 
@@ -268,14 +258,12 @@ function matrix({ faults, leftOut }: Scorecard, titles: Titles | undefined): Sec
   ];
 }
 
-/** The trial of the first fault that the design does not survive. */
-function scenarios({ faults }: Scorecard): Section {
-  const fatal = faults.find((fault) => survives(fault) === false);
+function replays({ risks }: Scorecard): Section {
   return {
-    title: 'Repeat a fault',
+    title: 'Replay a risk',
     head: ['Add to the design'],
     align: ['left'],
-    rows: fatal?.scenario.split('\n').map((line) => [line]) ?? [],
+    rows: [...new Set(firstRows(risks).flatMap(({ replay }) => replay?.text ?? []))].flatMap((text) => text.split('\n').map((line) => [line])),
   };
 }
 

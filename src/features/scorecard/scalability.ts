@@ -27,6 +27,7 @@ import { withoutText } from './wording.js';
 import { countOf } from '../../catalogue/contracts/deployment/scaling.js';
 import { primariesOf } from '../../catalogue/contracts/deployment/roles.js';
 import { overloadInRuns } from '../../analysis/schedules/needs.js';
+import { capitalised } from './risks/ranked-risk.js';
 
 /** Multiples of the bottleneck's replicas that are tested. */
 const MULTIPLES = [2, 3, 4];
@@ -119,10 +120,6 @@ function limitFigure({ load, isLowerBound, breach }: LoadLimit): ReturnType<type
   if (load === null) return computed(null, '1', `nothing fails up to ${MOST_LOAD} times the load`);
   if (isLowerBound || !breach) return { ...computed(null, '1', 'the verdicts at higher loads are not known'), atLeast: load };
   return computed(load, '1', `as the load grows, ${breachText(breach).replaceAll('`', '')} first`);
-}
-
-function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function timesText(load: number | null, isLowerBound = false): string {

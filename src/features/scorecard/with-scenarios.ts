@@ -37,7 +37,7 @@ export function withScenarios(line: ScoreLine, card: Pick<Scorecard, 'scenarios'
     const failure = `The scenario \`${first.name}\` breaks \`${first.text}\`.`;
     if (grade === 'bad') return rated({ ...line.verdict, sentence: `${sentence} ${failure}` });
     const rest =
-      line.aspect === 'fault tolerance' && card.faults.length > 0 ? `When it loses one part at a time, the design ${headline}.` : sentence;
+      line.aspect === 'fault tolerance' && card.faults.length > 0 ? `With one part lost at a time: ${headline}.` : sentence;
     return rated(verdictOf('bad', `${counted(count, 'scenario')} ${count === 1 ? 'fails' : 'fail'}`, `${failure} ${rest}`));
   }
   const open = tests.find(({ passed }) => passed === null);

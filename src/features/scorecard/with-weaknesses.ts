@@ -4,6 +4,8 @@ import type { Mechanism, Weakness, WeaknessReport } from '../weaknesses/weakness
 import { MECHANISM_LABELS } from '../weaknesses/wording.js';
 import { worstAnomalies } from './anomalies.js';
 import type { Aspect, Scorecard, ScoreLine } from './card.js';
+import { isUncounted, ranking } from './risks/ranking.js';
+import { searchedRows } from './risks/searched-rows.js';
 
 /** All other mechanisms concern the fault tolerance. */
 const ASPECTS: Readonly<Partial<Record<Mechanism, Aspect>>> = {
@@ -26,17 +28,20 @@ function withCountsOf(card: Scorecard, weakness: Weakness): Weakness {
 export function withWeaknesses(card: Scorecard, found: WeaknessReport): Scorecard {
   const report = { ...found, weaknesses: found.weaknesses.map((each) => withCountsOf(card, each)) };
   const all = report.weaknesses.flatMap((each) => [each, ...each.merged]);
+  const ranked = ranking(searchedRows(card.risks, report));
   const lines = card.lines.map((line): ScoreLine => {
     const { grade, headline, sentence } = line.verdict;
+    if (line.aspect === 'availability' && grade === 'good' && ranked.risks.some(isUncounted))
+      return { ...line, verdict: verdictOf('unrated', headline, `${sentence} Some risks lack a frequency.`) };
     const worst = all.find(({ mechanism }) => (ASPECTS[mechanism] ?? 'fault tolerance') === line.aspect);
     const isWithheld = grade === 'unrated' && card.scenarios.some(({ passed }) => passed !== true);
     // A counted case answers the question that the scorecard has left open.
     if (grade === 'unrated' && worst?.anomaly) return { ...line, verdict: verdictOf('warning', 'wrong data', worst.text) };
     if (!worst || (grade !== 'good' && !isWithheld)) return line;
     const label = MECHANISM_LABELS[worst.mechanism].toLowerCase();
-    const result = line.aspect === 'consistency' ? label : headline;
+    const result = line.aspect === 'scalability' ? headline : label;
     return { ...line, verdict: verdictOf('warning', result, `${sentence} But \`${worst.component}\` has a weakness: ${label}.`) };
   });
   const anomalies = worstAnomalies([...card.anomalies, ...all.flatMap(({ anomaly }) => anomaly ?? [])]);
-  return { ...card, ...report, lines, anomalies, budget: { ...card.budget, spent: card.budget.spent + report.search.events } };
+  return { ...card, ...report, ...ranked, lines, anomalies, budget: { ...card.budget, spent: card.budget.spent + report.search.events } };
 }

@@ -1,0 +1,31 @@
+// The rows of a scorecard before the search for weaknesses.
+import type { Architecture, Finding } from '../../../model/index.js';
+import type { FaultLosses, Scorecard } from '../card.js';
+import { budgetRows, trialRows } from './budget-rows.js';
+import { dataRows } from './data-rows.js';
+import { aspectRows, findingRows } from './finding-rows.js';
+import type { RankedRisk } from './ranked-risk.js';
+import { expectationRows, scenarioRows } from './verdict-rows.js';
+
+export function measuredRows(
+  card: Pick<Scorecard, 'lines' | 'expectations' | 'scenarios' | 'faults' | 'anomalies' | 'errorBudget'>,
+  cuts: readonly FaultLosses[],
+  findings: readonly Finding[],
+  architecture: Architecture,
+): RankedRisk[] {
+  const found = findingRows(findings);
+  const aspects = aspectRows(card.lines, architecture.file);
+  const budget = budgetRows(card.errorBudget, architecture);
+  const scenarios = scenarioRows(card.scenarios, budget, architecture);
+  const certain = [...found.filter((row) => row.class !== 'advice'), ...expectationRows(card.expectations, card.errorBudget)];
+  const hasOverload = certain.some(({ covers }) => covers.some((id) => id.startsWith('load/')));
+  return [
+    ...certain,
+    ...aspects.filter((row) => row.class === 'failing' && !hasOverload).slice(0, 1),
+    ...dataRows(card, cuts, architecture),
+    ...budget.filter((row) => !scenarios.some(({ id }) => id === row.id)),
+    ...trialRows(card.faults, architecture),
+    ...scenarios,
+    ...[...found, ...aspects].filter((row) => row.class === 'advice'),
+  ];
+}

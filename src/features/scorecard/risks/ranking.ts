@@ -1,0 +1,90 @@
+// The one order of all problems of a scorecard.
+import type { FirstStep, Scorecard } from '../card.js';
+import { RISK_CLASSES, type RankedRisk } from './ranked-risk.js';
+
+const FIRST_SCREEN = 5;
+const FIRST_STEPS = 3;
+/** The bad seconds that stand for an outage which needs an operator, and for a broken expectation without failed requests (our estimates). */
+const UNMEASURED = { lasting: 3600, broken: 60 };
+/** After this many outages with a frequency, as many without one follow. */
+const TURN = 2;
+
+/** Merges equal rows and sorts them. Of two equal rows, the earlier one gives the words. */
+export function ranking(candidates: readonly RankedRisk[]): Pick<Scorecard, 'risks' | 'firstSteps'> {
+  const rows = merged(candidates);
+  const risks = RISK_CLASSES.flatMap((name) => {
+    const own = rows.filter((row) => row.class === name);
+    return name === 'outage' ? byHarm(own) : own;
+  });
+  return { risks, firstSteps: risks.slice(0, FIRST_STEPS).map(stepOf) };
+}
+
+/** The rows that are not folded. Advice is among them only when the list has nothing else. */
+export function firstRows(risks: readonly RankedRisk[]): RankedRisk[] {
+  return risks.filter((row) => row.class !== 'advice' || risks[0]?.class === 'advice').slice(0, FIRST_SCREEN);
+}
+
+/** True for an outage that the error budget lacks. */
+export function isUncounted(row: RankedRisk): boolean {
+  return row.class === 'outage' && row.secondsPerYear === null;
+}
+
+function merged(candidates: readonly RankedRisk[]): RankedRisk[] {
+  const rows: RankedRisk[] = [];
+  const places = new Map<string, number>();
+  for (const row of candidates) {
+    const [at = rows.length] = row.covers.flatMap((id) => places.get(id) ?? []);
+    const known = rows[at];
+    rows[at] = known ? joined(known, row) : row;
+    for (const id of row.covers) if (!places.has(id)) places.set(id, at);
+  }
+  return rows;
+}
+
+function joined(first: RankedRisk, second: RankedRisk): RankedRisk {
+  const both = (field: 'covers' | 'flows' | 'expectations' | 'scenarios'): string[] => [...new Set([...first[field], ...second[field]])];
+  const takesMinutes = isUncounted(first) && second.secondsPerYear !== null;
+  const { harm, secondsPerYear, secondsEach, flows } = takesMinutes ? second : first;
+  return {
+    ...first,
+    harm,
+    secondsPerYear,
+    secondsEach,
+    covers: both('covers'),
+    flows: [...new Set([...flows, ...both('flows')])],
+    expectations: both('expectations'),
+    scenarios: both('scenarios'),
+    cause: first.cause ?? second.cause ?? (second.class === 'advice' ? second.title : null),
+    replay: first.replay ?? second.replay,
+    fix: [first.fix, second.fix].find((fix) => fix?.isTested) ?? first.fix ?? second.fix,
+  };
+}
+
+/** A risk without a frequency ranks as if it came once a year. A failing scenario is a stated requirement, and ranks as a lasting outage. */
+function weightOf({ secondsPerYear, secondsEach, lastingShare, scenarios, expectations }: RankedRisk): number {
+  const required = scenarios.length > 0 ? UNMEASURED.lasting : 0;
+  const broken = expectations.length > 0 ? UNMEASURED.broken : 0;
+  return secondsPerYear ?? Math.max(secondsEach ?? 0, lastingShare * UNMEASURED.lasting, required, broken);
+}
+
+function byHarm(outages: readonly RankedRisk[]): RankedRisk[] {
+  const sorted = outages.toSorted((a, b) => weightOf(b) - weightOf(a));
+  const counted = sorted.filter((row) => !isUncounted(row));
+  const serious = sorted.filter(
+    (row) => row.scenarios.length > 0 || (isUncounted(row) && (row.lastingShare > 0 || row.id.startsWith('weakness/'))),
+  );
+  const next = counted[TURN];
+  const head = next ? sorted.slice(0, sorted.indexOf(next)) : sorted;
+  return [...new Set([...head, ...serious.slice(0, TURN), ...sorted])];
+}
+
+function stepOf(row: RankedRisk): FirstStep {
+  const { component, title, cause, fix, file, line } = row;
+  return { component, problem: cause === null ? title : `${title}: ${cause}`, fix: fix?.title ?? searchAdvice(row), file, line };
+}
+
+/** The command that searches further for a row without a fix. */
+export function searchAdvice({ scenarios: [scenario], expectations, class: name }: RankedRisk): string | null {
+  if (scenario !== undefined) return `\`spandrel explain --scenario ${scenario}\` finds fixes`;
+  return name === 'failing' && expectations.length > 0 ? '`spandrel explain` finds fixes' : null;
+}

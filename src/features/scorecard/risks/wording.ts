@@ -1,0 +1,107 @@
+// The words and the bar that all formats of the ranked list share.
+import { minutesText } from '../../../analysis/error-budget/risk-text.js';
+import { secondsOf } from '../../../analysis/error-budget/risk.js';
+import { counted, sumBy } from '../../../base/index.js';
+import { formatQuantity } from '../../../model/index.js';
+import { verdictOf, type Verdict } from '../../report/verdict.js';
+import type { Scorecard } from '../card.js';
+import { ceilingText, isOverspent, objectiveText } from '../error-budget.js';
+import { failingScenariosText } from '../wording.js';
+import { riskId, type RankedRisk, type RowFix } from './ranked-risk.js';
+import { isUncounted, searchAdvice } from './ranking.js';
+
+const OBJECTIONS: Readonly<Partial<Record<RankedRisk['class'], string>>> = {
+  failing: 'The design fails without any fault.',
+  data: 'The design can lose or damage data.',
+  exposure: 'The design exposes data.',
+};
+
+/** Says whether the design reaches its objective. It is good only when the availability is, and no row is worse than an outage. */
+export function answerOf({ errorBudget, risks, lines, scenarios }: Scorecard): Verdict {
+  const [budget] = errorBudget;
+  const { grade = 'unrated', sentence: reason = '' } = lines.find(({ aspect }) => aspect === 'availability')?.verdict ?? {};
+  const objection = (risks[0] && OBJECTIONS[risks[0].class]) ?? failingScenariosText(scenarios);
+  const fails = risks[0]?.class === 'failing' || scenarios.some(({ passed }) => passed === false);
+  const doubted = objection !== '' && grade !== 'bad' ? 'warning' : grade;
+  const answer = (headline: string, sentence: string): Verdict =>
+    verdictOf(fails ? 'bad' : doubted, `${objection} ${headline}`.trim(), sentence);
+  if (!budget) return answer('The availability is not known.', reason);
+  const { flow, objective, secondsPerYear, range } = budget;
+  const [low, high] = range.map((seconds) => minutesText(seconds));
+  const open = risks.filter(isUncounted).length;
+  const spent = `Failures take ${minutesText(secondsPerYear)} a year${low === high ? '' : ` (${low ?? ''} to ${high ?? ''})`}`;
+  const scope = `Not counted: ${open > 0 ? `${counted(open, 'risk')} of the list, ` : ''}bugs, mistakes of operators and unstated deployments.`;
+  if (!objective) return answer(`\`${flow}\` is available ${ceilingText(budget)}, and has no objective.`, `${spent}. ${scope}`);
+  const others = errorBudget.filter(isOverspent).length - 1;
+  const also = others > 0 ? `, like ${counted(others, 'other flow')}` : '';
+  const within = grade === 'good' && objection === '' ? 'reaches' : 'may reach';
+  return answer(
+    `\`${flow}\` ${isOverspent(budget) ? 'misses' : within} its objective of ${objectiveText(objective)}${also}.`,
+    `${spent}, so it is available ${ceilingText(budget)}. ${scope}`,
+  );
+}
+
+/** The error budget of the most urgent flow. Widths and the mark are ratios of the bar. */
+export interface BudgetBar {
+  /** `rank` counts the rows from 1, and is null for the sum of the small risks. */
+  readonly parts: readonly { readonly rank: number | null; readonly width: number; readonly label: string }[];
+  readonly mark: { readonly at: number; readonly label: string } | null;
+  readonly total: string;
+}
+
+const BAR = { parts: 4, leastWidth: 0.03 };
+
+export function barOf({ errorBudget: [budget], risks }: Scorecard): BudgetBar | null {
+  if (!budget || (!budget.objective && budget.secondsPerYear < 60)) return null;
+  const { objective, secondsPerYear } = budget;
+  const spent = sumBy(budget.risks, (risk) => risk.secondsPerYear ?? 0);
+  const length = Math.max(spent, objective?.allowedSeconds ?? 0, 1);
+  const largest = risks
+    .map(({ covers, title }, index) => {
+      const seconds = secondsOf(budget.risks.filter((risk) => covers.includes(riskId(risk))));
+      return { rank: index + 1, width: seconds / length, label: `${title}: ${minutesText(seconds)}` };
+    })
+    .filter(({ width }) => width >= BAR.leastWidth)
+    .slice(0, BAR.parts);
+  const rest = spent / length - sumBy(largest, ({ width }) => width);
+  return {
+    parts: [...largest, ...(rest > 1e-6 ? [{ rank: null, width: rest, label: `Other risks: ${minutesText(rest * length)}` }] : [])],
+    mark: objective && {
+      at: objective.allowedSeconds / length,
+      label: `${objectiveText(objective)} allows ${minutesText(objective.allowedSeconds)}`,
+    },
+    total: `${minutesText(secondsPerYear)} a year`,
+  };
+}
+
+/** The cause of a row, its frequency, and the requirements that it breaks. */
+export function explanationOf(row: RankedRisk, { errorBudget }: Pick<Scorecard, 'errorBudget'>): string {
+  const { id, cause, basis, secondsPerYear, flows, expectations, scenarios } = row;
+  const broken = secondsPerYear === null ? expectations.filter((text) => id !== `expectation/${text}`) : [];
+  const sentences = [
+    cause?.replace(/^(?:the|an?|no|its?|in|all|each|every|after|without|only|one|requests|retries)(?= )/, (word) =>
+      word.replace(/^./, (first) => first.toUpperCase()),
+    ),
+    basis,
+    secondsPerYear !== null && flows[0] !== errorBudget[0]?.flow && `The minutes are those of \`${flows[0] ?? ''}\``,
+    broken.length > 0 && `It breaks \`${broken.join('`, `')}\``,
+    ...scenarios.filter((name) => id !== `scenario/${name}`).map((name) => `It breaks the scenario \`${name}\``),
+  ];
+  return sentences.flatMap((each) => (each ? each.replace(/\.?$/, '.') : [])).join(' ');
+}
+
+/** The gain and the price of a fix: `saves 11 min a year`, `+$45/mo`. */
+export function fixFacts({ isTested, saved, price }: RowFix): string[] {
+  if (!isTested) return ['not tested'];
+  const eachTime = saved?.secondsEach ? `saves ${minutesText(saved.secondsEach)} each time` : 'tested';
+  const gain = saved?.secondsPerYear ? `saves ${minutesText(saved.secondsPerYear)} a year` : eachTime;
+  if (price === null) return [gain, 'price not known'];
+  return [gain, Math.abs(price) < 1 ? 'same cost' : `${price > 0 ? '+' : ''}${formatQuantity(price, 'price', 3)}`];
+}
+
+export function fixSentence(row: RankedRisk): string {
+  const { fix } = row;
+  if (fix) return `Fix: ${fix.title} (${[...fixFacts(fix), ...fix.remarks].join('; ')}).`;
+  const advice = searchAdvice(row);
+  return advice === null ? 'No tested fix.' : `No tested fix. ${advice}.`;
+}
