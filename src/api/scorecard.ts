@@ -44,17 +44,6 @@ export function scorecard(
   });
 }
 
-/** The scenarios of the scorecard alone, and the events that they take from the budget of a report. */
-export async function scorecardScenarios(
-  architecture: Architecture,
-  runtime: Runtime = {},
-): Promise<Pick<Scorecard, 'scenarios'> & { readonly spent: number }> {
-  const { judgeScenarios } = await import('../features/scorecard/scenario-runs.js');
-  const { simulate, budget } = await simulatorOf(architecture, DEFAULT_SEED, runtime);
-  const { scenarios } = await judgeScenarios(architecture, simulate, budget);
-  return { scenarios, spent: budget.spent };
-}
-
 /** The recovery strategies of every plan after the loss of its region: in one of `runs`, or else in the trial of the scorecard. */
 export async function recoveryStrategies(
   { architecture, results }: Pick<Solved, 'architecture' | 'results'>,

@@ -2,6 +2,7 @@
 import type { PublicExplanation } from '../analysis/explain/lines.js';
 import type { Scorecard } from '../features/scorecard/index.js';
 import type { PlanComparison, Titles } from '../features/report/index.js';
+import type { SearchedText } from './weaknesses.js';
 
 export type ReportContent = {
   /** Name and title of the architecture. */
@@ -57,6 +58,7 @@ export interface ReportSource {
   readonly version: string;
   /** The hash of the measured design, and the report as Markdown. Null before the first measurement has ended. */
   readonly measured: { readonly hash: string; readonly markdown: string } | null;
+  readonly searched?: SearchedText | undefined;
 }
 
 /** From a report panel to the extension, which validates each message. */
@@ -65,7 +67,7 @@ export type FromReport =
   | { readonly type: 'reveal'; readonly component: string }
   | { readonly type: 'line'; readonly file: string; readonly line: number }
   | ({ readonly type: 'choose' } & LatencyChoice)
-  /** Append the scenario of the weakness with this id to the design. */
-  | { readonly type: 'scenario'; readonly weakness: string }
+  /** Simulate the row of the ranked list with this id, or make the edit of its fix. */
+  | { readonly type: 'replay' | 'apply'; readonly risk: string }
   /** Write a strategy into a recovery plan. */
   | { readonly type: 'strategy'; readonly plan: string; readonly strategy: string };

@@ -15,6 +15,14 @@ export interface WeaknessesParams {
 
 export interface FoundWeaknesses {
   readonly report: WeaknessReport;
+  /** Absent while the search runs. */
+  readonly searched?: SearchedText;
+}
+
+/** The main file of a design, to which the replacements of fixes refer. */
+export interface SearchedText {
+  readonly uri: string;
+  readonly text: string;
 }
 
 export type WeaknessesResult = ({ readonly ok: true } & FoundWeaknesses) | { readonly ok: false; readonly error: string };

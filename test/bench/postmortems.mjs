@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Prints the head comment of each design, the weaknesses that `report` finds in it, and the processor time of the report.
+// Prints the head comment of each design, the first five rows of its `report`, and the processor time of the report.
 //   npm run build && node test/bench/postmortems.mjs [FILES]
 // FILES are by default the designs in postmortems/. Its README has the rules of that set.
 import fs from 'node:fs';
@@ -15,7 +15,7 @@ const CLI = path.join(root, 'dist/cli.js');
 const LIMIT = 900_000;
 const HEAD_COMMENT = /^(?:\/\/.*\r?\n)*/;
 /** The heading, and all lines before the next one without indentation. */
-const WEAKNESSES = /^Weaknesses.*(?:\n(?: .*|$))*/m;
+const RISKS = /^Risks, the worst first.*(?:\n(?: .*|$))*/m;
 
 const designs = fs
   .readdirSync(FOLDER)
@@ -29,8 +29,8 @@ try {
   for (const file of files) {
     console.log(`# ${path.basename(file)}\n${HEAD_COMMENT.exec(fs.readFileSync(file, 'utf8'))[0]}`);
     const { code, out, processorSeconds } = await timedCommand([CLI, 'report', file, '--no-color'], { cwd, limit: LIMIT });
-    const section = WEAKNESSES.exec(out)?.[0].trimEnd();
-    console.log(section ?? `The report has no section of weaknesses:\n${out}`);
+    const section = RISKS.exec(out)?.[0].trimEnd();
+    console.log(section ?? `The report has no risks:\n${out}`);
     if (code === 2) console.log('An expectation fails without a fault.');
     else if (code !== 0) {
       console.log(code === null ? 'The report was killed.' : `The report ended with code ${code}.`);

@@ -3,7 +3,7 @@ import { lazy, sum, sumBy } from '../../base/index.js';
 import { rowsOf } from '../../catalogue/contracts/call-table.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Course } from '../../catalogue/contracts/scenarios/error-test.js';
-import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
+import { outageSeconds, type Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import type { Expectation, Flow } from '../../model/index.js';
 import { APDEX_THRESHOLD, type Measurements } from '../../queueing/network/index.js';
 import { lagCoursesOf, lagTest, SLOWER } from '../scenarios/consumer-lag.js';
@@ -19,15 +19,8 @@ import type { Rerun } from '../causes/rerun.js';
 const TAIL = 0.01;
 /** Simulated requests below which chance explains the unanswered ones. */
 const FEWEST = 3;
-/** The weight of a late message and of a slow answer, against a request without an answer. */
-const LATE = { lag: 0.3, slow: 0.1 };
 /** Ratio of a run from which an impact reaches its end. */
 const END = 0.97;
-
-/** The size of an impact, as the seconds of a total outage of its flow. */
-export function outageSeconds(impact: Impact): number {
-  return impact.seconds * ('share' in impact ? impact.share : LATE[impact.effect]);
-}
 
 /** The largest impact on each flow that has one. */
 export function impactsIn({ compiled, experiment }: Rerun, measurements: Measurements, results: Results): Impact[] {

@@ -27,7 +27,12 @@ interface Structure extends Uptime {
   readonly silent: readonly string[];
 }
 
-export function availability(architecture: Architecture, run: Results, objectives: readonly Objective[], budgets: readonly FlowBudget[]): ScoreLine {
+export function availability(
+  architecture: Architecture,
+  run: Results,
+  objectives: readonly Objective[],
+  budgets: readonly FlowBudget[],
+): ScoreLine {
   const structures = structuresOf(architecture);
   const worst = structures.filter((each) => each.isKnown).sort((a, b) => a.availability - b.availability)[0];
   const silent = [...new Set(structures.flatMap((each) => each.silent))];
@@ -37,8 +42,7 @@ export function availability(architecture: Architecture, run: Results, objective
   const least = measuredFlows.sort((a, b) => a.value - b.value)[0];
   return {
     aspect: 'availability',
-    verdict:
-      rateFailures(architecture, run, objectives) ?? rate(objectives, budgets, least?.value),
+    verdict: rateFailures(architecture, run, objectives) ?? rate(objectives, budgets, least?.value),
     figures: [
       least
         ? scored(`successful requests of ${least.flow}`, least.share)

@@ -206,5 +206,13 @@ export function withFileNames(card: Scorecard, label: (uri: string) => string): 
   const lines = card.lines.map((line) => ({ ...line, heldBackBy: line.heldBackBy.map(named) }));
   const weaknesses = card.weaknesses && { weaknesses: card.weaknesses.map((each) => ({ ...named(each), merged: each.merged.map(named) })) };
   const scenarios = card.scenarios.map((each) => ({ ...named(each), expectations: each.expectations.map(named) }));
-  return { ...card, ...weaknesses, lines, scenarios, expectations: card.expectations.map(named), risks: card.risks.map(named), firstSteps: card.firstSteps.map(named) };
+  return {
+    ...card,
+    ...weaknesses,
+    lines,
+    scenarios,
+    expectations: card.expectations.map(named),
+    risks: card.risks.map(named),
+    firstSteps: card.firstSteps.map(named),
+  };
 }

@@ -40,5 +40,7 @@ export function budgetVerdict(budgets: readonly FlowBudget[]): Verdict | undefin
   const [headline, sentence] = [ceilingText(worst), `Failures of \`${worst.flow}\` take ${spendingText(worst)}.`];
   if (missed) return verdictOf(missed.ceiling < UPTIME.least - 1e-6 ? 'bad' : 'warning', headline, sentence);
   const isOpen = budgets.some(({ risks }) => risks.some(({ secondsPerYear, problem }) => secondsPerYear === null || problem !== undefined));
-  return isOpen ? verdictOf('unrated', headline, `${sentence} Some risks lack a frequency or a trial.`) : verdictOf('good', headline, sentence);
+  return isOpen
+    ? verdictOf('unrated', headline, `${sentence} Some risks lack a frequency or a trial.`)
+    : verdictOf('good', headline, sentence);
 }

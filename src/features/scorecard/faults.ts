@@ -55,7 +55,10 @@ function withBaseline({ grade, headline, sentence }: Verdict, { leftOut, isOverl
 /** In the order in which a design should survive their loss. */
 const SCOPES = ['machine', 'zone', 'provider', 'region'] as const;
 
-export function scopeOf(architecture: Architecture, { fault, component }: Pick<FaultTrial, 'fault' | 'component'>): (typeof SCOPES)[number] {
+export function scopeOf(
+  architecture: Architecture,
+  { fault, component }: Pick<FaultTrial, 'fault' | 'component'>,
+): (typeof SCOPES)[number] {
   if (viewAt(architecture, component, 'region')) return fault === `fail ${component}` ? 'region' : 'zone';
   return viewAt(architecture, component, 'external_service') ? 'provider' : 'machine';
 }

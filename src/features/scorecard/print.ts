@@ -178,7 +178,8 @@ function flows({ errorBudget }: Scorecard, titles: Titles | undefined): Section 
     title: 'Availability of the flows',
     head: ['Flow', 'Available', 'Failures'],
     align: ['left', 'left', 'left'],
-    rows: errorBudget.length > 1 ? errorBudget.map((each) => [nameText(titles?.flows, each.flow), ceilingText(each), spendingText(each)]) : [],
+    rows:
+      errorBudget.length > 1 ? errorBudget.map((each) => [nameText(titles?.flows, each.flow), ceilingText(each), spendingText(each)]) : [],
   };
 }
 
@@ -263,7 +264,9 @@ function replays({ risks }: Scorecard): Section {
     title: 'Replay a risk',
     head: ['Add to the design'],
     align: ['left'],
-    rows: [...new Set(firstRows(risks).flatMap(({ replay }) => replay?.text ?? []))].flatMap((text) => text.split('\n').map((line) => [line])),
+    rows: [...new Set(firstRows(risks).flatMap(({ replay }) => replay?.text ?? []))].flatMap((text) =>
+      text.split('\n').map((line) => [line]),
+    ),
   };
 }
 

@@ -36,8 +36,7 @@ export function withScenarios(line: ScoreLine, card: Pick<Scorecard, 'scenarios'
     const count = new Set(failed.map(({ name }) => name)).size;
     const failure = `The scenario \`${first.name}\` breaks \`${first.text}\`.`;
     if (grade === 'bad') return rated({ ...line.verdict, sentence: `${sentence} ${failure}` });
-    const rest =
-      line.aspect === 'fault tolerance' && card.faults.length > 0 ? `With one part lost at a time: ${headline}.` : sentence;
+    const rest = line.aspect === 'fault tolerance' && card.faults.length > 0 ? `With one part lost at a time: ${headline}.` : sentence;
     return rated(verdictOf('bad', `${counted(count, 'scenario')} ${count === 1 ? 'fails' : 'fail'}`, `${failure} ${rest}`));
   }
   const open = tests.find(({ passed }) => passed === null);

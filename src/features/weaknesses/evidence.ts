@@ -1,5 +1,5 @@
 // The measurements that an entry states, and by which it is ranked.
-import { outageSeconds } from '../../analysis/diagnosis/impact.js';
+import { outageSeconds } from '../../catalogue/contracts/scenarios/impact.js';
 import { declaresMetric } from '../../analysis/trials/selections.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { callGraph } from '../../catalogue/contracts/call-graph.js';

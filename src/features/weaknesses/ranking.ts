@@ -1,5 +1,5 @@
 // The order of the entries, by their measured harm.
-import { outageSeconds } from '../../analysis/diagnosis/impact.js';
+import { outageSeconds } from '../../catalogue/contracts/scenarios/impact.js';
 import { rateOf } from '../../analysis/trials/timing.js';
 import { sumBy } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';

@@ -24,7 +24,7 @@ export interface SolvedDesign extends Solved {
 }
 
 /** Loads, solves and checks a design. */
-export async function loadSolved(file: string, host: Host, terminal: Terminal): Promise<SolvedDesign> {
+export async function loadSolved(file: string | Input, host: Host, terminal: Terminal): Promise<SolvedDesign> {
   const { architecture, input, label } = await loadDesign(file, host, terminal);
   // A copy would run the rules at once.
   return Object.assign(solve(architecture, await findingOptions(input, host)), { label, input });
@@ -38,11 +38,11 @@ export async function findingOptions(input: Input, host: Host): Promise<FindingO
 
 /** Loads a design. Prints the errors in its text and ends the command if there are any. */
 export async function loadDesign(
-  file: string,
+  file: string | Input,
   host: Host,
   terminal: Terminal,
 ): Promise<Pick<SolvedDesign, 'architecture' | 'label'> & { readonly input: Input }> {
-  const input = await readInput(file, host);
+  const input = typeof file === 'string' ? await readInput(file, host) : file;
   const label = labelOf([input], host);
   const { architecture, findings } = requireVariant(await read(input, host), input.label);
   if (!architecture) {

@@ -151,6 +151,8 @@ export interface ExplainOptions {
 }
 
 export interface ReportOptions {
+  /** A row of the ranked list, from 1. */
+  readonly replay?: number;
   /** Millions of events. */
   readonly budget?: number;
   readonly search: boolean;

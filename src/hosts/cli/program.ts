@@ -208,12 +208,17 @@ function addRuns(program: Command, runVerb: RunVerb): void {
   });
 
   const report = common(program.command('report'), ['text', 'json', 'markdown', 'html'])
-    .description('measure scalability, consistency, fault tolerance, availability, efficiency and security')
+    .description('rank the risks of a design, with their causes and fixes, and rate seven characteristics')
     .argument('<file>', 'architecture file')
     .addOption(seedOption())
     .option(...noFail)
     .addOption(strictOption())
-    .option('--details', 'also print the metrics, each fault and the stores; the other formats always have them')
+    .option('--details', 'also print all risks, the metrics, each fault and the stores; the other formats always have them')
+    .addOption(
+      new Option('--replay <row>', 'run the scenario of this row of the list, and print its results')
+        .argParser(integer(1, 10_000))
+        .conflicts('format'),
+    )
     .option('--no-search', 'do not search for weaknesses')
     .addOption(budgetOption('90 for most designs'))
     .addOption(outputOption())

@@ -36,7 +36,7 @@ export const INPUTS = {
   check: input({
     ...source,
     simulate,
-    weaknesses: v.optional(about(v.boolean(), 'Also judges scenarios, and searches for outages and their fixes. Can take minutes.')),
+    weaknesses: v.optional(about(v.boolean(), 'Also judges scenarios, and ranks all risks with their fixes. Can take minutes.')),
     only,
     ...size,
   }),
@@ -195,6 +195,7 @@ export const OUTPUTS = {
     summary: v.string(),
     valid: about(v.boolean(), 'False when the text has errors. There are no metrics then.'),
     findings: about(v.array(finding), 'The worst first.'),
+    risks: v.optional(v.array(v.object({ text: v.string(), scenario: v.optional(v.string()), fix: finding.entries.fix }))),
     weaknesses: v.optional(v.array(v.object({ text: v.string(), scenario: v.string(), fix: finding.entries.fix }))),
     ...results,
     questions: v.optional(about(texts, 'Open questions, the most important first. See the topic `import`.')),

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
-import { DESIGN_HASH, REPORT, type ReportParams } from '../../protocol/designs.js';
+import { DESIGN_HASH, REPORT, SOURCE, type ReportParams } from '../../protocol/designs.js';
 import type { FromReport, LatencyChoice, ReportContent, ReportSource, ReportState } from '../../protocol/reports.js';
 import { scorecardMarkdown } from '../../features/scorecard/print.js';
+import type { RankedRisk } from '../../features/scorecard/risks/ranked-risk.js';
 import { withWeaknesses } from '../../features/scorecard/with-weaknesses.js';
-import { ADD_SCENARIO, WEAKNESSES, type FoundWeaknesses } from '../../protocol/weaknesses.js';
+import { ADD_SCENARIO, WEAKNESSES, type FoundWeaknesses, type SearchedText } from '../../protocol/weaknesses.js';
 import type { Subscription } from './connection.js';
 import { applyRequested, editDesign } from './design-edits.js';
 import { watchDesign } from './design-watch.js';
@@ -17,7 +18,7 @@ const Message: v.GenericSchema<unknown, FromReport> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'again', 'stop', 'share', 'copy']) }),
   v.strictObject({ type: v.literal('strategy'), plan: Name, strategy: v.pipe(Name, v.regex(/^\w+$/)) }),
   v.strictObject({ type: v.literal('choose'), flow: v.nullable(Name), scenario: v.nullable(Name) }),
-  v.strictObject({ type: v.literal('scenario'), weakness: v.string() }),
+  v.strictObject({ type: v.picklist(['replay', 'apply']), risk: v.string() }),
   RevealMessage,
   LineMessage,
 ]);
@@ -38,6 +39,8 @@ export interface ReportHost {
   trackLines(): Lines;
   showComponent(component: string): Promise<void>;
   showLine(file: string, line: number): Promise<void>;
+  /** Runs a scenario, or the steady state for null, and shows its results. */
+  simulate(scenario: string | null): Promise<void>;
   copy(markdown: string): Promise<void>;
   /** Saves a page with this state. `name` is the proposed name of its file. */
   share(name: string, state: ReportState): Promise<void>;
@@ -81,8 +84,8 @@ export class ReportClient {
   }
 
   /** Shows a measurement, and marks it whenever the design differs from the measured one. */
-  show(content: ReportContent, origin: string, measured: NonNullable<ReportSource['measured']>): void {
-    this.#update({ content, origin, isOutdated: false, source: this.#source(measured) });
+  show(content: ReportContent, origin: string, measured: NonNullable<ReportSource['measured']>, searched?: SearchedText): void {
+    this.#update({ content, origin, isOutdated: false, source: { ...this.#source(measured), searched } });
     this.#watch?.dispose();
     this.#watch = watchDesign(this.services, { uri: this.uri, hash: measured.hash }, (isOutdated) => {
       if (isOutdated !== this.#state.isOutdated) this.#update({ isOutdated });
@@ -170,7 +173,7 @@ export class ReportClient {
     const show = (found: FoundWeaknesses, searchRatio: number | null): void => {
       const card = withWeaknesses(content.card, found.report);
       const source = this.#source({ hash, markdown: scorecardMarkdown(card, fileNameOf, content.titles) });
-      this.#update({ content: { ...content, card }, source, searchRatio });
+      this.#update({ content: { ...content, card }, source: { ...source, searched: found.searched }, searchRatio });
     };
     const listener = this.services.connection.onProgress((event) => {
       if (event.run === run && event.found && !signal.aborted) show(event.found, event.ratio);
@@ -185,20 +188,53 @@ export class ReportClient {
     else this.#update({ error: result.error, searchRatio: null });
   }
 
-  async #addScenario(id: string): Promise<void> {
+  #risk(id: string): RankedRisk | undefined {
     const { content } = this.#state;
-    const scenario = content?.about === 'scorecard' ? content.card.weaknesses?.find((each) => each.id === id)?.scenario : undefined;
-    if (scenario === undefined) return;
+    return content?.about === 'scorecard' ? content.card.risks.find((each) => each.id === id) : undefined;
+  }
+
+  async #applyFix(id: string): Promise<void> {
+    const replacements = this.#risk(id)?.fix?.replacements ?? [];
+    const searched = this.#state.source?.searched;
+    if (!searched || replacements.length === 0) return;
     const { editor, connection, dialogs } = this.services;
     await this.host.openDocument();
-    const result = await applyRequested(editor, () => connection.request(ADD_SCENARIO, { uri: this.uri, scenario }));
+    const result = await applyRequested(editor, async () => {
+      const text = await connection.request(SOURCE, { uri: searched.uri });
+      // A replay only appends to the text, which moves no replacement.
+      return text?.startsWith(searched.text)
+        ? { ok: true, component: null, edit: { changes: { [searched.uri]: [...replacements] } } }
+        : { ok: false, error: 'The text has changed since this fix was tested. Simulate again.' };
+    });
     if (!result.ok) {
       dialogs.showError(result.error);
       return;
     }
+    this.#update({ isOutdated: true, source: this.#source(this.#state.source?.measured ?? null) });
+    await this.measure();
+  }
+
+  async #replay(id: string): Promise<void> {
+    const replay = this.#risk(id)?.replay;
+    if (!replay) return;
+    await this.host.openDocument();
+    if (replay.text === null || (await this.#addScenario(replay.text))) await this.host.simulate(replay.scenario);
+  }
+
+  /** Returns true when the design has the scenario. */
+  async #addScenario(scenario: string): Promise<boolean> {
+    const { editor, connection, dialogs } = this.services;
+    const text = await connection.request(SOURCE, { uri: this.#state.source?.searched?.uri ?? this.uri });
+    if (text?.includes(scenario.slice(0, scenario.indexOf('{') + 1))) return true;
+    const result = await applyRequested(editor, () => connection.request(ADD_SCENARIO, { uri: this.uri, scenario }));
+    if (!result.ok) {
+      dialogs.showError(result.error);
+      return false;
+    }
     for (const [file, [edit]] of Object.entries(result.edit.changes ?? {}))
       if (edit)
         await this.host.showLine(file, edit.range.start.line + edit.newText.split('\n').findIndex((line) => line.trim() !== '') + 1);
+    return true;
   }
 
   async #handleMessage(message: unknown): Promise<void> {
@@ -220,8 +256,11 @@ export class ReportClient {
       case 'stop':
         this.#stop();
         return;
-      case 'scenario':
-        await this.#addScenario(request.weakness);
+      case 'replay':
+        await this.#replay(request.risk);
+        return;
+      case 'apply':
+        await this.#applyFix(request.risk);
         return;
       case 'reveal':
         await this.host.showComponent(request.component);

@@ -201,6 +201,7 @@ export class Panels implements ViewModel {
       trackLines: () => ({ current: (_, line) => line, dispose: () => undefined }),
       showComponent: this.#reveal.bind(this),
       showLine: this.#showLine.bind(this),
+      simulate: this.run.bind(this),
       copy: (markdown) => navigator.clipboard.writeText(markdown),
       share: () => Promise.resolve(),
     }));

@@ -23,6 +23,14 @@ export type Impact = {
   | { readonly effect: 'slow' | 'lag'; readonly delay: number }
 );
 
+/** The weight of a late message and of a slow answer, against a request without an answer. */
+const LATE = { lag: 0.3, slow: 0.1 };
+
+/** The size of an impact, as the seconds of a total outage of its flow. */
+export function outageSeconds(impact: Impact): number {
+  return impact.seconds * ('share' in impact ? impact.share : LATE[impact.effect]);
+}
+
 /** Each is followed by a component. */
 const ORIGINS: Readonly<Record<string, string>> = {
   timeout: 'by the timeout of the call to',

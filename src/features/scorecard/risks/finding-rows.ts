@@ -42,7 +42,9 @@ function classOf({ code, severity, reminder }: Finding): keyof typeof HARMS {
   if (reminder || code === 'scenario/overload') return 'advice';
   if (concern === undefined) return severity === 'error' ? 'failing' : 'advice';
   // A way around a CDN shows no data that the CDN would hide.
-  return (concern === 'exposure' && code !== 'cdn/origin-exposed') || (severity === 'error' && concern !== 'limits') ? 'exposure' : 'advice';
+  return (concern === 'exposure' && code !== 'cdn/origin-exposed') || (severity === 'error' && concern !== 'limits')
+    ? 'exposure'
+    : 'advice';
 }
 
 function addsRedundancy({ code, fixes: [fix] }: Finding): boolean {

@@ -98,7 +98,8 @@ function barHtml({ parts, mark, total }: BudgetBar): string {
   const spans = parts.map(({ rank, width, label }) => `<span style="width: ${percent(width)}" title="${html(label)}">${rank ?? ''}</span>`);
   const bar = `<div class="budget" role="img" aria-label="${html(total)}">${spans.join('')}</div>`;
   if (!mark) return bar;
-  const side = mark.at > 0.5 ? `width: ${percent(mark.at)}; text-align: right; border-right` : `margin-left: ${percent(mark.at)}; border-left`;
+  const side =
+    mark.at > 0.5 ? `width: ${percent(mark.at)}; text-align: right; border-right` : `margin-left: ${percent(mark.at)}; border-left`;
   return `${bar}<div class="mark" style="position: relative; ${side}: 2px solid">${html(mark.label)}</div>`;
 }
 

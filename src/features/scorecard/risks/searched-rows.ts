@@ -41,7 +41,7 @@ function rowFix({ title, price, conditions, sideEffects = [], replacements }: Te
 function weaknessRow(weakness: Weakness): RankedRisk {
   const { id, mechanism, component, flows, impacts, remedies, merged, file, line } = weakness;
   const [worst] = impacts;
-  const lasts = NEEDS_OPERATOR.has(mechanism) || impacts.some(({ isOpen }) => isOpen);
+  const lasts = NEEDS_OPERATOR.has(mechanism) || (mechanism !== 'backlog' && impacts.some(({ isOpen }) => isOpen));
   const [remedy] = remedies ?? [];
   const share = worst ? outageSeconds({ ...worst, seconds: 1 }) : 1;
   return riskRow({
@@ -49,7 +49,7 @@ function weaknessRow(weakness: Weakness): RankedRisk {
     covers: idsOf(weakness).concat(merged.flatMap(idsOf).filter((each) => each.startsWith('effect/'))),
     class: 'outage',
     title: `${MECHANISM_LABELS[mechanism]} at \`${component}\``,
-    harm: lasts ? 'does not recover' : harmOf(weakness),
+    harm: lasts ? 'lasting outage' : harmOf(weakness),
     ...CLASSES[mechanism],
     cause: weaknessSentences(weakness),
     component,

@@ -1,20 +1,13 @@
 import { scorecard, solvedScorecard } from '../../../api/scorecard.js';
 import { weaknesses } from '../../../api/weaknesses.js';
-import {
-  scorecardHtml,
-  scorecardMarkdown,
-  scorecardSummary,
-  scorecardText,
-  solvedRowsText,
-  trialLines,
-} from '../../../features/scorecard/print.js';
+import { scorecardHtml, scorecardMarkdown, scorecardSummary, scorecardText, solvedRowsText } from '../../../features/scorecard/print.js';
 import { withFileNames, type Scorecard } from '../../../features/scorecard/card.js';
 import { withWeaknesses } from '../../../features/scorecard/with-weaknesses.js';
-import type { WeaknessReport } from '../../../features/weaknesses/weakness.js';
-import { MECHANISM_LABELS, skippedFaultsIn } from '../../../features/weaknesses/wording.js';
+import { skippedFaultsIn } from '../../../features/weaknesses/wording.js';
 import { oldPriceNotes } from '../../../features/report/index.js';
 import { diskFor } from '../disk.js';
-import { EXIT, type Host } from '../host.js';
+import { CommandError, EXIT, type Host } from '../host.js';
+import type { Input } from '../input.js';
 import { jsonText } from '../output/json.js';
 import { loadSolved, sourceOf, type Label } from '../load.js';
 import type { ReportOptions } from '../options.js';
@@ -28,17 +21,17 @@ export async function report(file: string, options: ReportOptions, host: Host, t
   const design = await loadSolved(file, host, terminal);
   const { results, label, input } = design;
   const { seed, format } = options;
-  const isLive = format === 'text';
-  if (isLive) terminal.line(solvedRowsText(await solvedScorecard(design), terminal));
-  const { onPartial, onFound, end } = isLive && host.terminal.err ? arrivals(terminal) : {};
+  // The result opens with the list, so only a reader who waits gets the solved values.
+  if (format === 'text' && host.terminal.err && options.replay === undefined)
+    for (const line of solvedRowsText(await solvedScorecard(design), { width: terminal.width }).split('\n')) terminal.note(line);
   const card = await withRuntime(host, terminal, async (own): Promise<Scorecard> => {
     const runtime = options.budget === undefined ? own : { ...own, budget: 1e6 * options.budget };
-    const rated = await scorecard(design, { seed, onPartial }, runtime);
+    const rated = await scorecard(design, { seed }, runtime);
     if (!options.search) return rated;
-    const search = { seed, spent: rated.budget.spent, ...(onFound && { onFound }) };
+    const search = { seed, spent: rated.budget.spent };
     return withWeaknesses(rated, await weaknesses(sourceOf(input, host.variant), diskFor(input.path, host), search, runtime));
   });
-  end?.();
+  if (options.replay !== undefined) return replay(card, input, options, host, terminal);
   const notes = [...card.notes, ...oldPriceNotes(results, host.today)];
   write({ ...card, notes }, options, isDocument(options.format) ? portableLabel(label, host) : label, terminal);
   if (results.error !== undefined) return EXIT.usage;
@@ -48,30 +41,16 @@ export async function report(file: string, options: ReportOptions, host: Host, t
   return printFailures(card.expectations, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
 }
 
-/** Notes each outcome of a fault and each weakness once. Their order depends on the threads, so they are no part of the result. */
-function arrivals(terminal: Terminal): {
-  onPartial?: (card: Scorecard) => void;
-  onFound?: (found: WeaknessReport) => void;
-  end?: () => void;
-} {
-  const shown = new Set<string>();
-  const show = (lines: readonly string[]): void => {
-    for (const line of lines) {
-      if (!shown.has(line)) terminal.note(`  ${line}`);
-      shown.add(line);
-    }
-  };
-  return {
-    end: () => {
-      if (shown.size > 0) terminal.note('');
-    },
-    onPartial: (card) => {
-      show(trialLines(card));
-    },
-    onFound: (found) => {
-      show(found.weaknesses.map(({ mechanism, component }) => `! ${MECHANISM_LABELS[mechanism]}: ${component}`));
-    },
-  };
+/** Solves the scenario of a row in a copy of the text. Its failure is expected, and does not change the exit code. */
+async function replay({ risks }: Scorecard, input: Input, options: ReportOptions, host: Host, terminal: Terminal): Promise<number> {
+  const { replay: rank = 1, seed, details = false } = options;
+  const row = risks[rank - 1];
+  if (!row?.replay) throw new CommandError(row ? `row ${rank} has no scenario to replay` : `the list has no row ${rank}`);
+  const { scenario, text } = row.replay;
+  if (text !== null) terminal.lines([...text.split('\n'), '']);
+  const { solve } = await import('./solve.js');
+  const settings = { format: 'text', seed, details, fail: false, simulate: true, confirm: true, ...(scenario !== null && { scenario }) };
+  return solve({ ...input, text: `${input.text}\n${text ?? ''}` }, settings, host, terminal);
 }
 
 function write(card: Scorecard, { format, details }: ReportOptions, label: Label, terminal: Terminal): void {

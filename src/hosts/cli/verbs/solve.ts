@@ -12,11 +12,12 @@ import { printRunFailures } from '../output/expectations.js';
 import { junit } from '../output/junit.js';
 import { problemsOf } from '../output/results.js';
 import type { Terminal } from '../output/terminal.js';
+import type { Input } from '../input.js';
 
 /** `spandrel solve FILE`: computes metrics with queueing theory, and simulates the expectations that it does not settle. */
-export async function solve(file: string, options: SolveOptions, host: Host, terminal: Terminal): Promise<number> {
+export async function solve(file: string | Input, options: SolveOptions, host: Host, terminal: Terminal): Promise<number> {
   const design = await loadSolved(file, host, terminal);
-  const request = { ...options, simulate: simulationMode(options), subject: file };
+  const request = { ...options, simulate: simulationMode(options), subject: typeof file === 'string' ? file : file.label };
   const printer = options.format === 'text' ? textPrinter(design, options, host, terminal) : undefined;
   const judge = (runtime: Runtime): Promise<Results[]> => verdictsOfRuns(design, request, runtime, printer);
   // A single run needs no threads.

@@ -34,7 +34,7 @@ export function addWeaknesses(
         (progress) => void connection.sendNotification(PROGRESS, { run, ...progress } satisfies ProgressParams),
         signal,
       );
-      if (outcome.type === 'done') return outcome.result;
+      if (outcome.type === 'done') return outcome.result.ok ? { ...outcome.result, searched: { uri: file, text } } : outcome.result;
       return { ok: false, error: outcome.type === 'cancelled' ? 'The search was cancelled.' : `The search failed: ${outcome.error}` };
     },
   );

@@ -44,7 +44,7 @@ export async function check(input: Input<'check'>, workspace: Workspace, onProgr
       ...(environments.length > 0 && { environments }),
     },
     {
-      ...(search && { weaknesses: rows(30, search.rows), scenario_verdicts: rows(10, search.verdicts) }),
+      ...(search && { risks: rows(30, search.risks), weaknesses: rows(10, search.rows), scenario_verdicts: rows(10, search.verdicts) }),
       ...(questions.length > 0 && {
         questions: section(8, questions, ({ source, message }) => `line ${source.start.line + 1}: ${message}`),
       }),

@@ -213,7 +213,10 @@ export class DesignPanels implements vscode.WebviewPanelSerializer, vscode.Dispo
         },
       },
     });
-    return { runs, comparison, reports: new Reports(uri, services, post) };
+    const simulate = async (scenario: string | null): Promise<void> => {
+      await runs.simulations.run(uri.toString(), { scenario });
+    };
+    return { runs, comparison, reports: new Reports(uri, services, post, simulate) };
   }
 
   #add(panel: vscode.WebviewPanel, uri: vscode.Uri): DesignPanel {

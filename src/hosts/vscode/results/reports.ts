@@ -17,7 +17,7 @@ export interface ReportServices extends PanelServices {
 }
 
 /** Rises when the shape of `ReportContent` changes, so that a panel stored by an earlier build is measured again. */
-const REPORT_FORMAT = 3;
+const REPORT_FORMAT = 4;
 
 /** The argument of the command that explains the latency. Without a scenario, it is the steady state. */
 const Choice = v.object({ flow: v.nullish(v.string(), null), scenario: v.nullish(v.string(), null) });
@@ -28,7 +28,11 @@ const storedMeasurement = (version: string) =>
     origin: v.string(),
     choice: v.optional(Choice),
     content: v.custom<ReportContent>((value) => typeof value === 'object' && value !== null),
-    source: v.object({ version: v.literal(version), measured: v.object({ hash: v.string(), markdown: v.string() }) }),
+    source: v.object({
+      version: v.literal(version),
+      measured: v.object({ hash: v.string(), markdown: v.string() }),
+      searched: v.optional(v.object({ uri: v.string(), text: v.string() })),
+    }),
   });
 
 /** The scorecard, the recovery comparison and the latency of one document. Each is measured at its first use. */
@@ -40,6 +44,7 @@ export class Reports {
     private readonly uri: vscode.Uri,
     private readonly services: ReportServices,
     private readonly post: (message: ToTabs) => void,
+    private readonly simulate: (scenario: string | null) => Promise<void>,
   ) {
     this.#version = `${services.version}/${REPORT_FORMAT}`;
   }
@@ -81,7 +86,7 @@ export class Reports {
       if (!read.success || this.has(about)) continue;
       const { choice, content, origin, source } = read.output;
       if (choice) this.#client(about).choose(choice);
-      this.#client(about).show(content, origin, source.measured);
+      this.#client(about).show(content, origin, source.measured, source.searched);
     }
   }
 
@@ -111,6 +116,7 @@ export class Reports {
       trackLines: () => new LineTracker(),
       showComponent: (component) => showComponent(services.connection, uri.toString(), component),
       showLine,
+      simulate: this.simulate,
       copy: async (markdown) => vscode.env.clipboard.writeText(markdown),
       share: async (name, data) => {
         const target = await pickTarget(name, 'html', { 'Web page': ['html'] }, 'Share Report');

@@ -26,10 +26,16 @@ export function changedLines(text: string, replacements: readonly Replacement[])
     const offsetOf = ({ line, character }: Replacement['range']['start']): number =>
       before.slice(0, line - from).reduce((sum, each) => sum + each.length + 1, character);
     const after = edits
-      .reduceRight((old, { range, newText }) => old.slice(0, offsetOf(range.start)) + newText + old.slice(offsetOf(range.end)), before.join('\n'))
+      .reduceRight(
+        (old, { range, newText }) => old.slice(0, offsetOf(range.start)) + newText + old.slice(offsetOf(range.end)),
+        before.join('\n'),
+      )
       .split(/\r?\n/);
     while (before.length > 0 && before[0] === after[0]) for (const side of [before, after]) side.shift();
     while (before.length > 0 && before.at(-1) === after.at(-1)) for (const side of [before, after]) side.pop();
-    return [...before.map((line): ChangedLine => ({ type: 'removed', text: line })), ...after.map((line): ChangedLine => ({ type: 'added', text: line }))];
+    return [
+      ...before.map((line): ChangedLine => ({ type: 'removed', text: line })),
+      ...after.map((line): ChangedLine => ({ type: 'added', text: line })),
+    ];
   });
 }

@@ -70,7 +70,7 @@ interface RowProps {
   /** Content at the end of the first line. */
   readonly beside: ComponentChildren;
   /** Content that is always visible. */
-  readonly summary: ComponentChildren;
+  readonly summary?: ComponentChildren;
   /** The details, which a click on the first line shows. */
   readonly children: ComponentChildren;
 }
@@ -98,7 +98,7 @@ export function Row({ grade, title, beside, summary, children }: RowProps): JSX.
           </svg>
         </button>
       </h2>
-      <div class="summary">{summary}</div>
+      {summary ? <div class="summary">{summary}</div> : null}
       <div id={id} class="details" hidden={!isOpen}>
         {isOpen ? children : null}
       </div>

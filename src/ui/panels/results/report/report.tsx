@@ -8,7 +8,7 @@ import { isStandalone, send, state } from './host.js';
 import { LatencyChoices, LatencyView } from './latency.js';
 import { RecoveryView } from './recovery.js';
 import './report.css';
-import { GradeCounts, ScorecardView } from './scorecard.js';
+import { ScorecardView } from './scorecard.js';
 
 const TEXTS = {
   scorecard: { title: 'Scorecard', method: SCORECARD_METHOD },
@@ -33,11 +33,14 @@ function hasRows(content: ReportState['content']): boolean {
 
 function Page(): JSX.Element | null {
   if (!state.value) return null;
-  const { about, content, ratio, error, isOutdated, choice, source } = state.value;
+  const { about, content, ratio, searchRatio = null, error, isOutdated, choice, source } = state.value;
   return (
     <main aria-busy={ratio !== null}>
       <Heading {...state.value} />
       {ratio === null ? null : <Progress label="Measuring" ratio={ratio} onStop={sender({ type: 'stop' })} />}
+      {searchRatio === null ? null : (
+        <Progress label="Searching for weaknesses and fixes" ratio={searchRatio} onStop={sender({ type: 'stop' })} />
+      )}
       {error === null ? null : (
         <p class="trouble" role="alert">
           {error}
@@ -57,10 +60,7 @@ function Page(): JSX.Element | null {
 function Heading({ about, origin, content, ratio, choice, source }: ReportState): JSX.Element {
   return (
     <header>
-      <h1>
-        {TEXTS[about].title}
-        {content?.about === 'scorecard' ? <GradeCounts card={content.card} /> : null}
-      </h1>
+      <h1>{TEXTS[about].title}</h1>
       <p class="occasion">
         {content?.title ? `${content.title} · ` : null}
         {content?.about === 'latency' ? withVariant(origin, content.explanation) : origin}

@@ -99,7 +99,11 @@ function Item({ row, rank, colour, card, phase }: ItemProps): JSX.Element {
             </Button>
           ) : null}
           {hasSource && replay ? (
-            <Button kind="action" title={replay.text ? 'Add its scenario to the design and simulate it' : 'Simulate it'} onPress={sender('replay')}>
+            <Button
+              kind="action"
+              title={replay.text ? 'Add its scenario to the design and simulate it' : 'Simulate it'}
+              onPress={sender('replay')}
+            >
               Replay
             </Button>
           ) : null}
@@ -138,7 +142,9 @@ function Details({ edit, scenario, weakness }: DetailsProps): JSX.Element {
   return (
     <div>
       {edit.length > 0 ? (
-        <pre>{edit.map(({ type, text }, index) => (type === 'added' ? <ins key={index}>+ {text}</ins> : <del key={index}>- {text}</del>))}</pre>
+        <pre>
+          {edit.map(({ type, text }, index) => (type === 'added' ? <ins key={index}>+ {text}</ins> : <del key={index}>- {text}</del>))}
+        </pre>
       ) : null}
       {(weakness ? remedyLines(weakness).slice(weakness.remedies?.length ? 1 : 0) : []).map((text) => (
         <p key={text}>

@@ -19,49 +19,45 @@ import { Anomalies } from '../anomalies.js';
 import { Button } from '../button.js';
 import { Name } from '../names.js';
 import { DocumentationView } from './documentation.js';
-import { ErrorBudgetView } from './error-budget.js';
+import { CoverageView } from './coverage.js';
 import { hasSource, send, state } from './host.js';
 import { capitalise, ComponentLink, Entry, GradeIcon, MetricList, Part, Row, Sentence } from './parts.js';
 import { SystemsView } from './systems.js';
-import { WeaknessesView } from './weaknesses.js';
+import { RisksView, type Phase } from './risks.js';
+import { ceilingText, spendingText } from '../../../../features/scorecard/error-budget.js';
 
-const COUNT_LABELS: readonly (readonly [Grade, string])[] = [
-  ['bad', 'failing'],
-  ['warning', 'to review'],
-  ['good', 'good'],
-  ['unrated', 'not rated'],
-];
-
-/** The number of qualities with each grade, the worst first. */
-export function GradeCounts({ card }: { readonly card: Scorecard }): JSX.Element {
-  const found = card.weaknesses?.length ?? 0;
-  return (
-    <>
-      {COUNT_LABELS.map(([grade, label]) => {
-        const count = card.lines.filter(({ verdict }) => verdict.grade === grade).length;
-        return count === 0 ? null : <span key={grade} class={`badge ${grade}`}>{`${count} ${label}`}</span>;
-      })}
-      {found > 0 ? <span class="badge warning">{found === 1 ? '1 weakness' : `${found} weaknesses`}</span> : null}
-    </>
-  );
+/** A shared page has no source, and only complete trials. */
+function phaseOf({ search }: Scorecard): Phase {
+  const { source, searchRatio = null } = state.value ?? {};
+  if (source?.measured === null) return 'trials';
+  const isOpen = search ? search.leftOut.some(({ cause }) => cause === 'pending') : source !== undefined;
+  return searchRatio !== null || isOpen ? 'search' : 'done';
 }
 
-export function ScorecardView({ card }: { readonly card: Scorecard }): JSX.Element {
+/** A later run can take a good grade away. */
+function withoutGood(line: ScoreLine): ScoreLine {
+  return line.verdict.grade === 'good' ? { ...line, verdict: { ...line.verdict, grade: 'unrated' } } : line;
+}
+
+export function ScorecardView({ card: measured }: { readonly card: Scorecard }): JSX.Element {
+  const phase = phaseOf(measured);
+  const card = phase === 'done' ? measured : { ...measured, lines: measured.lines.map(withoutGood) };
   return (
     <>
-      <ul class="rows" aria-label="Qualities">
+      <RisksView card={card} phase={phase} />
+      <h2 class="section">Characteristics</h2>
+      <ul class="rows compact" aria-label="Characteristics">
         {card.lines.map((line) => (
           <Quality key={line.aspect} line={line} card={card} />
         ))}
       </ul>
-      <ErrorBudgetView budgets={card.errorBudget} />
       {card.scenarios.length > 0 ? <Scenarios scenarios={card.scenarios} /> : null}
       {budgetNotes(card).map((note) => (
         <p key={note} class="note">
           <Sentence text={note} />
         </p>
       ))}
-      {state.value?.source?.measured === null ? null : <WeaknessesView {...card} />}
+      {card.search && typeof state.value?.searchRatio !== 'number' ? <CoverageView {...card.search} /> : null}
       {card.systems ? <SystemsView systems={card.systems} owners={card.owners ?? []} /> : null}
       {card.documentation ? <DocumentationView {...card.documentation} /> : null}
       {card.notes.length === 0 ? null : (
@@ -82,8 +78,8 @@ export function ScorecardView({ card }: { readonly card: Scorecard }): JSX.Eleme
 
 function Scenarios({ scenarios }: Pick<Scorecard, 'scenarios'>): JSX.Element {
   return (
-    <section class="scenarios" aria-label="Scenarios">
-      <h2>Scenarios</h2>
+    <details class="scenarios" open={scenarios.some(({ passed }) => passed === null)}>
+      <summary>{counted(scenarios.length, 'scenario')}</summary>
       <ul class="entries">
         {scenarios.map((each) => {
           const { grade, word } = scenarioGrade(each);
@@ -94,7 +90,7 @@ function Scenarios({ scenarios }: Pick<Scorecard, 'scenarios'>): JSX.Element {
           );
         })}
       </ul>
-    </section>
+    </details>
   );
 }
 
@@ -105,7 +101,7 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
   const hasList = (lists[aspect] ?? heldBackBy).length > 0;
   const namesComponent = state.value?.content?.titles.components.some(([id]) => verdict.sentence.includes(`\`${id}\``));
   const summary = (
-    <p>
+    <p class="reason">
       <Sentence text={verdict.sentence} />
       {first && !namesComponent && verdict.grade !== 'unrated' ? (
         <>
@@ -116,12 +112,9 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
     </p>
   );
   return (
-    <Row
-      grade={verdict.grade}
-      title={capitalise(aspect)}
-      beside={<span class={`headline ${verdict.grade}`}>{verdict.headline}</span>}
-      summary={summary}
-    >
+    <Row grade={verdict.grade} title={capitalise(aspect)} beside={<span class={`headline ${verdict.grade}`}>{verdict.headline}</span>}>
+      {summary}
+      {aspect === 'availability' && card.errorBudget.length > 1 ? <Flows {...card} /> : null}
       {aspect === 'scalability' && card.growth ? <GrowthChart growth={card.growth} /> : null}
       {aspect === 'fault tolerance' && card.faults.length > 0 ? <Faults faults={card.faults} /> : null}
       {aspect === 'consistency' && card.anomalies.length > 0 ? (
@@ -148,6 +141,20 @@ function Quality({ line, card }: { readonly line: ScoreLine; readonly card: Scor
         </Part>
       )}
     </Row>
+  );
+}
+
+function Flows({ errorBudget }: Scorecard): JSX.Element {
+  return (
+    <Part title="Flows">
+      <ul class="entries">
+        {errorBudget.map((budget) => (
+          <Entry key={budget.flow} value={ceilingText(budget)} note={spendingText(budget)}>
+            <Name id={budget.flow} titles={state.value?.content?.titles.flows} />
+          </Entry>
+        ))}
+      </ul>
+    </Part>
   );
 }
 
