@@ -7,37 +7,61 @@ import { withEditable } from './editable.js';
 import { probeRunner } from './probe-runner.js';
 import type { Runtime } from './runtime.js';
 import { solve } from './solve.js';
+import type { FixTargets } from '../features/scorecard/fix-targets.js';
+import { SkippedCandidates, unskippable } from '../base/skipped-candidates.js';
+import { baselineOf } from '../features/scorecard/runs.js';
+import { reportFixes, type ReportFixes } from '../features/suggest/report-fixes.js';
+import { Prober } from '../features/weaknesses/prober.js';
+import { DEFAULT_SEED } from './defaults.js';
 
 export interface WeaknessOptions {
   readonly seed?: number | undefined;
   /** The events that the scorecard has taken from the budget. */
   readonly spent?: number | undefined;
+  /** The parts of the scorecard that get a tested fix. */
+  readonly targets?: FixTargets | undefined;
   /** Called with each new state of the list, and with the progress from 0 to 1. */
   readonly onFound?: (report: WeaknessReport, ratio: number) => void;
 }
 
-/** Share of the progress before the remedies. */
+/** The progress after the search, and after the fixes of the scorecard. */
 const SEARCHING = 0.7;
+const FIXING = 0.85;
+/** The most of the remaining events for the fixes of the scorecard, when weaknesses wait for theirs. */
+const FOR_TARGETS = 0.6;
 
 /** The work of `weaknesses`. */
 export function searchWithRemedies(
   source: Source,
   disk: Disk,
-  { seed, spent, onFound }: WeaknessOptions,
+  { seed = DEFAULT_SEED, spent, targets, onFound }: WeaknessOptions,
   runtime: Runtime,
 ): Promise<WeaknessReport> {
   return withEditable(source, disk, async (text) => {
     const { architecture, results } = solve(text.architecture);
     const runner = probeRunner(architecture, seed, runtime, spent);
+    let fixes: ReportFixes | undefined;
     const optionsOf = (step: string, from: number, until: number): SearchOptions => ({
       ...runner,
       onProgress: (state: Search, done: number): void => {
         const ratio = from + done * (until - from);
         runtime.onProgress?.(step, ratio, `${state.entries.length} found`);
-        onFound?.(reportOf(state), ratio);
+        onFound?.({ ...reportOf(state), ...fixes }, ratio);
       },
     });
-    const search = await searchWeaknesses({ architecture, results }, optionsOf('searching for weaknesses', 0, SEARCHING));
-    return reportOf(await withRemedies(search, text, optionsOf('trying fixes', SEARCHING, 1)));
+    let search = await searchWeaknesses({ architecture, results }, optionsOf('searching for weaknesses', 0, SEARCHING));
+    if (targets) {
+      const skipped = new SkippedCandidates();
+      skipped.include(search.coverage.skipped);
+      const prober = new Prober(runner).part(search.entries.length > 0 ? FOR_TARGETS : 1);
+      const task = { text, baseline: baselineOf(architecture, results), prober, skipped };
+      const { onProgress } = optionsOf('trying fixes', SEARCHING, FIXING);
+      fixes = await reportFixes(targets, task, { seed, onProgress: () => unskippable(() => runtime.pause?.()) }, (found, ratio) => {
+        fixes = found;
+        onProgress?.(search, ratio);
+      });
+      search = { ...search, coverage: { ...search.coverage, ...skipped.field, events: search.coverage.events + prober.budget.spent } };
+    }
+    return { ...reportOf(await withRemedies(search, text, optionsOf('trying fixes', FIXING, 1))), ...fixes };
   });
 }

@@ -1,5 +1,6 @@
 /** The search for weaknesses, which follows a scorecard. */
 import type { WeaknessReport } from '../features/weaknesses/weakness.js';
+import type { FixTargets } from '../features/scorecard/fix-targets.js';
 
 /** Searches a design. The request can be cancelled, and reports each state of its list as the progress of `run`. */
 export const WEAKNESSES = 'arch/weaknesses';
@@ -10,6 +11,8 @@ export interface WeaknessesParams {
   readonly seed: number;
   /** The events that the scorecard has taken from the budget. */
   readonly spent?: number;
+  /** The parts of the scorecard that get a tested fix. */
+  readonly targets?: FixTargets | undefined;
   readonly run: string;
 }
 

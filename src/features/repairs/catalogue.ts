@@ -44,10 +44,20 @@ import {
 import type { Lever } from './option.js';
 import { parallelCalls } from './parallel.js';
 import { nearerPlaces } from './places.js';
-import { canary, gentlerHealthCheck, gentlerProbe, gentlerRollout, independentStart, moreMemory, scalingSignal } from './processes.js';
+import {
+  canary,
+  gentlerHealthCheck,
+  gentlerProbe,
+  gentlerRollout,
+  independentStart,
+  moreMemory,
+  overlappingRollout,
+  scalingSignal,
+} from './processes.js';
 import { protections } from './records.js';
 import { separation } from './separation.js';
 import { joined, type Site } from './site.js';
+import { standbyRegion } from './regions.js';
 
 type Repair = (site: Site) => Lever[];
 
@@ -84,6 +94,7 @@ const CATALOGUE = {
   ],
   'startup-dependency': [independentStart],
   'bad-release': [canary],
+  deployment: [gentlerRollout, overlappingRollout],
   release: [gentlerRollout],
   rebalances: [staticMembership],
   'cold-cache': [stampedeLock, fewerRetries, shedding, callLimit, lastResort, atSource(separation)],
@@ -104,7 +115,7 @@ const CATALOGUE = {
   outage: [staleAnswers, fallback, timeoutWithFallback, queueBefore],
   'lost-replica': [fasterHealthCheck, moreRetries, retryAfterTimeout],
   'lost-primary': [readsFromReplicas, fasterFailover, fallback, timeoutWithFallback],
-  'lost-region': [fasterRegionFailover, warmerStandby],
+  'lost-region': [fasterRegionFailover, warmerStandby, standbyRegion],
   'lost-consumer': [soonerRedelivery],
   'failing-consumer': [deadLetters],
   'poison-message': [soonerDeadLetters],

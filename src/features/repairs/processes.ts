@@ -78,6 +78,26 @@ export function gentlerRollout(site: Site): Lever[] {
   ];
 }
 
+/** The old replicas serve until the new ones are ready, and until their requests have ended. */
+export function overlappingRollout(site: Site): Lever[] {
+  const { architecture, component: id } = site;
+  const server = viewAt(architecture, id, 'app_server') ?? viewAt(architecture, id, 'web_server');
+  const longest = Math.ceil(metricOf(site, id, 'p99'));
+  const hasty = callGraph(architecture)
+    .callers(id)
+    .filter((each) => (viewAt(architecture, each, 'load_balancer')?.drain ?? Infinity) < longest);
+  return [
+    ...choices(
+      id,
+      'deployments',
+      server?.deployments?.in_place
+        ? onComponent(site, id, { 'deployments.in_place': 'off' }, 'two versions may run at the same time')
+        : [],
+    ),
+    ...hasty.flatMap((each) => choices(each, 'drain', onComponent(site, each, { drain: `${longest}s` }))),
+  ];
+}
+
 /** The component, or the consumers of a queue. */
 function fleetsAt(site: Site): readonly string[] {
   return hasKind(site.component, site, 'message_queue') ? callGraph(site.architecture).callees(site.component) : [site.component];

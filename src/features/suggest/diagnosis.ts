@@ -12,19 +12,20 @@ import type { Cause } from '../repairs/catalogue.js';
 import { callersAbove, hasKind, isService, rowsTo, type Site } from '../repairs/site.js';
 import { flowsOf, involvement, isCost, isLatency, suspectsOf, type Problem } from './lever.js';
 import { canLoseMachine } from '../../analysis/trials/single-faults.js';
+import { CRASH_MECHANISMS } from '../weaknesses/crashes.js';
 
 type Entry = readonly [cause: Cause, component: string, source?: string];
 
 /** Saturation at the worst moment from which a resource may be the cause. */
 const STRAINED = 0.7;
 
-/** The likeliest first. */
-export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
+/** The facts that all sites of a problem share. */
+export function surroundingsOf(problem: Problem): Omit<Site, 'component' | 'source'> {
   const { architecture, solved: results, text, expectation, scenario } = problem;
   const events = scenario?.events ?? [];
   const failing = [expectation, ...(problem.others ?? [])];
   const deadlines = failing.filter(({ metric }) => /^p\d/.test(metric)).map(({ limit }) => limit);
-  const common = {
+  return {
     architecture,
     results,
     context: contextOf(architecture, results),
@@ -33,11 +34,17 @@ export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
     faulty: faultyIn(events, architecture),
     deadline: deadlines.length > 0 ? Math.min(...deadlines) : undefined,
   };
-  const entries = failing.flatMap((each) => {
+}
+
+/** The likeliest first. */
+export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
+  const common = surroundingsOf(problem);
+  const events = problem.scenario?.events ?? [];
+  const entries = [problem.expectation, ...(problem.others ?? [])].flatMap((each) => {
     const own = { ...problem, expectation: each };
     return [...byMetric(own), ...events.flatMap((event) => byFault(event, own)), ...byCause(own)];
   });
-  return entries.map(([cause, component, source = component]) => [cause, { ...common, component, source }]);
+  return [...byMechanism(problem), ...entries].map(([cause, component, source = component]) => [cause, { ...common, component, source }]);
 }
 
 export function faultyIn(events: readonly FaultEvent[], architecture: Architecture): string[] {
@@ -49,6 +56,29 @@ function membersOf({ component: id, part }: Target, architecture: Architecture):
     .filter((each) => id === EVERYTHING || each.parent === id || (each.id !== id && regionOf(architecture, each)?.id === id))
     .filter((each) => part !== 'zone' || canLoseMachine(each, compiledOf(architecture)));
   return systemAt(architecture, id)?.members ?? (inside.length > 0 ? inside.map((each) => each.id) : [id]);
+}
+
+/** The mechanism that the diagnosis of the run has found. A weakness gets the repairs of the same one. */
+function byMechanism({ mechanism, cause, scenario }: Problem): Entry[] {
+  const diagnosis = cause?.diagnosis;
+  if (!diagnosis) return mechanism ? [mechanism] : [];
+  const { component } = diagnosis;
+  const source = scenario?.events[0]?.target.component ?? component;
+  switch (diagnosis.type) {
+    case 'crashed':
+    case 'crash_loop':
+      return [[CRASH_MECHANISMS[diagnosis.cause], component, source]];
+    case 'starved':
+      return [['spread', component, diagnosis.blocker]];
+    case 'cold_cache':
+      return [['cold-cache', component, diagnosis.cache]];
+    case 'retry_storm':
+      return [['retry-storm', component, source]];
+    case 'health_checks':
+      return [['health-check-cascade', component, source]];
+    default:
+      return [];
+  }
 }
 
 function byMetric(problem: Problem): Entry[] {

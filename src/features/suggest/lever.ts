@@ -6,6 +6,7 @@ import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import { placeKey } from '../repairs/option.js';
+import type { Cause } from '../repairs/catalogue.js';
 
 export type { Lever, Option } from '../repairs/option.js';
 
@@ -19,6 +20,8 @@ export interface Problem {
   readonly others?: readonly Expectation[];
   /** The flows that a risk harms. The expectation then stands for each of them. */
   readonly flows?: readonly string[];
+  /** A mechanism that is known without a run. */
+  readonly mechanism?: readonly [cause: Cause, component: string];
   readonly cause: VerdictCause | undefined;
   /** The anomalies of its run, when a failing expectation limits one. */
   readonly anomalies?: Results['anomalies'];

@@ -34,7 +34,7 @@ export function leversOf(problem: Problem, sizing: readonly Lever[]): Levers {
     const position = (lever: Lever): number =>
       suspects.includes(lever.component) ? suspects.indexOf(lever.component) : suspects.length + Number(sizes.includes(lever));
     const all = [...sizing, ...[...anomalies, ...sizes, ...repairs].sort((a, b) => position(a) - position(b))];
-    return { after: () => all, rest: () => Promise.resolve([]) };
+    return { after: () => all };
   }
   const strained = [...strainedIn(problem), ...(isOutage ? [] : suspectsOf({ ...problem, scenario: null }))];
   const sizesOf = (ids: readonly string[]): Lever[] => ids.flatMap((id) => sizes.filter(({ component }) => component === id));

@@ -44,7 +44,7 @@ export interface Levers {
   /** The levers that are tried on top of some edits. */
   readonly after: (base: Attempt) => readonly Lever[];
   /** The sizes that are tried when those do not reach the goal. */
-  readonly rest: () => Promise<readonly Lever[]>;
+  readonly rest?: () => Promise<readonly Lever[]>;
 }
 
 /** Ratio to the limit that an edit aims at, so that its verdict is certain. */
@@ -103,7 +103,7 @@ export async function searchFixes<T extends Attempt>(
     if (combined) all.add(combined);
     if (isReached()) return [...all];
   }
-  if (goal.isOver?.()) return [...all];
+  if (!rest || goal.isOver?.()) return [...all];
   return [...all, ...(await extended(nextOf([...all]) ?? start, await rest()))];
 }
 

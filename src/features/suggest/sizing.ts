@@ -3,35 +3,22 @@ import { isOverloaded, saturationOf } from '../../analysis/capacity/index.js';
 import { worstLoadsOf, type MomentLoad } from '../../analysis/capacity/worst-moment.js';
 import { groupBy, listed, memoiseByObject, wholePercent } from '../../base/index.js';
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
-import { scalingRangeOf } from '../../catalogue/contracts/deployment/scaling.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
-import {
-  fieldText,
-  isKind,
-  property,
-  declarationAt,
-  settingText,
-  type Architecture,
-  type Change,
-  type Scenario,
-} from '../../model/index.js';
+import { declarationAt, settingText, type Architecture, type Change, type Scenario } from '../../model/index.js';
 import { withDoubt } from '../checks/capacity-doubts.js';
 import { contextOf } from '../checks/context.js';
-import { moreProcessors } from '../../analysis/sizer/machine-steps.js';
-import { changesOf, type DesignText } from '../edits/design-text.js';
+import type { DesignText } from '../edits/design-text.js';
 import { involvement, isCost, keyOf, type Option, type Problem } from './lever.js';
 import { allowedOutage, redundancyChanges } from './redundancy.js';
 import { conditionOf } from './size-levers.js';
-import { stepsFor, sets } from '../../analysis/sizer/steps.js';
 import { misses } from '../../analysis/sizer/expectations.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
 import { editsOfSized, sizedDesigns } from '../edits/restructured.js';
 import { joined } from '../repairs/site.js';
-import { raisedRateLimit } from '../../catalogue/contracts/advised-values.js';
-import { membersName } from '../../catalogue/contracts/deployment/roles.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
 import { needsInRuns } from '../../analysis/schedules/needs.js';
+import { momentSteps, rateLimitStep, withScaling } from '../../analysis/sizer/moment-steps.js';
 
 export interface Sizing {
   readonly option: Option;
@@ -45,8 +32,6 @@ export interface Sizing {
 const MOST_ROUNDS = 6;
 /** Saturation from which a resource can fail a scenario without an overload. */
 const HIGH = 0.85;
-/** Factors on the target. The time in a pool grows with the waits behind it, and a queue absorbs the bursts of its consumers. */
-const TARGET_FACTORS = { station: 1, limiter: 1, split: 1, pool: 0.7, group: 1.25 };
 
 export function loadsIn(context: RuleContext, scenario: Scenario | null): MomentLoad[] {
   const inRuns = scenario
@@ -85,7 +70,7 @@ async function sizingAt(design: DesignText, problem: Problem, target: number, sk
       next = [...groupBy(short, ({ component }) => component).values()].flatMap((own) => {
         for (const load of own) {
           done.add(load.name);
-          const found = capacityChanges(load, context, problem, target * TARGET_FACTORS[load.part.primitive]);
+          const found = capacityChanges(load, context, problem, target);
           if (found.length > 0) return found;
         }
         return [];
@@ -136,38 +121,14 @@ async function sizingForLoad(
 
 function capacityChanges(load: MomentLoad, context: RuleContext, { cause, scenario }: Problem, target: number): readonly Change[] {
   const component = context.component(load.component);
-  const growth = saturationOf(load) / target;
-  if (!component || growth <= 1) return [];
+  if (!component) return [];
   if (load.part.primitive === 'limiter') {
     // A rate limit is there to reject requests, so it stays unless it is the cause.
     const isCause = cause?.type === 'errors' && cause.failure.by === 'rate_limit' && cause.component === component.id;
-    const limit = property(component, 'rate_limit');
-    if (!isCause || typeof limit !== 'number') return [];
-    return changesOf([{ component, property: 'rate_limit', text: raisedRateLimit(limit * growth * TARGET_UTILISATION) }]);
+    return isCause ? rateLimitStep(load, component, target) : [];
   }
-  const fixes = stepsFor(load, context, { target, hasReserve: scenario === null });
-  const station = load.type === 'cpu' ? context.compiled.network.stations[load.part.index] : undefined;
-  // A larger primary is a smaller step than shards.
-  const isLarger = station?.role === 'primary' && isKind(component, 'placed') && property(component, 'instance') !== undefined;
-  const larger = isLarger ? moreProcessors(component, Math.ceil(station.servers * growth)) : [];
-  const [, first] = withDoubt(
-    { component },
-    '',
-    [...(station ? fixes.filter((fix) => sets(fix, membersName(component))) : []), ...larger, ...fixes],
-    context,
-  );
+  const [, first] = withDoubt({ component }, '', momentSteps(load, context, { target, hasReserve: scenario === null }), context);
   return first?.changes.flatMap((change) => withScaling(change, context, scenario, load.part.primitive === 'station')) ?? [];
-}
-
-/** Autoscaling would undo more `replicas`, and reacts too late for an event. The step of a fleet has its count in `max`. */
-function withScaling(change: Change, context: RuleContext, scenario: Scenario | null, isFleet = false): Change[] {
-  if (change.change !== 'set') return [change];
-  const component = context.component(change.component);
-  const range = component && scalingRangeOf(component);
-  const count = change.property === 'scaling' && isFleet ? fieldText(change.value, 'max') : change.property === 'replicas' && change.value;
-  if (!component || !range || !count) return [change];
-  const fields = [...(Number(count) > range.max ? ['max'] : []), ...(scenario ? ['min'] : [])];
-  return changesOf(fields.map((field) => ({ component, property: 'scaling', field, text: count })));
 }
 
 /** One change for each property: the largest count, or else the last value. */

@@ -34,3 +34,10 @@ export interface ExpectationFix extends TestedFix {
   /** Its verdict with the edit: "holds at about 240ms". */
   readonly outcome: string;
 }
+
+/** An edit with which a store loses no acknowledged write in the trial of its largest loss. */
+export interface LossFix extends TestedFix {
+  readonly store: string;
+  /** In the syntax of the language. */
+  readonly fault: string;
+}

@@ -3,7 +3,7 @@ import type { Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import type { Range } from '../../model/index.js';
 import type { Anomaly } from '../report/anomalies.js';
 import type { SkippedCandidate } from '../../base/skipped-candidates.js';
-import type { ExpectationFix, RiskFix } from './risk-fix.js';
+import type { ExpectationFix, LossFix, RiskFix } from './risk-fix.js';
 
 export type Mechanism =
   | 'peak-overload'
@@ -121,5 +121,6 @@ export interface WeaknessReport {
   readonly search: Coverage;
   /** The fixes of the largest risks of the error budget. */
   readonly riskFixes?: readonly RiskFix[];
+  readonly lossFixes?: readonly LossFix[];
   readonly expectationFixes?: readonly ExpectationFix[];
 }

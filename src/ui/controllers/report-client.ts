@@ -10,6 +10,7 @@ import { watchDesign } from './design-watch.js';
 import { fileNameOf, originOf, randomId } from './names.js';
 import { LineMessage, Name, RevealMessage } from './results-messages.js';
 import { logError, messageOf, type Services } from './services.js';
+import { fixTargetsOf } from '../../features/scorecard/fix-targets.js';
 
 export type About = ReportParams['about'];
 
@@ -177,7 +178,11 @@ export class ReportClient {
     });
     this.#update({ searchRatio: 0 });
     const result = await this.services.connection
-      .request(WEAKNESSES, { uri: this.uri, hash, seed: this.host.seed(), spent: content.card.budget.spent, run }, signal)
+      .request(
+        WEAKNESSES,
+        { uri: this.uri, hash, seed: this.host.seed(), spent: content.card.budget.spent, targets: fixTargetsOf(content.card), run },
+        signal,
+      )
       .catch((error: unknown) => ({ ok: false, error: messageOf(error) }) as const);
     listener.dispose();
     if (signal.aborted) return;

@@ -22,6 +22,7 @@ import { printFailures } from '../output/expectations.js';
 import { withRuntime } from '../simulation-pool.js';
 import type { Terminal } from '../output/terminal.js';
 import { isDocument, portableLabel } from '../portable-names.js';
+import { fixTargetsOf } from '../../../features/scorecard/fix-targets.js';
 
 /** `spandrel report FILE`: prints a scorecard. It has the verdicts and the exit code of `spandrel solve`, on which the trials have no effect. */
 export async function report(file: string, options: ReportOptions, host: Host, terminal: Terminal): Promise<number> {
@@ -35,7 +36,7 @@ export async function report(file: string, options: ReportOptions, host: Host, t
     const runtime = options.budget === undefined ? own : { ...own, budget: 1e6 * options.budget };
     const rated = await scorecard(design, { seed, onPartial }, runtime);
     if (!options.search) return rated;
-    const search = { seed, spent: rated.budget.spent, ...(onFound && { onFound }) };
+    const search = { seed, spent: rated.budget.spent, targets: fixTargetsOf(rated), ...(onFound && { onFound }) };
     return withWeaknesses(rated, await weaknesses(sourceOf(input, host.variant), diskFor(input.path, host), search, runtime));
   });
   end?.();

@@ -6,12 +6,14 @@ import type { WeaknessReport } from '../../../features/weaknesses/weakness.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { FoundWeaknesses, WeaknessesResult } from '../../../protocol/weaknesses.js';
 import type { OptimizeJob } from './optimize-job.js';
+import type { FixTargets } from '../../../features/scorecard/fix-targets.js';
 
 /** A search for weaknesses, for a worker thread. */
 export interface WeaknessJob extends Omit<OptimizeJob, 'settings'> {
   readonly weaknesses: true;
   readonly seed: number;
   readonly spent: number;
+  readonly targets?: FixTargets | undefined;
 }
 
 interface Progress {
@@ -23,14 +25,14 @@ export type WeaknessPool = WorkerPool<WeaknessJob, Progress, WeaknessesResult>;
 
 /** Searches in the caller's thread alone, which leaves the other cores to the editor. */
 export function runWeaknessJob(
-  { uri, text, variant = {}, unsaved, seed, spent }: WeaknessJob,
+  { uri, text, variant = {}, unsaved, seed, spent, targets }: WeaknessJob,
   disk: Disk,
   onProgress: (progress: Progress) => void,
 ): Promise<WeaknessesResult> {
   const onFound = (report: WeaknessReport, ratio: number): void => {
     onProgress({ ratio, found: { report } });
   };
-  return weaknesses({ uri, text, variant }, withUnsaved(disk, unsaved), { seed, spent, onFound }).then(
+  return weaknesses({ uri, text, variant }, withUnsaved(disk, unsaved), { seed, spent, targets, onFound }).then(
     (report) => ({ ok: true, report }),
     refused,
   );

@@ -20,7 +20,7 @@ export function addWeaknesses(
 ): void {
   connection.onRequest<WeaknessesResult, unknown>(
     WEAKNESSES,
-    async ({ uri, hash, seed, spent = 0, run }: WeaknessesParams, token: CancellationToken): Promise<WeaknessesResult> => {
+    async ({ uri, hash, seed, spent = 0, targets, run }: WeaknessesParams, token: CancellationToken): Promise<WeaknessesResult> => {
       const signal = sources.signalOf(token);
       const design = await sources.design(uri, token);
       if (!design.ok) return design;
@@ -30,7 +30,7 @@ export function addWeaknesses(
       const unsaved = [...textsOf(file)].map(([each, content]) => ({ uri: each, text: content }));
       const variant = environment === undefined ? {} : { environment };
       const outcome = await pool.run(
-        { uri: file, text, variant, folders: sources.folders(), unsaved, seed, spent, weaknesses: true },
+        { uri: file, text, variant, folders: sources.folders(), unsaved, seed, spent, targets, weaknesses: true },
         (progress) => void connection.sendNotification(PROGRESS, { run, ...progress } satisfies ProgressParams),
         signal,
       );

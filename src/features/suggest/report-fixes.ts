@@ -1,0 +1,91 @@
+// Divides the events of a report among its failing expectations, its losses and its largest risks, the worst first.
+import { groupBy, listed, sum } from '../../base/index.js';
+import type { FixTargets, FlowRisk } from '../scorecard/fix-targets.js';
+import type { ExpectationFix, LossFix, RiskFix } from '../weaknesses/risk-fix.js';
+import type { WeaknessReport } from '../weaknesses/weakness.js';
+import { suggestionFor, type SuggestionOptions } from './index.js';
+import { lossFixOf, riskFixOf, type RiskTask } from './risk-goal.js';
+import { gainText, remarksOf } from './text.js';
+import { overheadOf } from '../weaknesses/prober.js';
+
+export type ReportFixes = Required<Pick<WeaknessReport, 'expectationFixes' | 'lossFixes' | 'riskFixes'>>;
+
+const MOST = { expectations: 3, losses: 2, risks: 5 };
+/** The most of the remaining events for one goal that others follow. */
+const SHARE = 0.6;
+/** Bad seconds a year from which a risk is worth a search. */
+const NOTABLE = 30;
+
+type Options = Pick<SuggestionOptions, 'seed' | 'onProgress'>;
+
+/** Calls `onFixed` after each goal, with the progress from 0 to 1. */
+export async function reportFixes(
+  targets: FixTargets,
+  task: RiskTask,
+  options: Options,
+  onFixed: (fixes: ReportFixes, ratio: number) => void,
+): Promise<ReportFixes> {
+  const failing = targets.failing.slice(0, MOST.expectations);
+  const losses = [...groupBy(targets.losses, ({ store }) => store).values()].flatMap((own) => own.slice(0, 1)).slice(0, MOST.losses);
+  const risks = largestRisks(targets.risks);
+  const count = failing.length + losses.length + risks.length;
+  const expectationFixes: ExpectationFix[] = [];
+  const lossFixes: LossFix[] = [];
+  const riskFixes: RiskFix[] = [];
+  const state = (): ReportFixes => ({ expectationFixes: [...expectationFixes], lossFixes: [...lossFixes], riskFixes: [...riskFixes] });
+  let done = 0;
+  const add = async <Fix>(fixes: Fix[], name: string, search: (own: RiskTask) => Promise<Fix | null>): Promise<void> => {
+    const prober = task.prober.part(++done < count ? SHARE : 1);
+    if (prober.budget.left < overheadOf(task.text.architecture)) return;
+    const fix = await task.skipped.attemptAsync(`the fixes for ${name}`, () => search({ ...task, prober }));
+    if (fix) fixes.push(fix);
+    onFixed(state(), done / count);
+  };
+  for (const each of failing) await add(expectationFixes, each.verdict.text, (own) => expectationFixOf(each, own, options));
+  for (const each of losses) await add(lossFixes, each.fault, (own) => lossFixOf(each, own));
+  for (const [name, rows] of risks) {
+    // A scenario has one fix, also when it both fails and spends the budget.
+    const fix = expectationFixes.find(({ scenario }) => rows.some(({ type, subject }) => type === 'scenario' && subject === scenario));
+    const known = fix && { ...fix, condition: fix.conditions.length > 0 ? listed(fix.conditions) : undefined };
+    await add(riskFixes, name, (own) => riskFixOf(rows, own, known));
+  }
+  return state();
+}
+
+/** The rows of each risk, by its name. A risk without a frequency follows the counted ones. */
+function largestRisks(all: readonly FlowRisk[]): [string, FlowRisk[]][] {
+  const yearly = (rows: readonly FlowRisk[]): number => sum(rows.map(({ secondsPerYear }) => secondsPerYear ?? 0));
+  const harmful = all
+    .filter((each) => each.type !== 'steady' && (each.secondsPerYear ?? each.secondsEach ?? each.lastingShare ?? 0) > 0)
+    .sort((a, b) => yearly([b]) - yearly([a]));
+  return [...groupBy(harmful, ({ type, subject }) => `the ${type} risk of ${subject}`)]
+    .filter(([, rows]) => yearly(rows) >= NOTABLE || (yearly(rows) === 0 && rows[0]?.type !== 'scenario'))
+    .sort(([, a], [, b]) => yearly(b) - yearly(a))
+    .slice(0, MOST.risks);
+}
+
+/** The first edit of `explain`, unless it has no verdict of its own. */
+async function expectationFixOf(
+  { scenario, index, verdict }: FixTargets['failing'][number],
+  { text, prober, skipped }: RiskTask,
+  options: Options,
+): Promise<ExpectationFix | null> {
+  const suggestion = await suggestionFor(text, index, verdict, { ...options, scenario, budget: prober.budget, isFirstOnly: true });
+  skipped.include(suggestion.skipped);
+  const [edit] = suggestion.edits;
+  if (!edit || edit.isEstimate) return null;
+  const { title, steps, price, conditions, changes, replacements } = edit;
+  const sideEffects = remarksOf({ ...edit, conditions: [] });
+  return {
+    scenario,
+    expectation: verdict.text,
+    outcome: gainText(edit),
+    title,
+    steps,
+    price,
+    conditions,
+    ...(sideEffects.length > 0 && { sideEffects }),
+    changes,
+    replacements,
+  };
+}
