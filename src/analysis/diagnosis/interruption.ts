@@ -1,22 +1,25 @@
 // The reason why the loss of one part, or a deployment, fails the requests of a flow.
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { exposureOf, requiredComponents } from '../../catalogue/contracts/call-need.js';
+import { pathTo, rowsOf } from '../../catalogue/contracts/call-table.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import type { Obstacle, StoryEvent } from '../../catalogue/contracts/metrics/story.js';
 import type { Diagnosis, Interruption, Stoppage } from '../../catalogue/contracts/scenarios/diagnosis.js';
 import { componentAt, viewAt, viewsOf } from '../../catalogue/contracts/view.js';
 import { losesPrimary } from '../../catalogue/kinds/recovery/rebuilt-region.js';
 import { recoveryWait } from '../../catalogue/kinds/recovery/waiting-flows.js';
-import { property, type FaultEvent, type Flow } from '../../model/index.js';
+import { property, type FaultEvent, type Flow, type Scenario } from '../../model/index.js';
 import type { Compiled } from '../compile.js';
 import { blockAfter, isStoppedBy, restartingShare } from '../trials/stopped.js';
 import { eventsIn, obstaclesIn, type DiagnosedRun } from './index.js';
+
+type FaultedRun = DiagnosedRun & Pick<Scenario, 'skipsRecovery'>;
 
 /** Seconds by which a reaction may follow the recovery that it explains. A rare flow has its last failure earlier. */
 const SLACK = 10;
 
 /** Undefined for other faults, and when neither the design nor the run shows a mechanism. Without a run, only a stopped component is found. */
-export function interruptionOf(fault: FaultEvent, name: string, compiled: Compiled, run: DiagnosedRun): Diagnosis | undefined {
+export function interruptionOf(fault: FaultEvent, name: string, compiled: Compiled, run: FaultedRun): Diagnosis | undefined {
   const { design } = compiled;
   const flow = design.flows.find((each) => each.name === name);
   if (!flow || fault.fault !== 'fail') return flow && restartOf(fault, compiled, run);
@@ -25,7 +28,9 @@ export function interruptionOf(fault: FaultEvent, name: string, compiled: Compil
   const stopped = path.filter((id) => exposureOf(flow, id) > 0 && isStoppedBy({ compiled }, fault, id));
   const obstacles = obstaclesIn(run, name);
   const plan = viewsOf(design, 'disaster_recovery').find((each) => losesPrimary(each, fault));
-  if (plan && obstacles.length === 0 && recoveryWait(design, fault) > 0) return { type: 'recovery_plan', component: plan.id };
+  const wait = plan ? recoveryWait(design, fault) : 0;
+  const endsEarly = !run.skipsRecovery && (events.at(-1)?.at ?? 0) < fault.at + wait;
+  if (plan && wait > 0 && (obstacles.length === 0 || endsEarly)) return { type: 'recovery_plan', component: plan.id };
   const stoppage = (ids: readonly string[]): Stoppage | undefined => stoppageOf(ids, fault, flow, compiled);
   const required = requiredComponents(flow, design);
   const fatal = stoppage(stopped.filter((id) => required.has(id)));
@@ -33,8 +38,11 @@ export function interruptionOf(fault: FaultEvent, name: string, compiled: Compil
   const recovery = events.findLast((each) => each.type === 'flow_recovered' && each.flow === name)?.at ?? Infinity;
   if (fatal && recovery >= fault.at + (fault.duration ?? Infinity) - SLACK) return fatal;
   const reactions = events.filter(({ at }) => at <= recovery + SLACK).flatMap((each) => reactionOf(each, events));
-  const isOnPath = (each: Interruption): boolean => path.includes('target' in each ? each.target : each.component);
-  return reactions.findLast(isOnPath) ?? stoppage(stopped);
+  const lastAmong = (ids: readonly string[]): Interruption | undefined =>
+    reactions.findLast((each) => ids.includes('target' in each ? each.target : each.component));
+  // Few requests reach a store behind a cache.
+  const uncached = rowsOf(flow).filter((row) => row.isAwaited && pathTo(row).every(({ part }) => part === 'handler'));
+  return lastAmong(uncached.map(({ call }) => call.to)) ?? lastAmong(path) ?? stoppage(stopped);
 }
 
 /** The last component on the way comes first, since it usually has the data. */

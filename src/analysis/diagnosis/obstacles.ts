@@ -1,5 +1,6 @@
 // The reasons why a flow is still down at the end of a run.
 import type { Obstacle, TimedHappening } from '../../catalogue/contracts/metrics/story.js';
+import { namesAllReplicas } from '../../catalogue/contracts/primitives/server.js';
 import {
   isDetached,
   children,
@@ -138,7 +139,7 @@ function missingReactions({ network, runs, window, first, faults, announced, com
     if (!router || router.check || router.passive) return [];
     const { owner: target = '', replicas = 0 } = network.stations[router.station] ?? {};
     const isPartlyDown = lasting.some(
-      (effect) => effect.effect === 'down' && effect.station === router.station && (effect.replicas?.length ?? replicas) < replicas,
+      (effect) => effect.effect === 'down' && effect.station === router.station && !namesAllReplicas(effect.replicas, replicas),
     );
     return isPartlyDown ? [{ type: 'no_health_check', component: router.owner, target }] : [];
   });

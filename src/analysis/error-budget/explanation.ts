@@ -42,7 +42,8 @@ export function trialExplanation(risk: Risk, trials: readonly TrialOutcome[], ow
   if (!worst) return {};
   const { event, trial, run } = worst;
   const seconds = harmOf(worst);
-  const diagnosis = interruptionOf(event, flow, compiledOf(baseline.architecture), run) ?? unobservedOf(risk, worst, seconds, baseline);
+  const told = { stories: run.stories ?? [], skipsRecovery: true } as const;
+  const diagnosis = interruptionOf(event, flow, compiledOf(baseline.architecture), told) ?? unobservedOf(risk, worst, seconds, baseline);
   const bad = (seconds ?? 0) + trial.wait;
   return { ...described(diagnosis), replay: bad > 0 ? replayText(trial.scenario, fullDuration(trial), bad, own) : trialText(trial) };
 }

@@ -1,6 +1,7 @@
 // The machines and the components that a fault stops.
 import { memoiseByObject } from '../../base/index.js';
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
+import { namesAllReplicas } from '../../catalogue/contracts/primitives/server.js';
 import type { FaultEvent } from '../../model/index.js';
 import { distantVotersOf, type Network, type ReplicaSet } from '../../queueing/network/index.js';
 import { effectsOf } from './single-faults.js';
@@ -39,7 +40,9 @@ export function isStoppedBy(design: Design, fault: FaultEvent, component: string
   const stopped = stoppedBy(design, fault);
   const stations = builder.stations(component);
   if (!stations.some((station) => stopped.has(station))) return fault.target.component === component && fault.target.part === null;
-  const isLost = (station: number): boolean => (stopped.get(station) ?? 0) >= builder.stationAt(station).replicas;
+  const downs = effectsOf(fault, design.compiled).filter((each) => each.effect === 'down');
+  const isLost = (station: number): boolean =>
+    downs.some((each) => each.station === station && namesAllReplicas(each.replicas, builder.stationAt(station).replicas));
   const isReplaced = (station: number): boolean => {
     const shard = shardsOf(design.compiled.network).get(station);
     return shard ? !isLost(shard.primary) || !isLost(shard.followers) : builder.stationAt(station).takeover > 0;

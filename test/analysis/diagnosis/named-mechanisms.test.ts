@@ -48,3 +48,12 @@ test('a patient probe and a health check carry the lock service through the loss
   const run = await runOf(text, 'duration: 4m  at 30s: fail east.zone(1)  at 30s: slow locks by 30x for 80s');
   expect(run.flows.item?.availability?.value).toBeGreaterThan(0.99);
 });
+
+test('the loss of a zone neither stops a fleet that can grow, nor moves its clients to another region', async () => {
+  const text = `region eu  region us  users u { rate: 5/s }  dns name { routing: failover  health_check: { interval: 5s, failures: 2 } }
+    app_server web { in: eu  scaling: { min: 3, max: 12 } }  app_server spare { in: us }
+    flow f { u -> name  name -> web  name -> spare }`;
+  const typesAfter = async (target: string) => eventsIn(await runOf(text, `duration: 1m  at 5s: fail ${target}`)).map(({ type }) => type);
+  expect((await typesAfter('eu.zone(2)')).filter((type) => type === 'dns_detected' || type === 'component_down')).toEqual([]);
+  expect(await typesAfter('eu')).toContain('dns_detected');
+});

@@ -160,6 +160,12 @@ function slowReplica(station: number, replica: number, event: FaultEvent, net: N
   return replica < net.stationAt(station).replicas ? [disruption(event, [{ ...slow(station, event), replicas: [replica] }])] : [];
 }
 
+/** True when a fault names each replica that runs at the start. That of a zone also names replicas that an autoscaler could add. */
+export function namesAllReplicas(named: readonly number[] | null, replicas: number): boolean {
+  const running = Math.max(1, replicas);
+  return named === null || new Set(named.filter((each) => each < running)).size === running;
+}
+
 /** Stops the machines of the stations that run in the zone. */
 export function zoneFault(stations: readonly number[], event: FaultEvent, net: NetworkBuilder): readonly Disruption[] {
   const effects = stations.flatMap((station): Effect[] => {

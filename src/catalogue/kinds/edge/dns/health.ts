@@ -2,6 +2,7 @@ import { isKind } from '../../../../model/index.js';
 import type { Disruption } from '../../../../queueing/network/index.js';
 import type { NetworkBuilder } from '../../../contracts/behaviour.js';
 import { ownerRole } from '../../../contracts/primitives/network-builder.js';
+import { namesAllReplicas } from '../../../contracts/primitives/server.js';
 import { hasTrait } from '../../../contracts/traits.js';
 
 /** A period in seconds after the start. It contains `from` and not `to`. */
@@ -75,6 +76,9 @@ function isUnavailable(station: number, losses: readonly Loss[], net: NetworkBui
   const own = losses.filter((loss) => loss.station === station);
   return (
     own.some(({ replicas }) => replicas === null) ||
-    new Set(own.flatMap(({ replicas }) => replicas ?? [])).size >= Math.max(1, net.stationAt(station).replicas)
+    namesAllReplicas(
+      own.flatMap(({ replicas }) => replicas ?? []),
+      net.stationAt(station).replicas,
+    )
   );
 }
