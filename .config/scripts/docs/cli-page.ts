@@ -99,7 +99,7 @@ The title says when the design could not be solved (exit code 64), or when a sim
 [The report](report.md) describes the aspects, their verdicts and the marks of faults. [Weaknesses](weaknesses.md) describes the search and its JSON.
 
 **JSON.** \`lines\` has the aspects in the order of that page. Each has a \`verdict\` (\`grade\`: \`good\`, \`warning\`, \`bad\` or \`unrated\`; \`headline\`; \`sentence\`), \`figures\` (\`name\`, and \`figure\` with \`value\`, \`unit\`, \`accuracy\` and \`method\`) and \`heldBackBy\` (\`component\`, \`why\`, \`file\`, \`line\`), the worst
-first. A load limit that is a lower bound has \`atLeast\` and no value. \`expectations\` has the verdicts of \`solve\`, \`firstSteps\` the things to do first, [\`errorBudget\`](error-budget.md#json) the risks of each flow, and each fault its \`scenario\` as text. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`. In \`partitions\`, \`uncounted\` names the fields that no run has counted: their 0 is only a lower bound.
+first. A load limit that is a lower bound has \`atLeast\` and no value. \`expectations\` has the verdicts of \`solve\`, [\`risks\`](report.md#the-ranked-list) the ranked list, [\`errorBudget\`](error-budget.md#json) the risks of each flow, and each fault its \`scenario\` as text. The tables are in \`growth\`, \`faults\`, \`stores\`, \`partitions\` and \`strategies\`. In \`partitions\`, \`uncounted\` names the fields that no run has counted: their 0 is only a lower bound.
 
 \`scenarios\` has the \`name\`, \`file\`, \`line\`, \`passed\` and \`expectations\` of each scenario of the design, and a \`problem\` for one without a run.
 

@@ -20,7 +20,8 @@ export function mostUrgentFirst(budgets: readonly FlowBudget[]): FlowBudget[] {
 
 export function ceilingText({ ceiling }: FlowBudget): string {
   // Three digits of the missing share, so that a ceiling near an objective differs from it.
-  return `at most ${Number((100 - Number((100 * (1 - ceiling)).toPrecision(3))).toFixed(5))}%`;
+  const percent = Number((100 - Number((100 * (1 - ceiling)).toPrecision(3))).toFixed(5));
+  return percent < 100 ? `at most ${percent}%` : 'up to 100%';
 }
 
 export function objectiveText({ allowedSeconds }: NonNullable<FlowBudget['objective']>): string {

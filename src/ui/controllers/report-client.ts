@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { DESIGN_HASH, REPORT, SOURCE, type ReportParams } from '../../protocol/designs.js';
+import { DESIGN_FILES, DESIGN_HASH, REPORT, type ReportParams } from '../../protocol/designs.js';
 import type { FromReport, LatencyChoice, ReportContent, ReportSource, ReportState } from '../../protocol/reports.js';
 import { scorecardMarkdown } from '../../features/scorecard/print.js';
 import type { RankedRisk } from '../../features/scorecard/risks/ranked-risk.js';
@@ -198,14 +198,18 @@ export class ReportClient {
     return content?.about === 'scorecard' ? content.card.risks.find((each) => each.id === id) : undefined;
   }
 
+  async #textOf(uri: string): Promise<string | undefined> {
+    return (await this.services.connection.request(DESIGN_FILES, { uri })).files[0]?.text;
+  }
+
   async #applyFix(id: string): Promise<void> {
     const replacements = this.#risk(id)?.fix?.replacements ?? [];
     const searched = this.#state.source?.searched;
     if (!searched || replacements.length === 0) return;
-    const { editor, connection, dialogs } = this.services;
+    const { editor, dialogs } = this.services;
     await this.host.openDocument();
     const result = await applyRequested(editor, async () => {
-      const text = await connection.request(SOURCE, { uri: searched.uri });
+      const text = await this.#textOf(searched.uri);
       // A replay only appends to the text, which moves no replacement.
       return text?.startsWith(searched.text)
         ? { ok: true, component: null, edit: { changes: { [searched.uri]: [...replacements] } } }
@@ -229,7 +233,7 @@ export class ReportClient {
   /** Returns true when the design has the scenario. */
   async #addScenario(scenario: string): Promise<boolean> {
     const { editor, connection, dialogs } = this.services;
-    const text = await connection.request(SOURCE, { uri: this.#state.source?.searched?.uri ?? this.uri });
+    const text = await this.#textOf(this.#state.source?.searched?.uri ?? this.uri);
     if (text?.includes(scenario.slice(0, scenario.indexOf('{') + 1))) return true;
     const result = await applyRequested(editor, () => connection.request(ADD_SCENARIO, { uri: this.uri, scenario }));
     if (!result.ok) {

@@ -11,6 +11,7 @@ import { solve } from '../../../src/api/solve.js';
 import { reportPage } from '../../support/panel-pages.js';
 import { comparePlans, titlesOf } from '../../../src/features/report/index.js';
 import { systemSummaryOf } from '../../../src/features/report/systems.js';
+import { withWeaknesses } from '../../../src/features/scorecard/with-weaknesses.js';
 import type { ReportContent, ReportState } from '../../../src/protocol/reports.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { LOST_UPDATE, RETRY_STORM } from '../../features/weaknesses/designs.js';
@@ -114,9 +115,9 @@ test('the scorecard has a verdict for each quality, links to components by title
   expect(await page.locator('.row').count()).toBe(7);
   const faults = row('Fault tolerance');
   expect(await faults.getByRole('img').getAttribute('aria-label')).toBe('Fails');
-  expect(await faults.locator('.summary').textContent()).toContain(`The loss of one machine of ${TITLE} (api) stops a flow`);
   expect(await faults.locator('.entries').count()).toBe(0);
   await faults.getByRole('button', { expanded: false }).press('Enter');
+  expect(await faults.locator('.reason').textContent()).toContain(`The loss of one machine of ${TITLE} (api) stops a flow`);
   await faults.getByRole('button', { name: 'Orders (db)' }).click();
   expect(await lastMessage()).toEqual({ type: 'reveal', component: 'db' });
   expect(await page.locator('img').count()).toBe(0);
@@ -124,9 +125,7 @@ test('the scorecard has a verdict for each quality, links to components by title
 
 test('the scorecard ranks the risks of a flow in minutes a year', async () => {
   await show(scorecard);
-  expect(await page.getByRole('region', { name: 'Error budget' }).textContent()).toMatch(
-    /Place an order.*api.*5,2\d\d min.*Orders.*11 min/,
-  );
+  expect(await page.getByRole('region', { name: 'Risks' }).textContent()).toMatch(/Place an order.*api.*5,2\d\d min.*Orders.*11 min/);
 });
 
 test('the solved rows stand below the progress, and the runs that a budget leaves out are named', async () => {
@@ -135,22 +134,27 @@ test('the solved rows stand below the progress, and the runs that a budget leave
   await show({ ...scorecard, card: await solvedScorecard(solved) }, { ratio: 0.1, source: { uri: '', version: '', measured: null } });
   expect(await row('Scalability').textContent()).toContain('50% busy');
   expect(await page.locator('.grade.unrated').count()).toBeGreaterThan(3);
-  expect(await page.locator('main').textContent()).not.toMatch(/Good|Copy as Markdown|Weaknesses/);
+  expect(await page.locator('main').textContent()).not.toMatch(/Good|Copy as Markdown|reaches/);
   await show({ ...scorecard, card: await measure(solved, {}, { budget: 1 }) });
   expect(await page.getByText('The budget of').textContent()).toContain('fail db.primary');
 });
 
-test('the weaknesses arrive below the scorecard, can be stopped, and each offers its scenario', async () => {
+test('the search passes nothing before its end, and a row offers its replay and the edit of its fix', async () => {
   if (scorecard.about !== 'scorecard') throw new Error('no scorecard');
-  const section = page.getByRole('region', { name: 'Weaknesses' });
   await show(scorecard, { searchRatio: 0 });
-  expect(await section.textContent()).not.toMatch(/None found|not searched/);
-  await section.getByRole('button', { name: 'Stop' }).click();
+  expect(await page.locator('main').textContent()).not.toMatch(/Good|No tested fix/);
+  await page.getByRole('button', { name: 'Stop' }).click();
   expect(await lastMessage()).toEqual({ type: 'stop' });
-  await show({ ...scorecard, card: { ...scorecard.card, ...(await searched(RETRY_STORM)) } });
-  expect(await section.textContent()).toMatch(/Retry storm.*a lasting outage.*Fix: Set retry_budget.*Tried \d+ faults/s);
-  await section.getByRole('button', { name: 'Add as Scenario' }).click();
-  expect(await lastMessage()).toEqual({ type: 'scenario', weakness: 'retry-storm/api' });
+  const source = { uri: '', version: '', measured: { hash: '', markdown: '' }, searched: { uri: '', text: RETRY_STORM } };
+  await show({ ...scorecard, card: withWeaknesses(scorecard.card, await searched(RETRY_STORM)) }, { source });
+  const storm = page.locator('.risk', { hasText: 'Retry storm' });
+  expect(await storm.textContent()).toMatch(/a lasting outage.*Fix: Set retry_budget.*same cost/s);
+  await storm.getByRole('button', { name: 'Preview' }).click();
+  expect(await storm.locator('ins').textContent()).toMatch(/retries: 3.*retry_budget/);
+  for (const name of ['Replay', 'Apply']) {
+    await storm.getByRole('button', { name }).click();
+    expect(await lastMessage()).toEqual({ type: name.toLowerCase(), risk: 'weakness/retry-storm/api' });
+  }
   expect(await page.locator('img').count()).toBe(0);
 });
 
@@ -271,7 +275,7 @@ test('the scorecard lists a failing scenario of the design with its cause', asyn
   const architecture = await design(`${TEXT}\nscenario dies "${TITLE}" { duration: 20s  at 5s: fail db  expect errors(order) < 1% }`);
   const card = await measure(solve(architecture), {}, { budget: 500_000 });
   await show({ about: 'scorecard', name: 'shop', title: null, titles: titlesOf(architecture), card });
-  expect(await page.getByRole('region', { name: 'Scenarios' }).textContent()).toMatch(/<img.*fails.*errors\(order\).*fail at db/);
-  expect(await page.getByRole('region', { name: 'Weaknesses' }).textContent()).toContain('The scenario dies fails.');
+  expect(await page.locator('.scenarios').textContent()).toMatch(/<img.*fails.*errors\(order\).*fail at db/);
+  expect(await page.getByRole('region', { name: 'Risks' }).textContent()).toContain('The scenario dies fails.');
   expect(await page.locator('.headline.good, img').count()).toBe(0);
 });

@@ -111,12 +111,12 @@ test('stored runs and stored answers give the same scorecard, and each input has
     expect(gradesOf(await scorecard(solved, {}, { budget: 1 })).slice(1)).not.toContain('good');
   }));
 
-test('the command prints the solved rows first and the same bytes again, and its search shares the budget', () =>
+test('the command prints the same bytes again, and its search shares the budget', () =>
   withStore(async () => {
     const { spandrel } = workspace({ 'a.arch': TEXT });
     const report = (args = '') => counting(() => withoutThreads(() => spandrel(`report a.arch --budget 1${args}`)));
     const [cold, warm] = [await report(), await report()];
-    expect(cold.result.out).toMatch(/^a: solved.*at a time.*a: scorecard, incomplete.*the budget of events has ended/s);
+    expect(cold.result.out).toMatch(/^a: scorecard, incomplete.*the budget of events has ended/s);
     expect(cold.events).toBeLessThan(1.2e6);
     expect([warm.result.out, warm.result.exit, warm.events]).toEqual([cold.result.out, 0, 0]);
     expect((await report(' --seed 2')).events).toBeGreaterThan(0);

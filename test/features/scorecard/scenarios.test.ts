@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scorecard, scorecardScenarios, solvedScorecard } from '../../../src/api/scorecard.js';
+import { scorecard, solvedScorecard } from '../../../src/api/scorecard.js';
 import { solve } from '../../../src/api/solve.js';
 import { verdictsOfRuns } from '../../../src/api/verdicts-of-runs.js';
 import {
@@ -9,6 +9,8 @@ import {
   scorecardText,
   type Scorecard,
 } from '../../../src/features/scorecard/index.js';
+import { reportScheduler } from '../../../src/api/report-budget.js';
+import { judgeScenarios } from '../../../src/features/scorecard/scenario-runs.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { counting, withStore } from '../../support/store.js';
 
@@ -31,7 +33,7 @@ test('a failing scenario fails its aspect, leaves none good, and is in every for
   expect([aspects(card, 'bad'), aspects(card, 'good')]).toEqual([['fault tolerance'], []]);
   expect(card.firstSteps[0]?.fix).toContain('--scenario dies');
   for (const print of [scorecardSummary, scorecardText, scorecardMarkdown, scorecardHtml]) {
-    expect(print(card, String)).toMatch(/1 scenario fails.*Scenarios.*dies.*fail at api/s);
+    expect(print(card, String)).toMatch(/The scenario dies fails.*fail at api.*1 scenario fails/s);
     expect(print(card, String)).not.toContain('The design survives the loss');
   }
 });
@@ -45,10 +47,13 @@ test('the verdicts and the stored runs are those of solve', () =>
   withStore(async () => {
     const solved = await solvedWith(dies('99%'));
     const [run] = await verdictsOfRuns(solved, { scenario: 'dies', simulate: 'undecided' });
-    const { result, events } = await counting(() => scorecardScenarios(solved.architecture));
+    const scheduler = reportScheduler(solved.architecture, {});
+    const simulate = ({ architecture, judges, ...settings }, share) =>
+      scheduler.run({ architecture, judges, settings: { ...settings, seed: 1 }, threads: 1, events: Infinity }, share);
+    const { result, events } = await counting(() => judgeScenarios(solved.architecture, simulate, scheduler.budget));
     expect(run?.expectations).toMatchObject(result.scenarios[0]!.expectations);
     expect(events).toBe(0);
-    expect(result.spent).toBeGreaterThan(0);
+    expect(scheduler.budget.spent).toBeGreaterThan(0);
   }));
 
 test('a scenario beyond the budget is named, and passes nothing', async () => {

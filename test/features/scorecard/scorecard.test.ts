@@ -285,7 +285,7 @@ describe('verdicts', () => {
       /^good \| 1\.5\d× the load \| `p99\(f\) < 200ms` fails at .* when `s` is 77% busy\.$/,
     );
     expect(verdict(queue, 'fault tolerance')).toBe('bad | survives 0 of 1 fault | The loss of one machine of `s` stops a flow.');
-    expect(verdict(queue, 'availability')).toMatch(/^warning \| 99% uptime \| `f` is down for 3d 16h a year because of `s`\.$/);
+    expect(verdict(queue, 'availability')).toMatch(/^warning \| at most 99% \| Failures of `f` take 5,2\d\d min a year\.$/);
     expect(verdict(queue, 'consistency')).toMatch(/^unrated/);
     expect(verdict(queue, 'efficiency')).toMatch(/^good \| \$100\/mo/);
   });
@@ -331,9 +331,7 @@ describe('verdicts', () => {
       },
     });
     expect(aborted.lines.filter(({ verdict: { grade } }) => grade === 'good').map(({ aspect }) => aspect)).toEqual(['scalability']);
-    expect(verdict(aborted, 'fault tolerance')).toBe(
-      'unrated | survives 0 to 1 of 1 fault | The outcome of `fail s.replica(1)` is not known.',
-    );
+    expect(verdict(aborted, 'fault tolerance')).toBe('unrated | 1 fault not decided | The outcome of `fail s.replica(1)` is not known.');
     expect(scorecardText(aborted, () => 'a.arch')).toMatch(/\? {2}fail s\.replica\(1\) {2}\? {2}\? +not known/);
   });
 
@@ -350,7 +348,7 @@ describe('verdicts', () => {
       'region r "us-east-1" { zones: 2 } users u { rate: 40/s } app_server a { in: r  replicas: 2 } flow f { u -> a }',
     );
     expect(verdict(zoned, 'fault tolerance')).toMatch(/^warning \| survives 3 of 4 .* not of the region `r`/);
-    expect(verdict(zoned, 'availability')).toMatch(/^unrated .* set `mtbf`/);
+    expect(verdict(zoned, 'availability')).toMatch(/^good \| at most 99\.99/);
   });
 
   test('a design without requests gets no good grade for its behaviour', async () => {

@@ -18,9 +18,15 @@ test('report lists weaknesses, which do not change its exit code', async () => {
   const weaknesses = [{ id: 'retry-storm/api', file: 'storm.arch', line: 2 }];
   expect(await spandrel('report storm.arch --format json')).toMatchObject({ exit: 0, json: { weaknesses, search: { leftOut: [] } } });
   const { out } = await spandrel('report storm.arch');
-  expect(out).toMatch(/fault tolerance +Review.*has\s+a\s+weakness:\s+retry\s+storm/s);
-  expect(out).toMatch(/Weaknesses.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
+  expect(out).toMatch(/fault tolerance +Review +retry storm/);
+  expect(out).toMatch(/1 +Retry storm at api: lasting outage.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
   expect((await spandrel('report storm.arch --format json --no-search')).json).not.toHaveProperty('weaknesses');
+});
+
+test('report --replay runs the scenario of a row', async () => {
+  const out = expect.stringMatching(/^scenario retry_storm_api.*retries\s+keep\s+api\s+overloaded/is);
+  expect(await spandrel('report storm.arch --replay 1')).toMatchObject({ exit: 0, out });
+  expect((await spandrel('report storm.arch --replay 99')).err).toContain('the list has no row 99');
 });
 
 test.each([

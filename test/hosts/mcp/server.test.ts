@@ -240,7 +240,8 @@ describe('simulate', () => {
   });
 
   test('check lists weaknesses on request, each with a scenario that fails', async () => {
-    const { weaknesses: [storm] = [], summary } = await mcp.call('check', { text: RETRY_STORM, weaknesses: true });
+    const { weaknesses: [storm] = [], risks, summary } = await mcp.call('check', { text: RETRY_STORM, weaknesses: true });
+    expect(risks?.[0]).toMatchObject({ text: expect.stringMatching(/^Retry storm/), fix: { edits: storm?.fix?.edits } });
     expect(summary).toMatch(/Tried \d+ faults/);
     expect(storm?.fix?.edits[0]?.new).toContain('retry_budget');
     const { expectations } = await mcp.call('simulate', { text: RETRY_STORM, add: storm?.scenario, scenario: 'retry_storm_api' });

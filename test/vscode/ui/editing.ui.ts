@@ -189,7 +189,7 @@ test('a reloaded window restores the diagram with its edge routing, also from a 
   const saved = (): string => readFileSync(path.join(code.folder, 'first.arch'), 'utf8');
   await expect.poll(saved, { timeout: 30_000 }).toMatch(/replicas: 7[\s\S]*"Pages"/);
   await code.command('Spandrel: Show Scorecard');
-  await code.pageWith('#report .weaknesses');
+  await code.pageWith('#report .risk.is-outage');
   await code.restore('Spandrel first.arch', 'fault tolerance', pathToFileURL(path.join(code.folder, 'first.arch')).href);
   const tabs = code.page.locator('.tab', { hasText: 'Spandrel first.arch' });
   await tabs.first().waitFor({ timeout: 60_000 });

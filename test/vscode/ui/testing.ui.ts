@@ -217,10 +217,10 @@ test('the status bar shows a running simulation and stops it on a click', async 
 test('the scorecard opens beside the source with its measurements', async () => {
   await code.openBeside('first.arch');
   await code.command('Spandrel: Show Scorecard');
-  const page = await code.pageWith('#report .weaknesses');
+  const page = await code.pageWith('#report .risk.is-outage');
   await expect.poll(() => page.getByRole('heading', { level: 2 }).count()).toBe(9);
-  expect(await page.getByRole('heading', { level: 2, name: 'Error budget' }).count()).toBe(1);
-  await page.locator('.summary .link').first().click();
+  expect(await page.getByRole('heading', { level: 2, name: 'Risks, the worst first' }).count()).toBe(1);
+  await page.locator('.risk .title .link').first().click();
   await expect.poll(() => code.cursor.textContent()).toMatch(/selected/);
   expect(code.complaints).toEqual([]);
 });

@@ -23,13 +23,13 @@ export function searchedRows(known: readonly RankedRisk[], report: WeaknessRepor
   return [...rows.filter((row) => !follows(row)), ...report.weaknesses.map(weaknessRow), ...rows.filter(follows)];
 }
 
-function testedFixOf(row: RankedRisk, { riskFixes = [], expectationFixes = [] }: WeaknessReport): RowFix | undefined {
+function testedFixOf(row: RankedRisk, { riskFixes = [], expectationFixes = [], lossFixes = [] }: WeaknessReport): RowFix | undefined {
   const ofRisk = riskFixes.find(({ risks }) => risks.some((risk) => row.covers.includes(riskId(risk))));
   const ofVerdict = expectationFixes.find(({ scenario, expectation }) =>
     scenario === null ? row.covers.includes(`expectation/${expectation}`) : row.scenarios.includes(scenario),
   );
   // A failing scenario keeps the fix that `explain` gives for it.
-  const fix = ofVerdict ?? ofRisk;
+  const fix = ofVerdict ?? ofRisk ?? lossFixes.find(({ store }) => row.covers.includes(dataId('lost_writes', store)));
   const saved = fix?.title === ofRisk?.title ? ofRisk?.saved.find(({ flow }) => flow === row.flows[0]) : undefined;
   return fix && { ...rowFix(fix), ...(saved && { saved: { secondsPerYear: saved.secondsPerYear, secondsEach: saved.secondsEach } }) };
 }
