@@ -4,7 +4,7 @@ import type { Mechanism, Weakness, WeaknessReport } from '../weaknesses/weakness
 import { MECHANISM_LABELS } from '../weaknesses/wording.js';
 import { worstAnomalies } from './anomalies.js';
 import type { Aspect, Scorecard, ScoreLine } from './card.js';
-import { isUncounted, ranking } from './risks/ranking.js';
+import { isUncounted, isWeakness, ranking } from './risks/ranking.js';
 import { searchedRows } from './risks/searched-rows.js';
 
 /** All other mechanisms concern the fault tolerance. */
@@ -31,7 +31,7 @@ export function withWeaknesses(card: Scorecard, found: WeaknessReport): Scorecar
   const ranked = ranking(searchedRows(card.risks, report));
   const lines = card.lines.map((line): ScoreLine => {
     const { grade, headline, sentence } = line.verdict;
-    if (line.aspect === 'availability' && grade === 'good' && ranked.risks.some(isUncounted))
+    if (line.aspect === 'availability' && grade === 'good' && ranked.risks.filter(isWeakness).some(isUncounted))
       return { ...line, verdict: verdictOf('unrated', headline, `${sentence} Some risks lack a frequency.`) };
     const worst = all.find(({ mechanism }) => (ASPECTS[mechanism] ?? 'fault tolerance') === line.aspect);
     const isWithheld = grade === 'unrated' && card.scenarios.some(({ passed }) => passed !== true);

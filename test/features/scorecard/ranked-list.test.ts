@@ -55,7 +55,7 @@ test('three zones of two flows are one row, one part of the bar and one fix', ()
   expect(card.risks).toMatchObject([{ flows: ['f', 'g'], secondsPerYear: 72_000 }]);
   expect(barOf(card)).toMatchObject({ parts: [{ rank: 1, width: 1 }], mark: { at: 0.438 } });
   expect(scorecardSummary(card, String)).toMatch(
-    /f misses its objective of 99\.9%.*a zone of r: 1,200 min.*saves 1,000 min a year; \+\$45/s,
+    /f misses its objective of 99\.9%.*a zone of r · 1,200 min.*saves 1,000 min a year; \+\$45/s,
   );
 });
 
@@ -69,7 +69,7 @@ test.each([
 
 test('an objective is reached only without a risk that the budget lacks', () => {
   const card = cardOf({ errorBudget: [budget([risk('machine', 'api', 11)])] });
-  expect(answerOf(card)).toMatchObject({ grade: 'good', headline: '`f` reaches its objective of 99.9%.' });
+  expect(answerOf(card)).toMatchObject({ grade: 'good', headline: 'The flow `f` reaches its objective of 99.9%.' });
   const weak = withWeaknesses(card, { weaknesses: [storm], search });
   expect([answerOf(weak).grade, weak.lines[0]?.verdict.grade]).toEqual(['unrated', 'unrated']);
 });

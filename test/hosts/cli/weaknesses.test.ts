@@ -19,7 +19,7 @@ test('report lists weaknesses, which do not change its exit code', async () => {
   expect(await spandrel('report storm.arch --format json')).toMatchObject({ exit: 0, json: { weaknesses, search: { leftOut: [] } } });
   const { out } = await spandrel('report storm.arch');
   expect(out).toMatch(/fault tolerance +Review +retry storm/);
-  expect(out).toMatch(/1 +Retry storm at api: lasting outage.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
+  expect(out).toMatch(/1 +Retry storm at api · lasting outage.*A pause of api.*Fix: Set retry_budget.*Tried \d+ faults/s);
   expect((await spandrel('report storm.arch --format json --no-search')).json).not.toHaveProperty('weaknesses');
 });
 

@@ -40,7 +40,7 @@ export function riskLines(card: Scorecard, label: Label, extent: 'short' | 'full
   const bar = barOf(card);
   const shown = extent === 'short' ? firstRows(card.risks) : card.risks;
   const rows = shown.flatMap((row, index) => {
-    const [first = '', ...others] = block(`${row.title}: ${row.harm}`, 5, style.heading);
+    const [first = '', ...others] = block(`${row.title} · ${row.harm}`, 5, style.heading);
     return [
       `${String(index + 1).padStart(3)}  ${first.trimStart()}`,
       ...others,
@@ -66,7 +66,7 @@ export function risksMarkdown(card: Scorecard, label: Label, titles?: Titles): s
   const bar = barOf(card);
   const items = card.risks.map((row, index) =>
     [
-      `${index + 1}. **${text(row.title)}: ${text(row.harm)}**`,
+      `${index + 1}. **${text(row.title)} · ${text(row.harm)}**`,
       text(`${explanationOf(row, card)} (${label(row.file)}:${row.line})`.trim()),
       text(fixSentence(row)),
     ].join('\\\n    '),

@@ -4,7 +4,7 @@ import { RISK_CLASSES, type RankedRisk } from './ranked-risk.js';
 
 const FIRST_SCREEN = 5;
 const FIRST_STEPS = 3;
-/** The bad seconds that stand for an outage which needs an operator, and for a broken expectation without failed requests (our estimates). */
+/** The bad seconds that stand for an outage which needs an operator, and for other harm without a measured time (our estimates). */
 const UNMEASURED = { lasting: 3600, broken: 60 };
 /** After this many outages with a frequency, as many without one follow. */
 const TURN = 2;
@@ -33,12 +33,21 @@ function merged(candidates: readonly RankedRisk[]): RankedRisk[] {
   const rows: RankedRisk[] = [];
   const places = new Map<string, number>();
   for (const row of candidates) {
-    const [at = rows.length] = row.covers.flatMap((id) => places.get(id) ?? []);
+    const [at = rows.length] = row.covers.flatMap((id) => places.get(id) ?? []).filter((index) => !areDistinct(rows[index] ?? row, row));
     const known = rows[at];
     rows[at] = known ? joined(known, row) : row;
     for (const id of row.covers) if (!places.has(id)) places.set(id, at);
   }
   return rows;
+}
+
+export function isWeakness({ id }: RankedRisk): boolean {
+  return id.startsWith('weakness/');
+}
+
+/** The search has already merged its equal weaknesses, and the minutes of two risks add up. */
+function areDistinct(...pair: readonly RankedRisk[]): boolean {
+  return pair.every((row) => row.class === 'outage') && (pair.every(isWeakness) || !pair.some(isUncounted));
 }
 
 function joined(first: RankedRisk, second: RankedRisk): RankedRisk {
@@ -63,16 +72,14 @@ function joined(first: RankedRisk, second: RankedRisk): RankedRisk {
 /** A risk without a frequency ranks as if it came once a year. A failing scenario is a stated requirement, and ranks as a lasting outage. */
 function weightOf({ secondsPerYear, secondsEach, lastingShare, scenarios, expectations }: RankedRisk): number {
   const required = scenarios.length > 0 ? UNMEASURED.lasting : 0;
-  const broken = expectations.length > 0 ? UNMEASURED.broken : 0;
+  const broken = expectations.length > 0 || secondsEach === null ? UNMEASURED.broken : 0;
   return secondsPerYear ?? Math.max(secondsEach ?? 0, lastingShare * UNMEASURED.lasting, required, broken);
 }
 
 function byHarm(outages: readonly RankedRisk[]): RankedRisk[] {
   const sorted = outages.toSorted((a, b) => weightOf(b) - weightOf(a));
   const counted = sorted.filter((row) => !isUncounted(row));
-  const serious = sorted.filter(
-    (row) => row.scenarios.length > 0 || (isUncounted(row) && (row.lastingShare > 0 || row.id.startsWith('weakness/'))),
-  );
+  const serious = sorted.filter((row) => row.scenarios.length > 0 || (isUncounted(row) && (row.lastingShare > 0 || isWeakness(row))));
   const next = counted[TURN];
   const head = next ? sorted.slice(0, sorted.indexOf(next)) : sorted;
   return [...new Set([...head, ...serious.slice(0, TURN), ...sorted])];

@@ -7,7 +7,7 @@ import { verdictOf, type Verdict } from '../../report/verdict.js';
 import type { Scorecard } from '../card.js';
 import { ceilingText, isOverspent, objectiveText } from '../error-budget.js';
 import { failingScenariosText } from '../wording.js';
-import { riskId, type RankedRisk, type RowFix } from './ranked-risk.js';
+import { capitalised, riskId, type RankedRisk, type RowFix } from './ranked-risk.js';
 import { isUncounted, searchAdvice } from './ranking.js';
 
 const OBJECTIONS: Readonly<Partial<Record<RankedRisk['class'], string>>> = {
@@ -30,13 +30,13 @@ export function answerOf({ errorBudget, risks, lines, scenarios }: Scorecard): V
   const [low, high] = range.map((seconds) => minutesText(seconds));
   const open = risks.filter(isUncounted).length;
   const spent = `Failures take ${minutesText(secondsPerYear)} a year${low === high ? '' : ` (${low ?? ''} to ${high ?? ''})`}`;
-  const scope = `Not counted: ${open > 0 ? `${counted(open, 'risk')} of the list, ` : ''}bugs, mistakes of operators and unstated deployments.`;
-  if (!objective) return answer(`\`${flow}\` is available ${ceilingText(budget)}, and has no objective.`, `${spent}. ${scope}`);
+  const scope = `Not counted: ${open > 0 ? `${counted(open, 'risk')} of the list, ` : ''}bugs and mistakes of operators.`;
+  if (!objective) return answer(`The flow \`${flow}\` is available ${ceilingText(budget)}, and has no objective.`, `${spent}. ${scope}`);
   const others = errorBudget.filter(isOverspent).length - 1;
   const also = others > 0 ? `, like ${counted(others, 'other flow')}` : '';
   const within = grade === 'good' && objection === '' ? 'reaches' : 'may reach';
   return answer(
-    `\`${flow}\` ${isOverspent(budget) ? 'misses' : within} its objective of ${objectiveText(objective)}${also}.`,
+    `The flow \`${flow}\` ${isOverspent(budget) ? 'misses' : within} its objective of ${objectiveText(objective)}${also}.`,
     `${spent}, so it is available ${ceilingText(budget)}. ${scope}`,
   );
 }
@@ -77,11 +77,11 @@ export function barOf({ errorBudget: [budget], risks }: Scorecard): BudgetBar | 
 /** The cause of a row, its frequency, and the requirements that it breaks. */
 export function explanationOf(row: RankedRisk, { errorBudget }: Pick<Scorecard, 'errorBudget'>): string {
   const { id, cause, basis, secondsPerYear, flows, expectations, scenarios } = row;
-  const broken = secondsPerYear === null ? expectations.filter((text) => id !== `expectation/${text}`) : [];
+  // An outage of minutes breaks every expectation of its flows.
+  const broken = row.class === 'failing' || (secondsPerYear ?? 0) < 60 ? expectations.filter((text) => id !== `expectation/${text}`) : [];
   const sentences = [
-    cause?.replace(/^(?:the|an?|no|its?|in|all|each|every|after|without|only|one|requests|retries)(?= )/, (word) =>
-      word.replace(/^./, (first) => first.toUpperCase()),
-    ),
+    // A name keeps its spelling.
+    cause?.replace(/^(?:the|an?|no|its?|in|all|each|every|after|without|only|one|requests|retries)(?= )/, capitalised),
     basis,
     secondsPerYear !== null && flows[0] !== errorBudget[0]?.flow && `The minutes are those of \`${flows[0] ?? ''}\``,
     broken.length > 0 && `It breaks \`${broken.join('`, `')}\``,

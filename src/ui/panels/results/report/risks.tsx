@@ -90,8 +90,9 @@ function Item({ row, rank, colour, card, phase }: ItemProps): JSX.Element {
       <p class="note">
         <Sentence text={explanationOf(row, card)} />
       </p>
+      {fix ? <Fix {...fix} /> : null}
       <div class="risk-fix">
-        {fix ? <Fix {...fix} /> : <p class="note">{phase === 'done' ? 'No tested fix.' : ''}</p>}
+        {fix ? <p class="facts">{fixFacts(fix).join(' · ')}</p> : <p class="note">{phase === 'done' ? 'No tested fix.' : ''}</p>}
         <span class="risk-actions">
           {hasSource && edit.length > 0 ? (
             <Button kind="primary" title="Make this edit and measure again" onPress={sender('apply')}>
@@ -122,7 +123,7 @@ function Item({ row, rank, colour, card, phase }: ItemProps): JSX.Element {
 function Fix(fix: RowFix): JSX.Element {
   return (
     <p>
-      <b>Fix:</b> <Sentence text={fix.title} /> <span class="facts">{fixFacts(fix).join(' · ')}</span>
+      <b>Fix:</b> <Sentence text={fix.title} />
       {fix.remarks.length > 0 ? (
         <span class="note remarks">
           <Sentence text={fix.remarks.join('; ')} />
