@@ -81,7 +81,12 @@ export function soonerRedelivery(site: Site): Lever[] {
 }
 
 export function deadLetters(site: Site): Lever[] {
-  return viewAt(site.architecture, site.component, 'message_queue')?.dead_letter === undefined ? soonerDeadLetters(site, [3]) : [];
+  if (viewAt(site.architecture, site.component, 'message_queue')?.dead_letter !== undefined) return [];
+  // Unlike a poison message, these messages would succeed later.
+  return soonerDeadLetters(site, [3]).map((lever) => ({
+    ...lever,
+    options: lever.options.map((each) => ({ ...each, dropsResult: true })),
+  }));
 }
 
 /** Each delivery of a poison message does harm, so fewer of them help also where dead letters exist. */
@@ -94,7 +99,6 @@ export function soonerDeadLetters(site: Site, limits: readonly number[] = [3, 2,
     .map((limit): Option => ({
       ...joined([...added, ...onComponent(site, queue.id, { max_receives: String(limit) })]),
       condition: 'somebody processes the dead letters later',
-      dropsResult: true,
     }));
   return choices(queue.id, 'dead_letter', options);
 }

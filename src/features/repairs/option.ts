@@ -12,6 +12,8 @@ export interface Option {
   readonly condition?: string | undefined;
   /** Its costs besides money, and its own ways to fail. */
   readonly tradeOffs?: readonly string[];
+  /** True when it works against the mechanism that a run has shown. Other edits only make room for that mechanism. */
+  readonly removesCause?: true;
   /** True when a new component answers in place of the callee. That hides any fault, so it follows the settings. */
   readonly isSubstitute?: true;
   /** True when the request no longer gets a result. That removes any delay and any failure, so it is the last choice. */

@@ -38,13 +38,23 @@ export function surroundingsOf(problem: Problem): Omit<Site, 'component' | 'sour
 
 /** The likeliest first. */
 export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
-  const common = surroundingsOf(problem);
   const events = problem.scenario?.events ?? [];
   const entries = [problem.expectation, ...(problem.others ?? [])].flatMap((each) => {
     const own = { ...problem, expectation: each };
     return [...byMetric(own), ...events.flatMap((event) => byFault(event, own)), ...byCause(own)];
   });
-  return [...byMechanism(problem), ...entries].map(([cause, component, source = component]) => [cause, { ...common, component, source }]);
+  return atSites(entries, problem);
+}
+
+/** The mechanisms that the run has shown. A weakness gets the repairs of the same ones. */
+export function mechanismsOf(problem: Problem): (readonly [Cause, Site])[] {
+  const poisoned = (problem.scenario?.events ?? []).filter(({ fault }) => fault === 'poison');
+  return atSites([...poisoned.map(({ target }): Entry => ['poison-message', target.component]), ...byMechanism(problem)], problem);
+}
+
+function atSites(entries: readonly Entry[], problem: Problem): (readonly [Cause, Site])[] {
+  const common = surroundingsOf(problem);
+  return entries.map(([cause, component, source = component]) => [cause, { ...common, component, source }]);
 }
 
 export function faultyIn(events: readonly FaultEvent[], architecture: Architecture): string[] {
@@ -58,12 +68,26 @@ function membersOf({ component: id, part }: Target, architecture: Architecture):
   return systemAt(architecture, id)?.members ?? (inside.length > 0 ? inside.map((each) => each.id) : [id]);
 }
 
-/** The mechanism that the diagnosis of the run has found. A weakness gets the repairs of the same one. */
-function byMechanism({ mechanism, cause, scenario }: Problem): Entry[] {
+/** The mechanisms that the cause of a verdict shows without a diagnosis. */
+function bySymptom(problem: Problem, source: string): Entry[] {
+  const { cause, expectation } = problem;
+  if (cause?.type === 'anomaly' && expectation.metric === 'lost_writes') return [['data-loss', cause.component]];
+  if (cause?.type === 'errors' && cause.failure.by === 'crashes') {
+    const hasProbe = componentAt(problem.architecture, cause.component)?.properties.liveness !== undefined;
+    return [[hasProbe ? 'liveness-restarts' : 'out-of-memory', cause.component, source]];
+  }
+  const hangs = cause?.type === 'fault' && cause.impact?.waitsAt === source;
+  return (hangs ? callersAbove(source, problem) : []).filter((id) => isService(id, problem)).map((id) => ['spread', id, source]);
+}
+
+function byMechanism(problem: Problem): Entry[] {
+  const { mechanism, cause, scenario } = problem;
+  const source = scenario?.events[0]?.target.component;
+  if (mechanism) return [mechanism];
+  if (source === undefined) return [];
   const diagnosis = cause?.diagnosis;
-  if (!diagnosis) return mechanism ? [mechanism] : [];
+  if (!diagnosis) return bySymptom(problem, source);
   const { component } = diagnosis;
-  const source = scenario?.events[0]?.target.component ?? component;
   switch (diagnosis.type) {
     case 'crashed':
     case 'crash_loop':
@@ -86,6 +110,7 @@ function byMetric(problem: Problem): Entry[] {
   const suspects = suspectsOf(problem);
   if (isCost(problem.expectation)) return suspects.map((id) => ['paid-calls', id]);
   if (subject !== null && metric === 'rto') return [['lost-region', subject]];
+  if (subject !== null && metric === 'rebalances') return [['rebalances', subject]];
   if (problem.cause?.type === 'recovery_point' && (metric === 'rpo' || metric === 'lost_writes')) {
     const followers = followersOf(problem.architecture).get(problem.cause.component) ?? [];
     return [...suspects, ...followers.map(({ id }) => id)].map((id) => ['old-copy', id]);
@@ -100,7 +125,7 @@ function byMetric(problem: Problem): Entry[] {
 function byFault(event: FaultEvent, problem: Problem): Entry[] {
   const { architecture, expectation } = problem;
   const { fault, target, other } = event;
-  if (fault === 'poison') return [['poison-message', target.component]];
+  if (fault === 'poison') return [];
   const route = new Set(
     flowsOf(problem)
       .flatMap(callsIn)

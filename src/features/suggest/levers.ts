@@ -4,7 +4,7 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { repairsFor, type Cause } from '../repairs/catalogue.js';
 import { choices, joined, onComponent, type Site } from '../repairs/site.js';
 import { anomalyLevers } from './anomaly-levers.js';
-import { diagnosisOf, strainedIn } from './diagnosis.js';
+import { diagnosisOf, mechanismsOf, strainedIn } from './diagnosis.js';
 import { hasOverload, suspectsOf, type Lever, type Option, type Problem } from './lever.js';
 import { stoppedComponent } from './outages.js';
 import { intrusionOf } from './rank.js';
@@ -29,7 +29,11 @@ export function leversOf(problem: Problem, sizing: readonly Lever[]): Levers {
   // Shards shorten no outage. They only move requests out of the part that the fault names.
   const evasion = isOutage ? `${cause.component}.shards` : null;
   const sizes = usable(problems.flatMap(sizeLevers)).filter(({ component, key }) => component !== stopped && key !== evasion);
-  const repairs = repairsFor(diagnosisOf(problem));
+  const mechanisms = mechanismsOf(problem);
+  const direct = repairsFor(mechanisms).length;
+  const repairs = repairsFor([...mechanisms, ...diagnosisOf(problem)]).map((lever, at): Lever =>
+    at < direct ? { ...lever, options: lever.options.map((each) => ({ ...each, removesCause: true })) } : lever,
+  );
   if (!scenario) {
     const position = (lever: Lever): number =>
       suspects.includes(lever.component) ? suspects.indexOf(lever.component) : suspects.length + Number(sizes.includes(lever));

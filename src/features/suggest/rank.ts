@@ -35,13 +35,15 @@ interface Merits {
 /** A sizing without a verdict ranks between the edits that are enough and the others. */
 export const UNTESTED: Rank = [1];
 
-/** Edits that are enough come first: those without harm, then those without a condition, then the cheaper ones. Others go by their gain. */
+/** Edits that are enough come first: harmless ones, those that remove the cause, those without a condition, cheaper ones.
+ * Others go by their gain. */
 export function rankOf(merits: Merits): Rank {
   const { isEnough, isHarmful, isExpensive, isPartial, breaks, unmet, hasSideEffects, position = 0, ratio } = merits;
   const price = merits.price ?? Number.MAX_VALUE;
   if (!isEnough) return [isHarmful ? 4 : 2, ratio, price];
   // A large expense follows the edits with a condition, and precedes those with a substitute.
   const intrusion = Math.max(intrusionOf(merits), isExpensive ? 1.5 : 0);
-  const flaws = [isPartial, breaks, unmet, hasSideEffects].map((each) => Number(each ?? 0));
+  const leavesCause = intrusion > 1 || !merits.options.some(({ removesCause }) => removesCause);
+  const flaws = [isPartial, breaks, unmet, hasSideEffects, leavesCause].map((each) => Number(each ?? 0));
   return [isHarmful ? 3 : 0, ...flaws, intrusion, price, position, ratio];
 }
