@@ -1,9 +1,23 @@
-import { memoiseByObject } from '../base/index.js';
+import { isDeepEqual } from '../base/deep-equal.js';
 import type { Experiment, Measurements, Network } from '../queueing/network/index.js';
 import { solve } from '../queueing/solver/index.js';
 
-const byLoad = memoiseByObject<Network, Map<string, Measurements>>(() => new Map());
+const solutions = new WeakMap<Network, Map<string, Measurements>>();
 const MAX_LOADS = 8;
+
+function byLoad(network: Network): Map<string, Measurements> {
+  const known = solutions.get(network) ?? new Map<string, Measurements>();
+  solutions.set(network, known);
+  return known;
+}
+
+let lastSimulated: Network | null = null;
+
+/** Lets a network use the solutions of the last one, when the two are equal. Each trial of a design compiles the same network anew. */
+export function shareSolutions(network: Network): void {
+  if (lastSimulated && isDeepEqual(lastSimulated, network)) solutions.set(network, byLoad(lastSimulated));
+  else lastSimulated = network;
+}
 
 /** Solves a network without faults once for each load. Verdicts, rules and every run of a simulation ask for the same few. */
 export function solveOnce(network: Network, { load }: Pick<Experiment, 'load'>): Measurements {

@@ -1,7 +1,7 @@
 import { simulateProbe } from '../analysis/trials/probe.js';
 import { simulateArchitecture, type OnProgress, type SimulationSettings } from '../analysis/simulate.js';
 import { simulateUntilCertain } from '../analysis/verdict/until-certain.js';
-import { trialVerdicts, VERDICT_EVENTS } from '../analysis/verdict/index.js';
+import { bareVerdicts, trialVerdicts, VERDICT_EVENTS } from '../analysis/verdict/index.js';
 import { simulateWithin } from '../analysis/within-budget.js';
 import { work } from '../base/work.js';
 import type { Results } from '../catalogue/contracts/metrics/results.js';
@@ -36,6 +36,8 @@ function resultsOfJob({ architecture, settings, untilCertain, judges, events = I
     return verdicts(architecture, { scenario, seed, explains, events: Math.min(events, VERDICT_EVENTS), onProgress: onRatio });
   const trial = judges === 'trial' && architecture.scenarios.find(({ name }) => name === scenario);
   if (trial) return trialVerdicts(architecture, trial, settings.select, { seed, records, events, onProgress: onRatio });
+  if (judges === 'trial' && scenario === null)
+    return bareVerdicts(architecture, settings.select ?? {}, { seed, events: Math.min(events, VERDICT_EVENTS), onProgress: onRatio });
   if (judges === 'probe') return simulateProbe(architecture, settings, events);
   if (untilCertain) return simulateUntilCertain(architecture, settings, onProgress, events);
   return events < Infinity

@@ -21,6 +21,12 @@ test.each([
   ['false_alarms(noisy) == 0', MONITORED, OUTAGE, 1],
   ['pages(pager) == 0', MONITORED, OUTAGE, 2],
   ['lost_sessions(w) < 1%', 'web_server w { replicas: 2  stateless: off }  u -> w', 'at 1m: fail w.replica(1) for 1m', 0.5],
+  [
+    'lost_sessions(w) < 1%',
+    'region r  web_server w { in: r  scaling: { min: 3, max: 12 }  stateless: off }  u -> w',
+    'at 1m: fail r.zone(1) for 1m',
+    1 / 3,
+  ],
   ['red_time(e) < 1s', 'search_engine e { nodes: 3 }  u -> e', 'at 1m: fail e for 1m', 60],
 ])('%s belongs to the period of its event', async (limit, parts, event, value) => {
   const limits = ['until 50s', 'after 50s', 'after 50s until 5m', 'after 6m'].map((period) => `${limit} ${period}`);

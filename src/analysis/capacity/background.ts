@@ -49,10 +49,14 @@ export function backgroundOn(
 
 /** The resources with their background load, and the ingestion limits. Nothing reaches a station whose machines are all down. */
 export function withBackground(resources: readonly MeasuredResource[], background: Background): MeasuredResource[] {
-  return resources.flatMap((resource) => {
+  const all: MeasuredResource[] = [];
+  for (const resource of resources) {
     const load = background[resource.component];
     const own = backgroundOn(resource, background);
-    if (!load || !own || resource.size === 0) return resource;
+    if (!load || !own || resource.size === 0) {
+      all.push(resource);
+      continue;
+    }
     const size = load.isScaled ? Math.max(resource.size, load.servers) : resource.size;
     const loaded: MeasuredResource = {
       ...resource,
@@ -62,8 +66,10 @@ export function withBackground(resources: readonly MeasuredResource[], backgroun
       capacity: (resource.capacity * size) / resource.size,
       background: derive(load.demand.method, [load.demand], (demand) => demand / load.stations.length),
     };
-    return load.limit ? [loaded, limitOf(resource, load.limit)] : loaded;
-  });
+    all.push(loaded);
+    if (load.limit) all.push(limitOf(resource, load.limit));
+  }
+  return all;
 }
 
 /** The limit is no part of the network, so it has the part of the station behind it. */

@@ -18,6 +18,8 @@ export function fullestOf<R extends Resource>(resources: readonly R[]): R | unde
 
 /** The resource that limits the load: the fullest one that does not wait for another one of the list. Undefined without load. */
 export function bottleneckOf<R extends Resource>(resources: readonly R[]): R | undefined {
+  const only = resources.length === 1 ? resources[0] : undefined;
+  if (only && only.waitsFor === undefined) return only.demand > 0 ? only : undefined;
   return fullestOf(withoutWaiting(resources).filter(({ demand }) => demand > 0));
 }
 

@@ -92,18 +92,19 @@ export function saturationSeries(
 ): Map<string, (number | null)[]> {
   const supplies = suppliesOf(compiled, offered);
   const series = new Map(supplies.map(({ component }): [string, (number | null)[]] => [component, []]));
+  const resources = new Map(supplies.map(({ component }): [string, Resource[]] => [component, []]));
   for (const [point, usage] of course.entries()) {
-    for (const [id, own] of groupBy(
-      [
-        ...withBackground(resourcesAt(supplies, usage, compiled.network), background),
-        ...socketResources(compiled, socketsAt(point), offered),
-      ],
-      ({ component }) => component,
-    )) {
+    const sockets = socketsAt(point);
+    for (const each of withBackground(resourcesAt(supplies, usage, compiled.network), background))
+      resources.get(each.component)?.push(each);
+    if (sockets.size > 0) for (const each of socketResources(compiled, sockets, offered)) resources.get(each.component)?.push(each);
+    resources.forEach((own, id) => {
       const fullest = bottleneckOf(own);
       const value = fullest ? saturationOf(fullest) : 0;
       series.get(id)?.push(isDown(own) || value === Infinity ? null : value);
-    }
+      // A run has hundreds of steps, which share the lists.
+      while (own.length > 0) own.pop();
+    });
   }
   return series;
 }

@@ -34,7 +34,8 @@ export function interruptionOf(fault: FaultEvent, name: string, compiled: Compil
   const stoppage = (ids: readonly string[]): Stoppage | undefined => stoppageOf(ids, fault, flow, compiled);
   const required = requiredComponents(flow, design);
   const fatal = stoppage(stopped.filter((id) => required.has(id)));
-  if (obstacles.length > 0) return fatal ?? obstacles.flatMap(lastingOf)[0] ?? stoppage(stopped);
+  if (obstacles.length > 0)
+    return fatal ?? obstacles.flatMap(lastingOf).find(({ component }) => path.includes(component)) ?? stoppage(stopped);
   const recovery = events.findLast((each) => each.type === 'flow_recovered' && each.flow === name)?.at ?? Infinity;
   if (fatal && recovery >= fault.at + (fault.duration ?? Infinity) - SLACK) return fatal;
   const reactions = events.filter(({ at }) => at <= recovery + SLACK).flatMap((each) => reactionOf(each, events));
@@ -68,11 +69,11 @@ function stopReason(id: string, fault: FaultEvent, compiled: Compiled): Stoppage
 function lastingOf(obstacle: Obstacle): Diagnosis | [] {
   if (!('component' in obstacle)) return [];
   const { type, component } = obstacle;
-  if (type === 'crash_loop' || type === 'draining') return obstacle;
+  if (type === 'crash_loop') return obstacle;
   if (type === 'no_health_check' || type === 'dns_ttl') return { type, component, target: obstacle.target };
   if (type === 'no_primary') return { type, component };
   if (type === 'late_failover') return { type: 'failover', component };
-  return type === 'overload' ? { type: 'no_headroom', component } : [];
+  return type === 'overload' || type === 'draining' ? { type: 'no_headroom', component } : [];
 }
 
 function reactionOf(event: StoryEvent, all: readonly StoryEvent[]): Interruption | [] {

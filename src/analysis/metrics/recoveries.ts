@@ -10,6 +10,7 @@ import { courseOf } from '../scenarios/course.js';
 import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
+import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -72,7 +73,7 @@ export function withRecoveries(
   };
   return withFields(results, {
     flows: () => withEntries(results.flows, withRecovery),
-    components: () => withUncopiedWrites(results, compiled),
+    components: () => (losesRegion(scenario, compiled.design) ? withUncopiedWrites(results, compiled) : results.components),
     outages: () => (Object.keys(outages()).length > 0 ? outages() : undefined),
   });
 }

@@ -1,6 +1,7 @@
 // The state of a design after a fault, without a simulation. It shows that a trial fails, and never that one passes.
 import { groupBy, memoiseByObject } from '../../base/index.js';
 import { demandedAt } from '../call-rates.js';
+import { requiredComponents } from '../../catalogue/contracts/call-need.js';
 import { isOverloaded, saturationOf, type Resource } from '../../catalogue/contracts/metrics/resource.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
@@ -9,7 +10,7 @@ import { dailyPeak, shapesOf, sourceRates, type LoadShape, type Network } from '
 import { suppliesOf, type Supply } from '../capacity/supplies.js';
 import { dailyPeakOf } from '../solve.js';
 import { effectsOf } from './single-faults.js';
-import { afterFailovers, stoppedBy } from './stopped.js';
+import { afterFailovers, isStoppedBy, stoppedBy } from './stopped.js';
 import { socketLimitOf, socketsOf } from '../callers/open-sockets.js';
 import { downOf } from '../callers/socket-periods.js';
 
@@ -28,6 +29,14 @@ export interface Strain extends Pick<Resource, 'component' | 'type'> {
 /** The resources that only a fault overloads. */
 export function overloadsAfter(design: SolvedDesign, fault: FaultEvent): Strain[] {
   return strainsAfter(design, fault).filter(({ saturation, before }) => isOverloaded(saturation) && !isOverloaded(before));
+}
+
+/** True when a fault stops or overloads a component that every request of every flow needs. */
+export function failsAllFlows(design: SolvedDesign, fault: FaultEvent): boolean {
+  const { architecture } = design;
+  const overloaded = overloadsAfter(design, fault).map(({ component }) => component);
+  const isLost = (id: string): boolean => overloaded.includes(id) || isStoppedBy(design, fault, id);
+  return architecture.flows.every((flow) => [...requiredComponents(flow, architecture)].some(isLost));
 }
 
 /** The resources that carry their load on fewer machines after a fault and its failovers. */

@@ -1,6 +1,7 @@
 // The results that trials and probes read. Their runs compute no others.
 import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
+import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
 import type { Architecture, Component } from '../../model/index.js';
 import type { ReachedPart } from './parts/reached-part.js';
 import { scalingDelay } from './reaction.js';
@@ -16,14 +17,21 @@ export function countsLosses(design: Architecture, component: Component): boolea
 }
 
 /** A trial reads recoveries, losses and backlogs, the subjects of its expectations, and the load of the components that can scale. */
-export function trialSelection({ design, scenario: { expectations } }: ReachedPart, further: readonly string[] = []): ResultSelection {
+export function trialSelection({ design, scenario }: ReachedPart, further: readonly string[] = []): ResultSelection {
+  const { expectations } = scenario;
   const subjects = expectations.flatMap(({ subject }) => subject ?? []);
   const read = design.components.filter((each) => countsLosses(design, each) || scalingDelay(each) > 0);
   return {
     flows: 'all',
     components: [...subjects, ...further, ...read.map(({ id }) => id)],
     systems: subjects,
-    parts: ['timeline', 'anomalies', 'strategies', 'stories', ...(subjects.length < expectations.length ? (['whole'] as const) : [])],
+    parts: [
+      'timeline',
+      'anomalies',
+      'stories',
+      ...(losesRegion(scenario, design) ? (['strategies'] as const) : []),
+      ...(subjects.length < expectations.length ? (['whole'] as const) : []),
+    ],
   };
 }
 

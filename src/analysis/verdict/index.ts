@@ -13,7 +13,8 @@ import { compile } from '../compile.js';
 import { resultsOf } from '../metrics/results-of.js';
 import { experimentOf } from '../scenarios/experiment.js';
 import { simulateArchitecture } from '../simulate.js';
-import { solveArchitecture } from '../solve.js';
+import { solveArchitecture, solveOnDemand } from '../solve.js';
+import { shareSolutions } from '../solved-network.js';
 import { answersInSteps, answersOf, simulatedQuestions, verdictIn, type Answers } from './answers.js';
 import { overTheDay } from './daily-load.js';
 import { answersDuringRuns } from './during-runs.js';
@@ -77,7 +78,18 @@ export function trialVerdicts(
   { seed = 1, events = VERDICT_EVENTS, records, onProgress }: Pick<VerdictOptions, 'seed' | 'events' | 'records' | 'onProgress'>,
 ): Results {
   const subject: Subject = { ...subjectOf(architecture, scenario, records), causes: false };
+  shareSolutions(subject.compiled.network);
   return plainResults(completed(ofScenario(subject, scenario, { seed, events, spent: 0, signal: undefined, onProgress })), select);
+}
+
+/** The same for the expectations of the design itself, with its solved metrics. */
+export function bareVerdicts(
+  architecture: Architecture,
+  select: ResultSelection,
+  { seed = 1, events = VERDICT_EVENTS, onProgress }: Pick<VerdictOptions, 'seed' | 'events' | 'onProgress'>,
+): Results {
+  const options = { simulate: 'undecided', solved: solveOnDemand(architecture, { causes: false }), causes: false } as const;
+  return plainResults(ofDesign(architecture, options, { seed, events, spent: 0, signal: undefined, onProgress }), select);
 }
 
 /** Expected events of the smallest run that can give the verdicts of a design or of a scenario. */
@@ -90,7 +102,7 @@ function subjectOf(architecture: Architecture, scenario: Scenario | null, record
   return { compiled, scenario, ...experimentOf(scenario, compiled), duration: simulatedDuration(scenario, compiled) };
 }
 
-function ofDesign(architecture: Architecture, options: VerdictOptions, budget: Budget): Results {
+function ofDesign(architecture: Architecture, options: VerdictOptions & Pick<Subject, 'causes'>, budget: Budget): Results {
   const { simulate: mode, solved = solveArchitecture(architecture) } = options;
   const questions = architecture.expectations.flatMap((expectation, index): Question[] => {
     const own = solved.expectations[index];
@@ -98,7 +110,7 @@ function ofDesign(architecture: Architecture, options: VerdictOptions, budget: B
     return own ? [{ expectation, index, solved: own, hasDoubt, isWanted: wantsSimulation(own, mode) }] : [];
   });
   if (!questions.some(({ isWanted }) => isWanted) || solved.error !== undefined) return solved;
-  const subject = subjectOf(architecture, null);
+  const subject: Subject = { ...subjectOf(architecture, null), ...(options.causes === false && { causes: false }) };
   const during = answersDuringRuns(subject.compiled, questions, budget);
   const rest = questions.filter(({ index }) => !during.verdicts.has(index));
   const isDone = options.measured !== true && !rest.some(({ isWanted }) => isWanted);
@@ -126,7 +138,7 @@ function withAnswers(results: Results, questions: readonly Question[], answers: 
     questions[index]?.isWanted === true ? verdictIn(answers, index, each, budget) : (answers.verdicts.get(index) ?? each),
   );
   const { last } = answers;
-  if (!last) return { ...results, expectations };
+  if (!last) return withFields(results, { expectations: () => expectations });
   const size = { replications: last.results.run?.replications ?? 0, duration: last.plan.duration };
   const { anomalies } = last.results;
   const confirmation = { seed: budget.seed, events: budget.spent, ...size };

@@ -204,7 +204,7 @@ async function limitOf(
   const limit = await answeredLater(steps, async ({ architecture, load, events }) => {
     // One run alone finds no boundary.
     if (Math.min(share.left, share.events / 2) >= events + filling)
-      return (await simulate({ architecture, scenario: null, judges: 'design', events }, share)).expectations;
+      return (await simulate({ architecture, scenario: null, judges: 'trial', select: {}, events }, share)).expectations;
     skipped.push(load);
     return null;
   });

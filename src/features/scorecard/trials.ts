@@ -3,6 +3,7 @@ import { compile } from '../../analysis/compile.js';
 import { hazardsOf } from '../../analysis/hazards/index.js';
 import { wantsRecords } from '../../analysis/records/wanted.js';
 import { fullEfforts, scaledEfforts, type Effort } from '../../analysis/trials/efforts.js';
+import { failsAllFlows } from '../../analysis/trials/estimate.js';
 import { trialPart, tryFault, untried, type TrialOutcome } from '../../analysis/trials/outcome.js';
 import type { ReachedPart } from '../../analysis/trials/parts/reached-part.js';
 import { trialSelection } from '../../analysis/trials/selections.js';
@@ -11,6 +12,7 @@ import type { Budget, Task } from '../../base/budget.js';
 import { memoiseByObject, sum } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { notRun } from '../../catalogue/contracts/metrics/run-gap.js';
+import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
 import type { Architecture, FaultEvent } from '../../model/index.js';
 import type { Simulate } from './runs.js';
 
@@ -23,6 +25,8 @@ interface Attempts extends ReachedPart {
 
 /** A scaled system decides no close limit. It is tried when one replication of each trial takes this multiple of the budget. */
 const FAR_BEYOND = 2.5;
+/** Events that take less time than the work around a run. */
+const SMALL = 200_000;
 
 /** The smallest trials get several replications, as long as `events` leave one for each of the others. */
 export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], events: number, simulate: Simulate): Task<TrialOutcome>[] {
@@ -68,7 +72,7 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
     if (!isCut) attempts.results = run;
     const again = granted < effort.most ? [{ ...effort, least: Math.min(effort.most, 2 * granted) }] : [];
     if (isCut) attempts.efforts = effort.isSingle ? again : larger;
-    else if (run.run?.shortcut) attempts.efforts = larger;
+    else if (run.run?.shortcut || effort.isSingle) attempts.efforts = larger;
     else attempts.efforts = run.expectations.some(({ overBudget }) => overBudget) ? again : [];
   };
 
@@ -79,6 +83,9 @@ export function trialTasks(baseline: Baseline, faults: readonly FaultEvent[], ev
       results: notRun(baseline.results, 'over-budget'),
     });
     const first = attemptsAt(each.part, replicated.has(each));
+    // One replication shows a total outage. The others follow when it decides nothing.
+    if (replicated.has(each) && each.more > SMALL && !losesRegion(each.trial.scenario, architecture) && failsAllFlows(baseline, each.fault))
+      first.efforts = first.efforts.toReversed();
     let last = first;
     return {
       name: each.trial.fault,

@@ -1,7 +1,7 @@
 import { Cancelled, checkpoint } from './cancellation.js';
 import type { SkippingEngine } from './engine.js';
 import { KERNEL } from './generated/kernel.js';
-import { copyOf, quantileOf, type Histogram } from './statistics/histogram.js';
+import { copyOf, upperQuantileOf, type Histogram } from './statistics/histogram.js';
 import type { Image } from './kernel/image.js';
 import type { Contents } from './program/prefill.js';
 import { LARGE } from './program/prefilled-stores.js';
@@ -360,7 +360,7 @@ class CompiledKernel implements SkippingEngine {
   }
 
   recentQuantile(flow: number, ratio: number): number | null {
-    const value = quantileOf(this.histogram(this.exports.recentLatencies(flow)), ratio);
+    const value = upperQuantileOf(this.histogram(this.exports.recentLatencies(flow)), ratio);
     this.exports.clearRecent(flow);
     return value;
   }

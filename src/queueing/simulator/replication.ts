@@ -257,14 +257,15 @@ export class Replication {
   private recordComponents(kernel: Engine): void {
     const { course, step } = this;
     const { stations } = this.model.network;
-    for (const [log, groups] of course.lags.entries())
-      for (const [group, lags] of groups.entries()) {
-        lags.push(kernel.group(log, group, LAG));
+    for (let log = 0; log < this.published.length; log++) {
+      const groups = course.lags[log]!;
+      for (let group = 0; group < groups.length; group++) {
+        groups[group]!.push(kernel.group(log, group, LAG));
         course.oldestAges?.[log]![group]!.push(kernel.group(log, group, OLDEST_AGE));
       }
-    for (const [log, before] of this.published.entries()) {
+      const before = this.published[log]!;
       this.published[log] = kernel.log(log, PUBLISHED);
-      course.published?.[log]!.push(this.published[log] - before);
+      course.published?.[log]!.push(this.published[log]! - before);
     }
     const scaled: number[] = [];
     for (const [scaler, instances] of course.instances.entries()) {

@@ -11,6 +11,11 @@ export function losesPrimary(plan: Plan, { fault, target }: FaultEvent): boolean
   return fault === 'fail' && target.component === plan.primary && target.part === null;
 }
 
+/** True when a scenario loses the primary region of a plan. Only then does a run measure its strategies. */
+export function losesRegion({ events }: Scenario, design: Architecture): boolean {
+  return viewsOf(design, 'disaster_recovery').some((plan) => events.some((event) => losesPrimary(plan, event)));
+}
+
 const rebuiltBy = selectorByComponent((design, plan): Architecture | null => {
   const rebuilt = withRebuiltRegion(design, plan);
   if (rebuilt && isRoutedByName(rebuilt)) return design.components.some((each, at) => each !== rebuilt.components[at]) ? rebuilt : null;

@@ -44,10 +44,12 @@ export function cachedContents(
   changes = UNCHANGED,
 ): Contents {
   const cache = size.entries > LARGE ? caches.large : caches.small;
-  const key = JSON.stringify([store, rate, seed, replication, name, size, changes]);
+  // Only a TTL and the counters of LFU follow the clock, so other stores have one content at every load.
+  const lookups = store.ttl === null && store.eviction !== 'lfu' ? Math.sign(rate) : rate;
+  const key = JSON.stringify([store, lookups, seed, replication, name, size, changes]);
   const known = cache.contents.get(key);
   if (known) return known;
-  const contents = prefill(store, rate, new Streams(seeds(seed, replication, [name])), size, changes);
+  const contents = prefill(store, lookups, new Streams(seeds(seed, replication, [name])), size, changes);
   cache.contents.set(key, contents);
   cache.free -= Math.max(LEAST_ENTRIES, contents.keys.length);
   for (const [oldest, { keys }] of cache.contents) {

@@ -24,7 +24,10 @@ export function sumOf(histograms: readonly Histogram[]): Histogram {
   let total = 0;
   for (const histogram of histograms) {
     const from = histogram.first - first;
-    for (let index = 0; index < histogram.bins.length; index++) bins[from + index]! += histogram.bins[index]!;
+    const added = histogram.bins;
+    const { length } = added;
+    if (total === 0 && length > 0) bins.set(added, from);
+    else for (let index = 0; index < length; index++) bins[from + index]! += added[index]!;
     total += histogram.total;
   }
   const weight = Math.max(...histograms.map((histogram) => histogram.weight ?? 1));
@@ -79,14 +82,29 @@ export function quantileOf({ first, bins, total }: Histogram, ratio: number): nu
   let below = 0;
   for (let index = 0; index < bins.length; index++) {
     const count = bins[index]!;
-    const bin = first + index;
-    if (count > 0 && below + count >= rank) {
-      const isConstant = count > PEAK * (1 + (bins[index - 1] ?? 0) + (bins[index + 1] ?? 0));
-      return edge(bin) + (edge(bin + 1) - edge(bin)) * (isConstant ? 0.5 : (rank - below) / count);
-    }
+    if (count > 0 && below + count >= rank) return valueInBin(first, bins, index, rank - below);
     below += count;
   }
   return null;
+}
+
+/** The same as `quantileOf` for whole counts and a ratio above 0. It starts at the last bin, so a high ratio takes few steps. */
+export function upperQuantileOf({ first, bins, total }: Histogram, ratio: number): number | null {
+  const rank = ratio * total;
+  let below = total;
+  for (let index = bins.length - 1; index >= 0; index--) {
+    below -= bins[index]!;
+    if (below < rank) return valueInBin(first, bins, index, rank - below);
+  }
+  return null;
+}
+
+/** `rank` counts from the start of the bin. */
+function valueInBin(first: number, bins: Histogram['bins'], index: number, rank: number): number {
+  const count = bins[index]!;
+  const bin = first + index;
+  const isConstant = count > PEAK * (1 + (bins[index - 1] ?? 0) + (bins[index + 1] ?? 0));
+  return edge(bin) + (edge(bin + 1) - edge(bin)) * (isConstant ? 0.5 : rank / count);
 }
 
 /** Number of values in the bins that begin at or above a value. */

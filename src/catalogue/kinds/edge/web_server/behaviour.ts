@@ -52,8 +52,9 @@ function lostSessions(view: View<'web_server'>, measured: Measured): Estimate {
   if (view.stateless) return known(0, 'it stores no sessions');
   const station = measured.index(MAIN);
   const outages = station === null ? [] : measured.outages(station).filter(({ from }) => isInPeriod(from, measured.period));
+  const running = Math.max(1, replicaRange(view).initial);
   const kept = outages.reduce(
-    (rest, { replicas }) => rest * (replicas ? 1 - replicas.length / Math.max(1, replicaRange(view).initial) : 0),
+    (rest, { replicas }) => rest * (replicas ? 1 - replicas.filter((each) => each < running).length / running : 0),
     1,
   );
   const failed = known(1 - Math.max(0, kept), 'failed replicas / replicas');
