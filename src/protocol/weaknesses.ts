@@ -1,5 +1,6 @@
 /** The search for weaknesses, which follows a scorecard. */
 import type { WeaknessReport } from '../features/weaknesses/weakness.js';
+import type { FixTargets } from '../features/scorecard/fix-targets.js';
 
 /** Searches a design. The request can be cancelled, and reports each state of its list as the progress of `run`. */
 export const WEAKNESSES = 'arch/weaknesses';
@@ -10,11 +11,21 @@ export interface WeaknessesParams {
   readonly seed: number;
   /** The events that the scorecard has taken from the budget. */
   readonly spent?: number;
+  /** The parts of the scorecard that get a tested fix. */
+  readonly targets?: FixTargets | undefined;
   readonly run: string;
 }
 
 export interface FoundWeaknesses {
   readonly report: WeaknessReport;
+  /** Absent while the search runs. */
+  readonly searched?: SearchedText;
+}
+
+/** The main file of a design, to which the replacements of fixes refer. */
+export interface SearchedText {
+  readonly uri: string;
+  readonly text: string;
 }
 
 export type WeaknessesResult = ({ readonly ok: true } & FoundWeaknesses) | { readonly ok: false; readonly error: string };
