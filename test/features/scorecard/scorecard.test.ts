@@ -340,7 +340,9 @@ describe('verdicts', () => {
       sql_database d { replicas: 1  instance: "db.x9z.large" }
       flow f { u -> a } flow g { u -> d: read  u -> d: write }
       expect p99(idle) < 1s  app_server idle`);
-    for (const aspect of ['scalability', 'availability', 'efficiency'] as const) expect(verdict(open, aspect)).toMatch(/^unrated/);
+    for (const aspect of ['scalability', 'efficiency'] as const) expect(verdict(open, aspect)).toMatch(/^unrated/);
+    // The database has a typical failure rate.
+    expect(verdict(open, 'availability')).toMatch(/^good \| at most 99\.999/);
   });
 
   test('a design that only the loss of its region stops needs a review', async () => {

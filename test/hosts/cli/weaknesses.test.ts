@@ -24,7 +24,7 @@ test('report lists weaknesses, which do not change its exit code', async () => {
 });
 
 test('report --replay runs the scenario of a row', async () => {
-  const out = expect.stringMatching(/^scenario retry_storm_api.*retries\s+keep\s+api\s+overloaded/is);
+  const out = expect.stringMatching(/^scenario retry_storm_api.*no recovery.*retries\s+raise\s+the\s+load/s);
   expect(await spandrel('report storm.arch --replay 1')).toMatchObject({ exit: 0, out });
   expect((await spandrel('report storm.arch --replay 99')).err).toContain('the list has no row 99');
 });

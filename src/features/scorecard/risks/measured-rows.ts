@@ -4,7 +4,7 @@ import type { FaultLosses, Scorecard } from '../card.js';
 import { budgetRows, trialRows } from './budget-rows.js';
 import { dataRows } from './data-rows.js';
 import { aspectRows, findingRows } from './finding-rows.js';
-import type { RankedRisk } from './ranked-risk.js';
+import { riskId, type RankedRisk } from './ranked-risk.js';
 import { expectationRows, scenarioRows } from './verdict-rows.js';
 
 export function measuredRows(
@@ -15,7 +15,7 @@ export function measuredRows(
 ): RankedRisk[] {
   const found = findingRows(findings);
   const aspects = aspectRows(card.lines, architecture.file);
-  const budget = budgetRows(card.errorBudget, architecture);
+  const budget = budgetRows(card.errorBudget, architecture).map((row) => withReserve(row, findings));
   const scenarios = scenarioRows(card.scenarios, budget, architecture);
   const certain = [...found.filter((row) => row.class !== 'advice'), ...expectationRows(card.expectations, card.errorBudget)];
   const hasOverload = certain.some(({ covers }) => covers.some((id) => id.startsWith('load/')));
@@ -28,4 +28,12 @@ export function measuredRows(
     ...scenarios,
     ...[...found, ...aspects].filter((row) => row.class === 'advice'),
   ];
+}
+
+/** Adds the load of the remaining machines, which a rule has computed, to the cause of a lost one. */
+function withReserve(row: RankedRisk, findings: readonly Finding[]): RankedRisk {
+  const found = findings.find(
+    ({ code, component = '' }) => code === 'reliability/no-reserve' && row.id === riskId({ type: 'machine', subject: component }),
+  );
+  return found ? { ...row, cause: row.cause === null ? found.message : `${row.cause}. ${found.message}` } : row;
 }
