@@ -213,7 +213,7 @@ test('a shared report has the rows and details of the panel, and no actions, lin
     expect(await shared.locator('.row').allTextContents()).toEqual(await page.locator('.row').allTextContents());
     await shared.locator('h2 button').first().click();
     await shared.getByRole('heading', { name: /^(?:Limited by|Metrics)$/ }).waitFor();
-    expect(await shared.locator('button:not(h2 button), img').count()).toBe(0);
+    expect(await shared.locator('button:not([aria-expanded]), img').count()).toBe(0);
   }
   await shared.close();
 });
