@@ -8,6 +8,7 @@ import { rivalSizes } from './rival-sizes.js';
 import { ruleFormulas } from './rule-formulas.js';
 import { forbiddenSentenceMatches } from './sentence-matches.js';
 import { writtenVerdicts } from './written-verdicts.js';
+import { rivalSearches } from './rival-searches.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const sources = projectSources(root);
@@ -31,3 +32,4 @@ forbid(sources.flatMap(writtenVerdicts), 'This code makes or changes a verdict. 
 forbid(sources.flatMap(rivalSizes), 'This code calculates a size. Pass its demand to src/catalogue/contracts/reserve.ts.');
 forbid(sources.flatMap(rivalRates), 'This code derives rates of calls. Read one of the three rates of src/analysis/call-rates.ts.');
 forbid(sources.flatMap(rivalDiagnoses), 'This code diagnoses a run. Ask src/analysis/diagnosis/index.ts, or add the mechanism there.');
+forbid(sources.flatMap(rivalSearches), 'This code searches for fixes. Pass a goal to src/features/suggest/search.ts.');

@@ -4,7 +4,7 @@ import type { ProjectSource } from './project-sources.js';
 const OWNERS = ['src/analysis/diagnosis/', 'src/queueing/'];
 
 /** The code that says why a run has failed, or chooses a fix by that. */
-const VIEWS = /^src\/(?:analysis\/causes|features\/(?:weaknesses|remedies|repairs|suggest))\//;
+const VIEWS = /^src\/(?:analysis\/causes|features\/(?:weaknesses|repairs|suggest))\//;
 /** The raw course of a run, its backlogs and saturations, and the events from which the owner derives a mechanism. */
 const EVIDENCE = /\.series\b|\.stories\b|\}\.(?:queue_length|saturation)`|[!=]== '(?:crashed|starved|lag_peaked|backlog_peaked)'/g;
 

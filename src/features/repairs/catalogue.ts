@@ -38,6 +38,7 @@ import {
   fewerConnections,
   fewerRetries,
   isolation,
+  poolByProvider,
   queueLimit,
   shedding,
 } from './limits.js';
@@ -98,6 +99,7 @@ const CATALOGUE = {
   release: [gentlerRollout],
   rebalances: [staticMembership],
   'cold-cache': [stampedeLock, fewerRetries, shedding, callLimit, lastResort, atSource(separation)],
+  starvation: [poolByProvider],
   spread: [isolation, separation, atSource(fewerRetries), atSource(shedding)],
   'noisy-client': [clientLimit, fairScheduling, bulkhead, separation],
   'full-queue': [roomForBacklog],

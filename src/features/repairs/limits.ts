@@ -86,6 +86,21 @@ export function dividedPool(site: Site, others: readonly string[]): Option[] {
   return bulkheadsFor(site.source, site).map((own, rung) => joined([own, ...ladders.flatMap((each) => each[rung] ?? [])]));
 }
 
+/** Any provider can hang as the source does, so each one gets its share of the workers. */
+export function poolByProvider(site: Site): Lever[] {
+  const others = site.context
+    .callees(site.component)
+    .filter(({ id }) => id !== site.source && viewAt(site.architecture, id, 'external_service'));
+  return choices(
+    site.source,
+    'calls',
+    dividedPool(
+      site,
+      others.map(({ id }) => id),
+    ),
+  );
+}
+
 /** Timeouts, breakers and bulkheads on the calls with which the component waits for the source. */
 export function isolation(site: Site): Lever[] {
   const own = callsAbove(site.source, site).filter(({ from }) => from === site.component);

@@ -74,7 +74,7 @@ function bySymptom(problem: Problem, source: string): Entry[] {
   if (cause?.type === 'anomaly' && expectation.metric === 'lost_writes') return [['data-loss', cause.component]];
   if (cause?.type === 'errors' && cause.failure.by === 'crashes') {
     const hasProbe = componentAt(problem.architecture, cause.component)?.properties.liveness !== undefined;
-    return [[hasProbe ? 'liveness-restarts' : 'out-of-memory', cause.component, source]];
+    return [[CRASH_MECHANISMS[cause.failure.crash?.cause ?? (hasProbe ? 'liveness' : 'memory')], cause.component, source]];
   }
   const hangs = cause?.type === 'fault' && cause.impact?.waitsAt === source;
   return (hangs ? callersAbove(source, problem) : []).filter((id) => isService(id, problem)).map((id) => ['spread', id, source]);
@@ -93,7 +93,10 @@ function byMechanism(problem: Problem): Entry[] {
     case 'crash_loop':
       return [[CRASH_MECHANISMS[diagnosis.cause], component, source]];
     case 'starved':
-      return [['spread', component, diagnosis.blocker]];
+      return [
+        ['starvation', component, diagnosis.blocker],
+        ['spread', component, diagnosis.blocker],
+      ];
     case 'cold_cache':
       return [['cold-cache', component, diagnosis.cache]];
     case 'retry_storm':

@@ -33,7 +33,7 @@ export type Stage = 'sized' | 'explained' | 'improved' | 'done';
 export interface SuggestionOptions extends Partial<TrialSettings> {
   /** Leaves out the expectations that this flow has no part in. */
   readonly flow?: string | undefined;
-  /** Ends the search when no other edit can become the first one. */
+  /** Ends the search at a sizing for the load that holds, or at a free repair of a scenario that is plain or removes its cause. */
   readonly isFirstOnly?: boolean;
   /** Called with the progress of the verdicts that precede the search. */
   readonly onJudging?: (ratio: number) => void;
@@ -152,8 +152,11 @@ export async function suggestionFor(
       !own.isPartial &&
       candidate.trial.ratio < 1 &&
       own.edit.breaks.every(({ after }) => after.passed === null)
-    )
+    ) {
       trials.mended(own.edit.price ?? 0);
+      const isDirect = candidate.trial.options.some(({ removesCause }) => removesCause) && intrusionOf(candidate.trial) <= 1;
+      trials.isSettled ||= isFirstOnly === true && trials.isMended && (own.edit.price ?? Infinity) <= 0 && (isDirect || isComplete(own));
+    }
     publish('improved');
   };
   publish('sized');
@@ -185,6 +188,7 @@ export async function suggestionFor(
     await confirm(candidate);
   });
 
+  if (trials.isSettled) return publish('done');
   const expected = candidates
     // An edit that only lessens an overload has no value to show.
     .filter(({ trial }) => !trial.result.unbounded)

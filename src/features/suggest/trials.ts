@@ -110,6 +110,8 @@ export function writtenRun(
 export class Trials implements Goal<Trial> {
   /** True after a repair of a scenario has held without harm. The search then only looks for alternatives. */
   isMended = false;
+  /** True when the caller needs no further edit. */
+  isSettled = false;
   readonly skipped = new SkippedCandidates();
   private mostSearched: number;
   private start: Trial | undefined;
@@ -144,6 +146,10 @@ export class Trials implements Goal<Trial> {
     this.written = this.trialOf([], architecture, solved, this.isBlind || !own ? failing : own);
     const expectation = expectationsIn(architecture, settings.scenario)[index];
     if (expectation) this.unrelated = this.written.overloaded.filter((id) => !involvement({ architecture, expectation })(id));
+  }
+
+  isOver(): boolean {
+    return this.isSettled;
   }
 
   get isHalfSpent(): boolean {
