@@ -30,7 +30,7 @@ export function answerOf({ errorBudget, risks, lines, scenarios }: Scorecard): V
   const [low, high] = range.map((seconds) => minutesText(seconds));
   const open = risks.filter(isUncounted).length;
   const spent = `Failures take ${minutesText(secondsPerYear)} a year${low === high ? '' : ` (${low ?? ''} to ${high ?? ''})`}`;
-  const scope = `Not counted: ${open > 0 ? `${counted(open, 'risk')} of the list, ` : ''}bugs, mistakes of operators and unstated deployments.`;
+  const scope = `Not counted: ${open > 0 ? `${counted(open, 'risk')} of the list, ` : ''}bugs and mistakes of operators.`;
   if (!objective) return answer(`\`${flow}\` is available ${ceilingText(budget)}, and has no objective.`, `${spent}. ${scope}`);
   const others = errorBudget.filter(isOverspent).length - 1;
   const also = others > 0 ? `, like ${counted(others, 'other flow')}` : '';
