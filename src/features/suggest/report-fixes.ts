@@ -7,6 +7,7 @@ import { suggestionFor, type SuggestionOptions } from './index.js';
 import { lossFixOf, riskFixOf, type RiskTask } from './risk-goal.js';
 import { gainText, remarksOf } from './text.js';
 import { overheadOf } from '../weaknesses/prober.js';
+import type { Option } from './lever.js';
 
 export type ReportFixes = Required<Pick<WeaknessReport, 'expectationFixes' | 'lossFixes' | 'riskFixes'>>;
 
@@ -46,10 +47,19 @@ export async function reportFixes(
   for (const [name, rows] of risks) {
     // A scenario has one fix, also when it both fails and spends the budget.
     const fix = expectationFixes.find(({ scenario }) => rows.some(({ type, subject }) => type === 'scenario' && subject === scenario));
-    const known = fix && { ...fix, condition: fix.conditions.length > 0 ? listed(fix.conditions) : undefined };
+    const known = fix && optionOf(fix, task.text.architecture.file);
     await add(riskFixes, name, (own) => riskFixOf(rows, own, known));
   }
   return state();
+}
+
+function optionOf({ title, steps, conditions, replacements }: ExpectationFix, file: string): Option {
+  return {
+    title,
+    steps,
+    condition: conditions.length > 0 ? listed(conditions) : undefined,
+    changes: replacements.map(({ range, newText }) => ({ change: 'replace', source: { file, ...range }, text: newText })),
+  };
 }
 
 /** The rows of each risk, by its name. A risk without a frequency follows the counted ones. */
@@ -74,7 +84,7 @@ async function expectationFixOf(
   skipped.include(suggestion.skipped);
   const [edit] = suggestion.edits;
   if (!edit || edit.isEstimate) return null;
-  const { title, steps, price, conditions, changes, replacements } = edit;
+  const { title, steps, price, conditions, replacements } = edit;
   const sideEffects = remarksOf({ ...edit, conditions: [] });
   return {
     scenario,
@@ -85,7 +95,6 @@ async function expectationFixOf(
     price,
     conditions,
     ...(sideEffects.length > 0 && { sideEffects }),
-    changes,
     replacements,
   };
 }

@@ -68,7 +68,6 @@ async function firstFix<Gain>(
       price: priceOfChanges(changes, baseline.results, results),
       conditions: [...new Set(options.flatMap(({ condition }) => condition ?? []))],
       ...(sideEffects.length > 0 && { sideEffects }),
-      changes,
       replacements: text.replacements(changes),
     };
     return { options, ratio, fix };

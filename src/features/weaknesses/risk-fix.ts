@@ -1,6 +1,6 @@
 // The tested fixes of a report, as in its JSON.
 import type { Risk } from '../../analysis/error-budget/risk.js';
-import type { Change, Range } from '../../model/index.js';
+import type { Range } from '../../model/index.js';
 
 /** An edit that has been applied to the text, and run against the fault that it is for. */
 export interface TestedFix {
@@ -14,8 +14,7 @@ export interface TestedFix {
   readonly conditions: readonly string[];
   /** Its harm, and the expectations that have no verdict with it. Absent without any. */
   readonly sideEffects?: readonly string[];
-  readonly changes: readonly Change[];
-  /** The same as edits of the text of the design's own file. */
+  /** The edits of the text of the design's own file. */
   readonly replacements: readonly { readonly range: Range; readonly newText: string }[];
 }
 

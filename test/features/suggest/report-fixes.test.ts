@@ -46,6 +46,14 @@ test.each([
   expect(fix?.saved[0].secondsPerYear).toBeGreaterThan(0);
 });
 
+test('a failing scenario with a frequency has one fix, with the time that it saves', async () => {
+  const { expectationFixes = [], riskFixes = [] } = await reported(TWO_FAULTS.replace('scenario both {', 'scenario both { mtbf: 30d'));
+  const fix = riskFixes.find(({ risks }) => risks[0].subject === 'both');
+  expect(fix?.title).toBe(expectationFixes[0].title);
+  // Twelve outages of at least two minutes.
+  expect(fix?.saved[0].secondsPerYear).toBeGreaterThan(12 * 120);
+});
+
 test('lost writes get a setting that loses none', async () => {
   const { lossFixes } = await reported(WEAK_DESIGNS.find(({ id }) => id === 'data-loss/db')!.text);
   expect(lossFixes).toMatchObject([{ store: 'db', fault: 'fail db.primary', title: 'Set `replication: semi_sync` on db' }]);
