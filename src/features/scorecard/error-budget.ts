@@ -3,6 +3,9 @@ import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
 import { minutesText } from '../../analysis/error-budget/risk-text.js';
 import { SECONDS_PER_YEAR } from '../../model/index.js';
 import { verdictOf, type Verdict } from '../report/verdict.js';
+import type { ScoreLine } from './card.js';
+import type { RankedRisk } from './risks/ranked-risk.js';
+import { isUncounted, isWeakness } from './risks/ranking.js';
 
 /** For a flow without an objective: a good availability, and the one below which it fails (our estimate). */
 const UPTIME = { good: 0.999, least: 0.99 } as const;
@@ -40,8 +43,17 @@ export function budgetVerdict(budgets: readonly FlowBudget[]): Verdict | undefin
   if (!worst) return undefined;
   const [headline, sentence] = [ceilingText(worst), `Failures of \`${worst.flow}\` take ${spendingText(worst)}.`];
   if (missed) return verdictOf(missed.ceiling < UPTIME.least - 1e-6 ? 'bad' : 'warning', headline, sentence);
-  const isOpen = budgets.some(({ risks }) => risks.some(({ secondsPerYear, problem }) => secondsPerYear === null || problem !== undefined));
+  // A scenario without a frequency may repeat a counted risk, which `withUncounted` knows.
+  const isOpen = budgets.some(({ risks }) => risks.some(({ type, timesPerYear, secondsPerYear, problem }) => (type === 'scenario' && timesPerYear === null ? false : secondsPerYear === null || problem !== undefined)));
   return isOpen
     ? verdictOf('unrated', headline, `${sentence} Some risks lack a frequency or a trial.`)
     : verdictOf('good', headline, sentence);
+}
+
+/** The availability is not good while the list has a weakness or a scenario without minutes. */
+export function withUncounted(line: ScoreLine, risks: readonly RankedRisk[]): ScoreLine {
+  const { grade, headline, sentence } = line.verdict;
+  if (line.aspect !== 'availability' || grade !== 'good') return line;
+  const isOpen = risks.some((row) => isUncounted(row) && (isWeakness(row) || row.id.startsWith('scenario/')));
+  return isOpen ? { ...line, verdict: verdictOf('unrated', headline, `${sentence} Some risks lack a frequency.`) } : line;
 }

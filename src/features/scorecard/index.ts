@@ -23,7 +23,7 @@ import { computed, type Scorecard, type ScoreLine } from './card.js';
 import { concurrency } from './concurrency.js';
 import { consistency, storesOf } from './consistency.js';
 import { efficiency } from './efficiency.js';
-import { mostUrgentFirst } from './error-budget.js';
+import { mostUrgentFirst, withUncounted } from './error-budget.js';
 import { rowOf, totalOf } from './fault-outcome.js';
 import { faultTolerance } from './faults.js';
 import { beforeLoadLimit, scalability, type Scalability } from './scalability.js';
@@ -187,8 +187,9 @@ function cardOf(
     ...(architecture.systems && systemSummaryOf(problemOf(run) === null ? run : written)),
     ...documentationOf(architecture),
   };
-  const lines = card.lines.map((each) => withScenarios(each, card, architecture));
-  return { ...card, lines, ...ranking(measuredRows(card, cutLosses, findings, architecture)) };
+  const ranked = ranking(measuredRows(card, cutLosses, findings, architecture));
+  const lines = card.lines.map((each) => withUncounted(withScenarios(each, card, architecture), ranked.risks));
+  return { ...card, lines, ...ranked };
 }
 
 /** Takes a good grade away when the run behind it did not end. */

@@ -38,6 +38,13 @@ test('a failing scenario fails its aspect, leaves none good, and is in every for
   }
 });
 
+test.each([
+  ['fail api.replica(1)', 'good'],
+  ['fail api for 10s', 'unrated'],
+])('with a scenario of `%s` and no frequency, the availability is %s', async (fault, grade) => {
+  expect(aspects(await cardWith(dies('50%').replace('fail api for 10s', fault)), grade)).toContain('availability');
+});
+
 test('a failing surge fails the scalability', async () => {
   const card = await cardWith('scenario rush { duration: 20s  at 5s: surge u to 15x for 5s  expect p99(f) < 1s }');
   expect(aspects(card, 'bad')).toEqual(['scalability']);

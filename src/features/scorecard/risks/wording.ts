@@ -22,7 +22,8 @@ export function answerOf({ errorBudget, risks, lines, scenarios }: Scorecard): V
   const { grade = 'unrated', sentence: reason = '' } = lines.find(({ aspect }) => aspect === 'availability')?.verdict ?? {};
   const objection = (risks[0] && OBJECTIONS[risks[0].class]) ?? failingScenariosText(scenarios);
   const fails = risks[0]?.class === 'failing' || scenarios.some(({ passed }) => passed === false);
-  const doubted = objection !== '' && grade !== 'bad' ? 'warning' : grade;
+  const own = grade === 'good' && !budget?.objective ? 'unrated' : grade;
+  const doubted = objection !== '' && own !== 'bad' ? 'warning' : own;
   const answer = (headline: string, sentence: string): Verdict =>
     verdictOf(fails ? 'bad' : doubted, `${objection} ${headline}`.trim(), sentence);
   if (!budget) return answer('The availability is not known.', reason);
