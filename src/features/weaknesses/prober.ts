@@ -13,7 +13,7 @@ export interface ProbeRun {
   readonly scenario: string | null;
   /** A limit below that of its share. */
   readonly events: number;
-  /** The size of a probe. Without it, the run gives the verdicts of `solve`. */
+  /** The size of a probe. Without it, the run gives only the verdicts of `solve`, without their causes. */
   readonly probe?: { readonly replications: number; readonly records: boolean; readonly select: ResultSelection };
 }
 
