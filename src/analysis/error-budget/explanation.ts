@@ -35,6 +35,9 @@ interface UsualFlow {
   readonly usual: number;
 }
 
+/** Seconds that the replay of a lasting outage runs after its fault, so that it holds once the design has a failover. */
+const LASTING_REPLAY = 180;
+
 export function trialExplanation(risk: Risk, trials: readonly TrialOutcome[], own: UsualFlow): RiskExplanation {
   const { baseline, flow, usual } = own;
   const harmOf = (each: TrialOutcome): number | undefined => harmIn(each, flow, usual)?.until(each.trial.duration - each.trial.at);
@@ -44,8 +47,13 @@ export function trialExplanation(risk: Risk, trials: readonly TrialOutcome[], ow
   const seconds = harmOf(worst);
   const told = { stories: run.stories ?? [], skipsRecovery: true } as const;
   const diagnosis = interruptionOf(event, flow, compiledOf(baseline.architecture), told) ?? unobservedOf(risk, worst, seconds, baseline);
-  const bad = (seconds ?? 0) + trial.wait;
-  return { ...described(diagnosis), replay: bad > 0 ? replayText(trial.scenario, fullDuration(trial), bad, own) : trialText(trial) };
+  const lasting = harmIn(worst, flow, usual)?.lasting ?? 0;
+  const longer = lasting > 0 ? Math.max(0, trial.at + LASTING_REPLAY - fullDuration(trial)) : 0;
+  const bad = (seconds ?? 0) + trial.wait + lasting * longer;
+  return {
+    ...described(diagnosis),
+    replay: bad > 0 ? replayText(trial.scenario, fullDuration(trial) + longer, bad, own) : trialText(trial),
+  };
 }
 
 /** The mechanisms of the formulas, for a trial whose story has none. */

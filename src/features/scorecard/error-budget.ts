@@ -44,7 +44,11 @@ export function budgetVerdict(budgets: readonly FlowBudget[]): Verdict | undefin
   const [headline, sentence] = [ceilingText(worst), `Failures of \`${worst.flow}\` take ${spendingText(worst)}.`];
   if (missed) return verdictOf(missed.ceiling < UPTIME.least - 1e-6 ? 'bad' : 'warning', headline, sentence);
   // A scenario without a frequency may repeat a counted risk, which `withUncounted` knows.
-  const isOpen = budgets.some(({ risks }) => risks.some(({ type, timesPerYear, secondsPerYear, problem }) => (type === 'scenario' && timesPerYear === null ? false : secondsPerYear === null || problem !== undefined)));
+  const isOpen = budgets.some(({ risks }) =>
+    risks.some(({ type, timesPerYear, secondsPerYear, problem }) =>
+      type === 'scenario' && timesPerYear === null ? false : secondsPerYear === null || problem !== undefined,
+    ),
+  );
   return isOpen
     ? verdictOf('unrated', headline, `${sentence} Some risks lack a frequency or a trial.`)
     : verdictOf('good', headline, sentence);

@@ -121,3 +121,10 @@ describe('deployments', () => {
     expect(await deploymentIn(text)).toMatchObject({ component: 'lb', secondsEach: expect.closeTo(3, 1) });
   });
 });
+
+test('the replay of a lost database holds with a standby', async () => {
+  const textWith = (copies: number): string => `sql_database d { replication_factor: ${copies} }  flow f { u -> d: write }`;
+  const [risk] = await risksOf(textWith(1));
+  const fixed = await design(`${USERS} ${textWith(2)}\n${risk!.replay}`);
+  expect(verdictsOf(fixed, { simulate: 'all', scenario: fixed.scenarios[0]!.name }).expectations).toMatchObject([{ passed: true }]);
+});
