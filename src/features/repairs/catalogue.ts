@@ -38,16 +38,27 @@ import {
   fewerConnections,
   fewerRetries,
   isolation,
+  poolByProvider,
   queueLimit,
   shedding,
 } from './limits.js';
 import type { Lever } from './option.js';
 import { parallelCalls } from './parallel.js';
 import { nearerPlaces } from './places.js';
-import { canary, gentlerHealthCheck, gentlerProbe, gentlerRollout, independentStart, moreMemory, scalingSignal } from './processes.js';
+import {
+  canary,
+  gentlerHealthCheck,
+  gentlerProbe,
+  gentlerRollout,
+  independentStart,
+  moreMemory,
+  overlappingRollout,
+  scalingSignal,
+} from './processes.js';
 import { protections } from './records.js';
 import { separation } from './separation.js';
 import { joined, type Site } from './site.js';
+import { standbyRegion } from './regions.js';
 
 type Repair = (site: Site) => Lever[];
 
@@ -84,9 +95,11 @@ const CATALOGUE = {
   ],
   'startup-dependency': [independentStart],
   'bad-release': [canary],
+  deployment: [gentlerRollout, overlappingRollout],
   release: [gentlerRollout],
   rebalances: [staticMembership],
   'cold-cache': [stampedeLock, fewerRetries, shedding, callLimit, lastResort, atSource(separation)],
+  starvation: [poolByProvider],
   spread: [isolation, separation, atSource(fewerRetries), atSource(shedding)],
   'noisy-client': [clientLimit, fairScheduling, bulkhead, separation],
   'full-queue': [roomForBacklog],
@@ -104,7 +117,7 @@ const CATALOGUE = {
   outage: [staleAnswers, fallback, timeoutWithFallback, queueBefore],
   'lost-replica': [fasterHealthCheck, moreRetries, retryAfterTimeout],
   'lost-primary': [readsFromReplicas, fasterFailover, fallback, timeoutWithFallback],
-  'lost-region': [fasterRegionFailover, warmerStandby],
+  'lost-region': [fasterRegionFailover, warmerStandby, standbyRegion],
   'lost-consumer': [soonerRedelivery],
   'failing-consumer': [deadLetters],
   'poison-message': [soonerDeadLetters],

@@ -12,31 +12,48 @@ import type { Cause } from '../repairs/catalogue.js';
 import { callersAbove, hasKind, isService, rowsTo, type Site } from '../repairs/site.js';
 import { flowsOf, involvement, isCost, isLatency, suspectsOf, type Problem } from './lever.js';
 import { canLoseMachine } from '../../analysis/trials/single-faults.js';
+import { CRASH_MECHANISMS } from '../weaknesses/crashes.js';
 
 type Entry = readonly [cause: Cause, component: string, source?: string];
 
 /** Saturation at the worst moment from which a resource may be the cause. */
 const STRAINED = 0.7;
 
-/** The likeliest first. */
-export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
+/** The facts that all sites of a problem share. */
+export function surroundingsOf(problem: Problem): Omit<Site, 'component' | 'source'> {
   const { architecture, solved: results, text, expectation, scenario } = problem;
   const events = scenario?.events ?? [];
   const failing = [expectation, ...(problem.others ?? [])];
   const deadlines = failing.filter(({ metric }) => /^p\d/.test(metric)).map(({ limit }) => limit);
-  const common = {
+  return {
     architecture,
     results,
     context: contextOf(architecture, results),
     text,
-    flows: architecture.flows.filter((flow) => failing.some((each) => flowsOf({ architecture, expectation: each }).includes(flow))),
+    flows: architecture.flows.filter((flow) => failing.some((each) => flowsOf({ ...problem, expectation: each }).includes(flow))),
     faulty: faultyIn(events, architecture),
     deadline: deadlines.length > 0 ? Math.min(...deadlines) : undefined,
   };
-  const entries = failing.flatMap((each) => {
+}
+
+/** The likeliest first. */
+export function diagnosisOf(problem: Problem): (readonly [Cause, Site])[] {
+  const events = problem.scenario?.events ?? [];
+  const entries = [problem.expectation, ...(problem.others ?? [])].flatMap((each) => {
     const own = { ...problem, expectation: each };
     return [...byMetric(own), ...events.flatMap((event) => byFault(event, own)), ...byCause(own)];
   });
+  return atSites(entries, problem);
+}
+
+/** The mechanisms that the run has shown. A weakness gets the repairs of the same ones. */
+export function mechanismsOf(problem: Problem): (readonly [Cause, Site])[] {
+  const poisoned = (problem.scenario?.events ?? []).filter(({ fault }) => fault === 'poison');
+  return atSites([...poisoned.map(({ target }): Entry => ['poison-message', target.component]), ...byMechanism(problem)], problem);
+}
+
+function atSites(entries: readonly Entry[], problem: Problem): (readonly [Cause, Site])[] {
+  const common = surroundingsOf(problem);
   return entries.map(([cause, component, source = component]) => [cause, { ...common, component, source }]);
 }
 
@@ -51,11 +68,52 @@ function membersOf({ component: id, part }: Target, architecture: Architecture):
   return systemAt(architecture, id)?.members ?? (inside.length > 0 ? inside.map((each) => each.id) : [id]);
 }
 
+/** The mechanisms that the cause of a verdict shows without a diagnosis. */
+function bySymptom(problem: Problem, source: string): Entry[] {
+  const { cause, expectation } = problem;
+  if (cause?.type === 'anomaly' && expectation.metric === 'lost_writes') return [['data-loss', cause.component]];
+  if (cause?.type === 'errors' && cause.failure.by === 'crashes') {
+    const hasProbe = componentAt(problem.architecture, cause.component)?.properties.liveness !== undefined;
+    return [[CRASH_MECHANISMS[cause.failure.crash?.cause ?? (hasProbe ? 'liveness' : 'memory')], cause.component, source]];
+  }
+  const hangs = cause?.type === 'fault' && cause.impact?.waitsAt === source;
+  return (hangs ? callersAbove(source, problem) : []).filter((id) => isService(id, problem)).map((id) => ['spread', id, source]);
+}
+
+function byMechanism(problem: Problem): Entry[] {
+  const { mechanism, cause, scenario } = problem;
+  const source = scenario?.events[0]?.target.component;
+  if (mechanism) return [mechanism];
+  if (source === undefined) return [];
+  const diagnosis = cause?.diagnosis;
+  if (!diagnosis) return bySymptom(problem, source);
+  const { component } = diagnosis;
+  switch (diagnosis.type) {
+    case 'crashed':
+    case 'crash_loop':
+      return [[CRASH_MECHANISMS[diagnosis.cause], component, source]];
+    case 'starved':
+      return [
+        ['starvation', component, diagnosis.blocker],
+        ['spread', component, diagnosis.blocker],
+      ];
+    case 'cold_cache':
+      return [['cold-cache', component, diagnosis.cache]];
+    case 'retry_storm':
+      return [['retry-storm', component, source]];
+    case 'health_checks':
+      return [['health-check-cascade', component, source]];
+    default:
+      return [];
+  }
+}
+
 function byMetric(problem: Problem): Entry[] {
   const { metric, subject } = problem.expectation;
   const suspects = suspectsOf(problem);
   if (isCost(problem.expectation)) return suspects.map((id) => ['paid-calls', id]);
   if (subject !== null && metric === 'rto') return [['lost-region', subject]];
+  if (subject !== null && metric === 'rebalances') return [['rebalances', subject]];
   if (problem.cause?.type === 'recovery_point' && (metric === 'rpo' || metric === 'lost_writes')) {
     const followers = followersOf(problem.architecture).get(problem.cause.component) ?? [];
     return [...suspects, ...followers.map(({ id }) => id)].map((id) => ['old-copy', id]);
@@ -70,7 +128,7 @@ function byMetric(problem: Problem): Entry[] {
 function byFault(event: FaultEvent, problem: Problem): Entry[] {
   const { architecture, expectation } = problem;
   const { fault, target, other } = event;
-  if (fault === 'poison') return [['poison-message', target.component]];
+  if (fault === 'poison') return [];
   const route = new Set(
     flowsOf(problem)
       .flatMap(callsIn)
