@@ -13,7 +13,13 @@ export function probeRunner(design: Architecture, seed: number | undefined, runt
     budget: scheduler.budget,
     simulate: ({ architecture, scenario, events, probe }, share) => {
       // A confirmation is independent of the screening, and has the random numbers of `simulate`.
-      const settings = { scenario, select: {}, ...probe, explains: false, seed: (seed ?? DEFAULT_SEED) - (probe?.replications === 1 ? 1 : 0) };
+      const settings = {
+        scenario,
+        select: {},
+        ...probe,
+        explains: false,
+        seed: (seed ?? DEFAULT_SEED) - (probe?.replications === 1 ? 1 : 0),
+      };
       return scheduler.run({ architecture, settings, events, threads: 1, judges: probe ? 'probe' : 'trial' }, share);
     },
   };
