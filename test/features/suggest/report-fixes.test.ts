@@ -50,8 +50,8 @@ test('a failing scenario with a frequency has one fix, with the time that it sav
   const { expectationFixes = [], riskFixes = [] } = await reported(TWO_FAULTS.replace('scenario both {', 'scenario both { mtbf: 30d'));
   const fix = riskFixes.find(({ risks }) => risks[0].subject === 'both');
   expect(fix?.title).toBe(expectationFixes[0].title);
-  // Twelve outages of at least two minutes.
-  expect(fix?.saved[0].secondsPerYear).toBeGreaterThan(12 * 120);
+  // Twelve faults of two minutes, less the three probes before the first kill.
+  expect(fix?.saved[0].secondsPerYear).toBeGreaterThan(12 * (120 - 3 * 2));
 });
 
 test('lost writes get a setting that loses none', async () => {
