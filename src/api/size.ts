@@ -58,11 +58,11 @@ function fixOf(design: SizedDesign, before: Results, remarks: readonly string[])
   );
   const open = draft.solved().expectations.filter(({ passed }) => passed !== true);
   const summary = [
-    ...structureLines(design),
-    ...edits,
     ...priceLines(price, before, draft.solved()),
+    ...structureLines(design),
     ...loadLines(deciding),
     ...limitLines(draft),
+    ...edits,
     ...open.map((each) =>
       each.passed === false ? `Still fails: ${expectationSentence(each)}.` : `Not known from formulas: ${each.text}.`,
     ),

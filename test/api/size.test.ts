@@ -52,7 +52,7 @@ describe('structure before machines', () => {
   test('reminders get a queue without brokers, or else the sizes of the rule', async () => {
     const [best, plain] = await sizings(CLINIC);
     expect(best.text).toContain('reminders { in: eu  engine: sqs }');
-    expect(best.summary![0]).toContain('if the messages of reminders need no order');
+    expect(best.summary!.join()).toContain('if the messages of reminders need no order');
     expect(best.price).toBeLessThan(0);
     const rule = (await findings(CLINIC)).find(({ code }) => code === 'queue/lag-grows')!;
     expect(plain.changes).toEqual(expect.arrayContaining([...rule.fixes[0].changes]));

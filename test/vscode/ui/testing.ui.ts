@@ -159,6 +159,12 @@ test('the checklist has the reminders of a draft, and applies their fixes', asyn
   await row('backup: on').click();
   await row('db has no replica').waitFor();
   await row('db has no backup').waitFor({ state: 'detached' });
+  // A fix that costs money asks first.
+  await row('db has no replica').click();
+  await row('replication_factor: 2').click();
+  await code.page.locator('.monaco-dialog-box', { hasText: 'Price: +$' }).getByRole('button', { name: 'Apply' }).click();
+  await code.page.locator('.quick-input-title', { hasText: 'Before production' }).waitFor();
+  await row('db has no replica').waitFor({ state: 'detached' });
   await code.page.keyboard.press('Escape');
   await code.command('View: Revert and Close Editor');
 });

@@ -6,6 +6,8 @@ import type { Proposals } from '../documents/proposals.js';
 
 const TAB = 'Preview of the fix';
 const REVIEW = 'Review';
+/** A native dialog does not scroll. */
+const MOST_LINES = 16;
 
 /** Applies a quick fix. One that costs money first shows its differences and its facts, and asks. */
 export async function previewFix(
@@ -31,12 +33,14 @@ export async function previewFix(
 async function confirmed(title: string, [shown, ...others]: readonly FixPreview[], proposals: Proposals): Promise<FixPreview | undefined> {
   if (!shown || shown.summary.length === 0) return shown;
   const { window } = vscode;
+  // The differences would replace a file that is only previewed.
+  await vscode.commands.executeCommand('workbench.action.keepEditor');
   await proposals.compare(TAB, await editedTexts(shown));
   const buttons = ['Apply', ...others.map(({ label }) => label)];
-  let answer = await window.showInformationMessage(title, { modal: true, detail: plain(shown.summary.join('\n')) }, ...buttons, REVIEW);
+  let answer = await window.showInformationMessage(title, { modal: true, detail: dialogText(shown.summary) }, ...buttons, REVIEW);
   // A dialog blocks the editors behind it.
   if (answer === REVIEW) {
-    if (shown.details.length > shown.summary.length) await proposals.read(`${TAB}.txt`, shown.details.join('\n'));
+    if (shown.details.length > Math.min(shown.summary.length, MOST_LINES)) await proposals.read(`${TAB}.txt`, shown.details.join('\n'));
     answer = await window.showInformationMessage(title, ...buttons, 'Cancel');
   }
   await window.tabGroups.close(window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(TAB))));
@@ -57,6 +61,11 @@ function editedTexts({ edit }: FixPreview): Promise<{ uri: vscode.Uri; text: str
       return { uri, text: TextDocument.applyEdits(TextDocument.create(file, 'arch', 0, written), [...edits]) };
     }),
   );
+}
+
+function dialogText(lines: readonly string[]): string {
+  const rest = lines.length > MOST_LINES ? [`${REVIEW} shows the other lines.`] : [];
+  return plain([...lines.slice(0, MOST_LINES), ...rest].join('\n'));
 }
 
 function plain(text: string): string {
