@@ -67,7 +67,8 @@ export function whiteboardOf(draft: Draft, contextOf: ContextOf, deciding: reado
     const egress = isKind(component, 'cdn') ? context.results?.components[id]?.metrics.egress?.value : null;
     const usual = machines ? fullestOf((needs.get(id) ?? []).filter((need) => need.type !== 'rate limit' && need.rate > 0)) : undefined;
     const surge = deciding.find((each) => each.component === id && each.scenario !== undefined);
-    const factor = surge ? surge.rate / (needs.get(id)?.find(({ name }) => name === surge.name)?.rate || surge.rate) : 1;
+    const stated = needs.get(id)?.find(({ name }) => name === surge?.name)?.rate ?? 0;
+    const factor = surge && stated > 0 ? surge.rate / stated : 1;
     const load = surge ?? usual;
     const limit = load && { type: load.type, rate: load.rate, demand: load.demand, size: load.size, saturation: saturationOf(load) };
     return [

@@ -31,12 +31,11 @@ import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.
 import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
 import * as protocol from '../../protocol/designs.js';
-import { FIX_PREVIEW, type FixPreviewParams, type FixPreviewResult } from '../../protocol/fix-preview.js';
 import { REPAIRS, type RepairsParams, type RepairsResult } from '../../protocol/repairs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
 import type { SuggestionPool } from './optimize/suggestion-job.js';
-import { connectSuggestions } from './optimize/suggestions.js';
+import { addFixPreview, connectSuggestions } from './optimize/suggestions.js';
 import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
 import { totalOf } from '../../features/what-if/summary.js';
 import type { SimulationPool } from '../../platform/workers/simulation.js';
@@ -151,11 +150,7 @@ export function startServer(
   };
   addOptimize(connection, searches, sources);
   addWeaknesses(connection, weaknesses, sources, (uri) => language.texts(uri));
-  connection.onRequest<FixPreviewResult, unknown>(FIX_PREVIEW, async (params: FixPreviewParams, token: CancellationToken) => {
-    await language.waitUntilBuilt(params.uri, token);
-    const current = currentDesign(params.uri, language, designs);
-    return current.ok ? advice.preview(current.architecture, params) : current;
-  });
+  addFixPreview(connection, language, (uri) => currentDesign(uri, language, designs), advice.preview);
   connection.onRequest<RepairsResult, unknown>(REPAIRS, async (params: RepairsParams, token: CancellationToken): Promise<RepairsResult> => {
     await language.waitUntilBuilt(params.uri, token);
     const current = currentDesign(params.uri, language, designs);

@@ -65,7 +65,7 @@ async function harmOf(text: string): Promise<{ readonly held: number; readonly h
   const errorsOf = ({ findings }: Checked): string[] =>
     findings.flatMap(({ severity, code, component }) => (severity === 'error' ? `${code} ${component}` : []));
   const explained = fixed.skippedFixes.flatMap(({ finding, reason }) =>
-    /break|add an error|large expense|price is not known/.test(reason) ? finding.message : [],
+    /break|add an error|large expense|changes the structure|price is not known/.test(reason) ? finding.message : [],
   );
   // All overloads share one fix, which is declined at the first of them.
   const sizing = fixed.skippedFixes.find(({ finding, fix }) => fix.sizesDesign && explained.includes(finding.message));

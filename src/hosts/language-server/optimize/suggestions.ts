@@ -1,5 +1,5 @@
 // The repairs of failing expectations, and the prices of other fixes. A job ends at the next edit.
-import { MessageType, type CodeAction, type Connection, type WorkspaceEdit } from 'vscode-languageserver';
+import { MessageType, type CancellationToken, type CodeAction, type Connection, type WorkspaceEdit } from 'vscode-languageserver';
 import type { Insight } from '../../../../language/context.js';
 import { applyEdits } from '../../../../language/index.js';
 import type { LanguageHost } from '../../../../language/services/host.js';
@@ -15,7 +15,7 @@ import { CANCELLED, RepairSearch } from './repair-search.js';
 import type { Found, SearchJob, SuggestionPool } from './suggestion-job.js';
 import { assumptionsOf } from '../../../catalogue/contracts/assumptions.js';
 import { isOverload, SIZE_FOR_LOAD } from '../../../features/checks/overload-codes.js';
-import type { FixPreviewParams, FixPreviewResult } from '../../../protocol/fix-preview.js';
+import { FIX_PREVIEW, type FixPreviewParams, type FixPreviewResult } from '../../../protocol/fix-preview.js';
 
 /** Milliseconds after which a menu of quick fixes opens with the repairs found so far. */
 const REPAIR_WAIT = 2000;
@@ -39,7 +39,7 @@ interface Suggestions extends Required<Pick<Insight, 'expectationFixes' | 'price
   /** Answers `arch/repairs` for the current text of a design. */
   repairs(architecture: Architecture, params: RepairsParams, signal: AbortSignal): Promise<RepairsResult>;
   /** Answers `arch/fixPreview`. */
-  preview(architecture: Architecture, params: FixPreviewParams): Promise<FixPreviewResult>;
+  readonly preview: (architecture: Architecture, params: FixPreviewParams) => Promise<FixPreviewResult>;
 }
 
 type Failure = Pick<SearchJob, 'scenario' | 'index' | 'failing'>;
@@ -219,6 +219,19 @@ export function connectSuggestions(connection: Connection, language: LanguageHos
     return { ...action, edit: first?.edit as WorkspaceEdit };
   });
   return { expectationFixes, pricedFixes, deferredFix, repairs, preview };
+}
+
+export function addFixPreview(
+  connection: Connection,
+  language: LanguageHost,
+  designAt: (uri: string) => { readonly ok: true; readonly architecture: Architecture } | { readonly ok: false; readonly error: string },
+  preview: Suggestions['preview'],
+): void {
+  connection.onRequest<FixPreviewResult, unknown>(FIX_PREVIEW, async (params: FixPreviewParams, token: CancellationToken) => {
+    await language.waitUntilBuilt(params.uri, token);
+    const current = designAt(params.uri);
+    return current.ok ? preview(current.architecture, params) : current;
+  });
 }
 
 /** Advice or an error is a last fix without changes. */
