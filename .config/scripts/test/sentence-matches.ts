@@ -47,6 +47,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'src/features/review/matching.ts': ["'to reference'"],
   'src/hosts/cli/design-output.ts': ['label === STDIN'],
   'src/hosts/cli/review/api.ts': ['rate limit\\b/'],
+  'src/hosts/vscode/optimize/preview-fix.ts': ['label.startsWith(TAB)'],
   'src/hosts/vscode/panels/design-panel.ts': ["startsWith('[')"],
   // The baseline of an earlier release has only messages.
   'src/hosts/cli/baseline-rules.ts': ['WORDS_OF_2922A3A5'],
