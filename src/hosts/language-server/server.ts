@@ -31,11 +31,10 @@ import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.
 import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
 import * as protocol from '../../protocol/designs.js';
-import { REPAIRS, type RepairsParams, type RepairsResult } from '../../protocol/repairs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
 import type { SuggestionPool } from './optimize/suggestion-job.js';
-import { addFixPreview, connectSuggestions } from './optimize/suggestions.js';
+import { addFixRequests, connectSuggestions } from './optimize/suggestions.js';
 import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
 import { totalOf } from '../../features/what-if/summary.js';
 import type { SimulationPool } from '../../platform/workers/simulation.js';
@@ -150,12 +149,7 @@ export function startServer(
   };
   addOptimize(connection, searches, sources);
   addWeaknesses(connection, weaknesses, sources, (uri) => language.texts(uri));
-  addFixPreview(connection, language, (uri) => currentDesign(uri, language, designs), advice.preview);
-  connection.onRequest<RepairsResult, unknown>(REPAIRS, async (params: RepairsParams, token: CancellationToken): Promise<RepairsResult> => {
-    await language.waitUntilBuilt(params.uri, token);
-    const current = currentDesign(params.uri, language, designs);
-    return current.ok ? advice.repairs(current.architecture, params, signalOf(token)) : current;
-  });
+  addFixRequests(connection, language, (uri) => currentDesign(uri, language, designs), advice);
   const stopComparisons = addComparisons(connection, language, designs, comparisons);
   const stopWhatIfs = addWhatIf(connection, { language, designs, analyses, verdicts: confirmation, createPool: whatIfs });
   connection.onShutdown(() => {

@@ -7,7 +7,7 @@ import { DEFAULT_SEED } from '../../../api/defaults.js';
 import { isBefore, type Architecture, type Fix } from '../../../model/index.js';
 import { withPrice } from '../../../features/edits/price.js';
 import { PROGRESS, type ProgressParams } from '../../../protocol/designs.js';
-import type { Repair, RepairsParams, RepairsResult } from '../../../protocol/repairs.js';
+import { REPAIRS, type Repair, type RepairsParams, type RepairsResult } from '../../../protocol/repairs.js';
 import type { OptimizeJob } from './optimize-job.js';
 import type { Verdicts } from '../confirmation/index.js';
 import { expectationsOf, judgedRuns } from '../confirmation/verdict-store.js';
@@ -16,6 +16,7 @@ import type { Found, SearchJob, SuggestionPool } from './suggestion-job.js';
 import { assumptionsOf } from '../../../catalogue/contracts/assumptions.js';
 import { isOverload, SIZE_FOR_LOAD } from '../../../features/checks/overload-codes.js';
 import { FIX_PREVIEW, type FixPreviewParams, type FixPreviewResult } from '../../../protocol/fix-preview.js';
+import { signalOf } from '../signal.js';
 
 /** Milliseconds after which a menu of quick fixes opens with the repairs found so far. */
 const REPAIR_WAIT = 2000;
@@ -221,16 +222,21 @@ export function connectSuggestions(connection: Connection, language: LanguageHos
   return { expectationFixes, pricedFixes, deferredFix, repairs, preview };
 }
 
-export function addFixPreview(
+export function addFixRequests(
   connection: Connection,
   language: LanguageHost,
   designAt: (uri: string) => { readonly ok: true; readonly architecture: Architecture } | { readonly ok: false; readonly error: string },
-  preview: Suggestions['preview'],
+  advice: Suggestions,
 ): void {
+  connection.onRequest<RepairsResult, unknown>(REPAIRS, async (params: RepairsParams, token: CancellationToken): Promise<RepairsResult> => {
+    await language.waitUntilBuilt(params.uri, token);
+    const current = designAt(params.uri);
+    return current.ok ? advice.repairs(current.architecture, params, signalOf(token)) : current;
+  });
   connection.onRequest<FixPreviewResult, unknown>(FIX_PREVIEW, async (params: FixPreviewParams, token: CancellationToken) => {
     await language.waitUntilBuilt(params.uri, token);
     const current = designAt(params.uri);
-    return current.ok ? preview(current.architecture, params) : current;
+    return current.ok ? advice.preview(current.architecture, params) : current;
   });
 }
 

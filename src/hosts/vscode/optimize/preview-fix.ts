@@ -16,7 +16,8 @@ export async function previewFix(
   { connection, editor }: Services,
   proposals: Proposals,
 ): Promise<void> {
-  const version = editor.version();
+  // The preview opens a further document, so only those that are open now count.
+  const versions = vscode.workspace.textDocuments.flatMap((each) => (each.languageId === 'arch' ? { each, version: each.version } : []));
   const title = plain(params.title);
   const result = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
     connection.request(FIX_PREVIEW, params),
@@ -24,7 +25,7 @@ export async function previewFix(
   if (!result.ok) return void vscode.window.showWarningMessage(result.error);
   const chosen = await confirmed(title, result.previews, proposals);
   if (!chosen) return;
-  if (editor.version() !== version || !(await editor.apply(chosen.edit)))
+  if (versions.some(({ each, version }) => each.version !== version) || !(await editor.apply(chosen.edit)))
     return void vscode.window.showWarningMessage('The fix was not applied, because the text has changed.');
   if (next) await vscode.commands.executeCommand(next.command, ...((next.arguments ?? []) as unknown[]));
 }
