@@ -17,3 +17,4 @@ export type { LoadResult } from './lowering/architectures.js';
 export { createArchServices, type ArchServices } from './module.js';
 export type { ArchDocument } from './workspace/imports.js';
 export { ReadError, type ReadFailure } from './workspace/read-failure.js';
+export { FAULT_TARGETS, SYSTEM_FAULTS } from './lowering/scenarios.js';

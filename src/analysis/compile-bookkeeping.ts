@@ -13,7 +13,7 @@ import { carriersOf } from './records/carriers.js';
 import type { Recorder } from './records/steps.js';
 
 /** Seconds between two polls of a relay, and between two attempts to send a message. Our estimate. */
-const POLL_INTERVAL = 0.5;
+export const POLL_INTERVAL = 0.5;
 /** Messages that the relay of each replica sends at once. Our estimate. */
 const BATCH = 100;
 /** Changes of one shard that a change feed sends at once. Our estimate. */

@@ -66,14 +66,14 @@ export async function recoveryStrategies(
   return measureStrategies(architecture, results, runs, simulate, budget);
 }
 
-async function simulatorOf(
+export async function simulatorOf(
   design: Architecture,
   seed: number,
   runtime: Runtime,
   step?: string,
 ): Promise<{ simulate: Simulate; budget: Budget }> {
   const scheduler = (await import('./report-budget.js')).reportScheduler(design, runtime);
-  const simulate: Simulate = ({ architecture, judges, events = Infinity, ...settings }, share) =>
+  const simulate: Simulate = ({ architecture, judges, events = Infinity, isOnlyForGrades: _, ...settings }, share) =>
     scheduler.run(
       { architecture, settings: { explains: false, ...settings, seed }, threads: 1, events, ...(judges && { judges }) },
       share,

@@ -121,7 +121,7 @@ export type RowOrder =
   | { readonly type: 'leads'; readonly best: readonly number[] }
   /** `ahead` has the better value, and `other` passes it within the likely ranges. */
   | { readonly type: 'depends'; readonly ahead: number; readonly other: number; readonly measure: ValueToMeasure }
-  /** `frequencies`: the order turns within the ranges of typical failure rates. `ranges`: a design is too large to vary its defaults. */
+  /** `frequencies`: the order turns within the ranges of typical failure rates. `ranges`: the solver cannot vary the defaults: the design is too large, or only a simulation has the metric. */
   | { readonly type: 'open'; readonly reason: Handicap | 'loads' | 'events' | 'assumed' | 'frequencies' | 'ranges' | 'unknown' };
 
 /** The default with the largest effect on an order. */

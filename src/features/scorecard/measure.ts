@@ -89,7 +89,7 @@ export async function measure(written: Baseline, measuring: Measuring): Promise<
   const cuts = partitionRuns(baseline).map(({ name, least, ...run }): Task<Results> => ({
     name,
     least,
-    run: (own) => simulate(run, own),
+    run: (own) => simulate({ ...run, isOnlyForGrades: true }, own),
     needs: ({ absence }, { events }) => (absence === 'over-budget' ? 2 * events : null),
   }));
   let trials = faults.map((fault) => untried(baseline, fault, 'pending'));
@@ -145,7 +145,9 @@ async function withoutFaults(
     const baseline = await withVerdicts(written, simulate, budget);
     return { baseline, ...(await limitOf(baseline, simulate, forLimit)) };
   });
-  const runHealthy = once(() => simulate({ architecture, scenario: null, replications, duration, records: true }, forHealthy));
+  const runHealthy = once(() =>
+    simulate({ architecture, scenario: null, replications, duration, records: true, isOnlyForGrades: true }, forHealthy),
+  );
   const runAttack = once(() => underAttack(written, solved, simulate, forAttack));
   await inTurns([runHealthy, runAttack, judge], budget.atOnce, (start): Promise<unknown> => start());
   const [healthy, attack, judged] = await Promise.all([runHealthy(), runAttack(), judge()]);
@@ -169,7 +171,13 @@ async function underAttack({ architecture }: Baseline, solved: Results, simulate
   if (ATTACK * replicationEvents(compiledOf(architecture), null, attackSeconds(solved)) > share.left) return notRun(solved, 'over-budget');
   const scenario = scenarioOf([first, ...others], first.at + attackSeconds(solved), []);
   return simulate(
-    { architecture: withScenario(architecture, scenario), scenario: scenario.name, replications: 1, select: { parts: ['timeline'] } },
+    {
+      architecture: withScenario(architecture, scenario),
+      scenario: scenario.name,
+      replications: 1,
+      select: { parts: ['timeline'] },
+      isOnlyForGrades: true,
+    },
     share,
   );
 }

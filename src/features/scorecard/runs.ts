@@ -21,6 +21,8 @@ export interface Run {
   readonly explains?: boolean;
   /** The results that the caller reads. Default: all. */
   readonly select?: ResultSelection;
+  /** Set for a run that no verdict, load limit or error budget reads. */
+  readonly isOnlyForGrades?: true;
   /** A limit below that of its share. */
   readonly events?: number;
 }

@@ -1,0 +1,58 @@
+// The values of one option as plain data. A column is computed without the other options, in stages.
+import type { FlowWork } from '../../analysis/completion.js';
+import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
+import type { Sensitivity } from '../../analysis/origins/sensitivity.js';
+import type { DefaultValue, ExpectationResult, MetricValue } from '../../catalogue/contracts/metrics/results.js';
+import type { ComparedOption, CostCell, LoadLimitCell, PartsCell } from './comparison.js';
+import type { FlowLoad } from './loads.js';
+
+/** A stage is undefined while it is pending. */
+export interface Column {
+  readonly solved: SolvedColumn;
+  readonly varied: VariedColumn | undefined;
+  readonly simulated: SimulatedColumn | undefined;
+}
+
+export interface SolvedColumn extends Pick<ComparedOption, 'overloads' | 'assumed' | 'defaults' | 'findings' | 'moreFindings'>, PartsCell {
+  /** The reason why the solver has no results. */
+  readonly error: string | null;
+  readonly flows: readonly FlowColumn[];
+  /** The verdicts that formulas settle. */
+  readonly verdicts: readonly KeyedVerdict[];
+  readonly cost: CostCell | null;
+  /** True when assumed values can change its latencies and loads, or its cost. */
+  readonly isAssumed: { readonly load: boolean; readonly cost: boolean };
+}
+
+export interface FlowColumn extends FlowLoad {
+  readonly work: FlowWork;
+  readonly latency: MetricValue | null;
+  readonly completion: MetricValue | null;
+  /** True when it calls an external service without a `time`. */
+  readonly lacksTime: boolean;
+  /** True when it calls a component in a region, whose outages its error budget then has. */
+  readonly isInRegion: boolean;
+}
+
+/** `key` is that of its criterion. A text is the reason why a run has no result. */
+export interface KeyedVerdict {
+  readonly key: string;
+  readonly result: ExpectationResult | string;
+}
+
+export interface VariedColumn {
+  readonly guesses: readonly (readonly [key: string, guess: DefaultValue])[];
+  /** By the key of a criterion or by `rowKey`. Empty for a design that is too large. */
+  readonly metrics: readonly (readonly [key: string, sensitivity: Sensitivity])[];
+}
+
+/** A field is null while it is pending. */
+export interface SimulatedColumn {
+  readonly verdicts: readonly KeyedVerdict[];
+  readonly limit: LoadLimitCell | null;
+  readonly budgets: readonly FlowBudget[] | null;
+}
+
+export function rowKey(type: 'latency' | 'completion' | 'cost' | 'load-limit', flow = ''): string {
+  return `${type} ${flow}`;
+}

@@ -1,0 +1,57 @@
+// The offered loads of options.
+import { compiledOf } from '../../analysis/compile.js';
+import { sumBy } from '../../base/index.js';
+import type { Architecture } from '../../model/index.js';
+import { extremeLoad } from '../../analysis/changing-load.js';
+import { solveCandidate } from '../../analysis/solve.js';
+import { mean, sourceRates } from '../../queueing/network/index.js';
+import type { LoadDifference, OfferedLoad } from './comparison.js';
+
+/** The ratio up to which two loads are the same. */
+const TOLERANCE = 0.01;
+
+export interface FlowLoad extends OfferedLoad {
+  readonly flow: string;
+  readonly origin: string;
+}
+
+/** Users who wait for their answers count with the rate that instant answers allow, or without a pause with their throughput. */
+export function loadsOf(design: Architecture): FlowLoad[] {
+  const { network } = compiledOf(design);
+  const means = sourceRates(network, { load: [], disruptions: [] });
+  const peaks = sourceRates(network, extremeLoad(network, Math.max));
+  return design.flows.map(({ name: flow, origin }, index) => {
+    const at = network.sources.findIndex(({ mix }) => mix.some((each) => each.flow === index));
+    const source = network.sources[at];
+    if (source?.load.type === 'closed' && mean(source.load.think) === 0) {
+      const rate = solveCandidate(design).flows[flow]?.throughput?.value ?? 0;
+      return { flow, origin, mean: rate, peak: rate };
+    }
+    const share = source?.mix.find((each) => each.flow === index)?.share ?? 0;
+    return { flow, origin, mean: share * (means[at] ?? 0), peak: share * (peaks[at] ?? 0) };
+  });
+}
+
+export function totalLoad(loads: readonly OfferedLoad[]): OfferedLoad {
+  return { mean: sumBy(loads, (each) => each.mean), peak: sumBy(loads, ({ peak }) => peak) };
+}
+
+/** The flows whose loads differ. The sum stands for flows that only some options have. */
+export function loadDifferencesOf(options: readonly (readonly FlowLoad[] | null)[]): LoadDifference[] {
+  const names = new Set(options.flatMap((loads) => loads?.map(({ flow }) => flow) ?? []));
+  const byFlow = [...names].map((flow) => ({
+    flow,
+    loads: options.map((loads) => {
+      const own = loads?.find((each) => each.flow === flow);
+      return own ? totalLoad([own]) : null;
+    }),
+  }));
+  const hasOtherFlows = options.some((loads) => loads && loads.length < names.size);
+  const total = hasOtherFlows ? [{ flow: null, loads: options.map((loads) => loads && totalLoad(loads)) }] : [];
+  return [...byFlow, ...total].filter(({ loads }) =>
+    (['mean', 'peak'] as const).some((field) => {
+      const rates = loads.flatMap((each) => each?.[field] ?? []);
+      return Math.max(...rates) > Math.min(...rates) * (1 + TOLERANCE);
+    }),
+  );
+}

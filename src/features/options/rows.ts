@@ -1,0 +1,242 @@
+// The rows of a comparison: a pure join of its columns.
+import { MOST_LOAD } from '../../analysis/capacity/load-limit.js';
+import { defersMore } from '../../analysis/completion.js';
+import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
+import { comparedNumber } from '../../analysis/origins/differences.js';
+import type { Response } from '../../analysis/origins/sensitivity.js';
+import { groupBy, sumBy } from '../../base/index.js';
+import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import { HIGHER_IS_BETTER, type Expectation } from '../../model/index.js';
+import { rowKey, type Column, type FlowColumn, type KeyedVerdict } from './column.js';
+import type {
+  Cell,
+  CompletionCell,
+  CostCell,
+  ErrorBudgetCell,
+  Handicap,
+  LoadLimitCell,
+  MetricCell,
+  OptionRow,
+  VerdictCell,
+} from './comparison.js';
+import type { Criterion } from './criteria.js';
+import { known, rowOf, type Score, type Table } from './row.js';
+
+const PENDING = { state: 'pending' } as const;
+/** A bill is a rough forecast of an invoice. Two bills have the same prices, so their difference is closer. */
+const PRICED = 'close';
+
+export function rowsOf(table: Table, criteria: readonly Criterion[]): OptionRow[] {
+  const { columns } = table;
+  const flows = [...new Set(columns.flatMap((column) => column?.solved.flows.map(({ flow }) => flow) ?? []))];
+  const timed = new Set(criteria.map(({ scenario, expectation }) => (scenario === null ? timedFlow(expectation) : null)));
+  const isDeferred = (flow: string): boolean => columns.some((column) => flowIn(column, flow)?.work.deferred.length);
+  return [
+    ...criteria.map((criterion) => verdictRow(table, criterion, criteria)),
+    ...flows.flatMap((flow) => [
+      ...(timed.has(flow) ? [] : [latencyRow(table, flow)]),
+      ...(isDeferred(flow) ? [completionRow(table, flow)] : []),
+    ]),
+    costRow(table, criteria),
+    ...(flows.length > 0 ? [loadLimitRow(table, criteria)] : []),
+    ...flows.map((flow) => errorBudgetRow(table, flow)),
+    {
+      type: 'parts',
+      cells: columns.map((column) => (column ? known({ parts: column.solved.parts }) : { state: 'invalid' })),
+      order: { type: 'none' },
+    },
+  ];
+}
+
+/** True when an option fails one of the criteria. A limit on a cost does not count, because missing it saves nothing. */
+export function failsAny(column: Column, criteria: readonly Criterion[]): boolean {
+  return criteria.some(({ key }) => {
+    const result = verdictIn(column, key);
+    return typeof result === 'object' && result.passed === false && !result.unit.startsWith('USD');
+  });
+}
+
+function verdictIn({ solved, simulated }: Column, key: string): KeyedVerdict['result'] | undefined {
+  return [...(simulated?.verdicts ?? []), ...solved.verdicts].find((each) => each.key === key)?.result;
+}
+
+function awaitsVerdicts({ columns }: Table, criteria: readonly Criterion[]): boolean {
+  return columns.some(
+    (column, option) => column && criteria.some(({ key, uses }) => typeof uses[option] === 'string' && !verdictIn(column, key)),
+  );
+}
+
+function flowIn(column: Column | null, name: string): FlowColumn | undefined {
+  return column?.solved.flows.find(({ flow }) => flow === name);
+}
+
+function timedFlow({ subjectKind, subject, metric }: Expectation): string | null {
+  return subjectKind === 'flow' && /^(?:mean|p\d+|apdex)$/.test(metric) ? subject : null;
+}
+
+function withoutFlow(name: string): Cell<never> {
+  return { state: 'not-applicable', lacks: { type: 'flow', name } };
+}
+
+function withoutValue({ solved }: Column): Cell<never> {
+  return { state: 'unknown', reason: solved.error ?? 'the solver has no value' };
+}
+
+/** An overloaded component can reject requests, and answer the others quickly. */
+function overloadAmong({ solved }: Column, callees: readonly string[]): Handicap | undefined {
+  return solved.overloads.some(({ component }) => callees.includes(component)) ? 'overloaded' : undefined;
+}
+
+function latencyHandicap({ columns }: Table, column: Column, flow: string | null): Handicap | undefined {
+  const own = flow === null ? undefined : flowIn(column, flow);
+  if (!own) return undefined;
+  const others = columns.flatMap((other) => flowIn(other, own.flow) ?? []);
+  return overloadAmong(column, own.work.awaited) ?? (others.some(({ work }) => defersMore(own.work, work)) ? 'defers' : undefined);
+}
+
+function costHandicap(column: Column, criteria: readonly Criterion[]): Handicap | undefined {
+  if (column.solved.overloads.length > 0) return 'overloaded';
+  if (column.solved.cost?.metric.value === null) return 'unpriced';
+  return failsAny(column, criteria) ? 'fails' : undefined;
+}
+
+function verdictRow(table: Table, criterion: Criterion, criteria: readonly Criterion[]): OptionRow {
+  const { key, expectation, scenario, uses, hasOtherEvents } = criterion;
+  const { metric, comparison, text } = expectation;
+  const isCost = metric === 'cost';
+  const { cells, order } = rowOf<VerdictCell>(table, {
+    key,
+    metric,
+    hasOtherEvents,
+    isPending: isCost && awaitsVerdicts(table, criteria),
+    cellOf: (column, option) => {
+      const use = uses[option];
+      if (use && typeof use === 'object') return { state: 'not-applicable', lacks: use };
+      const result = verdictIn(column, key);
+      if (result === undefined) return PENDING;
+      if (typeof result === 'string') return { state: 'unknown', reason: result };
+      const handicap = isCost ? costHandicap(column, criteria) : latencyHandicap(table, column, timedFlow(expectation));
+      return known({ result, isBorrowed: use === 'borrowed' }, handicap);
+    },
+    scoreOf: ({ result }) => verdictScore(result),
+  });
+  // A limit against the usual direction of its metric, such as a least utilisation, names no better value.
+  const wantsMore = comparison.startsWith('>') || (comparison === '==' && expectation.limit > 0);
+  const row = { text, cells, order: wantsMore === HIGHER_IS_BETTER.has(metric) ? order : ({ type: 'none' } as const) };
+  return scenario === null ? { type: 'expectation', ...row } : { type: 'scenario', scenario, hasOtherEvents, ...row };
+}
+
+/** An open verdict has a reliable value only when it is too near to its limit. */
+function verdictScore(result: ExpectationResult): Score | null {
+  const { passed, unit, accuracy = 'rough', ci = null, fitRange } = result;
+  const value = result.unbounded ? Infinity : result.value;
+  if (value === null || (passed === null && !result.withinInterval && !result.dependsOnFit)) return null;
+  return { value, unit, accuracy: unit === 'USD/mo' ? PRICED : accuracy, ci, bounds: fitRange, holds: passed };
+}
+
+function timeScore({ metric }: MetricCell, flow: FlowColumn | undefined): Score | null {
+  const value = comparedNumber(metric);
+  if (value === null || flow?.lacksTime || (metric.doubt && value < Infinity)) return null;
+  return { value, unit: 's', accuracy: metric.accuracy, ci: null, bounds: metric.fitRange };
+}
+
+function latencyRow(table: Table, flow: string): OptionRow {
+  const row = rowOf<MetricCell>(table, {
+    key: rowKey('latency', flow),
+    metric: 'p99',
+    cellOf: (column) => {
+      const own = flowIn(column, flow);
+      if (!own) return withoutFlow(flow);
+      return own.latency ? known({ metric: own.latency }, latencyHandicap(table, column, flow)) : withoutValue(column);
+    },
+    scoreOf: (cell, column) => timeScore(cell, flowIn(column, flow)),
+  });
+  return { type: 'latency', flow, metric: 'p99', ...row };
+}
+
+function completionRow(table: Table, flow: string): OptionRow {
+  const row = rowOf<CompletionCell>(table, {
+    key: rowKey('completion', flow),
+    metric: 'mean',
+    cellOf: (column) => {
+      const own = flowIn(column, flow);
+      if (!own) return withoutFlow(flow);
+      const { awaited, deferred, behind } = own.work;
+      return own.completion
+        ? known({ metric: own.completion, behind }, overloadAmong(column, [...awaited, ...deferred]))
+        : withoutValue(column);
+    },
+    scoreOf: (cell, column) => timeScore(cell, flowIn(column, flow)),
+  });
+  return { type: 'completion', flow, ...row };
+}
+
+function costRow(table: Table, criteria: readonly Criterion[]): OptionRow {
+  const row = rowOf<CostCell>(table, {
+    key: rowKey('cost'),
+    metric: 'cost',
+    isPending: awaitsVerdicts(table, criteria),
+    cellOf: (column) => (column.solved.cost ? known(column.solved.cost, costHandicap(column, criteria)) : withoutValue(column)),
+    scoreOf: ({ metric: { value, atLeast = 0, unit } }) => ({ value: value ?? atLeast, unit, accuracy: PRICED, ci: null }),
+  });
+  return { type: 'cost', ...row };
+}
+
+function loadLimitRow(table: Table, criteria: readonly Criterion[]): OptionRow {
+  // A limit ignores the expectations that fail already, so failing raises it.
+  const steady = criteria.filter(({ scenario }) => scenario === null);
+  const row = rowOf<LoadLimitCell>(table, {
+    key: rowKey('load-limit'),
+    metric: 'capacity',
+    cellOf: (column) => {
+      if (column.solved.error !== null || column.solved.flows.length === 0) return withoutValue(column);
+      return column.simulated?.limit ? known(column.simulated.limit, failsAny(column, steady) ? 'fails' : undefined) : PENDING;
+    },
+    scoreOf: ({ limit: { load, isLowerBound, failure, unknown } }) => {
+      const value = load ?? MOST_LOAD;
+      const isOpen = isLowerBound || unknown.length > 0;
+      const bounds = isOpen ? ([unknown.length > 0 ? 0 : value, failure?.load ?? null] as const) : undefined;
+      return { value, unit: '1', accuracy: 'fair', ci: null, bounds };
+    },
+  });
+  return { type: 'load-limit', ...row };
+}
+
+function errorBudgetRow(table: Table, flow: string): OptionRow {
+  const hasRegions = table.columns.some((column) => flowIn(column, flow)?.isInRegion);
+  const row = rowOf<ErrorBudgetCell>(table, {
+    key: flow,
+    metric: 'downtime',
+    cellOf: (column) => {
+      const own = flowIn(column, flow);
+      if (!own) return withoutFlow(flow);
+      if (!column.simulated?.budgets) return PENDING;
+      const budget = column.simulated.budgets.find((each) => each.flow === flow);
+      if (!budget) return withoutValue(column);
+      const uncounted = budget.risks.filter(({ secondsPerYear, problem }) => secondsPerYear === null || problem !== undefined).length;
+      const lacksRisks = uncounted > 0 || (hasRegions && !own.isInRegion);
+      // The budget has only the failures that a request sees.
+      return known({ budget, worst: budget.risks[0] ?? null, uncounted }, lacksRisks ? 'uncounted' : latencyHandicap(table, column, flow));
+    },
+    scoreOf: ({ budget }) => {
+      const value = budget.secondsPerYear;
+      return { value, unit: 's', accuracy: 'fair', ci: null, sensitivity: { usual: value, responses: frequencyResponses(budget) } };
+    },
+  });
+  return { type: 'error-budget', flow, ...row };
+}
+
+/** The typical frequency of each type of risk is a guess that all options share. The inputs only stand for the ends of its range. */
+function frequencyResponses({ risks, secondsPerYear: total }: FlowBudget): Response[] {
+  return [...groupBy(risks, ({ type }) => type)].map(([key, own]) => {
+    const at = (end: 0 | 1): number => total + sumBy(own, ({ range, secondsPerYear }) => (range?.[end] ?? 0) - (secondsPerYear ?? 0));
+    return {
+      key,
+      input: 1,
+      samples: [
+        [0.5, at(0)],
+        [2, at(1)],
+      ],
+    };
+  });
+}

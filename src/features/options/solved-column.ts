@@ -1,0 +1,95 @@
+// The first stage of a column: the values that need only formulas.
+import { overloadsOf, resourcesOf } from '../../analysis/capacity/index.js';
+import { completionTimes, workOf } from '../../analysis/completion.js';
+import { withLikelyRanges } from '../../analysis/origins/likely-ranges.js';
+import { overloadInRuns } from '../../analysis/schedules/needs.js';
+import { hasLastingPeak, solveCandidate } from '../../analysis/solve.js';
+import { wantsSimulation } from '../../analysis/verdict/wanted.js';
+import { assumptionsBehind, assumptionsOf } from '../../catalogue/contracts/assumptions.js';
+import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
+import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
+import { componentAt } from '../../catalogue/contracts/view.js';
+import { guessesIn } from '../../catalogue/kinds/default-values.js';
+import { isKind, property, type Architecture, type Finding } from '../../model/index.js';
+import { lastingPeak } from '../../queueing/network/index.js';
+import { bySeverity } from '../checks/index.js';
+import type { FlowColumn, SolvedColumn } from './column.js';
+import type { CostCell, OptionFinding } from './comparison.js';
+import { statementsOf } from './criteria.js';
+import { loadsOf } from './loads.js';
+
+const SHOWN_FINDINGS = 3;
+
+export function solvedColumnOf(design: Architecture, solved: Results, findings: readonly Finding[]): SolvedColumn {
+  const serious = bySeverity(findings.filter(({ severity }) => severity === 'error' || severity === 'warning'));
+  const results = withLikelyRanges(design, solved);
+  return {
+    error: results.error ?? null,
+    flows: flowsOf(design, results),
+    verdicts: statementsOf(design).flatMap(({ key, scenario }, index) => {
+      const result = scenario ? undefined : results.expectations[index];
+      return result && !wantsSimulation(result, 'undecided') ? { key, result } : [];
+    }),
+    cost: costCellOf(results),
+    parts: design.components
+      .filter((each) => isKind(each, 'placed') || isKind(each, 'external_service'))
+      .map((each) => ({ component: each.id, kind: each.kind, machines: deploymentOf(design, each).machines })),
+    overloads: lastingOverloads(design, solved),
+    assumed: assumptionsOf(design),
+    isAssumed: { load: assumptionsBehind(design, null).length > 0, cost: assumptionsBehind(design, null, true).length > 0 },
+    defaults: guessesIn(design).map((guess) => {
+      const { centre: _, ...rest } = guess;
+      return rest;
+    }),
+    findings: serious.slice(0, SHOWN_FINDINGS).map(optionFinding),
+    moreFindings: Math.max(0, serious.length - SHOWN_FINDINGS),
+  };
+}
+
+export function optionFinding({ code, severity, message, source }: Finding): OptionFinding {
+  return { code, severity, message, source };
+}
+
+/** The overloads at the highest load that lasts, or else during a scheduled run. */
+export function lastingOverloads(design: Architecture, solved: Results): Resource[] {
+  const overloads = overloadsOf(resourcesOf(hasLastingPeak(design) ? solveCandidate(design, lastingPeak) : solved));
+  const inRun = overloads.length === 0 ? overloadInRuns(design) : null;
+  if (!inRun) return overloads;
+  const { component, type, name, rate, demand, capacity, size } = inRun;
+  return [{ component, type, name, rate, demand, capacity, size }];
+}
+
+function flowsOf(design: Architecture, results: Results): FlowColumn[] {
+  const completions = completionTimes(design, results);
+  const loads = loadsOf(design);
+  return design.flows.flatMap((flow, index) => {
+    const load = loads[index];
+    if (!load) return [];
+    const work = workOf(flow, design);
+    const callees = [...work.awaited, ...work.deferred].flatMap((id) => componentAt(design, id) ?? []);
+    return {
+      ...load,
+      work,
+      latency: results.flows[flow.name]?.p99 ?? null,
+      completion: completions.get(flow.name) ?? null,
+      lacksTime: callees.some((each) => isKind(each, 'external_service') && property(each, 'time') === undefined),
+      isInRegion: callees.some((each) => regionOf(design, each)),
+    };
+  });
+}
+
+function costCellOf({ whole, components, bill = [] }: Results): CostCell | null {
+  if (!whole.cost) return null;
+  const costs = Object.entries(components).map(([component, { metrics }]) => ({ component, cost: metrics.cost }));
+  const [first] = costs
+    .map(({ component, cost }) => ({ component, amount: cost?.value ?? cost?.atLeast ?? 0 }))
+    .sort((a, b) => b.amount - a.amount);
+  const [line] = bill.filter(({ component }) => component === first?.component).sort((a, b) => b.amount - a.amount);
+  return {
+    metric: whole.cost,
+    largest: first?.amount ? { ...first, what: line?.what ?? null } : null,
+    unpriced: costs.flatMap(({ component, cost }) => (cost?.lacks === 'price' ? component : [])),
+  };
+}

@@ -1,0 +1,62 @@
+// The second stage of a column: its metrics over the likely ranges of its defaults.
+import { atLoad } from '../../analysis/capacity/at-load.js';
+import { completionTimes } from '../../analysis/completion.js';
+import { comparedNumber } from '../../analysis/origins/differences.js';
+import { guessKey, limitReader, sensitivitiesOf } from '../../analysis/origins/sensitivity.js';
+import { solveCandidate } from '../../analysis/solve.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import { metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
+import { guessesIn } from '../../catalogue/kinds/default-values.js';
+import type { Architecture, Scenario } from '../../model/index.js';
+import { costOf } from '../edits/price.js';
+import { rowKey, type VariedColumn } from './column.js';
+import { statementsOf } from './criteria.js';
+
+/** The samples on each side of a guess. Each list of samples contains the shorter ones, so options of any size share some. */
+const STEPS = [8, 4, 2];
+/** The most steps, times the guesses and the components of a design. Beyond `finer`, only the ends of a range are solved. */
+const BUDGET = { finer: 150, ends: 1500 };
+
+export function* variedColumnOf(design: Architecture, solved: Results): Generator<void, VariedColumn, void> {
+  const byKey = new Map(guessesIn(design).map((each) => [guessKey(each), each]));
+  const guesses = [...byKey].map(([key, guess]) => {
+    const { low: _, centre: __, high: ___, ...value } = guess;
+    return [key, value] as const;
+  });
+  const size = byKey.size * design.components.length;
+  if (size === 0 || size > BUDGET.ends || solved.error !== undefined) return { guesses, metrics: [] };
+  const ignored = solved.expectations.flatMap(({ text, passed }) => (passed === false ? text : []));
+  let keys: string[] = [];
+  const steps = STEPS.find((each) => each * size <= BUDGET.finer) ?? 1;
+  const sensitivities = yield* sensitivitiesOf(design, byKey, steps, (varied, results) => {
+    const metrics = metricsOf(varied, results);
+    keys = [...metrics.keys()];
+    return [...metrics.values()];
+  });
+  // A limit takes several solutions, and its inverse is nearly linear in a time.
+  const limits = yield* sensitivitiesOf(design, byKey, Math.min(2, steps), limitReader(ignored));
+  return { guesses, metrics: [...sensitivities, ...limits].map((each, index) => [keys[index] ?? rowKey('load-limit'), each]) };
+}
+
+function metricsOf(design: Architecture, results: Results): Map<string, number | null> {
+  const metrics = new Map<string, number | null>([[rowKey('cost'), costOf(results)]]);
+  const completions = completionTimes(design, results);
+  for (const { name } of design.flows) {
+    metrics.set(rowKey('latency', name), comparedNumber(results.flows[name]?.p99));
+    metrics.set(rowKey('completion', name), comparedNumber(completions.get(name)));
+  }
+  const byLoad = new Map([[1, results]]);
+  for (const { key, expectation, scenario } of statementsOf(design)) {
+    const load = scenario ? highestLoad(scenario) : 1;
+    const loaded = byLoad.get(load) ?? solveCandidate(atLoad(design, load));
+    byLoad.set(load, loaded);
+    const { period: _, ...steady } = expectation;
+    metrics.set(key, comparedNumber(metricOf(steady, loaded)));
+  }
+  return metrics;
+}
+
+/** The solver has no faults. The metric of a scenario varies as it does without them, at the highest load of the scenario. */
+function highestLoad({ load, events }: Scenario): number {
+  return (load[0]?.factor ?? 1) * Math.max(1, ...events.map(({ fault, amount }) => (fault === 'surge' ? (amount ?? 1) : 1)));
+}
