@@ -117,7 +117,7 @@ function solvedComparison(before: Design, after: Design, sides: Sides): Compared
   const constants = constantChanges(sides);
   const steady = steadyObjectives(before, after, sides);
   const objectives = [...steady, ...scenarioObjectives(sides)];
-  const metrics = metricChanges(before.results, after.results, matching, null);
+  const metrics = metricChanges(before.results, after.results, sides, null);
   const isSameSystem = metrics.length === 0 && edits.every(({ subject }) => subject === 'scenario');
   // A rule that reports one of several equal components can name another one after a reordering.
   const isSame = isSameSystem && edits.length === 0 && objectives.length === 0;

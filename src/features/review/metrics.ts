@@ -1,26 +1,11 @@
-import { isUtilisation } from '../../analysis/metrics/simulated.js';
-import type { MetricValue, Metrics, Results, Unit } from '../../catalogue/contracts/metrics/results.js';
+import { areDistinct } from '../../analysis/origins/differences.js';
+import type { MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
-import { changeOf } from '../report/comparison.js';
 import type { Direction, MetricChange } from './comparison.js';
+import type { Sides } from './edits.js';
+import { withoutDoubtfulGains } from './gains.js';
 import type { Matching } from './matching.js';
 import { HIGHER_IS_BETTER } from '../../model/index.js';
-
-/** Relative uncertainty of a value by its label. Exact values have the one of `close`, because a smaller change matters to nobody. */
-const UNCERTAINTY: Readonly<Record<MetricValue['accuracy'], number>> = { exact: 0.02, close: 0.02, fair: 0.1, rough: 0.5, simulated: 0.02 };
-
-/** Smaller absolute changes are left out. */
-const SMALLEST: Readonly<Record<Unit, number>> = {
-  s: 1e-4,
-  '1/s': 0.01,
-  B: 1024,
-  'B/s': 1,
-  ratio: 1e-4,
-  USD: 0.01,
-  'USD/mo': 1,
-  '1': 0.01,
-};
-const SMALLEST_UTILISATION = 0.01;
 
 /** Metrics that follow from others in the list: the rest of the distribution, the causes of errors, and costs, which have their own list. */
 const DERIVED = new Set(
@@ -34,7 +19,8 @@ const NEUTRAL =
   /^(?:throughput|offered|offload|hit_ratio_gain|queries|instances|replicas_needed|healthy_backends|busy_instances|blocked|refreshes|evictions|expirations|points|samples|lines|spans|items|ingestion|tasks|fan_out|traffic|egress|pages|repairs|warm_up|indexing_rate|output_rate|partition_throughput|documents_held|bytes_per_day|data_read|tls_\w+|active_\w+|storage_growth|\w+_(?:used|size|rejected))$/;
 
 /** The metrics of flows and components that moved by more than their uncertainty. A fault that is not simulated leaves them unknown. */
-export function metricChanges(before: Results, after: Results, matching: Matching, scenario: string | null): MetricChange[] {
+export function metricChanges(before: Results, after: Results, sides: Sides, scenario: string | null): MetricChange[] {
+  const { matching } = sides;
   const known = (names: Matching['flows']): [string, string][] =>
     [...names].filter(([old, subject]) => omissionsFor(old, before).length + omissionsFor(subject, after).length === 0);
   const flows = known(matching.flows).flatMap(([old, subject]) =>
@@ -47,7 +33,7 @@ export function metricChanges(before: Results, after: Results, matching: Matchin
     const isSource = metrics?.offered !== undefined;
     return changes.filter(({ metric }) => metric !== 'mean' && !(isSource && (metric === 'p99' || metric === 'errors')));
   });
-  return [...flows, ...components];
+  return withoutDoubtfulGains([...flows, ...components], sides);
 }
 
 function changesOf(
@@ -76,12 +62,7 @@ export function numberOf({ value, unbounded }: MetricValue): number | null {
 
 function hasMoved(metric: string, before: MetricValue, after: MetricValue): boolean {
   const [old, value] = [numberOf(before), numberOf(after)];
-  if (old === null || value === null || old === value) return false;
-  if (changeOf('', metric, before, after)?.significant === false) return false;
-  const smallest = isUtilisation(metric) ? SMALLEST_UTILISATION : SMALLEST[after.unit];
-  const uncertainty = Math.max(UNCERTAINTY[before.accuracy], UNCERTAINTY[after.accuracy]);
-  const scale = metric === 'availability' ? 1 - Math.max(old, value) : Math.min(Math.abs(old), Math.abs(value));
-  return Math.abs(value - old) > Math.max(smallest, uncertainty * scale);
+  return old !== null && value !== null && old !== value && areDistinct(metric, { ...before, value: old }, { ...after, value });
 }
 
 function directionOf(metric: string, before: MetricValue, after: MetricValue, subjectKind: MetricChange['subjectKind']): Direction {

@@ -137,7 +137,7 @@ async function withScenarios(
         ...comparison,
         notes: [...comparison.notes, `${name} was ${shortcutText(shortcut) ?? 'estimated from a shorter run'}.`],
       };
-    if (was) metrics.push(...metricChanges(was, is, sides.matching, name).filter((change) => isCredible(change, was, is)));
+    if (was) metrics.push(...metricChanges(was, is, sides, name).filter((change) => isCredible(change, was, is)));
   }
   return { ...comparison, metrics, simulated };
 }

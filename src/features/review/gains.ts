@@ -1,0 +1,80 @@
+// A better value is no gain when it rests on a default, or when its work has only moved behind a queue.
+import { completionTimes, defersMore, workOf } from '../../analysis/completion.js';
+import { areDistinct, comparedNumber, turnOf, type Reading } from '../../analysis/origins/differences.js';
+import { guessKey, sensitivitiesOf, type Sensitivity } from '../../analysis/origins/sensitivity.js';
+import { solveCandidate } from '../../analysis/solve.js';
+import { answered } from '../../base/answered.js';
+import { lazy } from '../../base/index.js';
+import { pathTo, rowsOf } from '../../catalogue/contracts/call-table.js';
+import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
+import { guessesIn, type Guess } from '../../catalogue/kinds/default-values.js';
+import type { Architecture } from '../../model/index.js';
+import type { MetricChange } from './comparison.js';
+import type { Sides } from './edits.js';
+
+const LATENCY = /^(?:mean|p\d+|makespan)$/;
+/** The most guesses that are varied, times the components of the larger design. Shared guesses seldom turn an order, so they get less. */
+const BUDGET = { own: 600, shared: 40 };
+
+/** Makes such changes neutral. A worse value stays worse, so that a default hides no regression. */
+export function withoutDoubtfulGains(changes: readonly MetricChange[], sides: Sides): MetricChange[] {
+  const deferring = lazy(() => deferringSubjects(sides));
+  const better = changes.filter(({ direction }) => direction === 'better');
+  const real = better.filter(({ metric, subjectKind, subject }) => !LATENCY.test(metric) || !deferring().has(`${subjectKind} ${subject}`));
+  const gains = new Set(real.length > 0 ? overLikelyRanges(real, sides) : []);
+  return changes.map((each) => (each.direction === 'better' && !gains.has(each) ? { ...each, direction: 'neutral' } : each));
+}
+
+function readingOf(metric: MetricValue): Reading {
+  return { ...metric, value: metric.value ?? Infinity };
+}
+
+/** The flows that answer before more of their work without finishing it sooner, and the components that hand that work on. */
+function deferringSubjects({ before, after, matching }: Sides): Set<string> {
+  const times = lazy(() => [before, after].map((design) => completionTimes(design, solveCandidate(design))));
+  const subjects = before.flows.flatMap((old) => {
+    const flow = after.flows.find(({ name }) => name === matching.flows.get(old.name));
+    const work = workOf(old, before);
+    if (!flow || !defersMore(workOf(flow, after), { ...work, awaited: work.awaited.map(matching.names.component) })) return [];
+    const was = times()[0]?.get(old.name);
+    const is = times()[1]?.get(flow.name);
+    if (was && is && readingOf(is).value < (comparedNumber(was) ?? 0) && areDistinct('mean', readingOf(was), readingOf(is))) return [];
+    const paths = rowsOf(flow).flatMap((row) => (!row.isAwaited && row.outer?.isAwaited !== false ? pathTo(row) : []));
+    return [`flow ${flow.name}`, ...paths.map(({ call }) => `component ${call.from}`)];
+  });
+  return new Set(subjects);
+}
+
+function overLikelyRanges(gains: readonly MetricChange[], { before, after, matching }: Sides): readonly MetricChange[] {
+  const old = new Map(guessesIn(before).map((each) => [guessKey({ ...each, component: matching.names.component(each.component) }), each]));
+  const current = new Map(guessesIn(after).map((each) => [guessKey(each), each]));
+  const all = [...new Set([...old.keys(), ...current.keys()])];
+  const size = Math.max(before.components.length, after.components.length);
+  const keys = new Set(all.length * size <= BUDGET.shared ? all : all.filter((key) => old.has(key) !== current.has(key)));
+  if (keys.size === 0) return gains;
+  if (keys.size * size > BUDGET.own) return gains.filter((each) => each.before.restsOn !== 'defaults' && each.after.restsOn !== 'defaults');
+
+  const vary = (design: Architecture, guesses: ReadonlyMap<string, Guess>, metrics: readonly MetricChange[]): Sensitivity[] => {
+    const steps = sensitivitiesOf(design, new Map([...guesses].filter(([key]) => keys.has(key))), 1, (_, { flows, components }) =>
+      metrics.map(({ subject, subjectKind, metric }) =>
+        comparedNumber((subjectKind === 'flow' ? flows[subject] : components[subject]?.metrics)?.[metric]),
+      ),
+    );
+    return answered(steps, () => undefined);
+  };
+  const withOldNames = gains.map((each) => {
+    const names = each.subjectKind === 'flow' ? matching.flows : matching.components;
+    return { ...each, subject: [...names].find(([, name]) => name === each.subject)?.[0] ?? each.subject };
+  });
+  const was = vary(before, old, withOldNames);
+  const is = vary(after, current, gains);
+  return gains.filter((gain, index) => {
+    const ahead = is[index];
+    const behind = was[index];
+    return (
+      ahead &&
+      behind &&
+      !turnOf(gain.metric, { ...readingOf(gain.after), sensitivity: ahead }, { ...readingOf(gain.before), sensitivity: behind })
+    );
+  });
+}
