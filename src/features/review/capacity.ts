@@ -1,8 +1,9 @@
-import { loadLimitOf, solvedCeiling, type LoadLimit } from '../../analysis/capacity/load-limit.js';
+import { loadLimitOf, MOST_LOAD, solvedCeiling, type LoadLimit } from '../../analysis/capacity/load-limit.js';
 import { memoiseByObject } from '../../base/index.js';
 import { canonical, conditionText, SAME_NAMES, type Names } from './canonical.js';
 import type { CapacityChange } from './comparison.js';
 import type { Design } from './design.js';
+import { isHigherLimit } from './gains.js';
 import type { Matching } from './matching.js';
 
 /** Uncertainty of a load limit, as a factor: it follows from solved values that are within 10 %. */
@@ -11,6 +12,7 @@ const UNCERTAINTY = 1.1;
 const ROUGH = 1.045;
 
 interface Limits {
+  readonly ignored: readonly string[];
   readonly ceiling: number;
   precise(): LoadLimit;
 }
@@ -19,12 +21,12 @@ interface Limits {
 const searchesOf = memoiseByObject<Design, Map<string, Limits>>(() => new Map());
 
 /**
- * The load limits of both designs. Null when they are the same within their uncertainty. Only expectations that both designs have and that
- * fail in neither count, so that the limits compare the systems.
+ * The load limits of both designs. Null when they are the same within their uncertainty, or when a rise rests on a default. Only
+ * expectations that both designs have and that fail in neither count, so that the limits compare the systems.
  */
-export function capacityChange(before: Design, after: Design, { names }: Matching): CapacityChange | null {
+export function capacityChange(before: Design, after: Design, matching: Matching): CapacityChange | null {
   if (before.architecture.flows.length === 0 || after.architecture.flows.length === 0) return null;
-  const [held, holding] = [conditionsOf(before, names), conditionsOf(after, SAME_NAMES)];
+  const [held, holding] = [conditionsOf(before, matching.names), conditionsOf(after, SAME_NAMES)];
   const [former, current] = [limitsOf(before, held, holding), limitsOf(after, holding, held)];
   // Most edits leave the limit where it is, and that needs no precise limit.
   if (!differ(former.ceiling, current.ceiling, UNCERTAINTY / ROUGH)) return null;
@@ -32,7 +34,11 @@ export function capacityChange(before: Design, after: Design, { names }: Matchin
   // A lower bound moves with the reach of the formulas, which says nothing about the system.
   const atMost = [old, now].some(({ isLowerBound, unknown }) => isLowerBound || unknown.length > 0);
   const loadOf = ({ load, failure }: LoadLimit): number | null => (atMost ? (failure?.load ?? null) : load);
-  if (!differ(loadOf(old) ?? Infinity, loadOf(now) ?? Infinity, UNCERTAINTY)) return null;
+  const was = loadOf(old) ?? MOST_LOAD;
+  const is = loadOf(now) ?? MOST_LOAD;
+  if (!differ(was, is, UNCERTAINTY)) return null;
+  const designs = { before: before.architecture, after: after.architecture, matching };
+  if (is > was && !isHigherLimit(was, is, designs, [...former.ignored, ...current.ignored])) return null;
   const { expectation = null, bottleneck } = now.failure ?? {};
   return {
     before: loadOf(old),
@@ -60,6 +66,7 @@ function limitsOf(design: Design, own: ReadonlyMap<string, string>, other: Reado
   const ignored = architecture.expectations.flatMap(({ text }) => (shared.has(own.get(text)) ? [] : text));
   let limit: LoadLimit | undefined;
   const limits = searchesOf(design).get(canonical(ignored)) ?? {
+    ignored,
     ceiling: solvedCeiling(architecture, { stated, ignored }, ROUGH),
     precise: () => (limit ??= loadLimitOf(architecture, { stated, ignored, simulates: false })),
   };

@@ -2,6 +2,7 @@ import type { Comparison, Consequence, Direction, FindingChange, MetricChange, O
 import { costRatio, isIncomparable } from './cost.js';
 import { tighterDependences } from './dependence.js';
 import type { Sides } from './edits.js';
+import { isLowerCost } from './gains.js';
 import { numberOf } from './metrics.js';
 import { weakenedBy } from './weakened.js';
 import { weaknessSentence } from './weaknesses.js';
@@ -59,7 +60,7 @@ export function consequencesOf(comparison: Comparison, sides: Sides): Consequenc
       ranked('weakness', 'weakness', 'worse', [each.component], weaknessSentence(each, comparison.search?.hasPeak)),
     ),
     ...scenarios(comparison),
-    ...cost(comparison),
+    ...cost(comparison, sides),
     ...byRelevance(metrics, comparison).flatMap(metric),
     ...tighterDependences(sides).map(({ components, text }) => ranked('safeguard', 'safeguard', 'worse', components, text)),
     ...edits.flatMap((edit) => weakenedBy(edit, sides).map((text) => ranked('safeguard', 'safeguard', 'worse', edit.components, text))),
@@ -148,11 +149,13 @@ function isCertainRise({ before, after, unpriced = [] }: Comparison['cost']): bo
   return after > before && !unpriced.includes('before');
 }
 
-function cost({ cost: change }: Comparison): Ranked[] {
+function cost({ cost: change }: Comparison, sides: Sides): Ranked[] {
   const ratio = Math.abs(costRatio(change) ?? 1);
   if (change.components.length === 0 || ratio < RELEVANT_COST) return [];
   const direction =
-    change.before === 0 || (isIncomparable(change) && !isCertainRise(change))
+    change.before === 0 ||
+    (isIncomparable(change) && !isCertainRise(change)) ||
+    (change.after < change.before && !isLowerCost(change, sides))
       ? 'neutral'
       : change.after > change.before
         ? 'worse'

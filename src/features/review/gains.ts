@@ -1,7 +1,7 @@
 // A better value is no gain when it rests on a default, or when its work has only moved behind a queue.
 import { completionTimes, defersMore, workOf } from '../../analysis/completion.js';
 import { areDistinct, comparedNumber, turnOf, type Reading } from '../../analysis/origins/differences.js';
-import { guessKey, sensitivitiesOf, type Sensitivity } from '../../analysis/origins/sensitivity.js';
+import { guessKey, limitReader, sensitivitiesOf, type MetricReader, type Sensitivity } from '../../analysis/origins/sensitivity.js';
 import { solveCandidate } from '../../analysis/solve.js';
 import { answered } from '../../base/answered.js';
 import { lazy } from '../../base/index.js';
@@ -9,12 +9,13 @@ import { pathTo, rowsOf } from '../../catalogue/contracts/call-table.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { guessesIn, type Guess } from '../../catalogue/kinds/default-values.js';
 import type { Architecture } from '../../model/index.js';
-import type { MetricChange } from './comparison.js';
+import { costOf } from '../edits/price.js';
+import type { CostChange, MetricChange } from './comparison.js';
 import type { Sides } from './edits.js';
 
 const LATENCY = /^(?:mean|p\d+|makespan)$/;
 /** The most guesses that are varied, times the components of the larger design. Shared guesses seldom turn an order, so they get less. */
-const BUDGET = { own: 600, shared: 40 };
+const BUDGET = { own: 300, shared: 40 };
 
 /** Makes such changes neutral. A worse value stays worse, so that a default hides no regression. */
 export function withoutDoubtfulGains(changes: readonly MetricChange[], sides: Sides): MetricChange[] {
@@ -45,36 +46,62 @@ function deferringSubjects({ before, after, matching }: Sides): Set<string> {
   return new Set(subjects);
 }
 
-function overLikelyRanges(gains: readonly MetricChange[], { before, after, matching }: Sides): readonly MetricChange[] {
+function overLikelyRanges(changes: readonly MetricChange[], sides: Sides): readonly MetricChange[] {
+  const readerOf =
+    (metrics: readonly MetricChange[]): MetricReader =>
+    (_, results) =>
+      metrics.map(({ subject, subjectKind, metric }) =>
+        comparedNumber((subjectKind === 'flow' ? results.flows[subject] : results.components[subject]?.metrics)?.[metric]),
+      );
+  const withOldNames = changes.map((each) => {
+    const names = each.subjectKind === 'flow' ? sides.matching.flows : sides.matching.components;
+    return { ...each, subject: [...names].find(([, name]) => name === each.subject)?.[0] ?? each.subject };
+  });
+  const gains = changes.map(({ metric, before, after }) => ({ metric, before: readingOf(before), after: readingOf(after) }));
+  const holding = holdOverRanges(gains, sides, readerOf(withOldNames), readerOf(changes));
+  return changes.filter(({ before, after }, index) => holding?.[index] ?? (before.restsOn !== 'defaults' && after.restsOn !== 'defaults'));
+}
+
+/** True when a higher load limit stays higher over the likely ranges. `ignored` has the expectations that set no limit. */
+export function isHigherLimit(before: number, after: number, designs: Designs, ignored: readonly string[]): boolean {
+  const reading = (value: number): Reading => ({ value, unit: '1', accuracy: 'fair', ci: null });
+  const gain = { metric: 'capacity', before: reading(before), after: reading(after) };
+  return holdOverRanges([gain], designs, limitReader(ignored), limitReader(ignored))?.[0] === true;
+}
+
+/** True when a lower cost stays lower over the likely ranges. Most bills depend on no default, so that of a very large change counts. */
+export function isLowerCost({ before, after }: CostChange, designs: Designs): boolean {
+  const reading = (value: number): Reading => ({ value, unit: 'USD/mo', accuracy: 'close', ci: null });
+  const read: MetricReader = (_, results) => [costOf(results)];
+  return holdOverRanges([{ metric: 'cost', before: reading(before), after: reading(after) }], designs, read, read)?.[0] !== false;
+}
+
+type Designs = Pick<Sides, 'before' | 'after' | 'matching'>;
+
+interface Gain {
+  readonly metric: string;
+  readonly before: Reading;
+  readonly after: Reading;
+}
+
+/** Null when the designs differ in too many guesses. */
+function holdOverRanges(gains: readonly Gain[], designs: Designs, readOld: MetricReader, readNew: MetricReader): boolean[] | null {
+  const { before, after, matching } = designs;
   const old = new Map(guessesIn(before).map((each) => [guessKey({ ...each, component: matching.names.component(each.component) }), each]));
   const current = new Map(guessesIn(after).map((each) => [guessKey(each), each]));
   const all = [...new Set([...old.keys(), ...current.keys()])];
   const size = Math.max(before.components.length, after.components.length);
   const keys = new Set(all.length * size <= BUDGET.shared ? all : all.filter((key) => old.has(key) !== current.has(key)));
-  if (keys.size === 0) return gains;
-  if (keys.size * size > BUDGET.own) return gains.filter((each) => each.before.restsOn !== 'defaults' && each.after.restsOn !== 'defaults');
-
-  const vary = (design: Architecture, guesses: ReadonlyMap<string, Guess>, metrics: readonly MetricChange[]): Sensitivity[] => {
-    const steps = sensitivitiesOf(design, new Map([...guesses].filter(([key]) => keys.has(key))), 1, (_, { flows, components }) =>
-      metrics.map(({ subject, subjectKind, metric }) =>
-        comparedNumber((subjectKind === 'flow' ? flows[subject] : components[subject]?.metrics)?.[metric]),
-      ),
-    );
-    return answered(steps, () => undefined);
-  };
-  const withOldNames = gains.map((each) => {
-    const names = each.subjectKind === 'flow' ? matching.flows : matching.components;
-    return { ...each, subject: [...names].find(([, name]) => name === each.subject)?.[0] ?? each.subject };
-  });
-  const was = vary(before, old, withOldNames);
-  const is = vary(after, current, gains);
-  return gains.filter((gain, index) => {
+  if (keys.size === 0) return gains.map(() => true);
+  if (keys.size * size > BUDGET.own) return null;
+  const vary = (design: Architecture, guesses: ReadonlyMap<string, Guess>, read: MetricReader): Sensitivity[] =>
+    answered(sensitivitiesOf(design, new Map([...guesses].filter(([key]) => keys.has(key))), 1, read), () => undefined);
+  const was = vary(before, old, readOld);
+  const is = vary(after, current, readNew);
+  return gains.map((gain, index) => {
     const ahead = is[index];
     const behind = was[index];
-    return (
-      ahead &&
-      behind &&
-      !turnOf(gain.metric, { ...readingOf(gain.after), sensitivity: ahead }, { ...readingOf(gain.before), sensitivity: behind })
-    );
+    if (!ahead || !behind) return false;
+    return !turnOf(gain.metric, { ...gain.after, sensitivity: ahead }, { ...gain.before, sensitivity: behind });
   });
 }
