@@ -215,7 +215,7 @@ export function faultText(event: FaultEvent): string {
 }
 
 /** The fault in the syntax of the language: `fail orders.primary`, `partition east from west`, `fail 20% of payments`. */
-function faultWords({ fault, target, other, amount, flaw, flow }: FaultEvent): string {
+export function faultWords({ fault, target, other, amount, flaw, flow }: FaultEvent): string {
   if (flow !== undefined) return `${fault} ${flow}`;
   if (flaw) return `${fault} ${partWords(target)} ${flaw} ${formatQuantity(amount ?? 0, flaw === 'slower' ? 'factor' : 'percent')}`;
   if (fault === 'poison' && other) return `poison ${partWords(target)} crashing ${partWords(other)}`;

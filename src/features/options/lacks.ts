@@ -1,6 +1,6 @@
 // Finds the reason why an expectation or a scenario of one option cannot be judged in another one.
 import { FAULT_TARGETS, SYSTEM_FAULTS } from '../../../language/index.js';
-import { faultText } from '../../analysis/scenarios/experiment.js';
+import { faultWords } from '../../analysis/scenarios/experiment.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { primariesOf } from '../../catalogue/contracts/deployment/roles.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
@@ -43,7 +43,7 @@ function lackForEvent(event: FaultEvent, design: Architecture): Lack | null {
   if (absent) return { type: 'component', name: absent.component };
   const component = componentAt(design, target.component);
   const fits = component ? FAULT_TARGETS.get(fault)?.some((kind) => isKind(component, kind)) !== false : SYSTEM_FAULTS.includes(fault);
-  return fits && ends.every((end) => hasPart(end, design)) ? null : { type: 'fault', name: faultText(event) };
+  return fits && ends.every((end) => hasPart(end, design)) ? null : { type: 'fault', name: faultWords(event) };
 }
 
 function hasPart({ component: id, part, index }: Target, design: Architecture): boolean {
