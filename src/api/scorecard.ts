@@ -73,11 +73,13 @@ export async function simulatorOf(
   step?: string,
 ): Promise<{ simulate: Simulate; budget: Budget }> {
   const scheduler = (await import('./report-budget.js')).reportScheduler(design, runtime);
-  const simulate: Simulate = ({ architecture, judges, events = Infinity, isOnlyForGrades: _, ...settings }, share) =>
-    scheduler.run(
+  const simulate: Simulate = (run, share) => {
+    const { architecture, judges, events = Infinity, isOnlyForGrades: _, ...settings } = run;
+    return scheduler.run(
       { architecture, settings: { explains: false, ...settings, seed }, threads: 1, events, ...(judges && { judges }) },
       share,
       step,
     );
+  };
   return { simulate, budget: scheduler.budget };
 }
