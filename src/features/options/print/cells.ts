@@ -1,0 +1,192 @@
+// The words of the cells of a comparison.
+import { MOST_LOAD } from '../../../analysis/capacity/load-limit.js';
+import { minutesText, riskName } from '../../../analysis/error-budget/risk-text.js';
+import { counted, shortList } from '../../../base/index.js';
+import type { MetricValue, Unit } from '../../../catalogue/contracts/metrics/results.js';
+import { likelyText } from '../../../catalogue/contracts/metrics/value-text.js';
+import { ifUpText, isChancePass, reasonText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
+import { formatDollars, formatQuantity } from '../../../model/index.js';
+import { breachText } from '../../report/limit-text.js';
+import { mark, measuredBriefly, outcomeText, scopeText, verdict } from '../../report/metric-text.js';
+import { sentenceText } from '../../report/titles.js';
+import type {
+  Cell,
+  CompletionCell,
+  CostCell,
+  ErrorBudgetCell,
+  Handicap,
+  Lack,
+  LoadLimitCell,
+  OptionRow,
+  PartsCell,
+  VerdictCell,
+} from '../comparison.js';
+
+/** All texts are plain. The printer of a format escapes them. */
+export interface CellWords {
+  readonly text: string;
+  /** Short lines below the text. */
+  readonly details: readonly string[];
+  readonly tone?: 'good' | 'warning' | 'bad' | 'detail';
+  /** A clause that is too long for the cell, and goes into a note. */
+  readonly remark?: string;
+  /** The number behind the text, for programs. */
+  readonly figure?: Figure;
+}
+
+export interface Figure extends Pick<MetricValue, 'value' | 'unbounded' | 'atLeast' | 'likely'> {
+  readonly unit: Unit;
+  readonly passed?: boolean | null;
+}
+
+export function cellsOf(row: OptionRow): CellWords[] {
+  switch (row.type) {
+    case 'expectation':
+    case 'scenario':
+      return row.cells.map((cell) => wordsOf(cell, verdictWords));
+    case 'latency':
+      return row.cells.map((cell) => wordsOf(cell, ({ metric }) => metricWords(metric)));
+    case 'completion':
+      return row.cells.map((cell) => wordsOf(cell, completionWords));
+    case 'cost':
+      return row.cells.map((cell) => wordsOf(cell, costWords));
+    case 'load-limit':
+      return row.cells.map((cell) => wordsOf(cell, limitWords));
+    case 'error-budget':
+      return row.cells.map((cell) => wordsOf(cell, budgetWords));
+    case 'parts':
+      return row.cells.map((cell) => wordsOf(cell, partsWords));
+  }
+}
+
+/** Removes the backticks from a sentence of the program. */
+export function unquoted(sentence: string): string {
+  return sentenceText(undefined, sentence);
+}
+
+export function rateText(perSecond: number): string {
+  return formatQuantity(perSecond, 'rate', 3);
+}
+
+/** The cells of costs and of failures name their own gaps. */
+const HANDICAPS: Readonly<Record<Handicap, readonly string[]>> = {
+  overloaded: ['while overloaded'],
+  fails: ['misses a requirement'],
+  defers: ['before the work is done'],
+  unpriced: [],
+  uncounted: [],
+};
+
+function wordsOf<Value>(cell: Cell<Value>, known: (value: Value) => CellWords): CellWords {
+  switch (cell.state) {
+    case 'known': {
+      const words = known(cell);
+      return cell.handicap && words.tone !== 'bad' ? { ...words, details: [...words.details, ...HANDICAPS[cell.handicap]] } : words;
+    }
+    case 'pending':
+      return { text: '…', details: [], tone: 'detail' };
+    case 'invalid':
+      return { text: 'has errors', details: [], tone: 'detail' };
+    case 'not-applicable':
+      return { text: 'does not apply', details: [lackText(cell.lacks)], tone: 'detail' };
+    case 'unknown':
+      return { text: 'not known', details: [], tone: 'warning', remark: unquoted(cell.reason) };
+  }
+}
+
+function lackText({ type, name }: Lack): string {
+  if (type === 'fault') return `cannot ${name}`;
+  return type === 'flow' || type === 'scenario' ? `has no ${type} ${name}` : `has no ${name}`;
+}
+
+function figureOf({ value, unit, unbounded, atLeast, likely }: Figure): Figure {
+  return { value, unit, ...(unbounded && { unbounded }), ...(atLeast !== undefined && { atLeast }), ...(likely && { likely }) };
+}
+
+/** A range whose ends round to one number says nothing. */
+function likelyLines({ likely, unit }: Figure): string[] {
+  if (!likely) return [];
+  const range = likelyText(likely, unit);
+  return range === likelyText([likely[0], likely[0]], unit) ? [] : [`likely ${range}`];
+}
+
+function verdictWords({ result }: VerdictCell): CellWords {
+  const { passed, value, unbounded, holdsIfUp, why } = result;
+  // The cell has the range, and no option is exported yet.
+  const { likely: _likely, exportAdds: _exportAdds, ...scoped } = result;
+  const remark = [passed === null ? reasonText(result) : why, scopeText(scoped)].filter(Boolean).join('; ');
+  return {
+    text: `${mark(result)} ${value === null && !unbounded ? verdict(result) : outcomeText(result)}`,
+    details: [...likelyLines(result), ...(holdsIfUp ? [ifUpText(holdsIfUp)] : []), ...(isChancePass(result) ? ['perhaps by chance'] : [])],
+    tone: passed === null ? 'warning' : passed ? 'good' : 'bad',
+    ...(remark !== '' && { remark: unquoted(remark) }),
+    figure: { ...figureOf(result), passed },
+  };
+}
+
+function metricWords(metric: MetricValue): CellWords {
+  const { value, half } = measuredBriefly(metric);
+  return {
+    text: half === null ? value : `${value} ± ${half}`,
+    details: likelyLines(metric),
+    ...(metric.ignores !== undefined && { remark: `the value ignores ${unquoted(metric.ignores)}` }),
+    figure: figureOf(metric),
+  };
+}
+
+function completionWords({ metric, behind }: CompletionCell): CellWords {
+  const words = metricWords(metric);
+  return behind.length === 0 ? words : { ...words, details: [...words.details, `through ${shortList(behind, 2)}`] };
+}
+
+function costWords({ metric, largest, unpriced }: CostCell): CellWords {
+  const words = metricWords(metric);
+  return {
+    ...words,
+    details: [
+      ...words.details,
+      ...(largest ? [`${largest.component}: ${formatDollars(largest.amount)}`] : []),
+      ...(unpriced.length > 0 ? [`no price for ${shortList(unpriced, 2)}`] : []),
+    ],
+  };
+}
+
+function limitWords({ limit: { load, isLowerBound, breach }, rate, isConfirmed }: LoadLimitCell): CellWords {
+  if (load === null)
+    return {
+      text: `over ${MOST_LOAD.toLocaleString('en-US')}× the load`,
+      details: [],
+      figure: { value: null, unit: '1', atLeast: MOST_LOAD },
+    };
+  const prefix = isLowerBound ? 'at least ' : isConfirmed ? '' : 'about ';
+  // A limit just below the load must not round to it.
+  const factor = `${Number(load.toPrecision(Math.abs(load - 1) < 0.05 ? 3 : 2)).toLocaleString('en-US')}×`;
+  return {
+    text: prefix + (rate === null ? `${factor} the load` : `${rateText(rate)} (${factor})`),
+    details: breach && !isLowerBound ? [breach.bottleneck?.name ?? unquoted(breachText(breach))] : [],
+    ...(load < 1 && !isLowerBound && { tone: 'bad' }),
+    figure: isLowerBound ? { value: null, unit: '1', atLeast: load } : { value: load, unit: '1' },
+  };
+}
+
+function budgetWords({ budget: { secondsPerYear, range }, worst, uncounted }: ErrorBudgetCell): CellWords {
+  const [low, high] = [minutesText(range[0]), minutesText(range[1])];
+  return {
+    text: `${uncounted > 0 ? 'at least ' : ''}${minutesText(secondsPerYear)}`,
+    details: [
+      ...(low === high ? [] : [`likely ${low.replace(' min', '')} to ${high}`]),
+      ...(worst ? [riskName(worst)] : []),
+      ...(uncounted > 0 ? [`${counted(uncounted, 'risk')} not counted`] : []),
+    ],
+    figure: { unit: 's', likely: range, ...(uncounted > 0 ? { value: null, atLeast: secondsPerYear } : { value: secondsPerYear }) },
+  };
+}
+
+function partsWords({ parts }: PartsCell): CellWords {
+  const machines = Math.round(parts.reduce((sum, part) => sum + (part.machines ?? 0), 0));
+  return {
+    text: String(parts.length),
+    details: [machines === 0 ? 'no instances' : counted(machines, 'instance')],
+    figure: { value: parts.length, unit: '1' },
+  };
+}

@@ -1,0 +1,55 @@
+// The cost over load in words, and as a table for the formats without pictures.
+import { listed } from '../../../base/index.js';
+import { formatDollars } from '../../../model/index.js';
+import type { CostCurve, CostOverLoad } from '../comparison.js';
+import { rateText } from './cells.js';
+
+export interface CostWords {
+  readonly title: string;
+  readonly sentences: readonly string[];
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export function costWords(chart: CostOverLoad, names: readonly string[]): CostWords {
+  const { rate, curves } = chart;
+  const shown = curves.flatMap((curve, option) => (curve ? [{ ...curve, name: names[option] ?? '' }] : []));
+  const unpriced = shown.filter(({ isLowerBound }) => isLowerBound).map(({ name }) => name);
+  const isCovered = (load: number): boolean =>
+    shown.every((curve) => costAt(curve, load) !== undefined || load > (curve.points.at(-1)?.load ?? 0));
+  const loads = [...new Set(shown.flatMap(({ points }) => points.map(({ load }) => load)))].filter(isCovered).sort((a, b) => a - b);
+  return {
+    title: 'Monthly cost over load',
+    sentences: [
+      'Each option is sized for each load.',
+      ...cheapestSentences(chart, names),
+      ...shown.flatMap(({ name, end }) => (end ? [`No size of ${name} was found for ${rateText(end.load * rate)}${endText(end)}.`] : [])),
+      ...(unpriced.length > 0 ? [`Some prices of ${listed(unpriced)} are missing, so the real cost is higher.`] : []),
+    ],
+    head: ['Load', ...shown.map(({ name }) => name)],
+    rows: loads.map((load) => [
+      rateText(load * rate),
+      ...shown.map((curve) => {
+        const cost = costAt(curve, load);
+        return cost === undefined ? '–' : `${curve.isLowerBound ? 'at least ' : ''}${formatDollars(cost)}`;
+      }),
+    ]),
+  };
+}
+
+function costAt({ points }: CostCurve, load: number): number | undefined {
+  return points.find((point) => point.load === load)?.cost;
+}
+
+function endText({ bottleneck, expectation }: NonNullable<CostCurve['end']>): string {
+  if (expectation !== null) return `: ${expectation} fails`;
+  return bottleneck ? `: ${bottleneck.name} is overloaded` : '';
+}
+
+function cheapestSentences({ cheapest, rate }: CostOverLoad, names: readonly string[]): string[] {
+  const ranges = cheapest.map(({ from, until, option }, index) => {
+    const name = option === null ? 'not known' : (names[option] ?? '');
+    return `${name} ${index === 0 ? `from ${rateText(from * rate)}` : 'from there'} to ${index < cheapest.length - 1 ? 'about ' : ''}${rateText(until * rate)}`;
+  });
+  return ranges.length === 0 ? [] : [`The cheapest is ${ranges.join(', then ')}.`];
+}
