@@ -7,7 +7,7 @@ const OUTSIDE: ReadFailure = {
   error: 'is outside the directory of the design and the working directory; run spandrel in a directory that contains it',
 };
 
-/** Gives access to files below the directory of a design and below the working directory, after links are resolved. */
-export function diskFor(design: string, { cwd, onRead }: Pick<Host, 'cwd' | 'onRead'>): DesignDisk {
-  return diskWithin([path.dirname(design), cwd], OUTSIDE, onRead);
+/** Gives access to files below the directories of designs and below the working directory, after links are resolved. */
+export function diskFor(designs: string | readonly string[], { cwd, onRead }: Pick<Host, 'cwd' | 'onRead'>): DesignDisk {
+  return diskWithin([...[designs].flat().map((design) => path.dirname(design)), cwd], OUTSIDE, onRead);
 }

@@ -31,6 +31,7 @@ import type { CheckOptions } from './verbs/check.js';
 import type { ShardOptions } from './verbs/simulate-shard.js';
 import type { ImportOptions } from './verbs/import.js';
 import { addCalibrate } from './calibrate-command.js';
+import { addCompare } from './compare-command.js';
 import { SCRIPTS, SHELLS, type Shell } from './completion/scripts.js';
 import { addSearches, shardOption } from './search-commands.js';
 import { chosenVariant, variantOptions } from './variant-options.js';
@@ -93,6 +94,7 @@ directory, including their subfolders. \`spandrel VERB --help\` lists the exit c
   addExplain(program, runVerb);
   addSearches(program, runVerb);
   addCalibrate(program, runVerb);
+  addCompare(program, runVerb);
   addReviews(program, runVerb);
   addWriters(program, runVerb);
   addReference(program, runVerb);

@@ -4,7 +4,7 @@ import { normalSettings, variantOf } from '../../model/variant-text.js';
 
 type Settings = NonNullable<Variant['set']>;
 
-/** The options that choose a variant of a design. Only `diff` takes two environments. */
+/** The options that choose a variant of a design. Only `diff` and `compare` take several environments. */
 export interface VariantOptions {
   readonly environment?: readonly string[];
   readonly set?: Settings;

@@ -354,6 +354,64 @@ export interface VerdictOptions {
   readonly events?: number;
 }
 
+export interface CompareOptions extends Pick<LoadOptions, 'set'> {
+  /** The files that the designs import, with paths like those of the designs. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** The environments to compare. Default for a single design: all of them. */
+  readonly environments?: readonly string[];
+  /** Sizes each option for its load first, and adds `costOverLoad`. */
+  readonly size?: boolean;
+  /** Default: 1. */
+  readonly seed?: number;
+  /** Events that the simulations of one option may take. */
+  readonly events?: number;
+}
+
+/** The options of a design, as in `spandrel compare --format json`. A number that names an option is an index of `options`. */
+export interface Comparison {
+  readonly options: readonly {
+    readonly name: string;
+    readonly file: string;
+    readonly environment: string | null;
+    readonly errors: readonly (Line & Pick<Finding, 'code' | 'message'>)[];
+  }[];
+  /** Sentences to read before the table: different loads, errors and overloads. */
+  readonly preface: readonly string[];
+  readonly rows: readonly ComparisonRow[];
+  /** Loads are multiples of `rate`, which has requests per second. Costs are US dollars per month. */
+  readonly costOverLoad: {
+    readonly rate: number;
+    readonly curves: readonly ({
+      readonly points: readonly { readonly load: number; readonly cost: number }[];
+      readonly isLowerBound: boolean;
+    } | null)[];
+    readonly cheapest: readonly { readonly from: number; readonly until: number; readonly option: number | null }[];
+  } | null;
+  readonly assumptions: readonly string[];
+  /** A section of a document, with diagrams in Mermaid. */
+  readonly markdown: () => string;
+  /** One page with all pictures. */
+  readonly html: () => Promise<string>;
+}
+
+export interface ComparisonRow {
+  /** Such as `expectation`, `scenario`, `cost` or `load-limit`. */
+  readonly type: string;
+  readonly criterion: string;
+  readonly scenario?: string;
+  readonly flow?: string;
+  /** One for each option. Only the state `known` has a value. */
+  readonly cells: readonly (Partial<Pick<Metric, 'value' | 'unit' | 'unbounded'>> & {
+    readonly state: string;
+    readonly text: string;
+    readonly details: readonly string[];
+    readonly passed?: boolean | null;
+  })[];
+  /** The type `leads` has the `best` options, whose lead holds over the likely ranges. */
+  readonly order: { readonly type: string; readonly best?: readonly number[] };
+  readonly note: string | null;
+}
+
 export interface DrawOptions {
   /** Default: `svg`. `mmd` is Mermaid, `dsl` is Structurizr. */
   readonly format?: 'svg' | 'html' | 'drawio' | 'mmd' | 'd2' | 'dsl';
@@ -397,6 +455,9 @@ export declare function suggest(
   design: Design,
   options?: SuggestOptions,
 ): Promise<{ readonly suggestions: readonly Suggestion[]; readonly notes: readonly string[] }>;
+
+/** Compares the options of a design. `designs` has their texts by file name. It simulates in the calling thread. */
+export declare function compare(designs: Readonly<Record<string, string>>, options?: CompareOptions): Promise<Comparison>;
 
 /** Draws the design with its solved metrics. */
 export declare function draw(design: Design, options?: DrawOptions): Promise<string>;

@@ -37,6 +37,11 @@ export const text: Check<string> = (value, name) => {
   return value;
 };
 
+export const textList: Check<readonly string[]> = (value, name) => {
+  if (!Array.isArray(value)) throw wrongType(name, 'a list of strings', value);
+  return value.map((each: unknown, index) => text(each, `${name} at ${index}`));
+};
+
 export const flag: Check<boolean> = (value, name) => {
   if (typeof value !== 'boolean') throw wrongType(name, 'true or false', value);
   return value;

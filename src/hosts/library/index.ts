@@ -12,7 +12,20 @@ import type { Architecture, Finding, Variant } from '../../model/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { publicSuggestion } from '../../features/suggest/public.js';
 import type * as api from './api.js';
-import { didYouMean, codeList, flag, number, oneOf, optionsOf, settings, text, texts, wrongType, type Check } from './arguments.js';
+import {
+  didYouMean,
+  codeList,
+  flag,
+  number,
+  oneOf,
+  optionsOf,
+  settings,
+  text,
+  textList,
+  texts,
+  wrongType,
+  type Check,
+} from './arguments.js';
 import { pictureText } from './draw.js';
 import { diskOf, FOLDER, nameOf, uriOf } from './files.js';
 
@@ -41,6 +54,15 @@ const SUGGEST_OPTIONS = {
   seed: SIMULATE_OPTIONS.seed,
   events: VERDICT_OPTIONS.events,
 } satisfies Record<keyof api.SuggestOptions, unknown>;
+
+const COMPARE_OPTIONS = {
+  files: texts,
+  environments: textList,
+  set: settings,
+  size: flag,
+  seed: SIMULATE_OPTIONS.seed,
+  events: VERDICT_OPTIONS.events,
+} satisfies Record<keyof api.CompareOptions, unknown>;
 
 const DRAW_OPTIONS = {
   format: oneOf(Object.keys(FORMATS) as Format[]),
@@ -127,6 +149,12 @@ export const suggest: typeof api.suggest = async (design, ...rest) => {
   const { suggestions, notes } = await suggestEditsOf(source, disk, options);
   return withIgnored({ suggestions: suggestions.map((each) => publicSuggestion(each, nameOf)), notes }, ignored, SUGGEST_OPTIONS);
 };
+
+export const compare: typeof api.compare = async (designs, ...rest) =>
+  (await import('./compare.js')).comparisonOf(
+    texts(designs, 'The designs of `compare`'),
+    optionsOf('compare', COMPARE_OPTIONS, rest).options,
+  );
 
 function withIgnored<T extends { readonly notes: readonly string[] }>(results: T, ignored: readonly string[], known: object): T {
   const notes = ignored.map((key) => `The unknown option \`${key}\` was ignored. The options are ${codeList(Object.keys(known))}.`);

@@ -43,7 +43,7 @@ function outputOf(job: ToolJob, workspace: Workspace, host: ToolHost): Promise<O
     case 'explain':
       return explain(job.input, workspace, host.onProgress);
     case 'compare':
-      return compare(job.input, workspace);
+      return compare(job.input, workspace, host.onProgress);
     case 'export':
       return exportDesign(job.input, workspace, host.onProgress);
     case 'calibrate':

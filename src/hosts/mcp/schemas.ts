@@ -1,5 +1,6 @@
 /** Inputs and outputs of the tools. Clients receive them as JSON Schema. */
 import * as v from 'valibot';
+import { MAX_OPTIONS } from '../../features/options/comparison.js';
 
 /** Default size of an answer, in tokens of a language model. */
 export const DEFAULT_TOKENS = 2000;
@@ -87,7 +88,25 @@ export const INPUTS = {
     seed: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
     ...size,
   }),
-  compare: input({ before: input(source), after: input(source), simulate, ...size }),
+  compare: input({
+    before: v.optional(input(source)),
+    after: v.optional(input(source)),
+    simulate,
+    options: v.optional(
+      about(
+        v.pipe(
+          v.array(input({ file: source.file, text: source.text, name: v.optional(v.string()) })),
+          v.minLength(1),
+          v.maxLength(MAX_OPTIONS),
+        ),
+        'Alternatives, in place of `before` and `after`. A single design compares its environments.',
+      ),
+    ),
+    environments: v.optional(about(texts, 'With `options`: the environments to compare.')),
+    constants: source.constants,
+    size: v.optional(about(v.boolean(), 'With `options`: sizes each for the load first, and finds the cheapest at other loads.')),
+    ...size,
+  }),
   export: input({
     ...source,
     target: v.picklist(EXPORTS),
@@ -231,7 +250,17 @@ export const OUTPUTS = {
     notes: texts,
     omitted,
   }),
-  compare: v.object(difference),
+  compare: v.object({
+    ...difference,
+    notes: v.optional(texts),
+    criteria: v.optional(
+      about(
+        v.array(v.object({ criterion: v.string(), values: texts, note: v.optional(v.string()) })),
+        'With `options`: one value for each. The lists of a change are empty then.',
+      ),
+    ),
+    findings: v.optional(texts),
+  }),
   export: v.object({
     summary: v.string(),
     files: texts,
@@ -255,7 +284,7 @@ export const OUTPUTS = {
 export type ToolName = keyof typeof INPUTS;
 export type Input<Name extends ToolName> = v.InferOutput<(typeof INPUTS)[Name]>;
 export type Output<Name extends ToolName> = v.InferOutput<(typeof OUTPUTS)[Name]>;
-export type DesignSource = Input<'compare'>['before'];
+export type DesignSource = NonNullable<Input<'compare'>['before']>;
 export type LineEdit = v.InferOutput<typeof edit>;
 export type FindingRow = v.InferOutput<typeof finding>;
 export type MetricRow = v.InferOutput<typeof row>;

@@ -37,8 +37,9 @@ const TOOLS: Readonly<Record<ToolName, { readonly title: string; readonly descri
       'Simulates a design, and splits the latency of each flow into network, waiting, processing and retries, by component and line, for the mean and the slowest 1%. Tries fixes for each failing expectation, and returns the best three with gain and price. Call it when an expectation fails.',
   },
   compare: {
-    title: 'Compare two designs',
-    description: 'Solves two designs, and returns their differences and the effect on expectations, metrics, cost and findings.',
+    title: 'Compare designs',
+    description:
+      'With `before` and `after`, returns the effect of a change on expectations, metrics, cost and findings. With `options`, returns a table of alternatives: expectations, scenarios, cost, load limit and downtime.',
   },
   export: {
     title: 'Export a design',

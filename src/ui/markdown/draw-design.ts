@@ -7,7 +7,7 @@ import { renderSequence } from '../../features/diagram/flow/draw-sequence.js';
 import { HEATS, LEVELS, render, type Elk } from '../../features/diagram/index.js';
 import { nearest, shortList } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
-import { graphText, sequenceText } from './alt-text.js';
+import { graphText, sequenceText } from '../../features/diagram/notation/alt-text.js';
 import type { BlockJob, Picture } from './block.js';
 import type { BlockOptions } from './options.js';
 import { pictureOf } from './picture.js';

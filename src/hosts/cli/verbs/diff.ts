@@ -53,7 +53,8 @@ async function changesOf(names: readonly string[], { base, environment = [], set
   }
   const [before, after] = names;
   if (before !== undefined && after === undefined && environment.length + set.length > 0) return changesOfFiles([before], from ?? {}, host);
-  if (before === undefined || after === undefined || names.length > 2)
+  if (names.length > 2) throw new CommandError('diff needs two files; `spandrel compare` shows more options side by side');
+  if (before === undefined || after === undefined)
     throw new CommandError('diff needs two files, or a commit: --base HEAD compares with the last one');
   return changesOfFiles([before, after], from && { ...host.variant, ...from }, host);
 }

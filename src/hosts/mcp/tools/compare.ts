@@ -1,4 +1,5 @@
 import { compare as compareDesigns } from '../../../api/compare/index.js';
+import { Refusal } from '../../../api/refusal.js';
 import type { SimulationMode } from '../../../analysis/index.js';
 import type { Regression } from '../../../analysis/verdict/regressions.js';
 import { outcomeText as resultText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
@@ -16,10 +17,19 @@ import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
 import { butText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 
-type Lists = Omit<Output<'compare'>, 'summary' | 'omitted'>;
+type Lists = Omit<Output<'compare'>, 'summary' | 'omitted' | 'notes' | 'criteria' | 'findings'>;
 
-/** The tool `compare`. It uses the comparison of `spandrel diff`. */
-export async function compare(input: Input<'compare'>, workspace: Workspace): Promise<Output<'compare'>> {
+/** The tool `compare`. It answers like `spandrel diff` for a change, and like `spandrel compare` for options. */
+export async function compare(
+  input: Input<'compare'>,
+  workspace: Workspace,
+  onProgress?: (ratio: number) => void,
+): Promise<Output<'compare'>> {
+  const others = input.options ? (['before', 'after', 'simulate'] as const) : (['environments', 'constants', 'size'] as const);
+  const stray = others.find((key) => input[key] !== undefined);
+  if (stray) throw new Refusal(`\`${stray}\` ${input.options ? 'cannot be used with' : 'needs'} \`options\``);
+  if (input.options) return (await import('./compare-options.js')).optionsTable(input, workspace, onProgress);
+  if (!input.before || !input.after) throw new Refusal('Pass `before` and `after`, or `options`');
   const before = await solveDraft(await workspace.open(input.before), workspace, 'The design `before`');
   const after = await solveDraft(await workspace.open(input.after), workspace, 'The design `after`');
   const { summary, sections } = await differenceOf(before, after, workspace, input.simulate);

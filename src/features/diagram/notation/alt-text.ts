@@ -1,5 +1,6 @@
-import type { DiagramGraph, FlowDetail } from '../../features/diagram/index.js';
-import { shortList } from '../../base/index.js';
+import { shortList } from '../../../base/index.js';
+import type { FlowDetail } from '../flow/flow.js';
+import type { DiagramGraph } from '../graph/graph.js';
 
 /** The number of names or connections that a text lists. */
 const MOST = 20;

@@ -1,0 +1,88 @@
+// The public format of a comparison. It lists its fields, so that the inner types can change.
+import type { Cell, ComparedOption, CostOverLoad, OptionComparison, OptionFinding, OptionRow, RowOrder } from '../comparison.js';
+import { cellsOf, type Figure } from './cells.js';
+import { optionsDocument } from './document.js';
+
+const OPTIONS_VERSION = 1;
+
+export interface OptionsJson extends Pick<OptionComparison, 'isSized' | 'loadDifferences'> {
+  readonly version: number;
+  readonly options: readonly (Pick<ComparedOption, 'name' | 'file' | 'environment' | 'edits' | 'moreFindings'> &
+    Record<'errors' | 'findings', readonly FindingJson[]>)[];
+  readonly preface: readonly string[];
+  readonly rows: readonly RowJson[];
+  readonly costOverLoad: CostJson | null;
+  readonly assumptions: readonly string[];
+}
+
+interface FindingJson extends Omit<OptionFinding, 'source'> {
+  readonly file: string;
+  readonly line: number;
+}
+
+interface RowJson {
+  readonly type: OptionRow['type'];
+  readonly criterion: string;
+  readonly scenario?: string;
+  readonly flow?: string;
+  readonly cells: readonly (Partial<Figure> & {
+    readonly state: Cell<object>['state'];
+    readonly text: string;
+    readonly details: readonly string[];
+  })[];
+  readonly order: RowOrder;
+  readonly note: string | null;
+}
+
+interface CostJson extends Pick<CostOverLoad, 'rate' | 'cheapest'> {
+  readonly curves: readonly (Pick<NonNullable<CostOverLoad['curves'][number]>, 'points' | 'isLowerBound'> | null)[];
+  readonly notes: readonly string[];
+}
+
+export function optionsJson(comparison: OptionComparison, label: (uri: string) => string): OptionsJson {
+  const { options, isSized, loadDifferences, costOverLoad } = comparison;
+  const { preface, rows, notes, cost, assumptions } = optionsDocument(comparison, label);
+  const placed = ({ code, severity, message, source }: OptionFinding): FindingJson => ({
+    code,
+    severity,
+    message,
+    file: label(source.file),
+    line: source.start.line + 1,
+  });
+  return {
+    version: OPTIONS_VERSION,
+    options: options.map(({ name, file, environment, errors, edits, findings, moreFindings }) => ({
+      name,
+      file: label(file),
+      environment,
+      errors: errors.map(placed),
+      edits,
+      findings: findings.map(placed),
+      moreFindings,
+    })),
+    isSized,
+    loadDifferences,
+    preface,
+    rows: comparison.rows.map((row, index) => ({
+      type: row.type,
+      criterion: rows[index]?.criterion ?? '',
+      ...('scenario' in row && { scenario: row.scenario }),
+      ...('flow' in row && { flow: row.flow }),
+      cells: cellsOf(row).map(({ text, details, figure }, option) => ({
+        state: row.cells[option]?.state ?? 'unknown',
+        text,
+        details,
+        ...figure,
+      })),
+      order: row.order,
+      note: notes[(rows[index]?.note ?? 0) - 1] ?? null,
+    })),
+    costOverLoad: costOverLoad && {
+      rate: costOverLoad.rate,
+      curves: costOverLoad.curves.map((curve) => curve && { points: curve.points, isLowerBound: curve.isLowerBound }),
+      cheapest: costOverLoad.cheapest,
+      notes: cost?.sentences ?? [],
+    },
+    assumptions,
+  };
+}
