@@ -7,6 +7,9 @@ const GUIDES: Readonly<Record<string, string>> = {
   explain: `
 [Latency](latency.md) describes the split, the waterfalls and the JSON.
 `,
+  compare: `
+[Comparison of options](compare.md) describes the rows, the pictures and the JSON.
+`,
   diff: `
 [Design review](review.md) describes what is compared, the conditions of \`--fail-on\`, and the JSON.
 `,

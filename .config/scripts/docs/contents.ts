@@ -20,6 +20,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [Test faults](guides/test-faults.md): a failover, a retry storm and a lost zone
 - [Survive a lost region](guides/survive-a-lost-region.md): the cheapest standby that keeps a promise
 - [Keep data right](guides/keep-data-right.md): from a double charge to a design that survives its faults
+- [Compare options](guides/compare-options.md): containers or functions, as a section of a design document
 - [Review a change](guides/review-a-change.md): in a terminal, in pull requests and in CI
 - [Run a design before its code exists](guides/run-before-the-code.md): stand-ins, real stores and a load test
 - [Deploy a design](guides/deploy.md): export Terraform for two environments, and update it
@@ -66,6 +67,7 @@ Read the pages of Start in their order, then the guide for your task. Concepts e
 - [The story of a fault](reference/stories.md): the events of a simulated scenario, and why a flow does not recover
 - [Size for this load](reference/sizing.md): the sizes of all components in one step, and their arithmetic
 - [Optimize](reference/optimize.md): the cheapest design, sweeps, and runs on several machines
+- [Comparison of options](reference/compare.md): the rows, marks and formats of \`spandrel compare\`
 - [Design review](reference/review.md): the effects of a change, in the terminal, in pull requests and in VS Code
 - [Import](reference/import.md): an inventory from deployment files, and a design from traces and metrics
 - [Calibrate](reference/calibrate.md): the values of a design from load tests and production, and a check for drift

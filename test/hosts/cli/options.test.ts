@@ -35,14 +35,14 @@ function project() {
   };
 }
 
-const READERS = 'check solve simulate report explain optimize sweep calibrate diff ci diagram export';
+const READERS = 'check solve simulate report explain optimize sweep calibrate compare diff ci diagram export';
 
 test.each([
-  ['--output', 'check solve simulate report explain optimize sweep merge calibrate diff diagram export new import kinds rules'],
+  ['--output', 'check solve simulate report explain optimize sweep merge calibrate compare diff diagram export new import kinds rules'],
   ['--environment', READERS],
   ['--set', READERS],
-  ['--budget', 'report diff ci'],
-  ['--seed', 'solve simulate report explain optimize sweep diff ci diagram'],
+  ['--budget', 'report compare diff ci'],
+  ['--seed', 'solve simulate report explain optimize sweep compare diff ci diagram'],
   ['--scenario', 'solve simulate explain sweep'],
   ['--shrink', 'calibrate export'],
   ['--all', 'solve simulate'],
@@ -51,10 +51,10 @@ test.each([
   ['--replications', 'simulate explain sweep diff ci'],
   ['--strict', 'solve simulate report sweep merge'],
   ['--no-fail', 'solve simulate report merge'],
-  ['--theme', 'explain sweep merge calibrate diff diagram'],
+  ['--theme', 'explain sweep merge calibrate compare diff diagram'],
   ['--watch', 'check solve simulate report explain sweep diagram export'],
   ['--format junit', 'solve simulate merge'],
-  ['--format markdown', 'solve simulate report merge diff'],
+  ['--format markdown', 'solve simulate report merge compare diff'],
   ['--format svg', 'explain sweep merge diagram'],
 ])('%s is an option of %s', async (option, verbs) => {
   const { spandrel } = workspace();
