@@ -4,6 +4,7 @@ import { minutesText, riskName } from '../../../analysis/error-budget/risk-text.
 import { counted, shortList } from '../../../base/index.js';
 import type { MetricValue, Unit } from '../../../catalogue/contracts/metrics/results.js';
 import { likelyText } from '../../../catalogue/contracts/metrics/value-text.js';
+import { OMISSIONS, omissionText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
 import { ifUpText, isChancePass, reasonText } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import { formatDollars, formatQuantity } from '../../../model/index.js';
 import { breachText } from '../../report/limit-text.js';
@@ -72,7 +73,7 @@ export function rateText(perSecond: number): string {
 const HANDICAPS: Readonly<Record<Handicap, readonly string[]>> = {
   overloaded: ['while overloaded'],
   fails: ['misses a requirement'],
-  defers: ['before the work is done'],
+  defers: ['without background work'],
   unpriced: [],
   uncounted: [],
 };
@@ -111,10 +112,11 @@ function likelyLines({ likely, unit }: Figure): string[] {
 }
 
 function verdictWords({ result }: VerdictCell): CellWords {
-  const { passed, value, unbounded, holdsIfUp, why } = result;
-  // The cell has the range, and no option is exported yet.
-  const { likely: _likely, exportAdds: _exportAdds, ...scoped } = result;
-  const remark = [passed === null ? reasonText(result) : why, scopeText(scoped)].filter(Boolean).join('; ');
+  const { passed, value, unbounded, holdsIfUp } = result;
+  // The cell has the range, and the reader of a document needs no advice on exports or on the language.
+  const { likely: _likely, exportAdds: _exportAdds, failsWith: _failsWith, ...scoped } = result;
+  const omissions = OMISSIONS.map((omission) => omissionText(result, omission));
+  const remark = [passed === null && reasonText(result), ...omissions, scopeText(scoped)].filter(Boolean).join('; ');
   return {
     text: `${mark(result)} ${value === null && !unbounded ? verdict(result) : outcomeText(result)}`,
     details: [...likelyLines(result), ...(holdsIfUp ? [ifUpText(holdsIfUp)] : []), ...(isChancePass(result) ? ['perhaps by chance'] : [])],
@@ -151,7 +153,7 @@ function costWords({ metric, largest, unpriced }: CostCell): CellWords {
   };
 }
 
-function limitWords({ limit: { load, isLowerBound, breach }, rate, isConfirmed }: LoadLimitCell): CellWords {
+function limitWords({ limit: { load, isLowerBound, failure }, rate, isConfirmed }: LoadLimitCell): CellWords {
   if (load === null)
     return {
       text: `over ${MOST_LOAD.toLocaleString('en-US')}× the load`,
@@ -159,25 +161,32 @@ function limitWords({ limit: { load, isLowerBound, breach }, rate, isConfirmed }
       figure: { value: null, unit: '1', atLeast: MOST_LOAD },
     };
   const prefix = isLowerBound ? 'at least ' : isConfirmed ? '' : 'about ';
-  // A limit just below the load must not round to it.
-  const factor = `${Number(load.toPrecision(Math.abs(load - 1) < 0.05 ? 3 : 2)).toLocaleString('en-US')}×`;
+  const factor = factorText(load);
   return {
     text: prefix + (rate === null ? `${factor} the load` : `${rateText(rate)} (${factor})`),
-    details: breach && !isLowerBound ? [breach.bottleneck?.name ?? unquoted(breachText(breach))] : [],
+    details: failure
+      ? [...(isLowerBound ? [`below ${factorText(failure.load)}`] : []), failure.bottleneck?.name ?? unquoted(breachText(failure))]
+      : [],
     ...(load < 1 && !isLowerBound && { tone: 'bad' }),
     figure: isLowerBound ? { value: null, unit: '1', atLeast: load } : { value: load, unit: '1' },
   };
 }
 
-function budgetWords({ budget: { secondsPerYear, range }, worst, uncounted }: ErrorBudgetCell): CellWords {
+/** A limit just below the load must not round to it. */
+function factorText(load: number): string {
+  return `${Number(load.toPrecision(Math.abs(load - 1) < 0.05 ? 3 : 2)).toLocaleString('en-US')}×`;
+}
+
+function budgetWords({ budget: { secondsPerYear, range, risks }, worst, uncounted }: ErrorBudgetCell): CellWords {
+  const missing = risks.filter((risk) => risk.secondsPerYear === null || risk.problem !== undefined).map((risk) => riskName(risk));
   const [low, high] = [minutesText(range[0]), minutesText(range[1])];
   return {
     text: `${uncounted > 0 ? 'at least ' : ''}${minutesText(secondsPerYear)}`,
     details: [
       ...(low === high ? [] : [`likely ${low.replace(' min', '')} to ${high}`]),
-      ...(worst ? [riskName(worst)] : []),
-      ...(uncounted > 0 ? [`${counted(uncounted, 'risk')} not counted`] : []),
+      ...(worst ? [worst.type === 'zone' || worst.type === 'region' ? `${worst.type} outage` : riskName(worst)] : []),
     ],
+    ...(missing.length > 0 && { remark: `the figure lacks ${shortList(missing, 3)}` }),
     figure: { unit: 's', likely: range, ...(uncounted > 0 ? { value: null, atLeast: secondsPerYear } : { value: secondsPerYear }) },
   };
 }

@@ -15,9 +15,9 @@ export function costWords(chart: CostOverLoad, names: readonly string[]): CostWo
   const { rate, curves } = chart;
   const shown = curves.flatMap((curve, option) => (curve ? [{ ...curve, name: names[option] ?? '' }] : []));
   const unpriced = shown.filter(({ isLowerBound }) => isLowerBound).map(({ name }) => name);
-  const isCovered = (load: number): boolean =>
-    shown.every((curve) => costAt(curve, load) !== undefined || load > (curve.points.at(-1)?.load ?? 0));
-  const loads = [...new Set(shown.flatMap(({ points }) => points.map(({ load }) => load)))].filter(isCovered).sort((a, b) => a - b);
+  // The other loads only narrow down a change of the cheapest option.
+  const isRound = (load: number): boolean => load === Number(load.toPrecision(1));
+  const loads = [...new Set(shown.flatMap(({ points }) => points.map(({ load }) => load)))].filter(isRound).sort((a, b) => a - b);
   return {
     title: 'Monthly cost over load',
     sentences: [

@@ -133,7 +133,7 @@ function legendOf(rows: readonly DocumentRow[]): string {
     ...sign(true, '✓ meets the requirement.'),
     ...sign(false, '✗ misses the requirement.'),
     ...sign(null, '? is undecided.'),
-    ...(cells.some(({ isBest }) => isBest) ? [`${BEST} is the best of its row, over the likely ranges of the assumptions.`] : []),
+    ...(cells.some(({ isBest }) => isBest) ? [`${BEST} marks a lead that holds over the likely ranges of the assumptions.`] : []),
   ].join(' ');
 }
 

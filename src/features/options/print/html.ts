@@ -15,9 +15,11 @@ export function optionsHtml(document: OptionsDocument, { chart, diagrams }: Pict
     legend === '' ? '' : `<p class="detail">${inline(legend)}</p>`,
     list('ol', notes),
     ...(cost ? [heading(cost.title), `<p>${inline(cost.sentences.join(' '))}</p>`, chart ? picture(chart) : ''] : []),
+    '<div class="options">',
     ...diagrams.flatMap((diagram, option) =>
-      diagram === null ? [] : [heading(names[option] ?? ''), picture(diagram), list('ul', facts[option] ?? [])],
+      diagram === null ? [] : ['<section>', heading(names[option] ?? ''), picture(diagram), list('ul', facts[option] ?? []), '</section>'],
     ),
+    '</div>',
     heading(ASSUMPTIONS_TITLE),
     list('ul', assumptions),
   ];
@@ -44,7 +46,7 @@ function cellsOf({ criterion, isCode, detail, note, cells }: DocumentRow): strin
   const small = (text: string): string => `<small class="detail">${inline(text)}</small>`;
   const name = isCode ? `<code>${inline(criterion)}</code>` : inline(criterion);
   return [
-    `${name}${note === null ? '' : `&nbsp;<sup>${note}</sup>`}${detail === null ? '' : small(detail)}`,
+    `${name}${note === null ? '' : `&nbsp;<sup>(${note})</sup>`}${detail === null ? '' : small(detail)}`,
     ...cells.map(({ text, details, tone, isBest }) => {
       const value = isBest ? `<strong>${inline(text)}</strong>` : inline(text);
       return (tone ? `<span class="${tone}">${value}</span>` : value) + details.map(small).join('');
@@ -78,7 +80,10 @@ h2 { font-size: 1.15rem; margin: 2rem 0 .4rem; break-after: avoid }
 .table { overflow-x: auto }
 table { border-collapse: collapse; width: 100% }
 th, td { border-bottom: 1px solid ${colour('border')}; padding: .4rem .6rem; text-align: left; vertical-align: top }
-tr { break-inside: avoid }
+.options { display: flex; flex-wrap: wrap; gap: 0 2rem }
+section { flex: auto; min-width: 40%; max-width: 100% }
+section ul { contain: inline-size }
+tr, section { break-inside: avoid }
 small { display: block; font-size: 12px }
 sup { line-height: 0 }
 img { max-width: 100% }

@@ -46,7 +46,7 @@ function cellsOf({ criterion, isCode, detail, note, cells }: DocumentRow): strin
   // Viewers disagree about these characters in code within a table.
   const name = isCode && !/[`|\\]/.test(criterion) ? `\`${plain(criterion)}\`` : escaped(criterion);
   return [
-    withDetails(note === null ? name : `${name} <sup>${note}</sup>`, detail === null ? [] : [detail]),
+    withDetails(note === null ? name : `${name} <sup>(${note})</sup>`, detail === null ? [] : [detail]),
     ...cells.map(({ text, details, isBest }) => withDetails(isBest ? `**${escaped(text)}**` : escaped(text), details)),
   ];
 }
