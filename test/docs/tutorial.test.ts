@@ -36,7 +36,7 @@ const PAGES = ['start/your-own-system.md', ...pagesIn('guides'), ...pagesIn('kin
 test.each(PAGES.filter((page) => tutorialSteps(page).length > 0))('each command of %s prints the output on the page', async (page) => {
   needs(GIT);
   const text = readFileSync(new URL(page, DOCS), 'utf8').replaceAll('\r\n', '\n');
-  const inputs = [...text.matchAll(/`([\w.]+)`:\n\n```(?:arch|csv|json|yaml)\n([^`]*)/g)];
+  const inputs = [...text.matchAll(/`(?!design\.arch)([\w.]+)`:\n\n```(?:arch|csv|json|yaml)\n([^`]*)/g)];
   await follow(tutorialSteps(page), 'design.arch', Object.fromEntries(inputs.map(([, name = '', content = '']) => [name, content])));
 });
 

@@ -73,6 +73,11 @@ const FOR_GROUPS: Readonly<Record<string, (specimens: Specimens) => Promise<void
     const { comparisons } = await run('calibrate a.arch load.csv --check --noise 5%', [2]);
     expect(comparisons.map(({ subject }: any) => subject)).toEqual(expect.arrayContaining(flows));
   },
+  compare: async (specimens) => {
+    const { rows } = await folderWith(textOf(new Map()), 1e4, { 'b.arch': textOf(specimens) }).run('compare a.arch b.arch');
+    const [few, many] = rows.find(({ type }: any) => type === 'parts').cells;
+    expect(many.value - few.value).toBeGreaterThanOrEqual(enginesIn(specimens).length);
+  },
   diff: async (specimens) => {
     const { files } = await folderWith(textOf(new Map()), 1e6, { 'b.arch': textOf(specimens) }).run('diff a.arch b.arch');
     expect(files).toMatchObject([{ status: 'compared' }]);

@@ -177,7 +177,17 @@ function factorText(load: number): string {
   return `${Number(load.toPrecision(Math.abs(load - 1) < 0.05 ? 3 : 2)).toLocaleString('en-US')}×`;
 }
 
-function budgetWords({ budget: { secondsPerYear, range, risks }, worst, uncounted }: ErrorBudgetCell): CellWords {
+/** Below this, the minutes of a year are too many to read. */
+const LOW_AVAILABILITY = 0.9;
+
+function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst, uncounted }: ErrorBudgetCell): CellWords {
+  const figure: Figure = {
+    unit: 's',
+    likely: range,
+    ...(uncounted > 0 ? { value: null, atLeast: secondsPerYear } : { value: secondsPerYear }),
+  };
+  if (worst?.type === 'steady' && ceiling < LOW_AVAILABILITY)
+    return { text: `${formatQuantity(1 - ceiling, 'percent', 2)} of the year`, details: [riskName(worst)], tone: 'bad', figure };
   const missing = risks.filter((risk) => risk.secondsPerYear === null || risk.problem !== undefined).map((risk) => riskName(risk));
   const [low, high] = [minutesText(range[0]), minutesText(range[1])];
   return {
@@ -187,7 +197,7 @@ function budgetWords({ budget: { secondsPerYear, range, risks }, worst, uncounte
       ...(worst ? [worst.type === 'zone' || worst.type === 'region' ? `${worst.type} outage` : riskName(worst)] : []),
     ],
     ...(missing.length > 0 && { remark: `the figure lacks ${shortList(missing, 3)}` }),
-    figure: { unit: 's', likely: range, ...(uncounted > 0 ? { value: null, atLeast: secondsPerYear } : { value: secondsPerYear }) },
+    figure,
   };
 }
 

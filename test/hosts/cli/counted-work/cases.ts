@@ -64,6 +64,7 @@ export const ON_DESIGNS = {
   sweep: SWEEP,
   merge: 'merge part.json',
   calibrate: 'calibrate a.arch load.csv --noise 5%',
+  compare: 'compare earlier.arch a.arch',
   diff: 'diff earlier.arch a.arch',
   ci: 'ci a.arch --base HEAD --no-comment',
   diagram: 'diagram a.arch -o a.svg',
