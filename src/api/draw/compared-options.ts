@@ -68,16 +68,17 @@ async function imagesOf(
   printing: Printing,
 ): Promise<Pictures<Image>> {
   const diagrams = [];
-  for (const [option, design] of designs.entries()) diagrams.push(design && (await diagramOf(design, names[option], printing)));
+  for (const design of designs) diagrams.push(design && (await diagramOf(design, printing)));
   if (!cost || !hasCurves(costOverLoad)) return { chart: null, diagrams };
   return { chart: { svg: themedSvg((theme) => costChart(costOverLoad, names, theme), printing.theme), alt: cost.title }, diagrams };
 }
 
 /** It has no metrics, because solved ones could contradict the simulated cells of the table. */
-async function diagramOf(design: Architecture, heading: string | undefined, { theme, elk }: Printing): Promise<Image | string> {
+export async function diagramOf(design: Architecture, { theme, elk }: Printing): Promise<Image | string> {
   try {
     const { laidOut, graph } = await draw(design, { metrics: false, findings: false }, elk);
-    const shown = graph.title === heading ? { ...laidOut, graph: { ...laidOut.graph, title: '' } } : laidOut;
+    // The heading above the picture names the option.
+    const shown = graph.title === design.name ? { ...laidOut, graph: { ...laidOut.graph, title: '' } } : laidOut;
     return { svg: themedSvg((colours) => render(shown, colours), theme), alt: graphText(graph) };
   } catch (error) {
     if (error instanceof TooLarge) return 'This design is too large for one diagram.';

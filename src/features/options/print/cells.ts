@@ -188,7 +188,8 @@ function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst,
   };
   if (worst?.type === 'steady' && ceiling < LOW_AVAILABILITY)
     return { text: `${formatQuantity(1 - ceiling, 'percent', 2)} of the year`, details: [riskName(worst)], tone: 'bad', figure };
-  const missing = risks.filter((risk) => risk.secondsPerYear === null || risk.problem !== undefined).map((risk) => riskName(risk));
+  const missing = risks.filter((risk) => risk.secondsPerYear === null).map((risk) => riskName(risk));
+  const remark = missing.length > 0 ? `the figure lacks ${shortList(missing, 3)}` : 'some outages are estimated without a simulation';
   const [low, high] = [minutesText(range[0]), minutesText(range[1])];
   return {
     text: `${uncounted > 0 ? 'at least ' : ''}${minutesText(secondsPerYear)}`,
@@ -196,7 +197,7 @@ function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst,
       ...(low === high ? [] : [`likely ${low.replace(' min', '')} to ${high}`]),
       ...(worst ? [worst.type === 'zone' || worst.type === 'region' ? `${worst.type} outage` : riskName(worst)] : []),
     ],
-    ...(missing.length > 0 && { remark: `the figure lacks ${shortList(missing, 3)}` }),
+    ...(uncounted > 0 && { remark }),
     figure,
   };
 }

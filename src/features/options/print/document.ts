@@ -139,7 +139,7 @@ function legendOf(rows: readonly DocumentRow[]): string {
 
 function factsOf({ edits, findings, moreFindings }: ComparedOption): string[] {
   const sizes = (edits ?? []).map(
-    ({ component, property, from, to }) => `${property} of ${component} ${from === null ? '' : `from ${from} `}to ${to}`,
+    ({ component, property, from, to }) => `${property} of ${component} ${from === null ? 'set' : `from ${from}`} to ${to}`,
   );
   return [
     ...(sizes.length > 0 ? [`Sized for the load: ${listed(sizes)}.`] : []),

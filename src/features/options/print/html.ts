@@ -81,7 +81,7 @@ h2 { font-size: 1.15rem; margin: 2rem 0 .4rem; break-after: avoid }
 table { border-collapse: collapse; width: 100% }
 th, td { border-bottom: 1px solid ${colour('border')}; padding: .4rem .6rem; text-align: left; vertical-align: top }
 .options { display: flex; flex-wrap: wrap; gap: 0 2rem }
-section { flex: auto; min-width: 40%; max-width: 100% }
+section { flex: auto; min-width: 35%; max-width: 100% }
 section ul { contain: inline-size }
 tr, section { break-inside: avoid }
 small { display: block; font-size: 12px }

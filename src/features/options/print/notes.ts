@@ -11,7 +11,7 @@ const OPEN: Readonly<Record<Extract<RowOrder, { type: 'open' }>['reason'], strin
   overloaded: 'an overloaded option does not do all of its work',
   fails: 'the option with the best value misses a requirement',
   unpriced: 'some prices are missing',
-  uncounted: 'some risks are not counted',
+  uncounted: 'some risks are not fully counted',
   defers: 'an option answers before its work is done',
   loads: 'the options have different loads',
   events: 'the scenario is not the same in all options',

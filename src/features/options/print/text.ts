@@ -43,7 +43,7 @@ export function solvedOptionsText({ preface, names, rows }: OptionsDocument, for
 }
 
 function table(names: readonly string[], rows: readonly DocumentRow[], format: TextFormat): string[] {
-  const lines = rows.flatMap(({ criterion, detail, note, cells }): Cell[][] => {
+  const groups = rows.map(({ criterion, detail, note, cells }): Cell[][] => {
     const details = [detail === null ? [] : [`  ${detail}`], ...cells.map((cell) => cell.details)];
     return [
       [note === null ? criterion : `${criterion} [${note}]`, ...cells],
@@ -52,7 +52,11 @@ function table(names: readonly string[], rows: readonly DocumentRow[], format: T
       ),
     ];
   });
-  return tableLines([['', ...names.map((text): Cell => ({ text, tone: 'heading' }))], ...lines], format);
+  const head = ['', ...names.map((text): Cell => ({ text, tone: 'heading' }))];
+  const dense = [head, ...groups.flat()];
+  const lines = tableLines(dense, format);
+  // Once cells wrap, only an empty line shows where a criterion ends.
+  return lines.length === dense.length ? lines : tableLines([head, ...groups.flatMap((group) => [[], ...group])], format);
 }
 
 function itemLines(bullet: string, text: string, width: number): string[] {
