@@ -69,13 +69,13 @@ export function rateText(perSecond: number): string {
   return formatQuantity(perSecond, 'rate', 3);
 }
 
-/** The cells of costs and of failures name their own gaps. */
+/** The cell of a cost names its missing prices itself. */
 const HANDICAPS: Readonly<Record<Handicap, readonly string[]>> = {
   overloaded: ['while overloaded'],
   fails: ['misses a requirement'],
   defers: ['without background work'],
   unpriced: [],
-  uncounted: [],
+  uncounted: ['not all risks counted'],
 };
 
 function wordsOf<Value>(cell: Cell<Value>, known: (value: Value) => CellWords): CellWords {
@@ -181,18 +181,14 @@ function factorText(load: number): string {
 const LOW_AVAILABILITY = 0.9;
 
 function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst, uncounted }: ErrorBudgetCell): CellWords {
-  const figure: Figure = {
-    unit: 's',
-    likely: range,
-    ...(uncounted > 0 ? { value: null, atLeast: secondsPerYear } : { value: secondsPerYear }),
-  };
+  const figure: Figure = { value: secondsPerYear, unit: 's', likely: range };
   if (worst?.type === 'steady' && ceiling < LOW_AVAILABILITY)
     return { text: `${formatQuantity(1 - ceiling, 'percent', 2)} of the year`, details: [riskName(worst)], tone: 'bad', figure };
   const missing = risks.filter((risk) => risk.secondsPerYear === null).map((risk) => riskName(risk));
   const remark = missing.length > 0 ? `the figure lacks ${shortList(missing, 3)}` : 'some outages are estimated without a simulation';
   const [low, high] = [minutesText(range[0]), minutesText(range[1])];
   return {
-    text: `${uncounted > 0 ? 'at least ' : ''}${minutesText(secondsPerYear)}`,
+    text: minutesText(secondsPerYear),
     details: [
       ...(low === high ? [] : [`likely ${low.replace(' min', '')} to ${high}`]),
       ...(worst ? [worst.type === 'zone' || worst.type === 'region' ? `${worst.type} outage` : riskName(worst)] : []),
