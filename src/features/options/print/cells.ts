@@ -100,8 +100,15 @@ function lackText({ type, name }: Lack): string {
   return type === 'flow' || type === 'scenario' ? `has no ${type} ${name}` : `has no ${name}`;
 }
 
-function figureOf({ value, unit, unbounded, atLeast, likely }: Figure): Figure {
-  return { value, unit, ...(unbounded && { unbounded }), ...(atLeast !== undefined && { atLeast }), ...(likely && { likely }) };
+function figureOf({ value, unit, unbounded, atLeast, likely, passed }: Figure): Figure {
+  return {
+    value,
+    unit,
+    ...(unbounded && { unbounded }),
+    ...(atLeast !== undefined && { atLeast }),
+    ...(likely && { likely }),
+    ...(passed !== undefined && { passed }),
+  };
 }
 
 /** A range whose ends round to one number says nothing. */
@@ -122,7 +129,7 @@ function verdictWords({ result }: VerdictCell): CellWords {
     details: [...likelyLines(result), ...(holdsIfUp ? [ifUpText(holdsIfUp)] : []), ...(isChancePass(result) ? ['perhaps by chance'] : [])],
     tone: passed === null ? 'warning' : passed ? 'good' : 'bad',
     ...(remark !== '' && { remark: unquoted(remark) }),
-    figure: { ...figureOf(result), passed },
+    figure: figureOf(result),
   };
 }
 
