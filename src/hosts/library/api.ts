@@ -405,7 +405,7 @@ export interface ComparisonRow {
     readonly state: string;
     readonly text: string;
     readonly details: readonly string[];
-    readonly passed?: boolean | null;
+    readonly passed?: boolean | null | undefined;
   })[];
   /** The type `leads` has the `best` options, whose lead holds over the likely ranges. */
   readonly order: { readonly type: string; readonly best?: readonly number[] };

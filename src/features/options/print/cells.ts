@@ -37,7 +37,7 @@ export interface CellWords {
 
 export interface Figure extends Pick<MetricValue, 'value' | 'unbounded' | 'atLeast' | 'likely'> {
   readonly unit: Unit;
-  readonly passed?: boolean | null;
+  readonly passed?: boolean | null | undefined;
 }
 
 export function cellsOf(row: OptionRow): CellWords[] {
@@ -107,7 +107,7 @@ function figureOf({ value, unit, unbounded, atLeast, likely, passed }: Figure): 
     ...(unbounded && { unbounded }),
     ...(atLeast !== undefined && { atLeast }),
     ...(likely && { likely }),
-    ...(passed !== undefined && { passed }),
+    passed,
   };
 }
 
