@@ -19,6 +19,7 @@ import type { WhatIf, WhatIfAnswer, WhatIfRequest } from '../features/what-if/va
 import type { DesignSnapshot, TitledResults, TitleList } from '../features/report/index.js';
 import type { Repair } from './repairs.js';
 import type { MeasuredReport } from './reports.js';
+import type { OptionsState } from './options.js';
 import type { FoundWeaknesses } from './weaknesses.js';
 import type { SharedFiles } from '../model/shared-files.js';
 
@@ -333,6 +334,8 @@ export interface ProgressParams {
   readonly repairs?: readonly Repair[];
   /** The reason why no size helps, when that is known before the end of that search. */
   readonly advice?: string | null;
+  /** The current state, for a comparison of options. */
+  readonly options?: OptionsState;
 }
 
 /** The files of an export; the client writes them. */

@@ -56,6 +56,8 @@ const REQUIRED = [
   'dist/webview/results.css',
   'dist/webview/cheapest.js',
   'dist/webview/cheapest.css',
+  'dist/webview/options.js',
+  'dist/webview/options.css',
   'dist/webview/report.js',
   'dist/webview/report.css',
   'dist/webview/elk-worker.js',

@@ -74,7 +74,7 @@ async function imagesOf(
 }
 
 /** It has no metrics, because solved ones could contradict the simulated cells of the table. */
-async function diagramOf(design: Architecture, { theme, elk }: Printing): Promise<Image | string> {
+export async function diagramOf(design: Architecture, { theme, elk }: Printing): Promise<Image | string> {
   try {
     const { laidOut, graph } = await draw(design, { metrics: false, findings: false }, elk);
     return { svg: themedSvg((colours) => render(laidOut, colours), theme), alt: graphText(graph) };

@@ -30,6 +30,8 @@ import type { OptimizePool } from './optimize/optimize-job.js';
 import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.js';
 import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
+import { addOptions } from './options/options-requests.js';
+import type { CreateOptionsPool } from './options/options-worker.js';
 import * as protocol from '../../protocol/designs.js';
 import { REPAIRS, type RepairsParams, type RepairsResult } from '../../protocol/repairs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
@@ -59,6 +61,7 @@ export interface ServerHost {
   readonly suggestions: SuggestionPool;
   /** Creates a pool with one thread. */
   readonly whatIfs: () => WhatIfPool;
+  readonly options: CreateOptionsPool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
   /** Creates the cache of analyses, which writes errors to `log`. */
@@ -79,6 +82,7 @@ export function startServer(
     weaknesses,
     suggestions,
     whatIfs,
+    options,
     rulePage,
     analysisCache,
   }: ServerHost,
@@ -157,7 +161,9 @@ export function startServer(
   });
   const stopComparisons = addComparisons(connection, language, designs, comparisons);
   const stopWhatIfs = addWhatIf(connection, { language, designs, analyses, verdicts: confirmation, createPool: whatIfs });
+  const stopOptions = addOptions(connection, language, severitySettings, options);
   connection.onShutdown(() => {
+    stopOptions();
     stopWhatIfs();
     stopComparisons();
     confirmation.dispose();

@@ -2,7 +2,7 @@ import { answering } from '../../platform/workers/jobs.js';
 import type { Thread } from '../../platform/workers/thread.js';
 import { WorkerPool } from '../../platform/workers/worker-pool.js';
 import { createAnalysisCache } from './designs/analysis-cache.js';
-import type { FileSource } from './files/client-files.js';
+import type { FileQuestion, FileSource } from './files/client-files.js';
 import type { History } from './review/comparisons.js';
 import type { ServerHost } from './server.js';
 
@@ -32,6 +32,11 @@ export function serverThreads({ start, threads, source, history }: Platform): Om
     // A first repair and the prices of fixes do not wait for the end of another search.
     suggestions: pool('optimize', 3, 0),
     whatIfs: () => pool('optimize', 1, 1),
+    options: (isCancelled) => {
+      const answer = (question: FileQuestion | number): Promise<unknown> =>
+        typeof question === 'number' ? Promise.resolve(isCancelled(question)) : source(question);
+      return new WorkerPool(() => answering(start('optimize'), answer), { limit: 1, idle: 1 });
+    },
     comparisons: { history, createPool: () => pool('simulation', 1, 1) },
     // The files of an export do not wait for the judgement of another one.
     exports: pool('simulation', Infinity, 0),

@@ -6,6 +6,7 @@ import { showAllMetrics } from './documents/all-metrics.js';
 import { ChangeLens } from './review/change-lens.js';
 import { chooseBase, commitOf, LAST_COMMIT, mayUseGit, resourceOf } from './review/compare.js';
 import { findCheapest } from './optimize/cheapest.js';
+import { chooseOptions, selectedOptions } from './options/choose-options.js';
 import { copyLink } from './sharing/copy-link.js';
 import { panelServices } from './connection/client-services.js';
 import { DesignPanels, PANEL_VIEW } from './panels/design-panels.js';
@@ -123,6 +124,10 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
   command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
   command('arch.compareWithLastCommit', (resource) => compare(resource, () => LAST_COMMIT));
   command('arch.compareWithCommit', (item, resource) => compare(resource, () => commitOf(item)));
+  command('arch.compareDesigns', async (resource, selection) => {
+    const chosen = selectedOptions(selection) ?? (await chooseOptions(await currentDocument(resource, panels.active), server));
+    if (chosen) await (await import('./options/options-panel.js')).showOptions(chosen, server, services);
+  });
   documentCommand('arch.findCheapest', (document) => findCheapest(document, server, services));
   documentCommand('arch.exportTerraform', (document, argument) => exportArchitecture(document, 'terraform', argument, server, proposals));
   documentCommand('arch.exportCdk', (document, argument) => exportArchitecture(document, 'cdk', argument, server, proposals));

@@ -38,6 +38,7 @@ import type {
   WhatIfEditParams,
   WhatIfParams,
 } from '../../protocol/designs.js';
+import type { OptionsParams, PrintOptionsParams, PrintOptionsResult } from '../../protocol/options.js';
 import type { RepairsParams, RepairsResult } from '../../protocol/repairs.js';
 import type { AddScenarioParams, WeaknessesParams, WeaknessesResult } from '../../protocol/weaknesses.js';
 
@@ -78,6 +79,8 @@ export interface Requests {
   readonly 'arch/optimize': readonly [OptimizeParams, OptimizeResult];
   readonly 'arch/repairs': readonly [RepairsParams, RepairsResult];
   readonly 'arch/compare': readonly [CompareParams, CompareResult];
+  readonly 'arch/options': readonly [OptionsParams, null];
+  readonly 'arch/printOptions': readonly [PrintOptionsParams, PrintOptionsResult];
   readonly 'arch/changeAlert': readonly [DocumentParams, string | null];
   readonly 'arch/commits': readonly [DocumentParams, readonly NamedCommit[]];
   readonly 'arch/export': readonly [ExportParams, ExportResult];

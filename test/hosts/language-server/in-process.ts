@@ -26,7 +26,7 @@ import {
 } from '../../../src/hosts/language-server/confirmation/job.js';
 import { nodeFiles } from '../../../src/hosts/language-server/files/node-files.js';
 import { nodeHistory } from '../../../src/hosts/language-server/review/node-history.js';
-import { startServer } from '../../../src/hosts/language-server/server.js';
+import { startServer, type ServerHost } from '../../../src/hosts/language-server/server.js';
 import { runSuggestionJob, type Found, type SuggestionJob } from '../../../src/hosts/language-server/optimize/suggestion-job.js';
 import type { SimulationJob } from '../../../src/platform/workers/simulation.js';
 import type { Thread } from '../../../src/platform/workers/thread.js';
@@ -76,7 +76,11 @@ function whatIfThread(): Thread<EvaluationJob, Reply<never, Evaluation>> {
 }
 
 /** `initialize` has the parameters of the client that differ from those of a plain one. `budget` limits the background simulation. */
-export async function serverInProcess(initialize: object, budget?: Parameters<typeof confirmationRunner>[0]) {
+export async function serverInProcess(
+  initialize: object,
+  budget?: Parameters<typeof confirmationRunner>[0],
+  options: ServerHost['options'] = noThread,
+) {
   const jobs: HeldJob[] = [];
   const threads = { started: 0, killed: 0 };
   const backgroundThread = (): Thread<ConfirmationJob, Reply<ConfirmationProgress, null>> => {
@@ -155,6 +159,7 @@ export async function serverInProcess(initialize: object, budget?: Parameters<ty
     weaknesses: new WorkerPool(noThread, SIZE),
     suggestions: new WorkerPool(suggestionThread, SIZE),
     whatIfs: () => new WorkerPool(whatIfThread, SIZE),
+    options,
     comparisons: { history: nodeHistory, createPool: noThread },
   });
 

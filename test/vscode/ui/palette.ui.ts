@@ -206,6 +206,27 @@ test('one command has the other exports, and one the comparisons', async () => {
   await code.panel.getByRole('heading', { name: 'Recovery strategies' }).waitFor();
 });
 
+test('Compare Designs follows an unsaved edit, leaves the focus in the text, and saves its pictures', async () => {
+  const text = (time: string): string =>
+    `users u { rate: 5/s }\napp_server a { workers: 1  time: ${time} }\nu -> a\nexpect utilisation(a) < 50%\n`;
+  writeFileSync(path.join(code.folder, 'brisk.arch'), text('20ms'));
+  writeFileSync(path.join(code.folder, 'calm.arch'), text('40ms'));
+  await code.open('brisk.arch');
+  await code.command('Spandrel: Compare…');
+  await code.entry('Other designs or environments').click();
+  await code.entry('calm.arch').click();
+  await code.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+  const panel = await code.pageWith('#options');
+  await panel.getByRole('row', { name: /^utilisation.* 10%.* 20%/ }).waitFor();
+  await code.type(text('60ms'));
+  await panel.getByRole('row', { name: /^utilisation.* 30%.* 20%/ }).waitFor();
+  await code.page.locator('.editor-instance .monaco-editor.focused').waitFor();
+  await code.page.keyboard.press('ControlOrMeta+s');
+  await panel.getByRole('button', { name: 'Save Markdown…', disabled: false }).click();
+  await code.answer('Save the Comparison', path.join(code.folder, 'choice.md'));
+  await expect.poll(() => readdirSync(code.folder)).toEqual(expect.arrayContaining(['choice.md', 'choice.brisk.svg', 'choice.calm.svg']));
+});
+
 test('an import opens its diagram, and leads to the values to fill in', async () => {
   const compose = path.join(code.folder, 'compose.yaml');
   writeFileSync(compose, 'services:\n  api: { image: api, ports: ["80:80"], environment: [DB_HOST=db] }\n  db: { image: postgres }\n');

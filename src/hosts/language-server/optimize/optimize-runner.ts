@@ -7,18 +7,26 @@ import { runSimulationJob, type ShareJob } from '../../../platform/workers/simul
 import type { Helpers } from '../../../platform/workers/thread.js';
 import { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { FileSource } from '../files/client-files.js';
+import type { StartEngine } from '../layout/layout-engine.js';
+import type { OptionsJob } from '../options/options-job.js';
 import { runOptimizeJob, type OptimizeJob } from './optimize-job.js';
 import { runSuggestionJob, type SuggestionJob } from './suggestion-job.js';
 import type { WeaknessJob } from './weakness-job.js';
 
-/** Searches for the cheapest design, for weaknesses, or for the edits that help an expectation, and evaluates what-ifs. The helper threads end with their owner. */
-export function optimizeRunner({ start, count }: Helpers, diskOf: (source: FileSource, folders: readonly string[]) => Disk): Runner {
+/** Searches for the cheapest design, for weaknesses, or for the edits that help an expectation, evaluates what-ifs, and compares options. The helper threads end with their owner. */
+export function optimizeRunner(
+  { start, count }: Helpers,
+  startEngine: StartEngine,
+  diskOf: (source: FileSource, folders: readonly string[]) => Disk,
+): Runner {
   const helpers = new WorkerPool<ShareJob, never, SimulationPart>(start, { limit: Infinity, idle: Infinity });
-  return (job: OptimizeJob | SuggestionJob | WeaknessJob | EvaluationJob | ShareJob, onProgress, ask) => {
+  return (job: OptimizeJob | SuggestionJob | WeaknessJob | OptionsJob | EvaluationJob | ShareJob, onProgress, ask) => {
     if ('share' in job) return runSimulationJob(job, () => undefined, helpers, 1);
     const disk = diskOf(ask, job.folders);
     if ('failing' in job || 'fixes' in job || 'sizes' in job) return runSuggestionJob(job, disk, onProgress);
     if ('weaknesses' in job) return import('./weakness-job.js').then(({ runWeaknessJob }) => runWeaknessJob(job, disk, onProgress));
+    if ('options' in job)
+      return import('../options/options-job.js').then(({ runOptionsJob }) => runOptionsJob(job, { disk, startEngine, ask, onProgress }));
     if ('texts' in job) return evaluate(job, disk);
     return runOptimizeJob(
       job,

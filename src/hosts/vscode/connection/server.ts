@@ -14,7 +14,9 @@ import {
   type ProgressParams,
 } from '../../../protocol/designs.js';
 import { isReminder } from '../../../protocol/reminders.js';
+import { LAYOUT_SCRIPT } from '../../../ui/markdown/thread-messages.js';
 import { platform, type PlatformClient } from '../platform.js';
+import { readLayoutScript } from './layout-script.js';
 import { readWorkspaceFile, readWorkspaceFolder } from './workspace-files.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
@@ -101,6 +103,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
     });
     newClient.onRequest<unknown, unknown>(READ_FILE, readWorkspaceFile);
     newClient.onRequest<unknown, unknown>(READ_FOLDER, readWorkspaceFolder);
+    newClient.onRequest<unknown, unknown>(LAYOUT_SCRIPT, () => readLayoutScript(extension));
     newClient.onNotification(CHANGED, (params: ChangedParams) => {
       changed.fire(params);
     });

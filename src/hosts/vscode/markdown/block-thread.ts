@@ -6,6 +6,7 @@ import type { DocumentParams } from '../../../protocol/designs.js';
 import { answering } from '../../../platform/workers/jobs.js';
 import type { Thread } from '../../../platform/workers/thread.js';
 import { WorkerPool } from '../../../platform/workers/worker-pool.js';
+import { readLayoutScript } from '../connection/layout-script.js';
 
 /** Loads the program of the thread, and returns the function that starts it. */
 export type LoadThread = () => Promise<() => Thread<unknown, unknown>>;
@@ -50,9 +51,6 @@ export class BlockThread implements vscode.Disposable {
       const { readWorkspaceFile, readWorkspaceFolder } = await import('../connection/workspace-files.js');
       return method === READ_FILE ? readWorkspaceFile({ uri }) : readWorkspaceFolder({ uri });
     }
-    return vscode.workspace.fs.readFile(vscode.Uri.joinPath(this.extension, 'dist', 'webview', 'elk-worker.js')).then(
-      (bytes) => new TextDecoder().decode(bytes),
-      () => null,
-    );
+    return readLayoutScript(this.extension);
   }
 }

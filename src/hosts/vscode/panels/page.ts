@@ -37,6 +37,11 @@ export function cheapestPage(resources: PageResources): string {
   return page(resources, { title: 'Cheapest design', policy: [], body: '<div id="cheapest"></div>' });
 }
 
+/** Page of the panel that compares options. */
+export function optionsPage(resources: PageResources): string {
+  return page(resources, { title: 'Compare Designs', policy: ['img-src data:'], body: '<div id="options"></div>' });
+}
+
 interface Page {
   readonly title: string;
   /** Allowed scripts beside that of the page. */

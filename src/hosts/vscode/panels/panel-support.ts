@@ -24,16 +24,16 @@ export async function showComponent(connection: Connection, uri: string, compone
 }
 
 /** Shows a line of a file. Runs of this window refer to files by URI; runs of other machines have file names that cannot be opened. */
-export async function showLine(file: string, line: number): Promise<void> {
+export async function showLine(file: string, line: number, column?: vscode.ViewColumn): Promise<void> {
   if (!/^[a-z][\w+.-]*:/i.test(file)) return;
   const position = new vscode.Position(line - 1, 0);
-  await showRange(vscode.Uri.parse(file), new vscode.Range(position, position));
+  await showRange(vscode.Uri.parse(file), new vscode.Range(position, position), column);
 }
 
-async function showRange(uri: vscode.Uri, selection: vscode.Range): Promise<void> {
+async function showRange(uri: vscode.Uri, selection: vscode.Range, column: vscode.ViewColumn = vscode.ViewColumn.One): Promise<void> {
   const visibleEditor = vscode.window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
   await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), {
-    viewColumn: visibleEditor?.viewColumn ?? vscode.ViewColumn.One,
+    viewColumn: visibleEditor?.viewColumn ?? column,
     selection,
   });
 }

@@ -50,6 +50,8 @@ export async function chooseBase(uri: vscode.Uri, server: Server): Promise<Named
     ...(last ? [{ label: '$(git-commit) Last commit', description: `${last.date}: ${last.subject}`, choose: () => LAST_COMMIT }] : []),
     { label: '$(file) Another file…', choose: () => chooseFile(uri) },
     ...(last ? [{ label: '$(edit) Another commit…', choose: enterCommit }] : []),
+    { label: 'options', kind: vscode.QuickPickItemKind.Separator },
+    command('$(table) Other designs or environments…', 'Compare Designs: one column for each option', 'arch.compareDesigns'),
     { label: 'simulations', kind: vscode.QuickPickItemKind.Separator },
     command('$(graph-line) A saved run…', 'opens in Results, beside the other runs', 'arch.openResults'),
     command('$(globe) Other recovery strategies', 'after the loss of a region', 'arch.compareRecovery'),

@@ -1,0 +1,103 @@
+// Runs the panel of Compare Designs with its real bundle and content security policy.
+import path from 'node:path';
+import { build } from 'esbuild';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { optionsPage } from '../../../src/hosts/vscode/panels/page.js';
+import type { ShownOptions, ToOptions } from '../../../src/protocol/options.js';
+import { axeViolations } from '../../support/axe.js';
+import { newPage } from '../../support/browser.js';
+
+/** The test answers all requests to this address itself. */
+const ORIGIN = 'http://127.0.0.1';
+const TEXT = '<b>x</b> `y`';
+const address = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" width="900" height="300"/>')}`;
+const names = [TEXT, 'disk', 'diskless', 'kafka'];
+const SHOWN: ShownOptions = {
+  isComplete: true,
+  sources: [],
+  chart: { address, alt: 'Chart' },
+  diagrams: [{ address, alt: 'Diagram' }, 'Too large.', null, null],
+  words: {
+    title: 'Options',
+    names,
+    preface: [TEXT],
+    rows: [
+      {
+        criterion: TEXT,
+        isCode: true,
+        detail: TEXT,
+        note: 1,
+        cells: names.map((_, at) => ({ text: `$${at}`, details: [TEXT], isBest: false })),
+      },
+    ],
+    legend: '',
+    notes: [TEXT],
+    cost: { title: 'Cost', sentences: [TEXT], head: [], rows: [] },
+    facts: [[TEXT]],
+    assumptions: [TEXT],
+  },
+};
+
+let page: Page;
+
+beforeAll(async () => {
+  const { outputFiles } = await build({ entryPoints: ['src/ui/panels/options/options.tsx'], bundle: true, outdir: 'out', write: false });
+  const html = optionsPage({ nonce: 'bm9uY2U=', cspSource: ORIGIN, script: '/options.js', style: '/options.css' });
+  page = await newPage({ viewport: { width: 360, height: 900 } });
+  await page.route(`${ORIGIN}/*`, (route) => {
+    const extension = path.extname(route.request().url());
+    const body = outputFiles.find((file) => file.path.endsWith(extension))?.text ?? html;
+    return route.fulfill({ body, contentType: `text/${extension === '.js' ? 'javascript' : extension.slice(1)}` });
+  });
+  await page.addInitScript(() => {
+    window.said = [];
+    window.acquireVsCodeApi = () => ({ postMessage: (message: never) => window.said.push(message) });
+  });
+  await page.goto(`${ORIGIN}/panel.html`);
+});
+afterAll(() => page.close());
+
+async function show(change: Partial<ToOptions> = {}): Promise<void> {
+  await page.evaluate(
+    (data) => {
+      window.said = [];
+      window.dispatchEvent(new MessageEvent('message', { data }));
+    },
+    { type: 'options', size: false, shown: SHOWN, error: null, ...change },
+  );
+}
+
+test('all texts stay text, and only the table scrolls sideways in a narrow panel', async () => {
+  await show();
+  await page.getByRole('img', { name: 'Diagram' }).evaluate((image: HTMLImageElement) => image.decode());
+  expect((await page.locator('main').innerText()).split(TEXT).length - 1).toBe(13);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test('headings, cells, the switch and the buttons send their messages', async () => {
+  await show();
+  for (const name of ['kafka', '$1', 'Copy Markdown', 'Save Markdown…', 'Save HTML…']) await page.getByRole('button', { name }).click();
+  await page.getByRole('switch').click();
+  expect(await page.evaluate(() => window.said)).toEqual([
+    { type: 'source', option: 3 },
+    { type: 'source', option: 1, row: 0 },
+    { type: 'copy' },
+    { type: 'save', format: 'markdown' },
+    { type: 'save', format: 'html' },
+    { type: 'size', size: true },
+  ]);
+});
+
+test('an incomplete comparison hides withdrawn pictures, keeps the focus and cannot be copied', async () => {
+  await show();
+  await page.getByRole('button', { name: 'Copy Markdown' }).focus();
+  await show({ shown: { ...SHOWN, isComplete: false, chart: null, diagrams: [null, null, null, null] } });
+  await page.getByText('Computing…').waitFor();
+  await page.keyboard.press('Enter');
+  expect(await page.getByRole('img').count()).toBe(0);
+  expect(await page.evaluate(() => [window.said, document.activeElement?.textContent])).toEqual([[], 'Copy Markdown']);
+  await show({ shown: null, error: TEXT });
+  expect([await page.getByRole('alert').innerText(), await page.getByRole('table').count()]).toEqual([TEXT, 0]);
+});
