@@ -92,6 +92,8 @@ test('an edit cancels the running job without ending its thread, and none of its
   thread.onStep = () => (!resume && utilisations()?.[1] === '0.35' ? new Promise((resolve) => (resume = resolve)) : undefined);
   await editor.write(PART, server(70));
   await until(() => resume);
+  // States from before the edit can still be on their way.
+  await editor.settle(PART);
   states = [];
   await editor.write(PART, server(40));
   expect(await print({ format: 'html' })).toMatchObject({ ok: false });
