@@ -77,7 +77,9 @@ async function imagesOf(
 export async function diagramOf(design: Architecture, { theme, elk }: Printing): Promise<Image | string> {
   try {
     const { laidOut, graph } = await draw(design, { metrics: false, findings: false }, elk);
-    return { svg: themedSvg((colours) => render(laidOut, colours), theme), alt: graphText(graph) };
+    // The heading above the picture names the option.
+    const shown = graph.title === design.name ? { ...laidOut, graph: { ...laidOut.graph, title: '' } } : laidOut;
+    return { svg: themedSvg((colours) => render(shown, colours), theme), alt: graphText(graph) };
   } catch (error) {
     if (error instanceof TooLarge) return 'This design is too large for one diagram.';
     throw error;

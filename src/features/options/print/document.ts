@@ -133,13 +133,13 @@ function legendOf(rows: readonly DocumentRow[]): string {
     ...sign(true, '✓ meets the requirement.'),
     ...sign(false, '✗ misses the requirement.'),
     ...sign(null, '? is undecided.'),
-    ...(cells.some(({ isBest }) => isBest) ? [`${BEST} is the best of its row, over the likely ranges of the assumptions.`] : []),
+    ...(cells.some(({ isBest }) => isBest) ? [`${BEST} marks a lead that holds over the likely ranges of the assumptions.`] : []),
   ].join(' ');
 }
 
 function factsOf({ edits, findings, moreFindings }: ComparedOption): string[] {
   const sizes = (edits ?? []).map(
-    ({ component, property, from, to }) => `${property} of ${component} ${from === null ? '' : `from ${from} `}to ${to}`,
+    ({ component, property, from, to }) => `${property} of ${component} ${from === null ? 'set' : `from ${from}`} to ${to}`,
   );
   return [
     ...(sizes.length > 0 ? [`Sized for the load: ${listed(sizes)}.`] : []),

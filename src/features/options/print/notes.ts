@@ -11,14 +11,14 @@ const OPEN: Readonly<Record<Extract<RowOrder, { type: 'open' }>['reason'], strin
   overloaded: 'an overloaded option does not do all of its work',
   fails: 'the option with the best value misses a requirement',
   unpriced: 'some prices are missing',
-  uncounted: 'some risks are not counted',
+  uncounted: 'some risks are not fully counted',
   defers: 'an option answers before its work is done',
   loads: 'the options have different loads',
   events: 'the scenario is not the same in all options',
   assumed: 'the difference rests on assumed values',
   frequencies: 'the order depends on how often machines, zones and regions fail',
   ranges: 'the difference rests on values that were not measured',
-  unknown: 'a value is not known',
+  unknown: 'not all values are known over the likely ranges',
 };
 
 /** The sentences about one row: its order first, then the remarks of its cells. */
