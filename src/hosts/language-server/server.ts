@@ -1,15 +1,11 @@
 import type { CancellationToken, Connection } from 'vscode-languageserver';
 import { firstOf } from '../../features/checks/first-findings.js';
-import { ruleUri } from '../../../language/services/diagnostics.js';
 import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import { diagnosticOf } from '../../../language/validation/validator.js';
 import type { ExportPool } from './simulation/export-job.js';
 import { wholeGraph, flowDetail } from '../../api/draw/graph.js';
-import { RULES } from '../../features/checks/index.js';
 import { objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
-import type { Rule } from '../../catalogue/contracts/rule.js';
-import { addressOf } from '../../catalogue/contracts/rule-sources.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import { metricList } from '../../features/report/index.js';
 import { addComparisons, type ComparisonHost } from './review/comparisons.js';
@@ -18,6 +14,7 @@ import { connectConfirmation } from './confirmation/connect.js';
 import type { Confirmation, Verdicts } from './confirmation/index.js';
 import type { ConfirmationPool } from './confirmation/job.js';
 import { addDesignFiles } from './files/design-files.js';
+import { addLibrary } from './files/library-texts.js';
 import { designHash } from './designs/design-snapshot.js';
 import { createDesignStore, type DesignStore } from './designs/design-store.js';
 import type { AnalysisCache } from './designs/analysis-cache.js';
@@ -474,20 +471,4 @@ function currentDesign(
   if (errors === 0) return { ok: false, error: 'The file has no architecture yet.' };
   const subject = language.designOf(uri) === uri ? 'The file' : 'The design of this file';
   return { ok: false, error: `${subject} has ${errors} error${errors === 1 ? '' : 's'}; see the Problems view.` };
-}
-
-function addLibrary(connection: Connection, language: LanguageHost, rulePage: ServerHost['rulePage']): void {
-  connection.onRequest(protocol.LIBRARY_TEXT, async ({ uri }: protocol.DocumentParams): Promise<string | null> => {
-    const rule = RULES.find(({ code }) => ruleUri(code) === uri);
-    return rule ? ((await rulePage?.(rule.code)) ?? descriptionOf(rule)) : language.libraryText(uri);
-  });
-}
-
-/** Description of a rule, for a server without a manual. */
-function descriptionOf({ code, title, severity, doc, sources }: Rule): string {
-  const links = sources.map((source) => {
-    const address = addressOf(source, null);
-    return `- ${address === null ? source.text : `[${source.text}](${address})`}\n`;
-  });
-  return `# ${code}\n\n**${title}** (${severity})\n\n${doc}\n\n## Sources\n\n${links.join('')}`;
 }

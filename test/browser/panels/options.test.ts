@@ -35,6 +35,7 @@ const SHOWN: ShownOptions = {
     notes: [TEXT],
     cost: { title: 'Cost', sentences: [TEXT], head: [], rows: [] },
     facts: [[TEXT]],
+    assumptionsTitle: 'Assumptions',
     assumptions: [TEXT],
   },
 };

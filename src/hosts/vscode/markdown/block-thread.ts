@@ -1,4 +1,4 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { failedDrawing, type Drawing } from '../../../ui/markdown/block.js';
 import { READ_FILE } from '../../../protocol/files.js';
 import { LAYOUT_SCRIPT, type PreviewJob } from '../../../ui/markdown/thread-messages.js';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { Fragment, render, type JSX } from 'preact';
+import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { FromOptions, OptionPicture, ShownOptions, ToOptions } from '../../../protocol/options.js';
 import './options.css';
@@ -48,20 +48,22 @@ function Page(): JSX.Element | null {
           />
           Size each option for the load
         </label>
-        {OUTPUTS.map(([label, message]) => (
-          // A `disabled` button would lose the focus at each edit.
-          <button
-            key={label}
-            type="button"
-            class="action"
-            aria-disabled={!isComplete}
-            onClick={() => {
-              if (isComplete) vscode.postMessage(message);
-            }}
-          >
-            {label}
-          </button>
-        ))}
+        <div class="actions">
+          {OUTPUTS.map(([label, message]) => (
+            // A `disabled` button would lose the focus at each edit.
+            <button
+              key={label}
+              type="button"
+              class="action"
+              aria-disabled={!isComplete}
+              onClick={() => {
+                if (isComplete) vscode.postMessage(message);
+              }}
+            >
+              {label}
+            </button>
+          ))}
+        </div>
       </div>
       {error !== null && (
         <p class="bad" role="alert">
@@ -95,17 +97,19 @@ function Comparison({ words, chart, diagrams, isComplete }: ShownOptions): JSX.E
         </>
       )}
       <Picture picture={chart} keepsPlace={!isComplete} />
-      {diagrams.map(
-        (diagram, option) =>
-          (diagram !== null || !isComplete) && (
-            <Fragment key={option}>
-              <h2>{names[option]}</h2>
-              {typeof diagram === 'string' ? <p>{diagram}</p> : <Picture picture={diagram} keepsPlace />}
-              <List items={facts[option] ?? []} />
-            </Fragment>
-          ),
-      )}
-      <h2>Assumptions</h2>
+      <div class="diagrams">
+        {diagrams.map(
+          (diagram, option) =>
+            (diagram !== null || !isComplete) && (
+              <article key={option}>
+                <h2>{names[option]}</h2>
+                {typeof diagram === 'string' ? <p>{diagram}</p> : <Picture picture={diagram} keepsPlace />}
+                <List items={facts[option] ?? []} />
+              </article>
+            ),
+        )}
+      </div>
+      <h2>{words.assumptionsTitle}</h2>
       <List items={assumptions} />
     </>
   );

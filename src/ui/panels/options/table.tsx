@@ -13,7 +13,7 @@ export function Table({ words: { title, names, rows, legend, notes }, onSource }
   return (
     <>
       <section>
-        <table class="options" aria-label={title}>
+        <table class="options" aria-label={title} style={{ '--options': names.length }}>
           <thead>
             <tr>
               <th scope="col" class="first">
