@@ -33,7 +33,7 @@ export function Table({ words: { title, names, rows, legend, notes }, onSource }
               <tr key={index}>
                 <th scope="row">
                   {row.isCode ? <code>{row.criterion}</code> : row.criterion}
-                  {row.note !== null && <sup title={notes[row.note - 1]}> {row.note}</sup>}
+                  {row.note !== null && <sup title={notes[row.note - 1]}>&nbsp;({row.note})</sup>}
                   {row.detail !== null && <span class="kind">{row.detail}</span>}
                 </th>
                 {row.cells.map((cell, option) => (
