@@ -86,6 +86,14 @@ test('an unsaved edit of an import withdraws its column at once, and computes no
   expect(one.solves).toBeLessThan(0.7 * both.solves);
 });
 
+test('an edit also withdraws the verdict of an option that borrows its expectation', async () => {
+  await compare({}, server(20) + REST.replace(/expect.*/, ''));
+  expect(utilisations()).toEqual(['0.10', '0.20']);
+  states = [];
+  await editor.write(B, server(40) + REST.replace('50%', '5%'));
+  expect(utilisations(states[0])).toEqual([undefined, undefined]);
+});
+
 test('an edit cancels the running job without ending its thread, and none of its cells appears', async () => {
   await compare();
   let resume: (() => void) | undefined;

@@ -4,13 +4,14 @@ import type { Illustrated } from './illustrated.js';
 const PENDING = { state: 'pending' } as const;
 const NO_NOTES = { errors: [], overloads: [], edits: null, assumed: [], defaults: [], findings: [], moreFindings: 0 } as const;
 
-/** Withdraws everything that rests on some files: their columns, the order of each row, and the chart. */
+/** Withdraws everything that rests on some files: their columns, the verdicts on their expectations, the order of each row, and the chart. */
 export function withoutResultsOf(files: readonly string[], { comparison, diagrams, sources }: Illustrated): Illustrated {
   const isEdited = comparison.options.map(({ file }) => files.includes(file));
   const without = <Value>(values: readonly Value[]): (Value | null)[] => values.map((value, at) => (isEdited[at] ? null : value));
+  const hasEditedLender = ({ cells }: OptionRow): boolean => cells.some((cell, at) => isEdited[at] === true && !isBorrowed(cell));
   const pending = <Row extends OptionRow>(row: Row): Row => ({
     ...row,
-    cells: row.cells.map((cell, at) => (isEdited[at] ? PENDING : cell)),
+    cells: row.cells.map((cell, at) => (isEdited[at] || (isBorrowed(cell) && hasEditedLender(row)) ? PENDING : cell)),
     order: row.order.type === 'none' ? row.order : { type: 'pending' },
   });
   return {
@@ -28,4 +29,8 @@ export function withoutResultsOf(files: readonly string[], { comparison, diagram
     sources: sources.map((each, at) => (isEdited[at] ? { ...each, cells: [] } : each)),
     chart: null,
   };
+}
+
+function isBorrowed(cell: OptionRow['cells'][number]): boolean {
+  return 'isBorrowed' in cell && cell.isBorrowed;
 }
