@@ -1,15 +1,11 @@
 import type { CancellationToken, Connection } from 'vscode-languageserver';
 import { firstOf } from '../../features/checks/first-findings.js';
-import { ruleUri } from '../../../language/services/diagnostics.js';
 import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
 import { diagnosticOf } from '../../../language/validation/validator.js';
 import type { ExportPool } from './simulation/export-job.js';
 import { wholeGraph, flowDetail } from '../../api/draw/graph.js';
-import { RULES } from '../../features/checks/index.js';
 import { objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
-import type { Rule } from '../../catalogue/contracts/rule.js';
-import { addressOf } from '../../catalogue/contracts/rule-sources.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import { metricList } from '../../features/report/index.js';
 import { addComparisons, type ComparisonHost } from './review/comparisons.js';
@@ -18,6 +14,7 @@ import { connectConfirmation } from './confirmation/connect.js';
 import type { Confirmation, Verdicts } from './confirmation/index.js';
 import type { ConfirmationPool } from './confirmation/job.js';
 import { addDesignFiles } from './files/design-files.js';
+import { addLibrary } from './files/library-texts.js';
 import { designHash } from './designs/design-snapshot.js';
 import { createDesignStore, type DesignStore } from './designs/design-store.js';
 import type { AnalysisCache } from './designs/analysis-cache.js';
@@ -30,6 +27,8 @@ import type { OptimizePool } from './optimize/optimize-job.js';
 import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.js';
 import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
+import { addOptions } from './options/options-requests.js';
+import type { CreateOptionsPool } from './options/options-worker.js';
 import * as protocol from '../../protocol/designs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
@@ -58,6 +57,7 @@ export interface ServerHost {
   readonly suggestions: SuggestionPool;
   /** Creates a pool with one thread. */
   readonly whatIfs: () => WhatIfPool;
+  readonly options: CreateOptionsPool;
   /** The manual page of a design rule, as Markdown. Null without a manual. */
   readonly rulePage?: (code: string) => Promise<string | null>;
   /** Creates the cache of analyses, which writes errors to `log`. */
@@ -78,6 +78,7 @@ export function startServer(
     weaknesses,
     suggestions,
     whatIfs,
+    options,
     rulePage,
     analysisCache,
   }: ServerHost,
@@ -152,7 +153,9 @@ export function startServer(
   addFixRequests(connection, language, (uri) => currentDesign(uri, language, designs), advice);
   const stopComparisons = addComparisons(connection, language, designs, comparisons);
   const stopWhatIfs = addWhatIf(connection, { language, designs, analyses, verdicts: confirmation, createPool: whatIfs });
+  const stopOptions = addOptions(connection, language, severitySettings, options);
   connection.onShutdown(() => {
+    stopOptions();
     stopWhatIfs();
     stopComparisons();
     confirmation.dispose();
@@ -463,20 +466,4 @@ function currentDesign(
   if (errors === 0) return { ok: false, error: 'The file has no architecture yet.' };
   const subject = language.designOf(uri) === uri ? 'The file' : 'The design of this file';
   return { ok: false, error: `${subject} has ${errors} error${errors === 1 ? '' : 's'}; see the Problems view.` };
-}
-
-function addLibrary(connection: Connection, language: LanguageHost, rulePage: ServerHost['rulePage']): void {
-  connection.onRequest(protocol.LIBRARY_TEXT, async ({ uri }: protocol.DocumentParams): Promise<string | null> => {
-    const rule = RULES.find(({ code }) => ruleUri(code) === uri);
-    return rule ? ((await rulePage?.(rule.code)) ?? descriptionOf(rule)) : language.libraryText(uri);
-  });
-}
-
-/** Description of a rule, for a server without a manual. */
-function descriptionOf({ code, title, severity, doc, sources }: Rule): string {
-  const links = sources.map((source) => {
-    const address = addressOf(source, null);
-    return `- ${address === null ? source.text : `[${source.text}](${address})`}\n`;
-  });
-  return `# ${code}\n\n**${title}** (${severity})\n\n${doc}\n\n## Sources\n\n${links.join('')}`;
 }
