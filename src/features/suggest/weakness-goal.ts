@@ -184,7 +184,12 @@ async function moreCapacity(task: Task): Promise<Option[]> {
   };
   const options: Option[] = [];
   for (const target of TARGETS) {
-    const sizing = await sizingFor(text, problem, target, task.skipped);
+    const sizing = await sizingFor(
+      text,
+      harm.mechanism === 'peak-overload' ? { ...problem, scenario: null } : problem,
+      target,
+      task.skipped,
+    );
     if (sizing) options.push(sizing.option);
   }
   return [...options, ...moreReplicas(siteOf(task))];
