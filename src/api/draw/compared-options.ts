@@ -1,4 +1,5 @@
 // A comparison of options with its pictures.
+import { stamped } from '../../base/picture-stamp.js';
 import { themedSvg, type ThemeChoice } from '../../features/diagram/drawing/themed.js';
 import { NOTATIONS, render, toSvgText, type Elk } from '../../features/diagram/index.js';
 import { graphText } from '../../features/diagram/notation/alt-text.js';
@@ -50,7 +51,7 @@ export async function comparisonFiles(
     const base = `${stem}.${words.join('-').slice(0, LONGEST_NAME)}`;
     let file = `${base}.svg`;
     for (let count = 2; pictures.has(file); count++) file = `${base}-${count}.svg`;
-    pictures.set(file, toSvgText(svg));
+    pictures.set(file, stamped(toSvgText(svg)));
     return { file, alt };
   };
   const markdown = optionsMarkdown(document, {

@@ -1,7 +1,7 @@
 // Pictures beside a document. The user has not named these files, so only unchanged pictures of an earlier run are replaced.
 import { lstat, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { contentHash } from '../../base/content-hash.js';
+import { hasIntactStamp } from '../../base/picture-stamp.js';
 import { CommandError, type Host } from './host.js';
 import { checkOutput, save } from './save.js';
 
@@ -22,19 +22,12 @@ export async function savePictures(folder: string, pictures: ReadonlyMap<string,
         `${file} was edited or is not from this command; nothing was written. Move it, or choose another name with -o`,
       );
   }
-  for (const { file, svg } of files) await save(file, stamped(svg), host);
+  for (const { file, svg } of files) await save(file, svg, host);
   return files.map(({ file }) => file);
-}
-
-function stamped(svg: string): string {
-  return `${svg}<!-- spandrel compare ${contentHash(svg)} -->\n`;
 }
 
 async function isReplaceable(file: string): Promise<boolean> {
   const existing = await lstat(file).catch(() => null);
   if (!existing) return true;
-  if (!existing.isFile()) return false;
-  // Git may have changed the line ends.
-  const text = (await readFile(file, 'utf8').catch(() => '')).replaceAll('\r\n', '\n');
-  return text === stamped(text.slice(0, text.lastIndexOf('<!--')));
+  return existing.isFile() && hasIntactStamp(await readFile(file, 'utf8').catch(() => ''));
 }

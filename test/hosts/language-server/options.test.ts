@@ -133,7 +133,7 @@ test('the document is Markdown alone, Markdown with pictures, or HTML', async ()
   expect(await print({ format: 'markdown' })).toMatchObject({ text: expect.stringContaining('```mermaid'), pictures: [] });
   expect(await print({ format: 'markdown', stem: 'adr' })).toMatchObject({
     text: expect.stringContaining('](adr.b.svg)'),
-    pictures: ['adr.a.svg', 'adr.b.svg'].map((name) => [name, expect.stringContaining('<svg')]),
+    pictures: ['adr.a.svg', 'adr.b.svg'].map((name) => [name, expect.stringMatching(/<svg.*<!-- spandrel compare /s)]),
   });
   expect(await print({ format: 'html' })).toMatchObject({ text: expect.stringContaining('utilisation(api) &lt; 50%') });
 });

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { listed } from '../../../base/index.js';
+import { hasIntactStamp } from '../../../base/picture-stamp.js';
 import type { PrintOptionsParams } from '../../../protocol/options.js';
 import type { Connection } from '../../../ui/controllers/connection.js';
 import type { OptionsClient } from '../../../ui/controllers/options-client.js';
@@ -22,7 +23,7 @@ export async function saveOptions(
   const { text, pictures } = await client.print({ format, stem: fileName(target).replace(/\.[^.]*$/, '') });
   const beside = (name: string): vscode.Uri => vscode.Uri.joinPath(target, '..', name);
   const taken: string[] = [];
-  for (const [name, svg] of pictures) if (await hasOtherText(beside(name), svg)) taken.push(name);
+  for (const [name] of pictures) if (await isForeign(beside(name))) taken.push(name);
   // The dialog has asked only about the document.
   if (taken.length > 0 && !(await vscode.window.showWarningMessage(`Replace ${listed(taken)}?`, { modal: true }, 'Replace'))) return;
   const inputs = (await Promise.all(files.map((file) => inputsOf(vscode.Uri.parse(file), connection)))).flat();
@@ -31,9 +32,9 @@ export async function saveOptions(
   vscode.window.setStatusBarMessage(`Saved ${fileName(target)}`, 4000);
 }
 
-function hasOtherText(file: vscode.Uri, text: string): Thenable<boolean> {
+function isForeign(file: vscode.Uri): Thenable<boolean> {
   return vscode.workspace.fs.readFile(file).then(
-    (bytes) => new TextDecoder().decode(bytes) !== text,
+    (bytes) => !hasIntactStamp(new TextDecoder().decode(bytes)),
     (error: unknown) => !isMissing(error),
   );
 }
