@@ -1,7 +1,7 @@
 import type { Comparison, Consequence, Direction, FindingChange, MetricChange, ObjectiveChange, Topic } from './comparison.js';
 import { costRatio, isIncomparable } from './cost.js';
 import { tighterDependences } from './dependence.js';
-import type { Sides } from './edits.js';
+import type { Sides } from './sides.js';
 import { isLowerCost } from './gains.js';
 import { numberOf } from './metrics.js';
 import { weakenedBy } from './weakened.js';

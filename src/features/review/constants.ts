@@ -1,6 +1,7 @@
 import { canonical } from './canonical.js';
 import type { ConstantChange } from './comparison.js';
-import { placeOf, type Sides } from './edits.js';
+import { placeOf } from './edits.js';
+import type { Sides } from './sides.js';
 import { withoutComments } from './value-text.js';
 
 /** The constants that are written with another value. A constant that only follows from others is no edit. */

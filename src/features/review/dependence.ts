@@ -6,7 +6,8 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { longestWaitOf } from '../../catalogue/kinds/call-timeouts.js';
 import { calledName, withoutStandbys, type Architecture } from '../../model/index.js';
 import { canonical, SAME_NAMES, type Names } from './canonical.js';
-import { aligned, type Sides } from './edits.js';
+import { aligned } from './edits.js';
+import type { Sides } from './sides.js';
 import { code } from './wording.js';
 
 interface Dependence {

@@ -19,17 +19,10 @@ import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type
 import { canonical, eventText, experimentText, isRecord, isUnedited, SAME_NAMES, settingsOf, type Names } from './canonical.js';
 import type { Edit, Mark, Place, PropertyChange } from './comparison.js';
 import type { Label } from './design.js';
-import { renamesOf, type Matching } from './matching.js';
+import { renamesOf } from './matching.js';
+import type { Sides } from './sides.js';
 import { computedText, fieldText, valueText, written } from './value-text.js';
 import { faultedMembers } from './systems.js';
-
-/** Two architectures with their matching. */
-export interface Sides {
-  readonly before: Architecture;
-  readonly after: Architecture;
-  readonly matching: Matching;
-  readonly label: Label;
-}
 
 /** The edits that change the meaning of a design. Names, titles, order and spelling do not. */
 export function editsOf(sides: Sides): Edit[] {

@@ -11,7 +11,7 @@ import { guessesIn, type Guess } from '../../catalogue/kinds/default-values.js';
 import type { Architecture } from '../../model/index.js';
 import { costOf } from '../edits/price.js';
 import type { CostChange, MetricChange } from './comparison.js';
-import type { Sides } from './edits.js';
+import type { Sides } from './sides.js';
 
 const LATENCY = /^(?:mean|p\d+|makespan)$/;
 /** The most guesses that are varied, times the components of the larger design. Shared guesses seldom turn an order, so they get less. */

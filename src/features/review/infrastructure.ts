@@ -4,7 +4,7 @@ import { manualSteps } from '../export/edits/manual-steps.js';
 import { storesIn } from '../export/edits/stores.js';
 import { plan } from '../../catalogue/aws-plan/plan.js';
 import type { InfrastructureChange } from './comparison.js';
-import type { Sides } from './edits.js';
+import type { Sides } from './sides.js';
 
 /**
  * The effects of the new design on a deployed Terraform export of the old one. The export recognises fewer renames than a comparison does.

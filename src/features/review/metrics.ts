@@ -2,7 +2,7 @@ import { areDistinct } from '../../analysis/origins/differences.js';
 import type { MetricValue, Metrics, Results } from '../../catalogue/contracts/metrics/results.js';
 import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 import type { Direction, MetricChange } from './comparison.js';
-import type { Sides } from './edits.js';
+import type { Sides } from './sides.js';
 import { withoutDoubtfulGains } from './gains.js';
 import type { Matching } from './matching.js';
 import { HIGHER_IS_BETTER } from '../../model/index.js';

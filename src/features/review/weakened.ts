@@ -16,7 +16,7 @@ import { componentAt, viewOf } from '../../catalogue/contracts/view.js';
 import { visibilityOf } from '../../catalogue/kinds/messaging/message_queue/redelivery.js';
 import { boundOf, isRecord, SAME_NAMES } from './canonical.js';
 import type { Edit } from './comparison.js';
-import type { Sides } from './edits.js';
+import type { Sides } from './sides.js';
 import { isLooser } from './objectives.js';
 import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
 import { acksOf, hasAddedStandby } from '../../catalogue/contracts/deployment/acks.js';
