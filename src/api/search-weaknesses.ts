@@ -12,6 +12,8 @@ import { SkippedCandidates, unskippable } from '../base/skipped-candidates.js';
 import { baselineOf } from '../features/scorecard/runs.js';
 import { reportFixes, type ReportFixes } from '../features/suggest/report-fixes.js';
 import { Prober } from '../features/weaknesses/prober.js';
+import { remainingTargets, sharedRows } from '../features/scorecard/shared-rows.js';
+import type { Budget } from '../base/budget.js';
 import { DEFAULT_SEED } from './defaults.js';
 
 export interface WeaknessOptions {
@@ -24,11 +26,11 @@ export interface WeaknessOptions {
   readonly onFound?: (report: WeaknessReport, ratio: number) => void;
 }
 
-/** The progress after the search, and after the fixes of the scorecard. */
+/** The progress after the search, and after the first group of fixes. */
 const SEARCHING = 0.7;
 const FIXING = 0.85;
-/** The most of the remaining events for the fixes of the scorecard, when weaknesses wait for theirs. */
-const FOR_TARGETS = 0.6;
+/** The most of the remaining events for the fixes of the scorecard or those of the weaknesses, when the others follow. */
+const FOR_FIRST = 0.6;
 
 /** The work of `weaknesses`. */
 export function searchWithRemedies(
@@ -39,7 +41,7 @@ export function searchWithRemedies(
 ): Promise<WeaknessReport> {
   return withEditable(source, disk, async (text) => {
     const { architecture, results } = solve(text.architecture);
-    const runner = probeRunner(architecture, seed, runtime, spent);
+    const runner = { ...probeRunner(architecture, seed, runtime, spent), verdicts: targets?.verdicts };
     let fixes: ReportFixes | undefined;
     const optionsOf = (step: string, from: number, until: number): SearchOptions => ({
       ...runner,
@@ -50,18 +52,29 @@ export function searchWithRemedies(
       },
     });
     let search = await searchWeaknesses({ architecture, results }, optionsOf('searching for weaknesses', 0, SEARCHING));
-    if (targets) {
+    const fixWeaknesses = async (budget: Budget, from: number, until: number): Promise<void> => {
+      search = await withRemedies(search, text, { ...optionsOf('trying fixes', from, until), budget });
+    };
+    const fixTargets = async (own: FixTargets, share: number, from: number, until: number): Promise<void> => {
       const skipped = new SkippedCandidates();
       skipped.include(search.coverage.skipped);
-      const prober = new Prober(runner).part(search.entries.length > 0 ? FOR_TARGETS : 1);
+      const prober = new Prober(runner).part(share);
       const task = { text, baseline: baselineOf(architecture, results), prober, skipped };
-      const { onProgress } = optionsOf('trying fixes', SEARCHING, FIXING);
-      fixes = await reportFixes(targets, task, { seed, onProgress: () => unskippable(() => runtime.pause?.()) }, (found, ratio) => {
+      const { onProgress } = optionsOf('trying fixes', from, until);
+      fixes = await reportFixes(own, task, { seed, onProgress: () => unskippable(() => runtime.pause?.()) }, (found, ratio) => {
         fixes = found;
         onProgress?.(search, ratio);
       });
       search = { ...search, coverage: { ...search.coverage, ...skipped.field, events: search.coverage.events + prober.budget.spent } };
+    };
+    // The fix of a weakness saves the search for the scenarios in its row.
+    if (targets && sharedRows(targets, reportOf(search)).length > 0) {
+      await fixWeaknesses(runner.budget.part(FOR_FIRST * runner.budget.left), SEARCHING, FIXING);
+      await fixTargets(remainingTargets(targets, reportOf(search)), 1, FIXING, 1);
+    } else {
+      if (targets) await fixTargets(targets, search.entries.length > 0 ? FOR_FIRST : 1, SEARCHING, FIXING);
+      await fixWeaknesses(runner.budget, FIXING, 1);
     }
-    return { ...reportOf(await withRemedies(search, text, optionsOf('trying fixes', FIXING, 1))), ...fixes };
+    return { ...reportOf(search), ...fixes };
   });
 }

@@ -16,6 +16,12 @@ export interface Regression {
   readonly after: ExpectationResult;
 }
 
+/** The verdicts of the design, or of a scenario, before any edit. */
+export interface KnownVerdicts {
+  readonly scenario: string | null;
+  readonly expectations: readonly ExpectationResult[];
+}
+
 /** The regressions of the design and of its scenarios. */
 export function regressionsOf(before: Architecture, after: Architecture, events = REGRESSION_EVENTS): Regression[] {
   return judgedHere(regressionsInSteps(before, after, events));
@@ -28,9 +34,9 @@ function judgedHere(steps: Comparing): Regression[] {
   return answered(steps, ({ architecture, ...options }) => verdictsOf(architecture, { simulate: 'undecided', ...options }));
 }
 
-/** The same as `regressionsOf`. The caller runs the simulations. */
-export function regressionsInSteps(before: Architecture, after: Architecture, events: number): Comparing {
-  return compared(before, after, [...(after.expectations.length > 0 ? [null] : []), ...scenariosOf(before, after)], events);
+/** The same as `regressionsOf`. The caller runs the simulations for the expectations that are not `known` to fail. */
+export function regressionsInSteps(before: Architecture, after: Architecture, events: number, known?: readonly KnownVerdicts[]): Comparing {
+  return compared(before, after, [...(after.expectations.length > 0 ? [null] : []), ...scenariosOf(before, after)], events, known);
 }
 
 export function scenarioRegressionsOf(before: Architecture, after: Architecture): Regression[] {
@@ -46,13 +52,23 @@ function scenariosOf(before: Architecture, after: Architecture): string[] {
 }
 
 /** Judges each subject after the edit, and before it when an expectation does not hold. Each gets an equal part of the remaining budget. */
-function* compared(before: Architecture, after: Architecture, subjects: readonly (string | null)[], events: number): Comparing {
+function* compared(
+  before: Architecture,
+  after: Architecture,
+  subjects: readonly (string | null)[],
+  events: number,
+  known: readonly KnownVerdicts[] = [],
+): Comparing {
   let left = events;
   const regressions: Regression[] = [];
   for (const [index, scenario] of subjects.entries()) {
+    const stated = known.find((each) => each.scenario === scenario)?.expectations ?? [];
+    // No edit breaks an expectation that fails already.
+    const failed = stated.flatMap(({ text, passed }) => (passed === false ? text : []));
+    if (failed.length > 0 && failed.length === stated.length) continue;
     const share = left / (subjects.length - index) / 2;
     const now = yield { architecture: after, scenario, events: share };
-    const open = now.expectations.filter(({ passed }) => passed !== true);
+    const open = now.expectations.filter(({ text, passed }) => passed !== true && !failed.includes(text));
     const former = open.length > 0 ? yield { architecture: before, scenario, events: share } : null;
     left -= (now.confirmation?.events ?? 0) + (former?.confirmation?.events ?? 0);
     for (const is of open) {

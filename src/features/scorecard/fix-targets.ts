@@ -1,5 +1,6 @@
 // The parts of a scorecard that get a tested fix, as plain data for the search that follows it.
 import type { Risk } from '../../analysis/error-budget/risk.js';
+import type { KnownVerdicts } from '../../analysis/verdict/regressions.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import type { Scorecard } from './card.js';
 
@@ -14,9 +15,12 @@ export interface FixTargets {
   readonly risks: readonly FlowRisk[];
   /** The counted losses of writes, the largest first. */
   readonly losses: readonly { readonly fault: string; readonly store: string; readonly lostWrites: number }[];
+  readonly verdicts: readonly KnownVerdicts[];
+  /** The ranked list before the search. */
+  readonly rows: Scorecard['risks'];
 }
 
-export function fixTargetsOf({ expectations, scenarios, errorBudget, faults }: Scorecard): FixTargets {
+export function fixTargetsOf({ expectations, scenarios, errorBudget, faults, risks: rows }: Scorecard): FixTargets {
   const failingIn = (scenario: string | null, verdicts: readonly ExpectationResult[]): FixTargets['failing'] =>
     verdicts.flatMap((verdict, index) => (verdict.passed === false ? { scenario, index, verdict } : []));
   return {
@@ -27,6 +31,11 @@ export function fixTargetsOf({ expectations, scenarios, errorBudget, faults }: S
         losses.flatMap(({ component: store, lostWrites: { value } }) => (value ? { fault, store, lostWrites: value } : [])),
       )
       .sort((a, b) => b.lostWrites - a.lostWrites),
+    verdicts: [
+      { scenario: null, expectations },
+      ...scenarios.flatMap((each) => (each.problem === undefined ? { scenario: each.name, expectations: each.expectations } : [])),
+    ],
+    rows,
   };
 }
 

@@ -11,7 +11,7 @@ import { firstRepairOf, sizingLever } from './first-repair.js';
 import { flowsOf } from './lever.js';
 import { outageAdvice } from './outages.js';
 import { leversOf } from './levers.js';
-import { estimateOf, expectedRank, isClean, isComplete, judgedOf, ledBy, titleOf, type Judge, type Judged } from './ranking.js';
+import { estimateOf, expectedRank, isClean, isComplete, judgedOf, ledBy, mayPrecede, titleOf, type Judge, type Judged } from './ranking.js';
 import { byRank, intrusionOf } from './rank.js';
 import { problemOf } from './problem.js';
 import { searchFixes, type Candidate } from './search.js';
@@ -35,6 +35,8 @@ export interface SuggestionOptions extends Partial<TrialSettings> {
   readonly flow?: string | undefined;
   /** Ends the search at a sizing for the load that holds, or at a free repair of a scenario that is plain or removes its cause. */
   readonly isFirstOnly?: boolean;
+  /** The verdicts that the caller has simulated already. */
+  readonly known?: Judge['known'];
   /** Called with the progress of the verdicts that precede the search. */
   readonly onJudging?: (ratio: number) => void;
   /** Called with each new state of a suggestion. */
@@ -99,6 +101,7 @@ export async function suggestionFor(
     onProgress,
     onFound,
     isFirstOnly,
+    known,
   }: SuggestionOptions,
 ): Promise<Suggestion> {
   const { architecture } = design;
@@ -107,7 +110,7 @@ export async function suggestionFor(
   const solved = solveArchitecture(architecture);
   const events = Math.min(most, budget.left / WITH_RESERVE);
   const trials = new Trials(design, solved, index, verdict, { scenario, seed, events, budget, onProgress });
-  const judge: Judge = { design, trials, index, scenario, failing: verdict };
+  const judge: Judge = { design, trials, index, scenario, failing: verdict, known };
   const stated = architecture.scenarios.find(({ name }) => name === scenario) ?? null;
   let failing = verdict;
   let problem = problemOf(design, { solved, expectation, cause: verdict.cause }, stated);
@@ -195,9 +198,17 @@ export async function suggestionFor(
     .flatMap(
       (candidate) => trials.skipped.attempt(titleOf(candidate.trial), () => ({ candidate, rank: expectedRank(candidate, trials) })) ?? [],
     );
-  for (const { candidate } of expected.sort(byRank).slice(0, MOST_JUDGED)) {
-    if (early.has(candidate) || (intrusionOf(candidate.trial) > 1 && best().some(isComplete))) continue;
-    if (trials.isMended && candidate.trial.ratio >= 1) continue;
+  const finalists = expected
+    .sort(byRank)
+    .slice(0, MOST_JUDGED)
+    .map(({ candidate }) => candidate);
+  const needsVerdict = (candidate: Candidate<Trial>): boolean =>
+    !early.has(candidate) &&
+    !(intrusionOf(candidate.trial) > 1 && best().some(isComplete)) &&
+    !(trials.isMended && candidate.trial.ratio >= 1);
+  for (const [at, candidate] of finalists.entries()) {
+    if (!needsVerdict(candidate)) continue;
+    if (isFirstOnly && !finalists.slice(at).some((each) => needsVerdict(each) && mayPrecede(each, best()[0], trials))) break;
     if (best().filter(isClean).length >= SHOWN) break;
     await confirm(candidate);
   }

@@ -1,4 +1,5 @@
 // Judges candidates in full, and orders them.
+import type { KnownVerdicts } from '../../analysis/verdict/regressions.js';
 import { groupBy } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { DesignText } from '../edits/design-text.js';
@@ -80,12 +81,19 @@ export function expectedRank(candidate: Candidate<Trial>, { written }: Trials): 
   return rankOf({ ...trial, isEnough: true, isPartial, breaks, hasSideEffects: harms, price: priceOf(trial, written) });
 }
 
+/** False when the candidate ranks after `top` even with a flawless verdict. */
+export function mayPrecede({ trial }: Candidate<Trial>, top: Judged | undefined, { written }: Trials): boolean {
+  const rank = rankOf({ options: trial.options, isEnough: true, ratio: 0, price: priceOf(trial, written) });
+  return !top || byRank({ rank }, top) <= 0;
+}
+
 export interface Judge {
   readonly design: DesignText;
   readonly trials: Trials;
   readonly index: number;
   readonly scenario: string | null;
   readonly failing: ExpectationResult;
+  readonly known?: readonly KnownVerdicts[] | undefined;
 }
 
 /** Judges a candidate in full. Null when its gain is not confirmed. */
@@ -114,14 +122,20 @@ export async function judgedOf(candidate: Candidate<Trial>, judge: Judge): Promi
   if (rises.some(({ errors }) => errors > MOST_ERRORS)) return null;
 
   const notChecked: string[] = [];
-  const regressions = await brokenBy(design.architecture, trial.architecture, Infinity, async ({ architecture, scenario: name }) => {
-    if (architecture === design.architecture) return trials.verdictsBefore(name);
-    if (name === scenario) return run;
-    const other = await trials.verdicts(trial, name);
-    if (name === null || !other.expectations.some((each) => each.overBudget && !isMeasured(each))) return other;
-    notChecked.push(name);
-    return { ...other, expectations: [] };
-  });
+  const regressions = await brokenBy(
+    design.architecture,
+    trial.architecture,
+    Infinity,
+    judge.known,
+    async ({ architecture, scenario: name }) => {
+      if (architecture === design.architecture) return trials.verdictsBefore(name);
+      if (name === scenario) return run;
+      const other = await trials.verdicts(trial, name);
+      if (name === null || !other.expectations.some((each) => each.overBudget && !isMeasured(each))) return other;
+      notChecked.push(name);
+      return { ...other, expectations: [] };
+    },
+  );
   const breaks = regressions
     .filter((each) => each.after !== after && each.after.passed !== each.before.passed && !each.after.caveats?.includes('one-replication'))
     .map((each) => ({ scenario: each.scenario, after: each.after }));

@@ -80,7 +80,13 @@ async function expectationFixOf(
   { text, prober, skipped }: RiskTask,
   options: Options,
 ): Promise<ExpectationFix | null> {
-  const suggestion = await suggestionFor(text, index, verdict, { ...options, scenario, budget: prober.budget, isFirstOnly: true });
+  const suggestion = await suggestionFor(text, index, verdict, {
+    ...options,
+    scenario,
+    budget: prober.budget,
+    known: prober.verdicts,
+    isFirstOnly: true,
+  });
   skipped.include(suggestion.skipped);
   const [edit] = suggestion.edits;
   if (!edit || edit.isEstimate) return null;

@@ -1,6 +1,6 @@
 // The checks that the fix of any goal must pass.
 import { solveOnDemand } from '../../analysis/solve.js';
-import { regressionsInSteps, type Regression } from '../../analysis/verdict/regressions.js';
+import { regressionsInSteps, type KnownVerdicts, type Regression } from '../../analysis/verdict/regressions.js';
 import { answeredLater } from '../../base/answered.js';
 import { shortList } from '../../base/index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
@@ -38,9 +38,10 @@ export function brokenBy(
   before: Architecture,
   after: Architecture,
   events: number,
+  known: readonly KnownVerdicts[] | undefined,
   verdicts: (run: ProbeRun) => Promise<Results>,
 ): Promise<Regression[]> {
-  return answeredLater(regressionsInSteps(before, after, events), verdicts);
+  return answeredLater(regressionsInSteps(before, after, events, known), verdicts);
 }
 
 /** The user sees the price of every edit, so a broken limit of the cost is no hidden harm. */
@@ -50,7 +51,9 @@ export function isHiddenHarm({ after }: Pick<Regression, 'after'>): boolean {
 
 /** The remarks about the expectations of a design with an edit. Null when the edit does harm, because a report offers no trade-off. */
 export async function remarksUnlessHarmful(before: Architecture, after: Architecture, prober: Prober): Promise<string[] | null> {
-  const broken = await brokenBy(before, after, Math.min(REGRESSION_EVENTS, prober.budget.left), (run) => prober.simulate(run));
+  const broken = await brokenBy(before, after, Math.min(REGRESSION_EVENTS, prober.budget.left), prober.verdicts, (run) =>
+    prober.simulate(run),
+  );
   if (broken.some(isHiddenHarm)) return null;
   const open = broken.flatMap((each) => (each.after.passed === null ? `\`${each.scenario ?? each.after.text}\`` : []));
   return [

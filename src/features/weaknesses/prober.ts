@@ -2,6 +2,7 @@
 import { reachedPart, type ReachedPart } from '../../analysis/trials/parts/reached-part.js';
 import { probeSelection } from '../../analysis/trials/selections.js';
 import { withScenario } from '../../analysis/trials/trial.js';
+import type { KnownVerdicts } from '../../analysis/verdict/regressions.js';
 import type { Budget } from '../../base/budget.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { ResultSelection } from '../../catalogue/contracts/metrics/selection.js';
@@ -22,6 +23,8 @@ export interface Runner {
   readonly simulate: (run: ProbeRun, share: Budget) => Promise<Results>;
   /** The events of the search and of all that follows it. */
   readonly budget: Budget;
+  /** The verdicts that the scorecard has simulated already. */
+  readonly verdicts?: readonly KnownVerdicts[] | undefined;
 }
 
 /** The replications of a probe. */
@@ -46,6 +49,10 @@ export class Prober {
     private readonly runner: Runner,
     readonly budget = runner.budget,
   ) {}
+
+  get verdicts(): Runner['verdicts'] {
+    return this.runner.verdicts;
+  }
 
   run(design: Architecture, probe: Probe, expectations: readonly Expectation[], effort: Effort): Promise<Results> {
     return this.runPart({ design, scenario: scenarioFor(design, probe, expectations) }, probe, effort);
