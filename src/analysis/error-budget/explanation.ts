@@ -3,6 +3,7 @@ import { memoiseByObject } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { causeText } from '../../catalogue/contracts/scenarios/cause-text.js';
 import { diagnosisText, type Diagnosis } from '../../catalogue/contracts/scenarios/diagnosis.js';
+import { componentsOf } from '../../catalogue/contracts/view.js';
 import type { Expectation, Scenario } from '../../model/index.js';
 import { causeOf, observer } from '../causes/index.js';
 import { largest } from '../causes/observation.js';
@@ -87,16 +88,28 @@ export function scenarioExplanation(name: string, run: Results | undefined, { ba
 }
 
 /** The cause of the errors without a fault: that of a verdict, or else the solved one. */
-export function steadyExplanation({ baseline: { architecture, results, verdicts }, flow }: UsualFlow): RiskExplanation {
-  const judged = verdictExplanation(verdicts, flow);
-  const { source } = architecture.flows.find(({ name }) => name === flow) ?? {};
-  if (judged.why !== undefined || !source) return judged;
-  const compiled = compiledOf(architecture);
-  const errors: Expectation = { text: '', metric: 'errors', subject: flow, subjectKind: 'flow', comparison: '<', limit: 0, source };
-  const cause = causeOf(errors, results, solvedObserver(compiled)(errors));
+export function steadyExplanation({ baseline, flow }: UsualFlow): RiskExplanation {
+  const judged = verdictExplanation(baseline.verdicts, flow);
+  if (judged.why !== undefined) return judged;
+  const cause = solvedCauseOf(baseline, flow);
   // Stated failures have rows of their own.
   const isSteady = cause?.type === 'errors' && cause.failure.by !== 'outage' && cause.failure.by !== 'machine_failures';
   return isSteady ? { why: causeText(cause), component: cause.component } : {};
+}
+
+/** True when wrong credentials explain all of the `failed` share of a flow. Refusing them is the job of an identity provider. */
+export function isWrongCredentials(failed: number, baseline: Baseline, flow: string): boolean {
+  const providers = componentsOf(baseline.architecture, 'identity_provider');
+  const cause = failed > 0 && providers.length > 0 ? solvedCauseOf(baseline, flow) : undefined;
+  if (cause?.type !== 'errors' || cause.failure.by !== 'policy') return false;
+  return providers.some(({ id }) => id === cause.component) && failed <= cause.share * (1 + 1e-3);
+}
+
+function solvedCauseOf({ architecture, results }: Baseline, flow: string): ReturnType<typeof causeOf> | undefined {
+  const { source } = architecture.flows.find(({ name }) => name === flow) ?? {};
+  if (!source) return undefined;
+  const errors: Expectation = { text: '', metric: 'errors', subject: flow, subjectKind: 'flow', comparison: '<', limit: 0, source };
+  return causeOf(errors, results, solvedObserver(compiledOf(architecture))(errors));
 }
 
 const solvedObserver = memoiseByObject((compiled: Compiled) => observer(compiled, solveOnce(compiled.network, BASELINE), BASELINE, []));

@@ -8,7 +8,14 @@ import { compiledOf, type Compiled } from '../compile.js';
 import { problemOf, type TrialOutcome } from '../trials/outcome.js';
 import type { Baseline } from '../trials/trial.js';
 import { deploymentKey } from './deployment-trials.js';
-import { deploymentExplanation, scenarioExplanation, steadyExplanation, trialExplanation, type RiskExplanation } from './explanation.js';
+import {
+  deploymentExplanation,
+  isWrongCredentials,
+  scenarioExplanation,
+  steadyExplanation,
+  trialExplanation,
+  type RiskExplanation,
+} from './explanation.js';
 import { machineOccurrence, placeOccurrence, rangeOf, type Occurrence } from './frequencies.js';
 import { badSecondsIn, harmIn } from './measured-harm.js';
 import { ranked, secondsOf, type Range, type Risk } from './risk.js';
@@ -75,12 +82,16 @@ export function flowBudgets(baseline: Baseline, trials: readonly TrialOutcome[],
       if (risk.type === 'scenario') return scenarioExplanation(risk.subject, runFor(risk), own);
       return risk.type === 'deployment' ? deploymentExplanation(risk, runFor(risk), own) : trialExplanation(risk, trialsFor(risk), own);
     };
-    const steady = steadyRisk(flow, (1 - faultlessShare(usual, solved)) * (SECONDS_PER_YEAR - secondsOf(outages)));
+    const objective = objectiveOf(flow, baseline);
+    const failed = 1 - faultlessShare(usual, solved);
+    // The metric of an objective counts every refused request.
+    const isIntended = !objective && isWrongCredentials(failed, baseline, flow);
+    const steady = steadyRisk(flow, isIntended ? 0 : failed * (SECONDS_PER_YEAR - secondsOf(outages)));
     const all = ranked([...outages, steady]).map((risk) => ({ ...risk, range: rangeOf(risk) }));
     const endOf = (end: 0 | 1): number => Math.min(SECONDS_PER_YEAR, sum(all.map(({ range }) => range?.[end] ?? 0)));
     return {
       flow,
-      objective: objectiveOf(flow, baseline),
+      objective,
       secondsPerYear: secondsOf(all),
       range: [endOf(0), endOf(1)],
       ceiling: 1 - secondsOf(all) / SECONDS_PER_YEAR,
@@ -116,10 +127,14 @@ function steadyRisk(subject: string, secondsPerYear: number): TriedRisk {
   };
 }
 
+function unmeasuredText(usual: number): string {
+  return usual < 0.5 ? 'most requests fail even without this fault' : 'the run has not measured the flow';
+}
+
 function withRun(risk: Risk, run: Results | undefined, flow: string, usual: number): TriedRisk {
   const problem = run ? problemOf(run) : 'the scenario has no run';
   const secondsEach = run && problem === null ? badSecondsIn(run, flow, usual) : null;
-  if (secondsEach === null) return { ...risk, faults: [], problem: problem ?? 'the run has not measured the flow' };
+  if (secondsEach === null) return { ...risk, faults: [], problem: problem ?? unmeasuredText(usual) };
   const { atMost: _, timesPerYear, ...rest } = risk;
   const secondsPerYear = timesPerYear === null ? null : timesPerYear * secondsEach;
   return { ...rest, timesPerYear, secondsEach, secondsPerYear, method: 'simulation', faults: [] };
@@ -134,7 +149,7 @@ function withTrials(risk: Risk, trials: readonly TrialOutcome[], flow: string, u
     return harm ? { outcome, ...harm } : [];
   });
   if (measured.length < trials.length)
-    return { ...risk, faults, problem: trials.find(({ problem }) => problem)?.problem ?? 'the run has not measured the flow' };
+    return { ...risk, faults, problem: trials.find(({ problem }) => problem)?.problem ?? unmeasuredText(usual) };
   const { atMost, ...tried } = { ...risk, faults, lastingShare: Math.max(...measured.map(({ lasting }) => lasting)) };
   if (!risk.timesPerYear) return tried;
   const secondsPerYear = sum(

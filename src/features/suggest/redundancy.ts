@@ -5,7 +5,7 @@ import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
-import { property, type Change, type Component, type FaultEvent } from '../../model/index.js';
+import { isKind, property, type Change, type Component, type FaultEvent } from '../../model/index.js';
 import { checkUnsolved } from '../checks/index.js';
 import { writtenText } from '../edits/design-text.js';
 import { NEW_CHECK, NEW_CHECK_TEXT } from '../../catalogue/contracts/advised-values.js';
@@ -66,9 +66,17 @@ function moreZones(component: Component, { architecture }: RuleContext): Change[
   return Number(property(component, 'zones')) < zones ? [set(id, 'zones', zones)] : [];
 }
 
+/** Another node helps only with a replica of the index on it, and with a majority that elects a master. */
+function searchCluster(component: Component): Change[] {
+  return Object.entries({ nodes: MAJORITY, master_eligible: MAJORITY, replication_factor: 2 })
+    .filter(([name, least]) => Number(property(component, name)) < least)
+    .map(([name, least]) => set(component.id, name, least));
+}
+
 function standby(component: Component, { target }: FaultEvent, { architecture }: RuleContext): Change[] {
   const { members, zones } = deploymentOf(architecture, component);
   const needsOnlyZones = target.part === 'zone' && zones.length === 1 && members > 1;
+  if (isKind(component, 'search_engine')) return searchCluster(component);
   if (members === 0 || members >= MAJORITY || needsOnlyZones) return [];
   const name = membersName(component);
   const count = property(component, 'scaling') === undefined ? Number(property(component, name)) : members;

@@ -4,6 +4,7 @@ import { singleFaults } from '../../analysis/trials/single-faults.js';
 import type { Baseline } from '../../analysis/trials/trial.js';
 import { groupBy, sum } from '../../base/index.js';
 import type { SkippedCandidates } from '../../base/skipped-candidates.js';
+import { requiredAvailability } from '../../catalogue/contracts/metrics/required-availability.js';
 import { TARGET_UTILISATION } from '../../catalogue/contracts/target-utilisation.js';
 import type { Expectation } from '../../model/index.js';
 import type { DesignText } from '../edits/design-text.js';
@@ -92,10 +93,18 @@ export async function riskFixOf(rows: readonly FlowRisk[], task: RiskTask, known
   const { type, subject } = worst;
   const byFlow = groupBy(rows, ({ flow }) => flow);
   const unit = (['secondsPerYear', 'secondsEach'] as const).find((each) => worst[each] !== null) ?? 'lastingShare';
+  const hasObjective = ({ flow }: FlowRisk): boolean =>
+    baseline.architecture.expectations.some((each) => each.subject === flow && requiredAvailability(each) !== null);
   const measure: Measure<Pick<RiskFix, 'risks' | 'saved'>> = async (edited) => {
     const rest = await remainderOf(worst, edited, prober);
     if (!rest) return null;
-    const share = sum(rest.map((each) => each[unit] ?? Infinity)) / sum(rows.map((each) => each[unit] ?? 0));
+    const shareOf = (matters: (row: FlowRisk) => boolean): number =>
+      sum(rest.filter(matters).map((each) => each[unit] ?? Infinity)) / sum(rows.filter(matters).map((each) => each[unit] ?? 0));
+    // A gain of other flows does not help those with an objective.
+    const share = Math.max(
+      shareOf(() => true),
+      rows.some((each) => hasObjective(each) && each[unit]) ? shareOf(hasObjective) : 0,
+    );
     const risks = [...new Set(rows.map(({ zone }) => zone))].map((zone) => ({ type, subject, ...(zone !== undefined && { zone }) }));
     const saved = [...byFlow].map(([flow, own]) => ({
       flow,

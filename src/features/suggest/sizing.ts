@@ -5,6 +5,7 @@ import { groupBy, listed, memoiseByObject, wholePercent } from '../../base/index
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { isMessageTime } from '../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
+import { failedCallsIn } from '../../catalogue/contracts/scenarios/failed-calls.js';
 import { declarationAt, settingText, type Architecture, type Change, type Scenario } from '../../model/index.js';
 import { withDoubt } from '../checks/capacity-doubts.js';
 import { contextOf } from '../checks/context.js';
@@ -124,7 +125,8 @@ function capacityChanges(load: MomentLoad, context: RuleContext, { cause, scenar
   if (!component) return [];
   if (load.part.primitive === 'limiter') {
     // A rate limit is there to reject requests, so it stays unless it is the cause.
-    const isCause = cause?.type === 'errors' && cause.failure.by === 'rate_limit' && cause.component === component.id;
+    const failed = failedCallsIn(cause);
+    const isCause = failed?.failure.by === 'rate_limit' && failed.component === component.id;
     return isCause ? rateLimitStep(load, component, target) : [];
   }
   const [, first] = withDoubt({ component }, '', momentSteps(load, context, { target, hasReserve: scenario === null }), context);

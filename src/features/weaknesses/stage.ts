@@ -1,9 +1,11 @@
 // The healthy state of a design at its peak, against which faults are judged.
+import { TOLERATED } from '../../analysis/capacity/failed-requests.js';
 import { overloadsOf, resourcesOf } from '../../analysis/capacity/index.js';
 import { compiledOf } from '../../analysis/compile.js';
 import { solveAtPeak } from '../../analysis/solve.js';
 import { timingOf } from '../../analysis/trials/timing.js';
 import { appliesToFaults } from '../../analysis/trials/trial.js';
+import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
 import type { Component, Expectation, Flow } from '../../model/index.js';
 import { peakPeriod, shapesOf } from '../../queueing/network/index.js';
@@ -51,7 +53,7 @@ export async function stageOf(design: Design, prober: Prober): Promise<{ stage: 
     const expectations = [...stated, ...suspects.flatMap(({ witnesses }) => witnesses)];
     const run = await prober.run(architecture, { ...idle, load, users }, expectations, 'confirm');
     const down = architecture.flows.filter(({ name }) => outageIn(run, name) > 0).map(({ name }) => name);
-    const unhealthy = [...down, ...lossesIn(run).map(({ component }) => component)];
+    const unhealthy = [...down, ...(load === 1 ? throttledLater(design, run) : []), ...lossesIn(run).map(({ component }) => component)];
     stage = { ...peak, load, users, unhealthy, expectations: stated.filter((_, index) => run.expectations[index]?.passed !== false) };
     problem = run.run && run.run.abortedAt === undefined ? null : obstacleIn(run, 'without a fault, ');
     // The solver also reports a collapse that only a trigger would start.
@@ -64,6 +66,15 @@ export async function stageOf(design: Design, prober: Prober): Promise<{ stage: 
     problem = { cause: 'unhealthy', reason: 'the design is overloaded without a fault' };
   }
   return { stage, found, problem };
+}
+
+/** The flows that exceed a rate limit whose burst outlasts the run. They fail in any longer probe, also without its fault. */
+function throttledLater({ architecture, results }: Design, run: Results): string[] {
+  const limits = overloadsOf(resourcesOf(results)).filter(({ type }) => type === 'rate limit');
+  return architecture.flows
+    .filter((flow) => limits.some(({ component }) => reaches(flow, component)))
+    .map(({ name }) => name)
+    .filter((name) => (results.flows[name]?.errors?.value ?? 0) > TOLERATED && (run.flows[name]?.errors?.value ?? 1) <= TOLERATED);
 }
 
 /** The origin of the largest flow through an overloaded component. */

@@ -3,6 +3,7 @@ import { ERROR_METRICS } from '../../../analysis/capacity/failed-requests.js';
 import type { FlowBudget } from '../../../analysis/error-budget/flow-budget.js';
 import { timesPerYearOf } from '../../../analysis/error-budget/frequencies.js';
 import { faultsOf } from '../../../analysis/scenarios/experiment.js';
+import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../../catalogue/contracts/scenarios/cause.js';
 import type { Diagnosis } from '../../../catalogue/contracts/scenarios/diagnosis.js';
@@ -31,6 +32,12 @@ function blamedIn(cause: VerdictCause | undefined): string | undefined {
   return cause.type === 'fault' ? (cause.slowest?.component ?? cause.impact?.waitsAt) : undefined;
 }
 
+/** A call can time out far in front of the component that is overloaded. */
+function overloadBehind(cause: VerdictCause | undefined): string | undefined {
+  const busy = cause?.type === 'errors' && cause.failure.by === 'timeout' ? cause.failure.busy : undefined;
+  return busy && isOverloaded(busy.rate / busy.serves) ? busy.component : undefined;
+}
+
 function damageOf({ metric = '', subject, cause }: ExpectationResult): string[] {
   return subject && (cause?.type === 'anomaly' || metric === 'lost_writes' || metric === 'lost_messages') ? [dataId(metric, subject)] : [];
 }
@@ -42,7 +49,7 @@ export function expectationRows(expectations: readonly ExpectationResult[], budg
     const budget = ERROR_METRICS.test(metric) ? budgets.find(({ flow }) => flow === subject) : undefined;
     const isByOutages = budget ? isOverspent(budget) && !failsSteadily(budget) : each.caveats?.includes('typical-failures');
     if (passed !== false || isByOutages) return [];
-    const blamed = blamedIn(cause);
+    const blamed = overloadBehind(cause) ?? blamedIn(cause);
     const damage = damageOf(each);
     const causes = blamed === undefined || damage.length > 0 ? damage : [loadId(blamed)];
     return riskRow({

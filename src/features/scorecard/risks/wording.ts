@@ -36,8 +36,10 @@ export function answerOf({ errorBudget, risks, lines, scenarios }: Scorecard): V
   const others = errorBudget.filter(isOverspent).length - 1;
   const also = others > 0 ? `, like ${counted(others, 'other flow')}` : '';
   const within = grade === 'good' && objection === '' ? 'reaches' : 'may reach';
+  const reach = `${isOverspent(budget) ? 'misses' : within} its objective of ${objectiveText(objective)}${also}`;
+  const isApart = risks[0]?.class === 'failing' && !isOverspent(budget);
   return answer(
-    `The flow \`${flow}\` ${isOverspent(budget) ? 'misses' : within} its objective of ${objectiveText(objective)}${also}.`,
+    `${isApart ? 'Apart from that, the' : 'The'} flow \`${flow}\` ${reach}.`,
     `${spent}, so it is available ${ceilingText(budget)}. ${scope}`,
   );
 }
@@ -82,7 +84,7 @@ export function explanationOf(row: RankedRisk, { errorBudget }: Pick<Scorecard, 
   const broken = row.class === 'failing' || (secondsPerYear ?? 0) < 60 ? expectations.filter((text) => id !== `expectation/${text}`) : [];
   const sentences = [
     // A name keeps its spelling.
-    cause?.replace(/^(?:the|an?|no|its?|in|all|each|every|after|without|only|one|requests|retries)(?= )/, capitalised),
+    cause?.replace(/^(?:the|an?|no|its?|in|all|each|every|after|without|only|one|requests|retries|calls(?= to ))(?= )/, capitalised),
     basis,
     secondsPerYear !== null && flows[0] !== errorBudget[0]?.flow && `The minutes are those of \`${flows[0] ?? ''}\``,
     broken.length > 0 && `It breaks \`${broken.join('`, `')}\``,
@@ -94,8 +96,10 @@ export function explanationOf(row: RankedRisk, { errorBudget }: Pick<Scorecard, 
 /** The gain and the price of a fix: `saves 11 min a year`, `+$45/mo`. */
 export function fixFacts({ isTested, saved, price }: RowFix): string[] {
   if (!isTested) return ['not tested'];
-  const eachTime = saved?.secondsEach ? `saves ${minutesText(saved.secondsEach)} each time` : 'tested';
-  const gain = saved?.secondsPerYear ? `saves ${minutesText(saved.secondsPerYear)} a year` : eachTime;
+  const each = saved?.secondsEach ?? 0;
+  const eachTime = each > 0 ? `saves ${minutesText(each)} each time` : 'tested';
+  const yearly = saved?.secondsPerYear ?? 0;
+  const gain = yearly > 0 ? `saves ${minutesText(yearly)} a year` : eachTime;
   if (price === null) return [gain, 'price not known'];
   return [gain, Math.abs(price) < 1 ? 'same cost' : `${price > 0 ? '+' : ''}${formatQuantity(price, 'price', 3)}`];
 }
