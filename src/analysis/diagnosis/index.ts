@@ -60,6 +60,13 @@ export function aftermathsOf(run: DiagnosedRun, flow: string): Aftermath[] {
   ];
 }
 
+/** Returns the retry storm that a finished failover of a store has left at another component, which has lost no capacity. */
+export function stormAfterFailover(run: DiagnosedRun, flow: string, store: string): Diagnosis | undefined {
+  const isDone = eventsIn(run).some((each) => each.type === 'failover_done' && each.component === store);
+  const aftermath = isDone ? missingRecoveryOf(run, flow) : undefined;
+  return aftermath?.type === 'retry_storm' && aftermath.component !== store ? aftermath : undefined;
+}
+
 /** Returns the reason why a flow has not recovered from faults that have ended. Undefined while a fault lasts, and after a recovery. */
 export function missingRecoveryOf(run: DiagnosedRun, flow: string): Diagnosis | undefined {
   const hasFault = obstaclesIn(run, flow).some(({ type }) => type === 'fault_lasts' || type === 'fault_ended_late');

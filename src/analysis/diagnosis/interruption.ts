@@ -11,7 +11,7 @@ import { recoveryWait } from '../../catalogue/kinds/recovery/waiting-flows.js';
 import { property, type FaultEvent, type Flow, type Scenario } from '../../model/index.js';
 import type { Compiled } from '../compile.js';
 import { blockAfter, isStoppedBy, restartingShare } from '../trials/stopped.js';
-import { eventsIn, obstaclesIn, type DiagnosedRun } from './index.js';
+import { eventsIn, obstaclesIn, stormAfterFailover, type DiagnosedRun } from './index.js';
 
 type FaultedRun = DiagnosedRun & Pick<Scenario, 'skipsRecovery'>;
 
@@ -35,7 +35,12 @@ export function interruptionOf(fault: FaultEvent, name: string, compiled: Compil
   const required = requiredComponents(flow, design);
   const fatal = stoppage(stopped.filter((id) => required.has(id)));
   if (obstacles.length > 0)
-    return fatal ?? obstacles.flatMap(lastingOf).find(({ component }) => path.includes(component)) ?? stoppage(stopped);
+    return (
+      fatal ??
+      stormAfterFailover(run, name, fault.target.component) ??
+      obstacles.flatMap(lastingOf).find(({ component }) => path.includes(component)) ??
+      stoppage(stopped)
+    );
   const recovery = events.findLast((each) => each.type === 'flow_recovered' && each.flow === name)?.at ?? Infinity;
   if (fatal && recovery >= fault.at + (fault.duration ?? Infinity) - SLACK) return fatal;
   const reactions = events.filter(({ at }) => at <= recovery + SLACK).flatMap((each) => reactionOf(each, events));

@@ -26,6 +26,7 @@ export function canLoseMachine(component: Component, { builder }: CompiledDesign
 /** The loss of one machine of each role. A component without parts fails as a whole. */
 export function machineFaults(component: Component, compiled: CompiledDesign): FaultEvent[] {
   if (!canLoseMachine(component, compiled)) return [];
+  if (isKind(component, 'network_link')) return [failureOf(component)];
   const applies = (fault: FaultEvent): boolean => typeof disruptionsOf(fault, compiled) !== 'string';
   const primary = failureOf(component, 'primary');
   const replica = failureOf(component, 'replica', 1);

@@ -3,7 +3,7 @@ import { callsIn, callsOf } from '../../catalogue/contracts/call-graph.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { componentAt, viewAt } from '../../catalogue/contracts/view.js';
 import type { Expectation, Flow } from '../../model/index.js';
-import { crashesIn, starvationsIn } from '../../analysis/diagnosis/index.js';
+import { crashesIn, starvationsIn, stormAfterFailover } from '../../analysis/diagnosis/index.js';
 import { OWED_WORK } from '../../analysis/diagnosis/starvation.js';
 import { meanOf } from '../../analysis/diagnosis/timeline.js';
 import { isBehindCache, pathOf, reaches } from './exposure.js';
@@ -84,7 +84,7 @@ function machineHarmOf(flow: Flow, seen: Observation): Disturbance | null {
   if (fault !== 'fail')
     return component && spreadOf(flow, seen, component.id, 1 / Math.max(1, deploymentOf(stage.architecture, component).members - 1));
   const settled = { ...seen, probe: { ...probe, at: probe.at + probe.reaction } };
-  if (settled.probe.at + BRIEF > probe.end) return null;
+  if (settled.probe.at + BRIEF > probe.end || stormAfterFailover(seen.run, flow.name, target.component)) return null;
   const isWorking = (id: string): boolean => meanOf(seen.run, `components.${id}.utilisation`, settled.probe.at, probe.end) > 0;
   // Consumers are also full while they catch up after a rebalance.
   const lagAt = (id: string, time: number): number => meanOf(seen.run, `components.${id}.lag`, time - BRIEF, time);

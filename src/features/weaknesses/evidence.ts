@@ -1,12 +1,14 @@
 // The measurements that an entry states, and by which it is ranked.
-import { outageSeconds } from '../../catalogue/contracts/scenarios/impact.js';
+import { outageSeconds, type Impact } from '../../catalogue/contracts/scenarios/impact.js';
 import { declaresMetric } from '../../analysis/trials/selections.js';
-import { componentAt } from '../../catalogue/contracts/view.js';
-import { callGraph } from '../../catalogue/contracts/call-graph.js';
-import { eventsIn } from '../../analysis/diagnosis/index.js';
+import { componentAt, viewsOf } from '../../catalogue/contracts/view.js';
+import { callGraph, callsIn } from '../../catalogue/contracts/call-graph.js';
+import { connects } from '../../catalogue/contracts/primitives/network-links.js';
+import type { Architecture } from '../../model/index.js';
+import { eventsIn, missingRecoveryOf } from '../../analysis/diagnosis/index.js';
 import { fleetsAmong, upstreamOf } from './endurance.js';
 import { pathOf } from './exposure.js';
-import type { Harm } from './harm.js';
+import type { Evidence, Harm } from './harm.js';
 import { allowsLag, missedLimits } from './limits.js';
 import { fullAmong, impactOn, type Observation } from './observation.js';
 
@@ -41,5 +43,21 @@ export function withEvidence(harm: Harm, seen: Observation): Harm {
     .filter((id) => !events.some((each) => each.type === 'scaled' && each.component === id && each.to > each.from));
   const queues = impacts.flatMap(({ effect, waitsAt }) => (effect === 'lag' ? (waitsAt ?? []) : []));
   const missed = missedLimits([...flows, ...queues], seen).map(({ text }) => text);
-  return { ...harm, evidence: { impacts, events, full, unscaled, missed } };
+  const links = fullAmong(linksOf(harm, architecture), seen, harm.lasts ? 'finally' : 'during');
+  const draining = harm.lasts ? undefined : drainingAfter(impacts, seen);
+  return { ...harm, evidence: { impacts, events, full, unscaled, missed, links, draining } };
+}
+
+function linksOf({ component, flows }: Harm, architecture: Architecture): string[] {
+  const calls = architecture.flows.flatMap((flow) => (flows.includes(flow.name) ? callsIn(flow) : []));
+  return viewsOf(architecture, 'network_link')
+    .filter((link) =>
+      calls.some(({ from, to }) => from === component && connects(link, from, to, { component: (id) => componentAt(architecture, id) })),
+    )
+    .map(({ id }) => id);
+}
+
+function drainingAfter(impacts: readonly Impact[], { run }: Observation): Evidence['draining'] {
+  const states = impacts.filter(({ isOpen }) => isOpen).map(({ flow }) => missingRecoveryOf(run, flow));
+  return states.every((each) => each?.type === 'draining') ? states.sort((a, b) => b.seconds - a.seconds)[0] : undefined;
 }

@@ -16,6 +16,10 @@ export interface Evidence {
   /** The saturated ones among its component and that component's consumers, and those of them whose autoscaler has added nothing. */
   readonly full: readonly string[];
   readonly unscaled: readonly string[];
+  /** The saturated links on the calls of its component. */
+  readonly links: readonly string[];
+  /** The slowest backlog, when all flows that are down at the end of the run only wait for one that shrinks. */
+  readonly draining: Extract<Diagnosis, { type: 'draining' }> | undefined;
   /** The broken expectations of the design. */
   readonly missed: readonly string[];
 }

@@ -38,6 +38,7 @@ export function weaknessOf(
         milder !== undefined,
       ) + machineText(probe.trigger, others),
     impacts: harm.evidence?.impacts ?? [],
+    ...(harm.evidence?.draining && { drainSeconds: harm.evidence.draining.seconds }),
     ...(harm.anomaly && { anomaly: harm.anomaly }),
     trigger: {
       faults: hasFault ? (milder?.events ?? events).map(faultCode) : [],

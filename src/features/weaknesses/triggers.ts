@@ -123,7 +123,7 @@ export function triggersOf(design: Design): Trigger[] {
       return growth ? trigger('growth', faultOf('surge', each, growth.seconds, growth.factor)) : [];
     }),
     ...(isWarned ? [] : data),
-    ...[...machines, ...zones].flatMap((each) => partitionOf(outlasting(each, design))),
+    ...[...machines, ...zones].flatMap((each) => partitionOf(outlasting(each, design), architecture)),
     // A process that crashes early in a fault can be back at its end.
     ...(canCrash ? parts : []).map((each) => trigger('outage', faultOf('pause', each, duration / 2))),
     ...parts.flatMap((each) => longHangOf(each, design)),
@@ -168,10 +168,13 @@ function readFaultsOf(store: Component, design: Design): Trigger[] {
 }
 
 /** Separates a primary from its replica, or a zone from the next one. */
-function partitionOf(loss: FaultEvent): Trigger[] {
+function partitionOf(loss: FaultEvent, architecture: Architecture): Trigger[] {
   const { component, part } = loss.target;
   if (part !== 'primary' && part !== 'zone') return [];
-  const other = part === 'zone' ? { component, part, index: 2 } : { component, part: 'replica', index: 1 };
+  const store = part === 'primary' && componentAt(architecture, component);
+  // The primary of a pair is isolated, and must stay so when a remedy adds a replica.
+  const rest = store && deploymentOf(architecture, store).members === 2 ? { part: null, index: null } : { part: 'replica', index: 1 };
+  const other = part === 'zone' ? { component, part, index: 2 } : { component, ...rest };
   return [trigger('shock', { ...loss, fault: 'partition', other })];
 }
 

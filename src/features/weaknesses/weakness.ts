@@ -43,6 +43,8 @@ export interface Weakness {
   readonly why: string;
   /** The measured effect of `scenario` on each flow, the largest first. Empty for harm to data, and without a fault. */
   readonly impacts: readonly Impact[];
+  /** Set when the open impacts end by themselves: the estimated seconds that their backlog needs after the run. */
+  readonly drainSeconds?: number;
   /** For wrong data, its count in `scenario`, with the steps of one case. */
   readonly anomaly?: Anomaly;
   readonly trigger: SmallestTrigger;

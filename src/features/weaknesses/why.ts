@@ -26,6 +26,7 @@ export function whyText(found: Found, architecture: Architecture, isSmallest: bo
     ...(evidence && harm.mechanism !== 'no-alert' ? reactionTexts(harm, evidence) : []),
     harmText(found, architecture, isSmallest, isHigher),
     missed !== undefined && `That breaks ${code(missed)}.`,
+    evidence?.draining && harm.diagnosis?.type !== 'draining' && `At the end of the run, ${diagnosisText(evidence.draining, code)}.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -52,7 +53,7 @@ function withoutKnownPlaces(impact: Impact, { component }: Harm): Impact {
   return origin?.by === 'timeout' ? bare : rest;
 }
 
-function reactionTexts({ component, source, mechanism }: Harm, { events, unscaled }: Evidence): (string | false | undefined)[] {
+function reactionTexts({ component, source, mechanism }: Harm, { events, unscaled, links }: Evidence): (string | false | undefined)[] {
   const cold = events.filter((each) => each.type === 'cache_cold').find((each) => each.component === source);
   const retries = mechanism !== 'spread' && events.find((each) => each.type === 'retries_began');
   const removal = events.filter((each) => each.type === 'replicas_removed').find(({ target }) => target === component);
@@ -60,6 +61,7 @@ function reactionTexts({ component, source, mechanism }: Harm, { events, unscale
     .filter((each) => each.type === 'scaled')
     .filter((each) => mechanism === 'scaling-limit' && each.component === (source ?? component) && each.to > each.from);
   return [
+    ...links.map((id) => `The calls of ${code(component)} wait for the link ${code(id)}, which is saturated.`),
     cold && `The hit ratio of ${code(source)} falls from ${percent(cold.usual)} to ${percent(cold.hitRatio)}.`,
     retries && `Up to ${percent(retries.ratio)} of the calls to ${code(retries.component)} are retries.`,
     removal &&

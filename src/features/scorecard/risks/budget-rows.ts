@@ -4,8 +4,8 @@ import type { BudgetRisk, FlowBudget } from '../../../analysis/error-budget/flow
 import { frequencyText, minutesText, riskName } from '../../../analysis/error-budget/risk-text.js';
 import { secondsOf, type Risk } from '../../../analysis/error-budget/risk.js';
 import { groupBy, sumBy } from '../../../base/index.js';
-import { componentAt } from '../../../catalogue/contracts/view.js';
-import { formatQuantity, SECONDS_PER_YEAR, type Architecture } from '../../../model/index.js';
+import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
+import { formatQuantity, property, SECONDS_PER_YEAR, type Architecture } from '../../../model/index.js';
 import type { FaultTrial } from '../card.js';
 import { isOverspent } from '../error-budget.js';
 import { scopeOf } from '../faults.js';
@@ -35,7 +35,8 @@ export function budgetRows(budgets: readonly FlowBudget[], architecture: Archite
     [...groupBy(budget.risks, riskId).values()].flatMap((parts): FlowRisk | [] => (parts[0] ? { budget, worst: parts[0], parts } : [])),
   );
   const keyOf = ({ worst }: FlowRisk): string => riskId(worst.type === 'steady' ? { ...worst, subject: worst.component ?? '' } : worst);
-  return [...groupBy(all, keyOf).values()].map((same) => rowOf(same.reduce(moreAffected), same, architecture));
+  const possible = all.filter(({ worst }) => worst.type !== 'provider' || !neverFails(worst.subject, architecture));
+  return [...groupBy(possible, keyOf).values()].map((same) => rowOf(same.reduce(moreAffected), same, architecture));
 }
 
 /** The more urgent flow gives the minutes, as in the bar, unless it meets its objective and the other one loses twice as many. */
@@ -80,20 +81,27 @@ function uncountedHarm({ secondsEach, lastingShare, problem }: BudgetRisk): stri
   return lastingShare ? `${formatQuantity(lastingShare, 'percent', 2)} fail each time` : 'harm not known';
 }
 
-function basisOf({ type, frequency, secondsEach, problem }: BudgetRisk, parts: readonly BudgetRisk[]): string | null {
+function basisOf({ type, frequency, secondsEach, problem, faults }: BudgetRisk, parts: readonly BudgetRisk[]): string | null {
   if (type === 'steady') return null;
   if (type === 'provider') return frequency === 'stated' ? 'By its stated `availability`' : 'State its `availability` to count it';
   const times = sumBy(parts, ({ timesPerYear }) => timesPerYear ?? 0);
   if (times === 0) return `State its \`${type === 'deployment' ? 'deployments' : 'mtbf'}\` to count it`;
   const isUneven = secondsOf(parts) < 0.95 * times * (secondsEach ?? 0);
-  const each = secondsEach ? `, ${isUneven ? 'up to ' : ''}${minutesText(secondsEach)} each` : '';
+  // The loss of a primary does more harm than that of its standby.
+  const isMean = type === 'machine' && faults.length > 1;
+  const each = secondsEach ? `, ${isUneven ? 'up to ' : ''}${minutesText(secondsEach)} each${isMean ? ' on average' : ''}` : '';
   return `${frequency === 'typical' ? 'Typically ' : ''}${frequencyText(times)}${each}${problem === undefined ? '' : `; no trial: ${problem}`}`;
+}
+
+function neverFails(id: string, architecture: Architecture): boolean {
+  const provider = viewAt(architecture, id, 'external_service');
+  return provider ? property(provider.component, 'availability') === 1 : false;
 }
 
 /** A trial can break an expectation without a failed request. Otherwise its row merges with that of its risk. */
 export function trialRows(faults: readonly FaultTrial[], architecture: Architecture): RankedRisk[] {
   return faults
-    .filter((trial) => survives(trial) === false)
+    .filter((trial) => survives(trial) === false && !neverFails(trial.component, architecture))
     .map((trial) => {
       const { component, objectives, fault, scenario } = trial;
       const risk = { type: scopeOf(architecture, trial), subject: component };
@@ -110,6 +118,10 @@ export function trialRows(faults: readonly FaultTrial[], architecture: Architect
         flows,
         expectations: broken.flatMap(({ text, flow }) => (flow === undefined ? text : [])),
         replay: addedReplay(scenario),
+        ...(viewAt(architecture, component, 'network_link') && {
+          title: `An outage of the link \`${component}\``,
+          cause: 'Every call between its ends fails until the repair',
+        }),
         ...placeOf(architecture, component),
       });
     });

@@ -54,13 +54,22 @@ function addsRedundancy({ code, fixes: [fix] }: Finding): boolean {
 
 /** An overload that no rule has found, little headroom, a successful attack and idle machines. */
 export function aspectRows(lines: readonly ScoreLine[], file: string): RankedRisk[] {
-  return lines.flatMap(({ aspect, verdict: { grade, sentence, cause }, heldBackBy: [worst] }) => {
+  return lines.flatMap(({ aspect, verdict: { grade, headline, sentence, cause }, heldBackBy: [worst] }) => {
     const place = { component: worst?.component ?? null, file: worst?.file ?? file, line: worst?.line ?? 1 };
     const row = { id: `aspect/${aspect}`, title: sentence.replace(/\.$/, ''), ...place };
     const isLoad = aspect === 'scalability' || aspect === 'concurrency';
     if (isLoad && grade === 'bad' && cause === undefined)
       return riskRow({ ...row, covers: worst ? [loadId(worst.component)] : [], class: 'failing', harm: HARMS.failing });
     if (grade !== 'warning') return [];
+    if (aspect === 'scalability' && worst)
+      return riskRow({
+        ...row,
+        class: 'outage',
+        title: `Little headroom at \`${worst.component}\``,
+        harm: `carries ${headline}`,
+        cause: sentence,
+        basis: `\`${worst.component}\`: ${worst.why}`,
+      });
     const advice = { ...row, class: 'advice', harm: HARMS.advice } as const;
     if (cause === 'denial-of-service') return riskRow({ ...advice, fix: proposal('Put a rate limit in front of it') });
     if (aspect === 'efficiency') return riskRow({ ...advice, fix: proposal('Search for cheaper sizes with `spandrel optimize`') });

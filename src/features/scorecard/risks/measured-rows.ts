@@ -24,6 +24,7 @@ export function measuredRows(
     ...aspects.filter((row) => row.class === 'failing' && !hasOverload).slice(0, 1),
     ...dataRows(card, cuts, architecture),
     ...budget.filter((row) => !scenarios.some(({ id }) => id === row.id)),
+    ...aspects.filter((row) => row.class === 'outage'),
     ...trialRows(card.faults, architecture),
     ...scenarios,
     ...[...found, ...aspects].filter((row) => row.class === 'advice'),

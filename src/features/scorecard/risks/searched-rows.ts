@@ -1,6 +1,7 @@
 // Adds the weaknesses and the tested fixes of a search to the rows of a scorecard.
 import { minutesText } from '../../../analysis/error-budget/risk-text.js';
-import { outageSeconds } from '../../../catalogue/contracts/scenarios/impact.js';
+import { listed } from '../../../base/index.js';
+import { outageSeconds, type Impact } from '../../../catalogue/contracts/scenarios/impact.js';
 import type { TestedFix } from '../../weaknesses/risk-fix.js';
 import type { Mechanism, Weakness, WeaknessReport } from '../../weaknesses/weakness.js';
 import { MECHANISM_LABELS, weaknessSentences } from '../../weaknesses/wording.js';
@@ -15,6 +16,8 @@ const CLASSES: Readonly<Partial<Record<Mechanism, Pick<RankedRisk, 'class' | 'ha
 };
 /** The search ends these faults after a time of its choice. In production, somebody must end them. */
 const NEEDS_OPERATOR: ReadonlySet<Mechanism> = new Set(['poison-message', 'full-disk', 'bad-release']);
+/** Saved seconds below which two trials differ by chance. */
+const LEAST_GAIN = 1;
 
 export function searchedRows(known: readonly RankedRisk[], report: WeaknessReport): RankedRisk[] {
   const rows = known.map((row) => ({ ...row, fix: testedFixOf(row, report) ?? row.fix }));
@@ -31,7 +34,16 @@ function testedFixOf(row: RankedRisk, { riskFixes = [], expectationFixes = [], l
   // A failing scenario keeps the fix that `explain` gives for it.
   const fix = ofVerdict ?? ofRisk ?? lossFixes.find(({ store }) => row.covers.includes(dataId('lost_writes', store)));
   const saved = fix?.title === ofRisk?.title ? ofRisk?.saved.find(({ flow }) => flow === row.flows[0]) : undefined;
+  const helped = ofRisk?.saved.filter(isGain).map(({ flow }) => `\`${flow}\``) ?? [];
+  // The search adds up the gains of all flows, and the row has the minutes of one.
+  if (fix && saved && !isGain(saved) && helped.length > 0)
+    return rowFix({ ...fix, sideEffects: [`helps ${listed(helped)}, but not \`${saved.flow}\``, ...(fix.sideEffects ?? [])] });
   return fix && { ...rowFix(fix), ...(saved && { saved: { secondsPerYear: saved.secondsPerYear, secondsEach: saved.secondsEach } }) };
+}
+
+/** A harm without a measured time counts as reduced. */
+function isGain({ secondsPerYear, secondsEach }: NonNullable<RowFix['saved']>): boolean {
+  return (secondsPerYear ?? secondsEach ?? Infinity) >= LEAST_GAIN;
 }
 
 function rowFix({ title, price, conditions, sideEffects = [], replacements }: TestedFix): RowFix {
@@ -39,9 +51,10 @@ function rowFix({ title, price, conditions, sideEffects = [], replacements }: Te
 }
 
 function weaknessRow(weakness: Weakness): RankedRisk {
-  const { id, mechanism, component, flows, impacts, remedies, merged, file, line } = weakness;
-  const [worst] = impacts;
-  const lasts = NEEDS_OPERATOR.has(mechanism) || (mechanism !== 'backlog' && impacts.some(({ isOpen }) => isOpen));
+  const { id, mechanism, component, flows, impacts, drainSeconds, remedies, merged, file, line } = weakness;
+  const worst = impacts[0] && { ...impacts[0], seconds: impacts[0].seconds + (impacts[0].isOpen ? (drainSeconds ?? 0) : 0) };
+  const drains = mechanism === 'backlog' || drainSeconds !== undefined;
+  const lasts = NEEDS_OPERATOR.has(mechanism) || (!drains && impacts.some(({ isOpen }) => isOpen));
   const [remedy] = remedies ?? [];
   const share = worst ? outageSeconds({ ...worst, seconds: 1 }) : 1;
   return riskRow({
@@ -49,7 +62,7 @@ function weaknessRow(weakness: Weakness): RankedRisk {
     covers: idsOf(weakness).concat(merged.flatMap(idsOf).filter((each) => each.startsWith('effect/'))),
     class: 'outage',
     title: `${MECHANISM_LABELS[mechanism]} at \`${component}\``,
-    harm: lasts ? 'lasting outage' : harmOf(weakness),
+    harm: lasts ? 'lasting outage' : harmOf(worst),
     ...CLASSES[mechanism],
     cause: weaknessSentences(weakness),
     component,
@@ -63,7 +76,7 @@ function weaknessRow(weakness: Weakness): RankedRisk {
   });
 }
 
-function harmOf({ impacts: [worst] }: Weakness): string {
+function harmOf(worst: Impact | undefined): string {
   if (!worst) return 'breaks an expectation';
   if ('share' in worst) return `${minutesText(outageSeconds(worst))} each time`;
   return `${worst.effect === 'lag' ? 'late' : 'slow'} for ${minutesText(worst.seconds)}`;
