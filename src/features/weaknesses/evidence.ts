@@ -44,7 +44,8 @@ export function withEvidence(harm: Harm, seen: Observation): Harm {
   const queues = impacts.flatMap(({ effect, waitsAt }) => (effect === 'lag' ? (waitsAt ?? []) : []));
   const missed = missedLimits([...flows, ...queues], seen).map(({ text }) => text);
   const links = fullAmong(linksOf(harm, architecture), seen, harm.lasts ? 'finally' : 'during');
-  const draining = harm.lasts ? undefined : drainingAfter(impacts, seen);
+  // The backlog behind a poison message shrinks only because the run removes that message.
+  const draining = harm.lasts || harm.mechanism === 'poison-message' ? undefined : drainingAfter(impacts, seen);
   return { ...harm, evidence: { impacts, events, full, unscaled, missed, links, draining } };
 }
 
