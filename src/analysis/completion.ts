@@ -8,6 +8,7 @@ import type { SiteMeasure } from '../queueing/solver/index.js';
 import { measureCalls } from './call-measures.js';
 import { POLL_INTERVAL } from './compile-bookkeeping.js';
 import { comparedNumber } from './origins/differences.js';
+import { pollsOf, type Poll } from './records/state/polls.js';
 
 /** The callees of a flow, with one entry for each call. */
 export interface FlowWork {
@@ -15,16 +16,24 @@ export interface FlowWork {
   readonly deferred: readonly string[];
   /** The queues and the callees at which the deferred work begins. */
   readonly behind: readonly string[];
+  /** The flows that poll the rows which it inserts. Their calls are among the deferred ones. */
+  readonly polledBy: readonly string[];
 }
 
 export function workOf(flow: Flow, design: Architecture): FlowWork {
   const rows = rowsOf(flow);
   const first = rows.filter(({ isAwaited, outer }) => !isAwaited && outer?.isAwaited !== false);
+  const polls = pollsAfter(flow, design);
   return {
+    polledBy: [...new Set(polls.map(({ take }) => take.flow.name))],
     awaited: rows.flatMap(({ isAwaited, call }) => (isAwaited ? call.to : [])),
-    deferred: rows.flatMap(({ isAwaited, call }) => (isAwaited ? [] : call.to)),
+    deferred: [...rows.filter(({ isAwaited }) => !isAwaited), ...polls.flatMap(({ work }) => work)].map(({ call }) => call.to),
     behind: [...new Set(first.map(({ call: { from, to } }) => (viewAt(design, from, 'message_queue') ? from : to)))],
   };
+}
+
+function pollsAfter({ name }: Flow, design: Architecture): Poll[] {
+  return pollsOf(design).filter(({ inserts }) => inserts.some(({ flow }) => flow.name === name));
 }
 
 /** True when a flow answers before work that the other one waits for, or that the other one cannot have left for later. */
@@ -35,7 +44,7 @@ export function defersMore(own: FlowWork, other: FlowWork): boolean {
 
 /**
  * Returns the mean seconds from a request until its last call has ended, by flow. It adds solved means along the longest path, so it is too
- * low for several branches of about the same length.
+ * low for several branches of about the same length. A flow whose rows are polled has no time.
  */
 export function completionTimes(design: Architecture, results: Results): Map<string, MetricValue> {
   const deferring = design.flows.filter((flow) => rowsOf(flow).some(({ isAwaited }) => !isAwaited));
@@ -46,7 +55,8 @@ export function completionTimes(design: Architecture, results: Results): Map<str
   const times = new Map<string, MetricValue>();
   for (const flow of design.flows) {
     const mean = results.flows[flow.name]?.mean;
-    if (mean) times.set(flow.name, deferring.includes(flow) ? withDeferred(mean, flow, { results, sites }) : mean);
+    if (mean && pollsAfter(flow, design).length === 0)
+      times.set(flow.name, deferring.includes(flow) ? withDeferred(mean, flow, { results, sites }) : mean);
   }
   return times;
 }

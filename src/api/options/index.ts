@@ -1,9 +1,9 @@
 import type { Disk } from '../../../language/index.js';
 import type { ComparedOption, CostOverLoad } from '../../features/options/comparison.js';
 import { shareCriteria } from '../../features/options/criteria.js';
+import { optionFinding, shownFindings } from '../../features/options/findings.js';
 import { loadDifferencesOf } from '../../features/options/loads.js';
 import { rowsOf } from '../../features/options/rows.js';
-import { optionFinding } from '../../features/options/solved-column.js';
 import { DEFAULT_SEED } from '../defaults.js';
 import { advance, type Runtime } from '../runtime.js';
 import { openOptions, type OpenedOption } from './open-options.js';
@@ -27,7 +27,6 @@ export async function compareOptions(
   const sizer = size ? await import('./sized-options.js') : null;
   const columns: (StagedColumn | null)[] = [];
   const sizes: (SizedDesign | null)[] = [];
-  const options: ComparedOption[] = [];
   for (const [index, option] of opened.entries()) {
     await advance(runtime, 'solving the options', index / opened.length, option.name);
     const design = designs[index] ?? null;
@@ -35,8 +34,12 @@ export async function compareOptions(
     sizes.push(sized ?? null);
     const column = design && new StagedColumn(sized?.design ?? design, option.file.severities ?? {}, seed, runtime);
     columns.push(column);
-    options.push(summaryOf(option, column, sized?.edits ?? null));
   }
+  const findings = columns.flatMap((column) => (column ? [column.solved.findings] : []));
+  const options = opened.map((option, index): ComparedOption => ({
+    ...summaryOf(option, columns[index] ?? null, sizes[index]?.edits ?? null),
+    ...shownFindings(columns[index]?.solved.findings ?? [], findings),
+  }));
 
   const loadDifferences = loadDifferencesOf(columns.map((column) => column?.solved.flows ?? null));
   const joined = (isComplete: boolean, costOverLoad: CostOverLoad | null = null): ComparedOptions => {
@@ -66,9 +69,13 @@ export async function compareOptions(
   return joined(true, await sizer?.costOverLoad(sizes, columns, criteria, runtime));
 }
 
-function summaryOf(option: OpenedOption, column: StagedColumn | null, edits: ComparedOption['edits']): ComparedOption {
+function summaryOf(
+  option: OpenedOption,
+  column: StagedColumn | null,
+  edits: ComparedOption['edits'],
+): Omit<ComparedOption, 'findings' | 'moreFindings'> {
   const { name, file, environment } = option;
-  const { overloads = [], assumed = [], defaults = [], findings = [], moreFindings = 0 } = column?.solved ?? {};
+  const { overloads = [], assumed = [], defaults = [] } = column?.solved ?? {};
   const errors = column ? [] : option.findings.filter(({ severity }) => severity === 'error').map(optionFinding);
-  return { name, file: file.uri, environment, errors, overloads, edits, assumed, defaults, findings, moreFindings };
+  return { name, file: file.uri, environment, errors, overloads, edits, assumed, defaults };
 }

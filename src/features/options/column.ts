@@ -3,7 +3,8 @@ import type { FlowWork } from '../../analysis/completion.js';
 import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
 import type { Sensitivity } from '../../analysis/origins/sensitivity.js';
 import type { DefaultValue, ExpectationResult, MetricValue } from '../../catalogue/contracts/metrics/results.js';
-import type { ComparedOption, CostCell, LoadLimitCell, PartsCell } from './comparison.js';
+import type { ComparedOption, ComponentCost, CostCell, LoadLimitCell, PartsCell } from './comparison.js';
+import type { ColumnFinding } from './findings.js';
 import type { FlowLoad } from './loads.js';
 
 /** A stage is undefined while it is pending. */
@@ -13,13 +14,17 @@ export interface Column {
   readonly simulated: SimulatedColumn | undefined;
 }
 
-export interface SolvedColumn extends Pick<ComparedOption, 'overloads' | 'assumed' | 'defaults' | 'findings' | 'moreFindings'>, PartsCell {
+export interface SolvedColumn extends Pick<ComparedOption, 'overloads' | 'assumed' | 'defaults'>, PartsCell {
   /** The reason why the solver has no results. */
   readonly error: string | null;
+  /** All errors and warnings, the most serious first. */
+  readonly findings: readonly ColumnFinding[];
   readonly flows: readonly FlowColumn[];
   /** The verdicts that formulas settle. */
   readonly verdicts: readonly KeyedVerdict[];
   readonly cost: CostCell | null;
+  /** The components with a complete price. */
+  readonly costs: readonly ComponentCost[];
   /** True when assumed values can change its latencies and loads, or its cost. */
   readonly isAssumed: { readonly load: boolean; readonly cost: boolean };
 }
@@ -30,8 +35,8 @@ export interface FlowColumn extends FlowLoad {
   readonly completion: MetricValue | null;
   /** True when it calls an external service without a `time`. */
   readonly lacksTime: boolean;
-  /** True when it calls a component in a region, whose outages its error budget then has. */
-  readonly isInRegion: boolean;
+  /** True when it calls components of its own, and none of them is in a region. */
+  readonly lacksRegion: boolean;
 }
 
 /** `key` is that of its criterion. A text is the reason why a run has no result. */

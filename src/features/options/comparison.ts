@@ -40,7 +40,7 @@ export interface ComparedOption {
   readonly assumed: readonly Assumption[];
   /** The speeds and sizes that are left to defaults, with their likely ranges. */
   readonly defaults: readonly RangedDefault[];
-  /** Its most serious errors and warnings, without failing expectations. */
+  /** Its most serious errors and warnings, without failing expectations and the reminders that all options have. */
   readonly findings: readonly OptionFinding[];
   /** The number of its other errors and warnings. */
   readonly moreFindings: number;
@@ -147,10 +147,17 @@ export interface CompletionCell extends MetricCell {
   readonly behind: readonly string[];
 }
 
+export interface ComponentCost {
+  readonly component: string;
+  readonly amount: number;
+}
+
 /** `metric` has US dollars a month, or `atLeast` when prices are missing. */
 export interface CostCell extends MetricCell {
   /** The component with the highest cost, and its largest line of the bill. */
-  readonly largest: { readonly component: string; readonly what: string | null; readonly amount: number } | null;
+  readonly largest: (ComponentCost & { readonly what: string | null }) | null;
+  /** Its component whose cost differs most between the options. */
+  readonly differing?: ComponentCost;
   /** The components without a price. */
   readonly unpriced: readonly string[];
 }
@@ -158,7 +165,7 @@ export interface CostCell extends MetricCell {
 export interface LoadLimitCell {
   /** Its `breach` has the bottleneck. */
   readonly limit: LoadLimit;
-  /** Requests per second of all flows at the limit. Null without a limit. */
+  /** Requests per second of all users at the limit. Null without a limit. */
   readonly rate: number | null;
   /** False when the limit rests on formulas that a simulation could overrule. */
   readonly isConfirmed: boolean;
@@ -169,16 +176,25 @@ export interface ErrorBudgetCell {
   readonly worst: BudgetRisk | null;
   /** The number of risks without a frequency or a run. */
   readonly uncounted: number;
+  /** True when the flow runs in no region, so that the budget has no outages of zones and regions. */
+  readonly lacksRegion: boolean;
 }
 
 export interface PartsCell {
   /** `machines` is null for a service without machines of its own. */
-  readonly parts: readonly { readonly component: string; readonly kind: string; readonly machines: number | null }[];
+  readonly parts: readonly {
+    readonly component: string;
+    readonly kind: string;
+    readonly machines: number | null;
+    readonly drawbacks: readonly Drawback[];
+  }[];
 }
+
+export type Drawback = 'self-hosted' | 'single' | 'spot' | 'early-acknowledgement' | 'at-most-once';
 
 /** Each option is sized for each load. */
 export interface CostOverLoad {
-  /** Requests per second of all flows at the load 1, which is the written load of the first option without errors. */
+  /** Requests per second of all users at the load 1, which is the written load of the first option without errors. */
   readonly rate: number;
   /** By option. Null for one with errors. */
   readonly curves: readonly (CostCurve | null)[];
@@ -191,6 +207,12 @@ export interface CostCurve {
   readonly points: readonly { readonly load: number; readonly cost: number }[];
   /** True when the costs lack prices. */
   readonly isLowerBound: boolean;
+  /** Set when it misses a requirement in a simulation, and so is never the cheapest. */
+  readonly isExcluded?: true;
+  /** A mechanism that the formulas of some costs ignore. */
+  readonly ignores?: string;
+  /** The first load that needs a higher `concurrency_limit`, which can be a quota of the provider. */
+  readonly raisedLimit?: { readonly load: number; readonly component: string };
   /** The first load that no sizes carry, with the overloaded resource or the failing expectation. */
   readonly end: { readonly load: number; readonly bottleneck: Resource | null; readonly expectation: string | null } | null;
 }

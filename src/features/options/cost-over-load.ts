@@ -49,14 +49,24 @@ export async function costOverLoadOf(rate: number, options: readonly (SizedOptio
       await sampleAt(Math.sqrt(below.load * above.load), below),
     );
   }
-  return { rate, curves: options.map((option, index) => option && curveOf(samples, index)), cheapest: rangesOf(samples) };
+  return {
+    rate,
+    curves: options.map((option, index) => option && { ...curveOf(samples, index), ...(!option.mayLead && { isExcluded: true }) }),
+    cheapest: rangesOf(samples),
+  };
 }
 
 function curveOf(samples: readonly Sample[], option: number): CostCurve {
   const own = samples.flatMap(({ load, sizings: { [option]: sizing } }) => (sizing ? { load, ...sizing } : []));
   const carried = own.filter(({ shortfall }) => !shortfall);
   const end = own.find(({ load }) => load > (carried.at(-1)?.load ?? 0));
+  const [raisedLimit] = carried.flatMap(({ load, changes }) =>
+    changes.flatMap(({ component, property }) => (property === 'concurrency_limit' ? { load, component } : [])),
+  );
+  const [ignores] = carried.flatMap((each) => each.ignores ?? []);
   return {
+    ...(ignores !== undefined && { ignores }),
+    ...(raisedLimit && { raisedLimit }),
     points: carried.map(({ load, cost }) => ({ load, cost })),
     isLowerBound: carried.some(({ lacksPrices }) => lacksPrices),
     end: end?.shortfall ? { load: end.load, ...end.shortfall } : null,

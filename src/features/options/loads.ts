@@ -1,6 +1,7 @@
 // The offered loads of options.
 import { compiledOf } from '../../analysis/compile.js';
 import { sumBy } from '../../base/index.js';
+import { viewAt } from '../../catalogue/contracts/view.js';
 import type { Architecture } from '../../model/index.js';
 import { extremeLoad } from '../../analysis/changing-load.js';
 import { solveCandidate } from '../../analysis/solve.js';
@@ -13,6 +14,7 @@ const TOLERANCE = 0.01;
 export interface FlowLoad extends OfferedLoad {
   readonly flow: string;
   readonly origin: string;
+  readonly isScheduled: boolean;
 }
 
 /** Users who wait for their answers count with the rate that instant answers allow, or without a pause with their throughput. */
@@ -22,13 +24,14 @@ export function loadsOf(design: Architecture): FlowLoad[] {
   const peaks = sourceRates(network, extremeLoad(network, Math.max));
   return design.flows.map(({ name: flow, origin }, index) => {
     const at = network.sources.findIndex(({ mix }) => mix.some((each) => each.flow === index));
+    const isScheduled = Boolean(viewAt(design, origin, 'schedule'));
     const source = network.sources[at];
     if (source?.load.type === 'closed' && mean(source.load.think) === 0) {
       const rate = solveCandidate(design).flows[flow]?.throughput?.value ?? 0;
-      return { flow, origin, mean: rate, peak: rate };
+      return { flow, origin, isScheduled, mean: rate, peak: rate };
     }
     const share = source?.mix.find((each) => each.flow === index)?.share ?? 0;
-    return { flow, origin, mean: share * (means[at] ?? 0), peak: share * (peaks[at] ?? 0) };
+    return { flow, origin, isScheduled, mean: share * (means[at] ?? 0), peak: share * (peaks[at] ?? 0) };
   });
 }
 
@@ -47,11 +50,21 @@ export function loadDifferencesOf(options: readonly (readonly FlowLoad[] | null)
     }),
   }));
   const hasOtherFlows = options.some((loads) => loads && loads.length < names.size);
-  const total = hasOtherFlows ? [{ flow: null, loads: options.map((loads) => loads && totalLoad(loads)) }] : [];
-  return [...byFlow, ...total].filter(({ loads }) =>
-    (['mean', 'peak'] as const).some((field) => {
-      const rates = loads.flatMap((each) => each?.[field] ?? []);
-      return Math.max(...rates) > Math.min(...rates) * (1 + TOLERANCE);
-    }),
-  );
+  // A schedule that only some options have, such as a poll, is their way to serve the same users.
+  const demands = options.map((loads) => loads && totalLoad(demandOf(loads)));
+  const total = hasOtherFlows && differ(demands) ? [{ flow: null, loads: options.map((loads) => loads && totalLoad(loads)) }] : [];
+  return [...byFlow, ...total].filter(({ loads }) => differ(loads));
+}
+
+/** The loads of users, or all loads of an option that has only schedules. */
+export function demandOf(loads: readonly FlowLoad[]): readonly FlowLoad[] {
+  const ofUsers = loads.filter(({ isScheduled }) => !isScheduled);
+  return ofUsers.length > 0 ? ofUsers : loads;
+}
+
+function differ(loads: readonly (OfferedLoad | null)[]): boolean {
+  return (['mean', 'peak'] as const).some((field) => {
+    const rates = loads.flatMap((each) => each?.[field] ?? []);
+    return Math.max(...rates) > Math.min(...rates) * (1 + TOLERANCE);
+  });
 }

@@ -24,6 +24,8 @@ interface RowRecipe<Value> {
   /** True while a pending verdict can still give a cell a handicap. */
   readonly isPending?: boolean;
   readonly hasOtherEvents?: boolean;
+  /** A handicap that a cell shows, and that does not keep it from leading. */
+  readonly tolerates?: Handicap;
 }
 
 export function known<Value extends object>(value: Value, handicap?: Handicap): Cell<Value> {
@@ -49,7 +51,8 @@ function orderOfCells<Value>(cells: readonly Cell<Value>[], { columns, hasOtherL
   const contenders = entries.flatMap(({ cell, column, option }): Contender | [] => {
     if (cell.state !== 'known') return [];
     const score = recipe.scoreOf(cell, column);
-    return score ? { sensitivity: sensitivityIn(column, recipe.key), ...score, option, handicap: cell.handicap } : [];
+    const handicap = cell.handicap === recipe.tolerates ? undefined : cell.handicap;
+    return score ? { sensitivity: sensitivityIn(column, recipe.key), ...score, option, handicap } : [];
   });
   return contenders.length < entries.length ? { type: 'open', reason: 'unknown' } : orderOf(recipe.metric, contenders, turnIn(columns));
 }

@@ -4,7 +4,7 @@ import { defersMore } from '../../analysis/completion.js';
 import type { FlowBudget } from '../../analysis/error-budget/flow-budget.js';
 import { comparedNumber } from '../../analysis/origins/differences.js';
 import type { Response } from '../../analysis/origins/sensitivity.js';
-import { groupBy, sumBy } from '../../base/index.js';
+import { groupBy, listed, sumBy } from '../../base/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { HIGHER_IS_BETTER, type Expectation } from '../../model/index.js';
 import { rowKey, type Column, type FlowColumn, type KeyedVerdict } from './column.js';
@@ -25,6 +25,9 @@ import { known, rowOf, type Score, type Table } from './row.js';
 const PENDING = { state: 'pending' } as const;
 /** A bill is a rough forecast of an invoice. Two bills have the same prices, so their difference is closer. */
 const PRICED = 'close';
+const NOTABLE_DOLLARS = 5;
+/** Seconds a year. The cells show no smaller difference. */
+const NOTABLE_DOWNTIME = 6;
 
 export function rowsOf(table: Table, criteria: readonly Criterion[]): OptionRow[] {
   const { columns } = table;
@@ -108,6 +111,8 @@ function verdictRow(table: Table, criterion: Criterion, criteria: readonly Crite
     key,
     metric,
     hasOtherEvents,
+    // A requirement on the answer is met by deferring work, too.
+    tolerates: 'defers',
     isPending: isCost && awaitsVerdicts(table, criteria),
     cellOf: (column, option) => {
       const use = uses[option];
@@ -161,7 +166,9 @@ function completionRow(table: Table, flow: string): OptionRow {
     cellOf: (column) => {
       const own = flowIn(column, flow);
       if (!own) return withoutFlow(flow);
-      const { awaited, deferred, behind } = own.work;
+      const { awaited, deferred, behind, polledBy } = own.work;
+      if (polledBy.length > 0)
+        return { state: 'unknown', reason: `${listed(polledBy)} does the rest of the work later, and the wait for a poll is not computed` };
       return own.completion
         ? known({ metric: own.completion, behind }, overloadAmong(column, [...awaited, ...deferred]))
         : withoutValue(column);
@@ -171,26 +178,38 @@ function completionRow(table: Table, flow: string): OptionRow {
   return { type: 'completion', flow, ...row };
 }
 
+function differingCost({ columns }: Table, { solved }: Column): Pick<CostCell, 'differing'> {
+  const spreads = solved.costs.map((own) => {
+    const amounts = columns.flatMap((each) =>
+      each ? (each.solved.costs.find(({ component }) => component === own.component)?.amount ?? 0) : [],
+    );
+    return { own, spread: Math.max(...amounts) - Math.min(...amounts) };
+  });
+  const [widest] = spreads.sort((a, b) => b.spread - a.spread);
+  return widest && widest.spread >= NOTABLE_DOLLARS ? { differing: widest.own } : {};
+}
+
 function costRow(table: Table, criteria: readonly Criterion[]): OptionRow {
   const row = rowOf<CostCell>(table, {
     key: rowKey('cost'),
     metric: 'cost',
     isPending: awaitsVerdicts(table, criteria),
-    cellOf: (column) => (column.solved.cost ? known(column.solved.cost, costHandicap(column, criteria)) : withoutValue(column)),
+    cellOf: (column) =>
+      column.solved.cost
+        ? known({ ...column.solved.cost, ...differingCost(table, column) }, costHandicap(column, criteria))
+        : withoutValue(column),
     scoreOf: ({ metric: { value, atLeast = 0, unit } }) => ({ value: value ?? atLeast, unit, accuracy: PRICED, ci: null }),
   });
   return { type: 'cost', ...row };
 }
 
 function loadLimitRow(table: Table, criteria: readonly Criterion[]): OptionRow {
-  // A limit ignores the expectations that fail already, so failing raises it.
-  const steady = criteria.filter(({ scenario }) => scenario === null);
   const row = rowOf<LoadLimitCell>(table, {
     key: rowKey('load-limit'),
     metric: 'capacity',
     cellOf: (column) => {
       if (column.solved.error !== null || column.solved.flows.length === 0) return withoutValue(column);
-      return column.simulated?.limit ? known(column.simulated.limit, failsAny(column, steady) ? 'fails' : undefined) : PENDING;
+      return column.simulated?.limit ? known(column.simulated.limit, failsAny(column, criteria) ? 'fails' : undefined) : PENDING;
     },
     scoreOf: ({ limit: { load, isLowerBound, failure, unknown } }) => {
       const value = load ?? MOST_LOAD;
@@ -203,7 +222,7 @@ function loadLimitRow(table: Table, criteria: readonly Criterion[]): OptionRow {
 }
 
 function errorBudgetRow(table: Table, flow: string): OptionRow {
-  const hasRegions = table.columns.some((column) => flowIn(column, flow)?.isInRegion);
+  const hasRegions = table.columns.some((column) => flowIn(column, flow)?.lacksRegion === false);
   const row = rowOf<ErrorBudgetCell>(table, {
     key: flow,
     metric: 'downtime',
@@ -214,13 +233,18 @@ function errorBudgetRow(table: Table, flow: string): OptionRow {
       const budget = column.simulated.budgets.find((each) => each.flow === flow);
       if (!budget) return withoutValue(column);
       const uncounted = budget.risks.filter(({ secondsPerYear, problem }) => secondsPerYear === null || problem !== undefined).length;
-      const lacksRisks = uncounted > 0 || (hasRegions && !own.isInRegion);
+      const { lacksRegion } = own;
+      const lacksRisks = uncounted > 0 || (hasRegions && lacksRegion);
       // The budget has only the failures that a request sees.
-      return known({ budget, worst: budget.risks[0] ?? null, uncounted }, lacksRisks ? 'uncounted' : latencyHandicap(table, column, flow));
+      return known(
+        { budget, worst: budget.risks.find(({ secondsPerYear }) => secondsPerYear !== null) ?? null, uncounted, lacksRegion },
+        lacksRisks ? 'uncounted' : latencyHandicap(table, column, flow),
+      );
     },
     scoreOf: ({ budget }) => {
       const value = budget.secondsPerYear;
-      return { value, unit: 's', accuracy: 'fair', ci: null, sensitivity: { usual: value, responses: frequencyResponses(budget) } };
+      const ci = [value - NOTABLE_DOWNTIME / 2, value + NOTABLE_DOWNTIME / 2] as const;
+      return { value, unit: 's', accuracy: 'fair', ci, sensitivity: { usual: value, responses: frequencyResponses(budget) } };
     },
   });
   return { type: 'error-budget', flow, ...row };

@@ -1,13 +1,11 @@
-// Sizes an option for a load. The sizer only raises sizes, so it also starts from the smallest machines that the kinds allow.
+// Sizes an option for a load.
 import { atLoad } from '../../analysis/capacity/at-load.js';
 import { Draft, valueOf, type SizeChange } from '../../analysis/sizer/draft.js';
 import { isDeepEqual } from '../../base/index.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import { inOwnSpelling, writtenAs, type Architecture } from '../../model/index.js';
-import { changesOf } from '../edits/design-text.js';
+import { inOwnSpelling, writtenAs, type Architecture, type Scenario } from '../../model/index.js';
 import { sized } from '../edits/sized.js';
-import { variablesOf } from '../edits/variables.js';
 import type { CostCurve, SizeEdit } from './comparison.js';
 import { lastingOverloads } from './solved-column.js';
 
@@ -16,6 +14,8 @@ export interface Sizing {
   /** US dollars a month. */
   readonly cost: number;
   readonly lacksPrices: boolean;
+  /** A mechanism that the formulas of the cost ignore. */
+  readonly ignores: string | null;
   /** Null when the sizes carry the load. */
   readonly shortfall: Omit<NonNullable<CostCurve['end']>, 'load'> | null;
 }
@@ -24,12 +24,8 @@ export interface Sizing {
 export function sizingOf(written: Architecture, load: number, headroom: number): Sizing {
   // A limit on a cost or a throughput is for the written load, and no size helps it.
   const expectations = written.expectations.filter(({ metric }) => !/^(?:cost\w*|throughput|goodput)$/.test(metric));
-  const design = { ...written, expectations };
-  const start = new Draft(atLoad(design, load * headroom));
-  const raised = grown(start);
-  const smallest = smallestSizes(start);
-  const refitted = smallest.length > 0 ? grown(start.with(smallest)) : raised;
-  const chosen = refitted.cost() < raised.cost() && isNoWorse(refitted, raised) ? refitted : raised;
+  const design = { ...written, expectations, scenarios: written.scenarios.map((each) => withStatedRates(each, load)) };
+  const chosen = sized(atLoad(design, load * headroom), () => true, new SkippedCandidates(), { shrinks: true });
   const draft = headroom === 1 ? chosen : new Draft(atLoad(design, load), chosen.changes);
   const results = draft.solved();
   const [bottleneck = null] = lastingOverloads(draft.design, results);
@@ -45,8 +41,17 @@ export function sizingOf(written: Architecture, load: number, headroom: number):
     }),
     cost: draft.cost(),
     lacksPrices: typeof results.whole.cost?.value !== 'number',
+    ignores: results.whole.cost?.ignores ?? null,
     shortfall: bottleneck || expectation !== null || results.error !== undefined ? { bottleneck, expectation } : null,
   };
+}
+
+/** A surge to a stated rate keeps that rate at another load, and ends where the load is as high. */
+function withStatedRates(scenario: Scenario, load: number): Scenario {
+  const events = scenario.events.map((event) =>
+    event.level === undefined || event.amount === null ? event : { ...event, amount: Math.max(1, event.amount / load) },
+  );
+  return load === 1 ? scenario : { ...scenario, events };
 }
 
 /** The design with other sizes, and the edits that give its text those sizes. */
@@ -60,30 +65,4 @@ export function withSizes(written: Architecture, { changes }: Sizing): { design:
     return { component: id, property, from: before ? (before.aliasText ?? inOwnSpelling(component, name, before.text)[1]) : null, to };
   });
   return { design: draft.design, edits };
-}
-
-function grown(start: Draft): Draft {
-  return start.with(sized(start.design, () => true, new SkippedCandidates()).changes);
-}
-
-/** Pools and machine types may shrink. The copies and the shards of data stay. */
-function smallestSizes({ design, solved }: Draft): SizeChange[] {
-  const assignments = variablesOf(design, solved())
-    .filter(({ name, isPool, written }) => written > 0 && (isPool ?? name === 'instance'))
-    .flatMap(({ components, sizes: [least] }) =>
-      components
-        .flatMap((id) => componentAt(design, id) ?? [])
-        .flatMap((component) => least?.settings.map((setting) => ({ ...setting, component })) ?? []),
-    );
-  return changesOf(assignments).filter((each) => each.change === 'set');
-}
-
-function isNoWorse(draft: Draft, other: Draft): boolean {
-  const overloads = ({ design, solved }: Draft): number => lastingOverloads(design, solved()).length;
-  const before = other.solved().expectations;
-  return (
-    overloads(draft) <= overloads(other) &&
-    (draft.solved().whole.cost?.value !== null || other.solved().whole.cost?.value === null) &&
-    draft.solved().expectations.every(({ passed }, index) => passed === true || passed === before[index]?.passed)
-  );
 }

@@ -6,7 +6,6 @@ import { overloadInRuns } from '../../analysis/schedules/needs.js';
 import { hasLastingPeak, solveCandidate } from '../../analysis/solve.js';
 import { wantsSimulation } from '../../analysis/verdict/wanted.js';
 import { assumptionsBehind, assumptionsOf } from '../../catalogue/contracts/assumptions.js';
-import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import type { Resource } from '../../catalogue/contracts/metrics/resource.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { regionOf } from '../../catalogue/contracts/primitives/network-distance.js';
@@ -14,16 +13,14 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import { guessesIn } from '../../catalogue/kinds/default-values.js';
 import { isKind, property, type Architecture, type Finding } from '../../model/index.js';
 import { lastingPeak } from '../../queueing/network/index.js';
-import { bySeverity } from '../checks/index.js';
 import type { FlowColumn, SolvedColumn } from './column.js';
-import type { CostCell, OptionFinding } from './comparison.js';
+import type { CostCell } from './comparison.js';
 import { statementsOf } from './criteria.js';
+import { columnFindings } from './findings.js';
 import { loadsOf } from './loads.js';
-
-const SHOWN_FINDINGS = 3;
+import { partsOf } from './parts.js';
 
 export function solvedColumnOf(design: Architecture, solved: Results, findings: readonly Finding[]): SolvedColumn {
-  const serious = bySeverity(findings.filter(({ severity }) => severity === 'error' || severity === 'warning'));
   const results = withLikelyRanges(design, solved);
   return {
     error: results.error ?? null,
@@ -33,9 +30,15 @@ export function solvedColumnOf(design: Architecture, solved: Results, findings: 
       return result && !wantsSimulation(result, 'undecided') ? { key, result } : [];
     }),
     cost: costCellOf(results),
-    parts: design.components
-      .filter((each) => isKind(each, 'placed') || isKind(each, 'external_service'))
-      .map((each) => ({ component: each.id, kind: each.kind, machines: deploymentOf(design, each).machines })),
+    costs: Object.entries(results.components).flatMap(
+      ([
+        component,
+        {
+          metrics: { cost },
+        },
+      ]) => (typeof cost?.value === 'number' ? { component, amount: cost.value } : []),
+    ),
+    parts: partsOf(design),
     overloads: lastingOverloads(design, solved),
     assumed: assumptionsOf(design),
     isAssumed: { load: assumptionsBehind(design, null).length > 0, cost: assumptionsBehind(design, null, true).length > 0 },
@@ -43,13 +46,8 @@ export function solvedColumnOf(design: Architecture, solved: Results, findings: 
       const { centre: _, ...rest } = guess;
       return rest;
     }),
-    findings: serious.slice(0, SHOWN_FINDINGS).map(optionFinding),
-    moreFindings: Math.max(0, serious.length - SHOWN_FINDINGS),
+    findings: columnFindings(findings),
   };
-}
-
-export function optionFinding({ code, severity, message, source }: Finding): OptionFinding {
-  return { code, severity, message, source };
 }
 
 /** The overloads at the highest load that lasts, or else during a scheduled run. */
@@ -75,7 +73,7 @@ function flowsOf(design: Architecture, results: Results): FlowColumn[] {
       latency: results.flows[flow.name]?.p99 ?? null,
       completion: completions.get(flow.name) ?? null,
       lacksTime: callees.some((each) => isKind(each, 'external_service') && property(each, 'time') === undefined),
-      isInRegion: callees.some((each) => regionOf(design, each)),
+      lacksRegion: callees.some((each) => isKind(each, 'placed')) && !callees.some((each) => regionOf(design, each)),
     };
   });
 }

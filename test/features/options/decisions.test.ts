@@ -9,7 +9,7 @@ import { DECISIONS } from './decisions.js';
 
 const ORDERS = {
   compute: { expectation: { best: [0] }, cost: { reason: 'overloaded' } },
-  capture: { expectation: { reason: 'defers' }, scenario: { best: [0, 2] }, completion: { best: [2, 3] } },
+  capture: { expectation: { best: [0] }, 'load-limit': { best: [2] }, scenario: { best: [0, 2] }, completion: { best: [2, 3] } },
   sync: { latency: { reason: 'defers' }, completion: { type: 'same' }, cost: { type: 'same' } },
   workflow: { latency: { type: 'depends' }, 'load-limit': { type: 'depends' }, cost: { best: [0] }, 'error-budget': { best: [0] } },
   disks: { cost: { best: [3] } },

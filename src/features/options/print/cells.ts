@@ -1,7 +1,7 @@
 // The words of the cells of a comparison.
 import { MOST_LOAD } from '../../../analysis/capacity/load-limit.js';
 import { minutesText, riskName } from '../../../analysis/error-budget/risk-text.js';
-import { counted, shortList } from '../../../base/index.js';
+import { counted, groupBy, shortList } from '../../../base/index.js';
 import type { MetricValue, Unit } from '../../../catalogue/contracts/metrics/results.js';
 import { likelyText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { OMISSIONS, omissionText } from '../../../catalogue/contracts/scenarios/caveat-text.js';
@@ -14,6 +14,7 @@ import type {
   Cell,
   CompletionCell,
   CostCell,
+  Drawback,
   ErrorBudgetCell,
   Handicap,
   Lack,
@@ -65,6 +66,11 @@ export function unquoted(sentence: string): string {
   return sentenceText(undefined, sentence);
 }
 
+/** Also removes the clauses that tell the author which text to write. The reader of a document does not have that text. */
+export function withoutAdvice(sentence: string): string {
+  return unquoted(sentence.replace(/[;:] (?:write|set|add|use|give) [^;`]*`[^;]*/g, ''));
+}
+
 export function rateText(perSecond: number): string {
   return formatQuantity(perSecond, 'rate', 3);
 }
@@ -91,7 +97,7 @@ function wordsOf<Value>(cell: Cell<Value>, known: (value: Value) => CellWords): 
     case 'not-applicable':
       return { text: 'does not apply', details: [lackText(cell.lacks)], tone: 'detail' };
     case 'unknown':
-      return { text: 'not known', details: [], tone: 'warning', remark: unquoted(cell.reason) };
+      return { text: 'not known', details: [], tone: 'warning', remark: withoutAdvice(cell.reason) };
   }
 }
 
@@ -128,12 +134,14 @@ function verdictWords({ result }: VerdictCell): CellWords {
     text: `${mark(result)} ${value === null && !unbounded ? verdict(result) : outcomeText(result)}`,
     details: [...likelyLines(result), ...(holdsIfUp ? [ifUpText(holdsIfUp)] : []), ...(isChancePass(result) ? ['perhaps by chance'] : [])],
     tone: passed === null ? 'warning' : passed ? 'good' : 'bad',
-    ...(remark !== '' && { remark: unquoted(remark) }),
+    ...(remark !== '' && { remark: withoutAdvice(remark) }),
     figure: figureOf(result),
   };
 }
 
 function metricWords(metric: MetricValue): CellWords {
+  if (metric.value === null && metric.lacks === 'simulation' && metric.atLeast === undefined)
+    return { text: 'not known', details: [], tone: 'warning', remark: 'no formula gives the value', figure: figureOf(metric) };
   const { value, half } = measuredBriefly(metric);
   return {
     text: half === null ? value : `${value} ± ${half}`,
@@ -148,13 +156,14 @@ function completionWords({ metric, behind }: CompletionCell): CellWords {
   return behind.length === 0 ? words : { ...words, details: [...words.details, `through ${shortList(behind, 2)}`] };
 }
 
-function costWords({ metric, largest, unpriced }: CostCell): CellWords {
+function costWords({ metric, largest, differing, unpriced }: CostCell): CellWords {
   const words = metricWords(metric);
   return {
     ...words,
     details: [
       ...words.details,
       ...(largest ? [`${largest.component}: ${formatDollars(largest.amount)}`] : []),
+      ...(differing && differing.component !== largest?.component ? [`${differing.component}: ${formatDollars(differing.amount)}`] : []),
       ...(unpriced.length > 0 ? [`no price for ${shortList(unpriced, 2)}`] : []),
     ],
   };
@@ -187,27 +196,47 @@ function factorText(load: number): string {
 /** Below this, the minutes of a year are too many to read. */
 const LOW_AVAILABILITY = 0.9;
 
-function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst, uncounted }: ErrorBudgetCell): CellWords {
+function budgetWords({ budget: { secondsPerYear, range, risks, ceiling }, worst, uncounted, lacksRegion }: ErrorBudgetCell): CellWords {
   const figure: Figure = { value: secondsPerYear, unit: 's', likely: range };
   if (worst?.type === 'steady' && ceiling < LOW_AVAILABILITY)
     return { text: `${formatQuantity(1 - ceiling, 'percent', 2)} of the year`, details: [riskName(worst)], tone: 'bad', figure };
   const missing = risks.filter((risk) => risk.secondsPerYear === null).map((risk) => riskName(risk));
   const remark = missing.length > 0 ? `the figure lacks ${shortList(missing, 3)}` : 'some outages are estimated without a simulation';
   const [low, high] = [minutesText(range[0]), minutesText(range[1])];
+  const partial = worst === null ? 'none from lost machines' : `at least ${minutesText(secondsPerYear)}`;
   return {
-    text: minutesText(secondsPerYear),
+    text: lacksRegion ? partial : minutesText(secondsPerYear),
     details: [
       ...(low === high ? [] : [`likely ${low.replace(' min', '')} to ${high}`]),
       ...(worst ? [worst.type === 'zone' || worst.type === 'region' ? `${worst.type} outage` : riskName(worst)] : []),
+      ...(lacksRegion ? ['without zone and region outages'] : []),
     ],
     ...(uncounted > 0 && { remark }),
     figure,
   };
 }
 
+const DRAWBACKS: Readonly<Record<Drawback, (names: string) => string>> = {
+  'self-hosted': (names) => `the team operates ${names} itself`,
+  single: (names) => `there is only one instance of ${names}`,
+  spot: (names) => `the provider can interrupt the Spot instances of ${names}`,
+  'early-acknowledgement': (names) => `a failover of ${names} can lose accepted messages`,
+  'at-most-once': (names) => `a message of ${names} is lost when its consumer fails`,
+};
+
 function partsWords({ parts }: PartsCell): CellWords {
   const machines = Math.round(parts.reduce((sum, part) => sum + (part.machines ?? 0), 0));
+  const all = parts.flatMap(({ component, drawbacks }) => drawbacks.map((drawback) => ({ component, drawback })));
+  const remarks = [...groupBy(all, ({ drawback }) => drawback)].map(([drawback, own]) =>
+    DRAWBACKS[drawback](
+      shortList(
+        own.map(({ component }) => component),
+        3,
+      ),
+    ),
+  );
   return {
+    ...(remarks.length > 0 && { remark: remarks.join('; ') }),
     text: String(parts.length),
     details: [machines === 0 ? 'no instances' : counted(machines, 'instance')],
     figure: { value: parts.length, unit: '1' },

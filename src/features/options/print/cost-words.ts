@@ -2,7 +2,7 @@
 import { listed } from '../../../base/index.js';
 import { formatDollars } from '../../../model/index.js';
 import type { CostCurve, CostOverLoad } from '../comparison.js';
-import { rateText } from './cells.js';
+import { rateText, unquoted } from './cells.js';
 
 export interface CostWords {
   readonly title: string;
@@ -21,9 +21,13 @@ export function costWords(chart: CostOverLoad, names: readonly string[]): CostWo
   return {
     title: 'Monthly cost over load',
     sentences: [
-      'Each option is sized for each load.',
+      'Each option is sized for each load, also beyond its highest load in the table.',
       ...cheapestSentences(chart, names),
+      ...shown.flatMap(({ name, ignores }) => (ignores === undefined ? [] : [`The cost of ${name} ignores ${unquoted(ignores)}.`])),
       ...shown.flatMap(({ name, end }) => (end ? [`No size of ${name} was found for ${rateText(end.load * rate)}${endText(end)}.`] : [])),
+      ...shown.flatMap(({ name, raisedLimit: raised }) =>
+        raised ? [`At ${rateText(raised.load * rate)} and above, ${name} needs a higher concurrency limit for ${raised.component}.`] : [],
+      ),
       ...(unpriced.length > 0 ? [`Some prices of ${listed(unpriced)} are missing, so the real cost is higher.`] : []),
     ],
     head: ['Load', ...shown.map(({ name }) => name)],
@@ -46,10 +50,13 @@ function endText({ bottleneck, expectation }: NonNullable<CostCurve['end']>): st
   return bottleneck ? `: ${bottleneck.name} is overloaded` : '';
 }
 
-function cheapestSentences({ cheapest, rate }: CostOverLoad, names: readonly string[]): string[] {
+function cheapestSentences({ cheapest, rate, curves }: CostOverLoad, names: readonly string[]): string[] {
   const ranges = cheapest.map(({ from, until, option }, index) => {
     const name = option === null ? 'not known' : (names[option] ?? '');
     return `${name} ${index === 0 ? `from ${rateText(from * rate)}` : 'from there'} to ${index < cheapest.length - 1 ? 'about ' : ''}${rateText(until * rate)}`;
   });
-  return ranges.length === 0 ? [] : [`The cheapest is ${ranges.join(', then ')}.`];
+  const excluded = names.filter((_, option) => curves[option]?.isExcluded);
+  const opening =
+    excluded.length === 0 ? 'The' : `Without ${listed(excluded)}, which ${excluded.length > 1 ? 'miss' : 'misses'} a requirement, the`;
+  return ranges.length === 0 ? [] : [`${opening} cheapest is ${ranges.join(', then ')}.`];
 }

@@ -4,7 +4,7 @@ import type { Assumption } from '../../../catalogue/contracts/assumptions.js';
 import { likelyText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { defaultName } from '../../../catalogue/contracts/scenarios/expectation-text.js';
 import type { ComparedOption, LoadDifference, OptionComparison, OptionRow } from '../comparison.js';
-import { cellsOf, rateText, unquoted, type CellWords } from './cells.js';
+import { cellsOf, rateText, unquoted, withoutAdvice, type CellWords } from './cells.js';
 import { costWords, type CostWords } from './cost-words.js';
 import { byOptions, defaultText, rowNotes } from './notes.js';
 
@@ -144,9 +144,9 @@ function factsOf({ edits, findings, moreFindings }: ComparedOption): string[] {
   return [
     ...(sizes.length > 0 ? [`Sized for the load: ${listed(sizes)}.`] : []),
     ...findings.map(
-      ({ severity, message }) => `${severity === 'error' ? 'Problem' : 'Warning'}: ${unquoted(message).replace(/\.?$/, '.')}`,
+      ({ severity, message }) => `${severity === 'error' ? 'Problem' : 'Warning'}: ${withoutAdvice(message).replace(/\.?$/, '.')}`,
     ),
-    ...(moreFindings > 0 ? [`${counted(moreFindings, 'more warning')}.`] : []),
+    ...(findings.length > 0 && moreFindings > 0 ? [`${counted(moreFindings, 'more warning')}.`] : []),
   ];
 }
 

@@ -18,7 +18,7 @@ const OPEN: Readonly<Record<Extract<RowOrder, { type: 'open' }>['reason'], strin
   assumed: 'the difference rests on assumed values',
   frequencies: 'the order depends on how often machines, zones and regions fail',
   ranges: 'the difference rests on values that were not measured',
-  unknown: 'not all values are known over the likely ranges',
+  unknown: 'a value is missing, or too uncertain for its difference',
 };
 
 /** The sentences about one row: its order first, then the remarks of its cells. */

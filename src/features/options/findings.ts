@@ -1,0 +1,37 @@
+// The findings that help to choose between options.
+import type { Finding } from '../../model/index.js';
+import { bySeverity } from '../checks/index.js';
+import type { ComparedOption, OptionFinding } from './comparison.js';
+
+const SHOWN_FINDINGS = 3;
+
+export interface ColumnFinding extends OptionFinding {
+  /** Equal for the findings of one rule about one component. */
+  readonly key: string;
+  readonly isReminder: boolean;
+}
+
+export function optionFinding({ code, severity, message, source }: OptionFinding): OptionFinding {
+  return { code, severity, message, source };
+}
+
+export function columnFindings(findings: readonly Finding[]): ColumnFinding[] {
+  return bySeverity(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).map((each) => ({
+    ...optionFinding(each),
+    key: `${each.code} ${each.component ?? ''}`,
+    isReminder: each.reminder === true,
+  }));
+}
+
+/** Errors come first, and then the warnings that another option does not have. A reminder that all options have is only counted. */
+export function shownFindings(
+  own: readonly ColumnFinding[],
+  options: readonly (readonly ColumnFinding[])[],
+): Pick<ComparedOption, 'findings' | 'moreFindings'> {
+  const keys = options.map((findings) => new Set(findings.map(({ key }) => key)));
+  const isCommon = ({ key, severity }: ColumnFinding): boolean => severity !== 'error' && keys.every((each) => each.has(key));
+  const findings = [...own.filter((each) => !isCommon(each)), ...own.filter((each) => isCommon(each) && !each.isReminder)]
+    .slice(0, SHOWN_FINDINGS)
+    .map(optionFinding);
+  return { findings, moreFindings: own.length - findings.length };
+}

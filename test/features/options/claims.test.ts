@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { open } from '../../../src/api/open.js';
+import type { OptionComparison } from '../../../src/features/options/comparison.js';
+import { partsOf } from '../../../src/features/options/parts.js';
+import { cellsOf } from '../../../src/features/options/print/cells.js';
+import { optionsDocument } from '../../../src/features/options/print/document.js';
+import { sizingOf } from '../../../src/features/options/sizing.js';
+import { compared, row, server } from './compared.js';
+
+const documentOf = (comparison: OptionComparison) => optionsDocument(comparison, String);
+const design = async (text: string) => (await open({ uri: 'file:///a.arch', text })).architecture!;
+
+test('a poll is no other load, and its work is not done with the answer', async () => {
+  const base = `users u { rate: 0.4/s }  app_server api { time: 10ms }  external_service smtp { time: 100ms }
+    dataset mails { objects: 1k  record_size: 1KB }  sql_database db { holds: mails  time: 1ms }
+    flow f { u -> api -> db: write { record: mails, insert: on }`;
+  const polled = `${base} }  schedule tick { every: 1s }
+    flow send { tick -> api -> db: read { record: mails, pending: on }  api -> smtp  api -> db: write { record: mails } }`;
+  const comparison = await compared({ polled, direct: `${base}  api -> smtp }` });
+  expect(comparison.loadDifferences).toEqual([]);
+  expect(row(comparison, 'latency').cells[0]).toMatchObject({ handicap: 'defers' });
+  expect(row(comparison, 'completion').cells).toMatchObject([{ state: 'unknown' }, { state: 'known' }]);
+});
+
+test('a downtime without a region says which outages it lacks', async () => {
+  const comparison = await compared({ a: server('time: 10ms  managed: on'), b: server('time: 10ms') });
+  const [a, b] = cellsOf(row(comparison, 'error-budget'));
+  expect(a).toMatchObject({ text: 'none from lost machines', details: ['without zone and region outages'] });
+  expect(b?.text).toMatch(/^at least \d/);
+});
+
+test('a third of a second a year is no lead', async () => {
+  const bought = (uptime: string) => `users u { rate: 5/s }  external_service s { time: 5ms  availability: ${uptime} }  flow f { u -> s }`;
+  expect(row(await compared({ a: bought('99.999999%'), b: bought('100%') }, {}, {}), 'error-budget').order).toEqual({ type: 'same' });
+});
+
+test('findings and costs show the differences, without advice on the language', async () => {
+  const using = (operation: string, replicas: number) => `users u { rate: 500/s }
+    region r "us-east-1" { load_balancer lb  app_server api { replicas: ${replicas}  time: 1ms }  sql_database db { time: 1ms } }
+    flow f { u -> lb -> api -> db: ${operation} }`;
+  const comparison = await compared({ a: using('write', 2), b: using('read', 3) });
+  const facts = documentOf(comparison).facts.flat().join('\n');
+  expect(facts).toContain('if its writes add records');
+  expect(facts).not.toMatch(/insert|TLS/);
+  expect(cellsOf(row(comparison, 'cost'))[0]?.details).toEqual([expect.stringMatching(/^db: /), 'api: $72']);
+});
+
+test('parts have their drawbacks', async () => {
+  const text = `users u { rate: 5/s }  region r "us-east-1" {
+    app_server api { spot: on }  document_database db { engine: mongodb  managed: off }
+    message_queue a { engine: redis  replicas: 2  delivery: at_most_once }  message_queue b { engine: sqs }  message_queue c }
+    flow f { u -> a: publish ~> api -> db: read  u -> b: publish  u -> c: publish }`;
+  expect(partsOf(await design(text)).map(({ drawbacks }) => drawbacks)).toEqual([
+    ['single', 'spot'],
+    ['self-hosted'],
+    ['early-acknowledgement', 'at-most-once'],
+    [],
+    [],
+  ]);
+});
+
+test('sizes for ten times the load are those of a text with that load, also with a surge to a rate', async () => {
+  const rush = 'scenario rush { duration: 60s  at 10s: surge u to 200/s for 30s  expect availability(f) > 99% }';
+  const at = async (rate: number, load: number) => sizingOf(await design(server('time: 100ms', rush, rate)), load, 1).changes;
+  expect(await at(5, 10)).toEqual(await at(50, 1));
+});
+
+test('the cost over load names the option that it leaves out', async () => {
+  const down = 'scenario down { duration: 20s  at 5s: fail api.replica(1)  expect availability(f) > 99% }';
+  const a = `users u { rate: 5/s }  external_service s { time: 5ms  cost: $900/mo }  flow f { u -> s }`;
+  const comparison = await compared({ a, b: server('time: 1ms  replicas: 1', down) }, { size: true }, {});
+  expect(documentOf(comparison).cost?.sentences[1]).toMatch(/^Without b, which misses a requirement, the cheapest is a /);
+});
