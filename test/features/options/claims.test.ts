@@ -35,10 +35,10 @@ test('a third of a second a year is no lead', async () => {
 });
 
 test('findings and costs show the differences, without advice on the language', async () => {
-  const using = (operation: string, replicas: number) => `users u { rate: 500/s }
-    region r "us-east-1" { load_balancer lb  app_server api { replicas: ${replicas}  time: 1ms }  sql_database db { time: 1ms } }
+  const using = (operation: string, cost: string) => `users u { rate: 500/s }
+    region r "us-east-1" { load_balancer lb  app_server api { cost: ${cost}  time: 1ms }  sql_database db { time: 1ms } }
     flow f { u -> lb -> api -> db: ${operation} }`;
-  const comparison = await compared({ a: using('write { size: 2KB }', 2), b: using('read', 20) });
+  const comparison = await compared({ a: using('write { size: 2KB }', '$72/mo'), b: using('read', '$900/mo') });
   const facts = documentOf(comparison).facts.flat().join('\n');
   expect(facts).toContain('if its writes add records');
   expect(facts).not.toMatch(/insert|TLS/);
