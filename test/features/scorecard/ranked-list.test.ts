@@ -87,6 +87,10 @@ test('a risk, a trial, a scenario and a weakness with one mechanism are one row'
     mechanism: 'no-reserve',
     trigger: { ...storm.trigger, faults: ['fail api.replica(1)'] },
   });
+  const remedies = [{ title: 'Stop retrying', price: 0, remarks: [], replacements: [] }];
+  expect(withWeaknesses(card, { weaknesses: [{ ...storm, remedies }], search }).risks[0]?.fix?.remarks).toEqual([
+    'not tested against the scenario `stalls`',
+  ]);
   expect(withWeaknesses(card, { weaknesses: [storm, reserve], search }).risks).toMatchObject([
     { title: 'Retry storm at `api`', scenarios: ['stalls'] },
     { title: 'A lost machine of `api`', scenarios: ['dies'], secondsPerYear: 660 },

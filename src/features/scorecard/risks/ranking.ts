@@ -65,8 +65,16 @@ function joined(first: RankedRisk, second: RankedRisk): RankedRisk {
     scenarios: both('scenarios'),
     cause: first.cause ?? second.cause ?? (second.class === 'advice' ? second.title : null),
     replay: first.replay ?? second.replay,
-    fix: [first.fix, second.fix].find((fix) => fix?.isTested) ?? first.fix ?? second.fix,
+    fix: sharedFix(first, second),
   };
+}
+
+/** A scenario can have other faults and stricter limits than the weakness whose row it joins. */
+function sharedFix(first: RankedRisk, second: RankedRisk): RankedRisk['fix'] {
+  const { fix } = first;
+  if (!fix?.isTested) return second.fix?.isTested ? second.fix : (fix ?? second.fix);
+  const untested = isWeakness(first) && second.fix?.title !== fix.title ? second.scenarios : [];
+  return { ...fix, remarks: [...fix.remarks, ...untested.map((name) => `not tested against the scenario \`${name}\``)] };
 }
 
 /** A risk without a frequency ranks as if it came once a year. A failing scenario is a stated requirement, and ranks as a lasting outage. */
