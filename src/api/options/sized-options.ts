@@ -5,7 +5,7 @@ import type { Column } from '../../features/options/column.js';
 import type { CostOverLoad } from '../../features/options/comparison.js';
 import { costOverLoadOf } from '../../features/options/cost-over-load.js';
 import type { Criterion } from '../../features/options/criteria.js';
-import { demandOf, totalLoad } from '../../features/options/loads.js';
+import { userLoadsOf, totalLoad } from '../../features/options/loads.js';
 import { failsAny } from '../../features/options/rows.js';
 import { sizingOf, withSizes, type Sizing } from '../../features/options/sizing.js';
 import type { Architecture } from '../../model/index.js';
@@ -54,7 +54,7 @@ export async function costOverLoad(
   criteria: readonly Criterion[],
   runtime: Runtime,
 ): Promise<CostOverLoad | null> {
-  const rates = columns.map((column) => totalLoad(demandOf(column?.solved.flows ?? [])).mean);
+  const rates = columns.map((column) => totalLoad(userLoadsOf(column?.solved.flows ?? [])).mean);
   const rate = rates.find((each) => each > 0);
   if (rate === undefined) return null;
   const scenarios = criteria.filter(({ scenario }) => scenario !== null);

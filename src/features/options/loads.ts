@@ -51,13 +51,13 @@ export function loadDifferencesOf(options: readonly (readonly FlowLoad[] | null)
   }));
   const hasOtherFlows = options.some((loads) => loads && loads.length < names.size);
   // A schedule that only some options have, such as a poll, is their way to serve the same users.
-  const demands = options.map((loads) => loads && totalLoad(demandOf(loads)));
+  const demands = options.map((loads) => loads && totalLoad(userLoadsOf(loads)));
   const total = hasOtherFlows && differ(demands) ? [{ flow: null, loads: options.map((loads) => loads && totalLoad(loads)) }] : [];
   return [...byFlow, ...total].filter(({ loads }) => differ(loads));
 }
 
 /** The loads of users, or all loads of an option that has only schedules. */
-export function demandOf(loads: readonly FlowLoad[]): readonly FlowLoad[] {
+export function userLoadsOf(loads: readonly FlowLoad[]): readonly FlowLoad[] {
   const ofUsers = loads.filter(({ isScheduled }) => !isScheduled);
   return ofUsers.length > 0 ? ofUsers : loads;
 }

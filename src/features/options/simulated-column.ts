@@ -10,7 +10,7 @@ import { measure, type Measured } from '../scorecard/measure.js';
 import { baselineOf, type Simulate } from '../scorecard/runs.js';
 import type { KeyedVerdict, SimulatedColumn } from './column.js';
 import { statementsOf } from './criteria.js';
-import { demandOf, loadsOf, totalLoad } from './loads.js';
+import { userLoadsOf, loadsOf, totalLoad } from './loads.js';
 
 /** `onStep` gets the progress from 0 to 1, and the column whenever it has more values. */
 export async function simulatedColumnOf(
@@ -45,6 +45,6 @@ function withoutBudgets({ baseline, scenarios, limit, isLimitConfirmed }: Measur
     if (result) return { key, result };
     return limit ? { key, result: outcome?.problem ?? results.error ?? 'the run has no result' } : [];
   });
-  const rate = typeof limit?.load === 'number' ? limit.load * totalLoad(demandOf(loadsOf(architecture))).mean : null;
+  const rate = typeof limit?.load === 'number' ? limit.load * totalLoad(userLoadsOf(loadsOf(architecture))).mean : null;
   return { verdicts, limit: limit && { limit, rate, isConfirmed: isLimitConfirmed }, budgets: null };
 }

@@ -75,7 +75,7 @@ const FOR_GROUPS: Readonly<Record<string, (specimens: Specimens) => Promise<void
   },
   compare: async (specimens) => {
     const { rows } = await folderWith(textOf(new Map()), 1e4, { 'b.arch': textOf(specimens) }).run('compare a.arch b.arch');
-    const [few, many] = rows.find(({ type }: any) => type === 'parts').cells;
+    const [few, many] = rows.find(({ type }) => type === 'parts').cells;
     expect(many.value - few.value).toBeGreaterThanOrEqual(enginesIn(specimens).length);
   },
   diff: async (specimens) => {
