@@ -111,7 +111,7 @@ test.each([
 });
 
 test('5: a file from the explorer has its checklist, and underlines', async () => {
-  const { file, quoted } = STEPS[4];
+  const { file, quoted, bold } = STEPS[4];
   const [checklist, reminder, added] = quoted;
   await fromExplorer(file);
   await line(file, 'sql_database').filter({ hasText: 'p99' }).getByText('db', { exact: true }).click();
@@ -120,6 +120,7 @@ test('5: a file from the explorer has its checklist, and underlines', async () =
   await option(reminder).click();
   await option('Go to line').waitFor();
   await option(added).click();
+  await code.page.locator('.monaco-dialog-box', { hasText: 'Price: +$' }).getByRole('button', { name: bold[0] }).click();
   await option('db has no backup').waitFor();
   await press('Escape');
   await line(file, added).getByText('db', { exact: true }).click();
