@@ -123,7 +123,8 @@ test('5: a file from the explorer has its checklist, and underlines', async () =
   await code.page.locator('.monaco-dialog-box', { hasText: 'Price: +$' }).getByRole('button', { name: bold[0] }).click();
   await option('db has no backup').waitFor();
   await press('Escape');
-  await line(file, added).getByText('db', { exact: true }).click();
+  // The caret still covers the middle of the name.
+  await line(file, added).getByText('sql_database', { exact: true }).click();
   await press('End');
   await code.page.keyboard.insertText('\nexpect p99(default) < 1ms');
   await editor(file).locator('.squiggly-warning').first().waitFor();
