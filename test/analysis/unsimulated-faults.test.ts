@@ -62,8 +62,9 @@ describe('a fault that is not simulated', () => {
     const shop = await design(SHOP);
     const failed = await run('at 5s: fail db  at 5s: fail blog');
     const filled = await run('at 5s: fill db to 90%');
+    const sides = { before: shop, after: shop, matching: match(shop, shop), label: String };
     const changed = (before: Results, after: Results): Set<string> =>
-      new Set(metricChanges(before, after, match(shop, shop), 'x').map(({ subject }) => subject));
+      new Set(metricChanges(before, after, sides, 'x').map(({ subject }) => subject));
     expect(changed(failed, filled)).toEqual(new Set(['news', 'blog']));
     expect(changed(filled, failed)).toEqual(new Set(['news', 'blog']));
   });
