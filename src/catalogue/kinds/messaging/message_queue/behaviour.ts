@@ -1,7 +1,16 @@
 import { possibleLoss } from '../../../contracts/metrics/unseen.js';
 import { exclusiveWays, shareWithoutWay, type FlowStep } from '../../../../model/index.js';
 import { isKind } from '../../../../model/index.js';
-import type { Delivery, Disruption, Effect, Estimate, GroupMeasure, LogMeasure, Step } from '../../../../queueing/network/index.js';
+import type {
+  Delivery,
+  Disruption,
+  Effect,
+  Estimate,
+  GroupMeasure,
+  LogMeasure,
+  Partitioning,
+  Step,
+} from '../../../../queueing/network/index.js';
 import type { Behaviour, Measured, NetworkBuilder, View, Visit } from '../../../contracts/behaviour.js';
 import { derive, known, total, unknown } from '../../../contracts/metrics/estimate.js';
 import { callsOf, changedCall } from '../../../contracts/call-graph.js';
@@ -13,7 +22,8 @@ import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../../../queueing/network/geog
 import { chooseOnce, delay, sequence } from '../../../contracts/primitives/steps.js';
 import { componentAt, viewOf } from '../../../contracts/view.js';
 import { addBandwidth, BANDWIDTH, transferStep } from './bandwidth.js';
-import { brokerStation, fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
+import { brokerStation, brokersFor } from './brokers.js';
+import { diskUsed, timeToFull } from './disk-use.js';
 import { groupSize, isShared, runsOnReplicas } from './members.js';
 import { engineOf } from './engines/index.js';
 import { jobLogOf, jobOf } from './jobs.js';
@@ -179,12 +189,12 @@ export const messageQueue: Behaviour<'message_queue'> = {
     const host = brokersFor(view, (id) => componentAt(measured.architecture, id));
     const groups = withPrefetchedTimes(view, log, measured);
     const partitioning = partitioningOf(view, readers(view, measured), measured.architecture);
-    const copies = messageReplicas(view, host.replicas);
+    const [lag, slope] = [slowest(groups, (group) => group.lag), slopeOf(view, measured, partitioning)];
     return {
       ...brokerMetrics(view, host, measured),
-      lag: slowest(groups, ({ lag }) => lag),
+      lag,
       lag_time: slowest(groups, ({ wait }) => wait),
-      lag_slope: withMeasuredGrowth(view, slopeOf(view, measured, partitioning), log, measured),
+      lag_slope: withMeasuredGrowth(view, slope, log, measured),
       end_to_end: slowest(groups, ({ latency }) => latency.mean),
       oldest_age: slowest(groups, ({ oldestAge }) => oldestAge),
       delivery_p50: slowest(groups, ({ latency }) => latency.p50),
@@ -192,21 +202,13 @@ export const messageQueue: Behaviour<'message_queue'> = {
       delivery_p95: slowest(groups, ({ latency }) => latency.p95),
       delivery_p99: slowest(groups, ({ latency }) => latency.p99),
       delivery_p999: slowest(groups, ({ latency }) => latency.p999),
-      partition_throughput: derive(
-        'messages per second in the busiest partition',
-        [log.published, log.imbalance],
-        (rate, factor) => (rate * factor * (partitioning.lanes ?? 1)) / partitioning.partitions,
-      ),
+      partition_throughput: partitionThroughput(log, partitioning),
       under_replicated: log.underReplicated,
       lost_messages: canLoseMessages(view, log) ? possibleLoss(lostMessages(view, log), measured.measurements) : lostMessages(view, log),
       duplicates: totalOf(groups, ({ duplicates }) => duplicates),
       dead_letters: discardsDeadLetters(view) ? known(0, 'it has no dead-letter queue') : totalOf(groups, ({ deadLetters }) => deadLetters),
       rebalances: totalOf(groups, ({ rebalances }) => rebalances),
-      disk_used: derive(
-        'rate × compressed size × retention × replicas',
-        [log.published],
-        (rate) => rate * storedSize(view) * view.retention * copies,
-      ),
+      disk_used: diskUsed(view, host, log.published, lag, slope),
       days_to_full: timeToFull(view, host, log.published, measured),
       ...(engineOf(view).isRegionalApi && { days_to_full: unknown('the service extends its storage') }),
       ...(isInMemory(view.component) && primaryMetrics(host, slopesOn(host, measured))),
@@ -226,6 +228,16 @@ function brokerMetrics(view: Queue, host: Queue, measured: Measured): Readonly<R
     utilisation: isBusier ? bandwidth.utilisation : servers.utilisation,
     queue_length: total('sum over its queues', [servers.queueLength, bandwidth.queueLength]),
   };
+}
+
+function partitionThroughput({ published, imbalance }: LogMeasure, { competing, partitions, lanes = 1 }: Partitioning): Estimate {
+  return competing
+    ? derive('all messages: the queue has no partitions', [published], (rate) => rate)
+    : derive(
+        'messages per second in the busiest partition',
+        [published, imbalance],
+        (rate, factor) => (rate * factor * lanes) / partitions,
+      );
 }
 
 /** True for a run with a lost broker, when publishers wait for no follower. */
@@ -320,25 +332,6 @@ function totalOf(groups: readonly GroupMeasure[], of: (group: GroupMeasure) => E
   const [only] = parts;
   if (!only) return known(0, 'it has no consumers');
   return parts.length === 1 ? only : derive('sum over the groups', parts, (...values) => values.reduce((sum, value) => sum + value, 0));
-}
-
-/** Time until the disks are full. The data of all topics on the same brokers counts. */
-function timeToFull(view: Queue, host: Queue, published: Estimate, measured: Measured): Estimate {
-  const queues = queuesOnBrokers(measured.architecture).get(host.id) ?? [view];
-  const rates = queues.map(({ id }) =>
-    id === view.id ? published : (measured.callsOf(id)?.arrivalRate ?? known(0, 'no flow publishes to it')),
-  );
-  const storage = host.storage * Math.max(1, host.replicas);
-  const after = (...each: readonly number[]): number =>
-    fillTime(
-      queues.map((queue, index) => ({
-        growth: (each[index] ?? 0) * storedSize(queue) * messageReplicas(queue, host.replicas),
-        retention: queue.retention,
-      })),
-      storage,
-    );
-  const filled = derive('storage / (rate × compressed size × replicas)', rates, after);
-  return filled.value === Infinity ? { ...filled, method: 'its data fits on the disks' } : filled;
 }
 
 /** True when an effect stops a whole queue and kills no broker. */
