@@ -15,7 +15,7 @@ export interface Comparison {
   readonly renames: readonly Rename[];
   /** Components that are in another system now. Absent without one. */
   readonly moves?: readonly Move[];
-  /** Expectations whose outcome or limit changed, and those that were added or removed. */
+  /** Expectations whose outcome or limit changed, failing ones that got worse, and those that were added or removed. */
   readonly objectives: readonly ObjectiveChange[];
   /** Metrics that moved by more than their uncertainty. */
   readonly metrics: readonly MetricChange[];
@@ -92,8 +92,11 @@ export interface ObjectiveChange extends Place {
   readonly subject: string | null;
   readonly metric: string;
   readonly scenario: string | null;
-  /** `uncertain`: it held, and now the engine cannot decide it. Or it did not fail, and now its run is aborted. */
-  readonly change: 'fails' | 'holds' | 'uncertain' | 'loosened' | 'tightened' | 'added' | 'removed';
+  /**
+   * `worsened`: it failed before, and now misses its limit by more. `uncertain`: it held, and now the engine cannot decide it. Or it did not
+   * fail, and now its run is aborted.
+   */
+  readonly change: 'fails' | 'worsened' | 'holds' | 'uncertain' | 'loosened' | 'tightened' | 'added' | 'removed';
   readonly before: Outcome | null;
   readonly after: Outcome | null;
 }

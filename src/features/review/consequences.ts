@@ -109,6 +109,8 @@ function objective(each: ObjectiveChange): Ranked[] {
     case 'loosened':
     case 'removed':
       return of('requirement', 'requirement', 'worse');
+    // The metric or the cost of a worsened objective is a consequence of its own.
+    case 'worsened':
     case 'tightened':
     case 'added':
       return [];

@@ -8,6 +8,7 @@ import type { ObjectiveChange, Outcome } from './comparison.js';
 import type { Label } from './design.js';
 import { placeOf } from './edits.js';
 import { gapOf, type Gap } from './gaps.js';
+import { areDistinct, type Reading } from '../../analysis/origins/differences.js';
 import { quoteVerdict } from '../../analysis/verdict/judge.js';
 
 /** Expectations with the run that evaluated them. Those of a scenario have no run until it is simulated. */
@@ -155,7 +156,7 @@ function outcomeOf({ expectation: { text, limit }, result, isAborted }: Objectiv
   });
 }
 
-/** True for an objective that fails or whose run is aborted. No change makes it worse, so a partial repair passes. */
+/** True for an objective that fails or whose run is aborted. No change breaks it, so a partial repair passes. */
 function needsRepair(objective: Objective | null): boolean {
   return objective !== null && (objective.passed === false || objective.isAborted);
 }
@@ -171,7 +172,24 @@ function changeOf(before: Objective | null, after: Objective): ObjectiveChange['
   const isUnproven = after.result?.overBudget === true && after.engine === 'solver' && before.result?.solved?.passed === true;
   if (is === true && needsRepair(before)) return isUnproven ? null : 'holds';
   if (is === true && before.result?.assumed) return 'holds';
+  if (was === false && is === false) return missesByMore(before, after) ? 'worsened' : null;
   return was === true && is === null ? 'uncertain' : null;
+}
+
+/** True when the value has moved away from the limit, by more than its uncertainty. The values of different engines are no change. */
+function missesByMore(before: Objective, after: Objective): boolean {
+  const [was, is] = [readingOf(before), readingOf(after)];
+  if (!was || !is || before.engine !== after.engine || before.expectation.metric !== after.expectation.metric) return false;
+  const { metric, limit } = after.expectation;
+  return Math.abs(is.value - limit) > Math.abs(was.value - limit) && areDistinct(metric, was, is);
+}
+
+/** Null for a value whose uncertainty is not known. */
+function readingOf({ result, ci }: Objective): Reading | null {
+  if (!result) return null;
+  const { unit, accuracy = 'exact', unbounded } = result;
+  if (unbounded) return { value: Infinity, unit, accuracy, ci: null };
+  return result.value === null || (accuracy === 'simulated' && !ci) ? null : { value: result.value, unit, accuracy, ci };
 }
 
 function hasSameLimit(before: Objective, after: Objective): boolean {

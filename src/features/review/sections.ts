@@ -72,6 +72,7 @@ function inScenario(text: string, scenario: string | null): string {
 
 const OBJECTIVE_SIGNS: Readonly<Record<ObjectiveChange['change'], Span>> = {
   fails: SIGNS.worse,
+  worsened: SIGNS.worse,
   loosened: DOUBT,
   removed: DOUBT,
   uncertain: DOUBT,

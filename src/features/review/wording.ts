@@ -80,6 +80,8 @@ export function objectiveText({ change, before, after, scenario }: ObjectiveChan
     case 'fails':
     case 'holds':
       return `${name} ${before ? 'now ' : ''}${change}${measured}${after ? whyText(after) : ''}`;
+    case 'worsened':
+      return `${name} fails by more${measured}`;
     case 'uncertain':
       return `${name} ${before?.passed ? 'no longer holds for certain' : 'is not known'}${measured}`;
     case 'loosened':
