@@ -46,6 +46,15 @@ test('the size and the recovery point of one backup fail in separate rows', asyn
   ]);
 });
 
+test('a disk that fills up has one row, apart from the overload of its store', async () => {
+  const rows =
+    await measured(`dataset d { size: 90GB  growth: 1GB/d }  sql_database db { holds: d  storage: 120GB  time: 200ms  concurrency: 1 }
+    app_server a  flow f { u -> a -> db: read }  expect days_to_full(db) > 90d`);
+  const about = (words: RegExp): RankedRisk[] => [...rows.values()].filter(({ title }) => words.test(title));
+  expect(about(/overloaded/).map(({ expectations }) => expectations)).toEqual([[]]);
+  expect(about(/days_to_full|out of storage/).map(({ expectations }) => expectations)).toEqual([['days_to_full(db) > 90d']]);
+});
+
 const PROVIDERS = `app_server a  external_service sure { time: 5ms  availability: 100% }
   external_service usual { time: 5ms  availability: 99.9% }  flow f { u -> a -> sure  a -> usual }`;
 

@@ -16,7 +16,7 @@ import { isOverspent } from '../error-budget.js';
 import { scopeOf } from '../faults.js';
 import { failsSteadily } from './budget-rows.js';
 import { MINOR } from './priority.js';
-import { dataId, effectId, FAULTLESS_REPLAY, loadId, riskId, riskRow, type RankedRisk } from './ranked-risk.js';
+import { dataId, effectId, FAULTLESS_REPLAY, fullStorageId, loadId, riskId, riskRow, type RankedRisk } from './ranked-risk.js';
 
 /** The diagnoses that are the same weakness after any trigger. */
 const MECHANISMS: Readonly<Partial<Record<Diagnosis['type'], Mechanism>>> = {
@@ -24,6 +24,25 @@ const MECHANISMS: Readonly<Partial<Record<Diagnosis['type'], Mechanism>>> = {
   health_checks: 'health-check-cascade',
   cold_cache: 'cold-cache',
   backlog_stays: 'no-recovery',
+};
+
+/** The causes about the load of a component share one row and one fix with its overload. The others have rows of their own. */
+const IS_ABOUT_LOAD: Readonly<Record<VerdictCause['type'], boolean>> = {
+  overload: true,
+  utilisation: true,
+  latency: true,
+  errors: true,
+  lag: true,
+  replication_lag: true,
+  calls: true,
+  misses: true,
+  fault: true,
+  anomaly: false,
+  cost: false,
+  idle: false,
+  storage: false,
+  recovery_point: false,
+  recovery_steps: false,
 };
 
 function blamedIn(cause: VerdictCause | undefined): string | undefined {
@@ -44,6 +63,15 @@ function damageOf({ metric = '', subject, cause }: ExpectationResult): string[] 
   return subject && (cause?.type === 'anomaly' || metric === 'lost_writes' || metric === 'lost_messages') ? [dataId(metric, subject)] : [];
 }
 
+/** The ids under which other rows have the same cause. */
+function causeIdsOf(expectation: ExpectationResult, blamed: string | undefined): string[] {
+  const { cause, metric } = expectation;
+  const damage = damageOf(expectation);
+  if (!cause || blamed === undefined || damage.length > 0) return damage;
+  if (metric === 'days_to_full') return [fullStorageId(blamed)];
+  return IS_ABOUT_LOAD[cause.type] ? [loadId(blamed)] : [];
+}
+
 /** An objective that outages break has no row, because the outages have theirs. */
 export function expectationRows(expectations: readonly ExpectationResult[], budgets: readonly FlowBudget[]): RankedRisk[] {
   return expectations.flatMap((each) => {
@@ -52,13 +80,9 @@ export function expectationRows(expectations: readonly ExpectationResult[], budg
     const isByOutages = budget ? isOverspent(budget) && !failsSteadily(budget) : each.caveats?.includes('typical-failures');
     if (passed !== false || isByOutages) return [];
     const blamed = overloadBehind(cause) ?? blamedIn(cause);
-    const damage = damageOf(each);
-    // A recovery is slow or late whatever the load, so it shares no row and no fix with another failure of its component.
-    const isRecovery = cause?.type === 'recovery_point' || cause?.type === 'recovery_steps';
-    const causes = blamed === undefined || damage.length > 0 || isRecovery ? damage : [loadId(blamed)];
     return riskRow({
       id: `expectation/${text}`,
-      covers: [...causes, ...(budget ? [riskId({ type: 'steady', subject: budget.flow })] : [])],
+      covers: [...causeIdsOf(each, blamed), ...(budget ? [riskId({ type: 'steady', subject: budget.flow })] : [])],
       class: 'failing',
       title: expectationSentence(each),
       harm: 'fails now',
