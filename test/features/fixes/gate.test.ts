@@ -8,6 +8,7 @@ import { onCalls, type Option, type Values } from '../../../src/features/fixes/c
 import { editedDesign, type WrittenDesign } from '../../../src/features/fixes/gate/edited-design.js';
 import { testedFix, type Measurement } from '../../../src/features/fixes/gate/gate.js';
 import { flowEffectsBetween } from '../../../src/features/fixes/gate/harm.js';
+import { objectionsTo } from '../../../src/features/fixes/gate/objections.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { withText } from '../optimize/designs.js';
 
@@ -56,6 +57,17 @@ test.each<[string, string, Edit]>([
   ['a broken expectation', `${API.replace('replicas: 2', 'replicas: 8')}expect utilisation(api) < 15%`, setting('api', 'replicas', '4')],
 ])('the gate refuses %s', async (_, text, edit) => {
   expect(await gated(text, edit)).toBeNull();
+});
+
+test('a copy of a call without a timeout is no objection, and such a call to another provider is one', async () => {
+  const calling = async (calls: string) => {
+    const architecture = await design(`users u { rate: 1/s }  app_server api { replicas: 2 }  external_service mail  external_service sms
+      flow f { u -> api -> mail  api -> sms { timeout: 1s } }  flow g { u -> api  ${calls} }`);
+    return { architecture, results: solveArchitecture(architecture) };
+  };
+  const objected = async (calls: string) => objectionsTo(await calling(calls), await calling(''), []).map(({ code }) => code);
+  expect(await objected('api -> mail')).toEqual([]);
+  expect(await objected('api -> sms')).toContain('external/no-timeout');
 });
 
 test('a harmless edit gets the label of its measurement', async () => {

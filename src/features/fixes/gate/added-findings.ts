@@ -9,15 +9,26 @@ export interface CheckedDesign {
   readonly findings: readonly Finding[];
 }
 
-/** Identifies a finding in all versions of a design: by its component, or else by the call or the statement that it points at. */
-export function findingKey({ code, component, source }: Finding, { components, flows, scenarios }: Architecture): string {
-  if (component !== undefined) return `${code} ${component}`;
+function isAround({ source: { file, start, end } }: { readonly source: Span }, source: Span): boolean {
   const offset = ({ line, character }: Span['start']): number => line - source.start.line || character - source.start.character;
-  const isAround = ({ source: { file, start, end } }: { readonly source: Span }): boolean =>
-    file === source.file && offset(start) <= 0 && offset(end) > 0;
-  const call = flows.flatMap(callsIn).find((each) => isAround(each) || each.written?.some(isAround));
-  if (call) return `${code} ${call.from},${call.to}`;
-  return `${code} ${components.findLast(isAround)?.id ?? [...flows, ...scenarios].find(isAround)?.name ?? ''}`;
+  return file === source.file && offset(start) <= 0 && offset(end) > 0;
+}
+
+/** Identifies a finding by the ends of the call that it points at. Null when it points at no call. */
+export function callKey({ code, source }: Finding, { flows }: Architecture): string | null {
+  const call = flows.flatMap(callsIn).find((each) => [each, ...(each.written ?? [])].some((place) => isAround(place, source)));
+  return call ? `${code} ${call.from},${call.to}` : null;
+}
+
+/** Identifies a finding in all versions of a design: by its component, or else by the call or the statement that it points at. */
+export function findingKey(finding: Finding, architecture: Architecture): string {
+  const { code, component, source } = finding;
+  if (component !== undefined) return `${code} ${component}`;
+  const { components, flows, scenarios } = architecture;
+  const contains = (each: { readonly source: Span }): boolean => isAround(each, source);
+  return (
+    callKey(finding, architecture) ?? `${code} ${components.findLast(contains)?.id ?? [...flows, ...scenarios].find(contains)?.name ?? ''}`
+  );
 }
 
 /** Memory for all data leaves the `iops` of a volume unused, which is no loss. */

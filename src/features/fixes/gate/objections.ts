@@ -8,7 +8,7 @@ import { isOverload } from '../../checks/overload-codes.js';
 import { addsRedundancy } from '../../risks/scorecard/rows/finding-rows.js';
 import { CONCERNS } from '../../risks/scorecard/security.js';
 import type { Design } from '../../risks/weaknesses/triggers.js';
-import { addedFindings } from './added-findings.js';
+import { addedFindings, callKey } from './added-findings.js';
 
 const SECURITY: ReadonlySet<string> = new Set(CONCERNS.flatMap(([, codes]) => codes));
 /** The rules about verdicts, prices and the text. The gate judges verdicts and prices itself. */
@@ -44,7 +44,10 @@ export function objectionsTo(edited: Design, written: Design, changes: readonly 
   const isInherited = ({ code, component }: Finding): boolean =>
     component !== undefined && !componentAt(written.architecture, component) && before.some((each) => each.code === code);
   // So has a copy of a call, such as one in a fallback.
-  const isRepeated = ({ code, message }: Finding): boolean => before.some((each) => each.code === code && each.message === message);
+  const isRepeated = (finding: Finding): boolean => {
+    const key = callKey(finding, edited.architecture);
+    return key !== null && before.some((each) => each.code === finding.code && callKey(each, written.architecture) === key);
+  };
   // The rules for single machines wait until a design has some redundancy.
   const wasSingle = (finding: Finding): boolean => {
     const was = componentAt(written.architecture, finding.component ?? '');
