@@ -1,5 +1,5 @@
 import { memoiseByObject } from '../../base/index.js';
-import type { Architecture, Component } from '../../model/index.js';
+import { property, type Architecture, type Component } from '../../model/index.js';
 import type { CallMeasure, Estimate } from '../../queueing/network/index.js';
 import { derive, known, unknown, worst, type Estimates } from './metrics/estimate.js';
 import type { Charge } from './metrics/results.js';
@@ -88,6 +88,11 @@ export interface CallTraffic {
   readonly responseBytes: number;
   /** The ratio of the calls between machines in different zones. A function, because only some calls are charged by it. */
   readonly crossZoneShare: () => number;
+}
+
+/** True when no search may change the sizes of a component: a written `cost` is that of the written sizes, and tells nothing about others. */
+export function hasFixedSizes(component: Component): boolean {
+  return property(component, 'cost') !== undefined;
 }
 
 /** The written `cost` of a component as a line, for a bill that has further lines. It stands for machines, as it does without a bill. */

@@ -4,7 +4,6 @@ import {
   countName,
   copyTable,
   fieldText,
-  property,
   isInherited,
   isKind,
   withComponents,
@@ -16,6 +15,7 @@ import {
   type Component,
   type Fields,
 } from '../../model/index.js';
+import { hasFixedSizes } from '../../catalogue/contracts/bill.js';
 import { has } from '../../catalogue/contracts/declarations.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { declarationOf } from '../../catalogue/contracts/metrics/units.js';
@@ -65,7 +65,7 @@ export function variablesOf(architecture: Architecture, solved: Results | null):
   const canChange = (id: string): boolean => {
     if (!solved) return true;
     const [component, metrics] = [componentAt(architecture, id), solved.components[id]?.metrics];
-    if (!component || property(component, 'cost') !== undefined || typeof metrics?.cost?.value !== 'number') return false;
+    if (!component || hasFixedSizes(component) || typeof metrics?.cost?.value !== 'number') return false;
     return (metrics.throughput?.value ?? 0) > 0 || (metrics.utilisation?.value ?? 0) > 0;
   };
   return [...groupBy(all, (variable) => placeOf(variable, architecture)).values()].flatMap((same) => {

@@ -3,8 +3,9 @@ import { atLoad } from '../../analysis/capacity/at-load.js';
 import { Draft, valueOf, type SizeChange } from '../../analysis/sizer/draft.js';
 import { isDeepEqual } from '../../base/index.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
+import { hasFixedSizes } from '../../catalogue/contracts/bill.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import { inOwnSpelling, property, writtenAs, type Architecture, type Scenario } from '../../model/index.js';
+import { inOwnSpelling, writtenAs, type Architecture, type Scenario } from '../../model/index.js';
 import { sized } from '../edits/sized.js';
 import type { CostCurve, SizeEdit } from './comparison.js';
 import { priceGapsOf, type PriceGap } from './price-gaps.js';
@@ -30,11 +31,10 @@ export function sizingOf(written: Architecture, load: number, headroom: number, 
   // A limit on a cost or a throughput is for the written load, and no size helps it.
   const expectations = written.expectations.filter(({ metric }) => !/^(?:cost\w*|throughput|goodput)$/.test(metric));
   const design = { ...written, expectations, scenarios: written.scenarios.map((each) => withStatedRates(each, load)) };
-  // A written `cost` is that of the written sizes, so it tells nothing about others.
   const kept = new Set<string>();
   const canChange = ({ component: id }: SizeChange): boolean => {
     const component = componentAt(written, id);
-    if (component && property(component, 'cost') !== undefined) kept.add(id);
+    if (component && hasFixedSizes(component)) kept.add(id);
     return !kept.has(id);
   };
   const chosen = sized(atLoad(design, load * headroom), canChange, new SkippedCandidates(), { shrinks: true });

@@ -1,6 +1,7 @@
 // The sizer's answer as the start of the search, for a design that is overloaded.
 import { atLoad } from '../../../analysis/capacity/at-load.js';
 import { isRange, valueOf, type SizeChange } from '../../../analysis/sizer/draft.js';
+import { hasFixedSizes } from '../../../catalogue/contracts/bill.js';
 import { presentSize, machineSizeOf, machineSizeWith } from '../../../catalogue/contracts/deployment/machine.js';
 import { countRange, type Size } from '../../../catalogue/contracts/sizing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
@@ -8,7 +9,6 @@ import {
   fieldText,
   formatQuantity,
   parseQuantity,
-  property,
   inOwnSpelling,
   type Architecture,
   type Component,
@@ -47,7 +47,7 @@ export function sizedStart(
     const component = componentAt(architecture, change.component);
     const isComposite = architecture.components.some(({ parent }) => parent === change.component);
     // The variables of a composite kind have the sizes of its parts.
-    if (component?.parent !== null || isComposite || property(component, 'cost') !== undefined) return false;
+    if (component?.parent !== null || isComposite || hasFixedSizes(component)) return false;
     const isKept = partsOf(component, change).some(({ variable }) => kept.some((pattern) => isNamedBy(variable, pattern)));
     return typeof solved.components[component.id]?.metrics.cost?.value === 'number' && !isKept && isEditable(change);
   };
