@@ -4,6 +4,7 @@ import { isFailedExpectation } from '../../features/checks/index.js';
 import { isConditionFinding } from '../../features/checks/conditions/rule.js';
 import { readTextFile } from '../../platform/files/read.js';
 import { newerFormat, withoutNumbers } from '../../model/index.js';
+import type { BaselineEntry } from './baseline-entry.js';
 import { CURRENT_RULES, inferRules, type KnownRules } from './baseline-rules.js';
 import { CommandError, type Host } from './host.js';
 import { jsonText, type ReportedFinding } from './output/json.js';
@@ -15,22 +16,9 @@ import { formerCodeOf } from '../../features/checks/former-codes.js';
  * change of the message.
  */
 export interface Baseline {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly BaselineEntry[];
   /** The rules of the version that wrote it. */
   readonly rules: KnownRules;
-}
-
-interface Entry {
-  /** Path relative to the folder of the baseline file, with slashes. */
-  readonly file: string;
-  readonly code: string;
-  /** Null for a finding about no component or several. Absent in entries of version 0.1.0, which match any component. */
-  readonly component?: string | null | undefined;
-  /** The message without numbers. It distinguishes findings of one component. */
-  readonly message: string;
-  readonly count: number;
-  /** Absent for an entry that applies to the base design and to each environment. */
-  readonly environment?: string;
 }
 
 /** The version of the format. Version 0.1.0 reads the same files: it ignores components and rules, and compares messages. */
@@ -55,7 +43,7 @@ const Shape = v.object({
 export interface Compared {
   readonly added: readonly ReportedFinding[];
   readonly known: readonly ReportedFinding[];
-  readonly resolved: readonly Entry[];
+  readonly resolved: readonly BaselineEntry[];
 }
 
 /** Reads a baseline file. Null when it does not exist. */
@@ -88,8 +76,8 @@ export async function writeBaseline(file: string, { entries, rules }: Baseline, 
  * so that a new version has a small diff. The files of the findings are relative to `cwd`.
  */
 export function baselineOf(findings: readonly ReportedFinding[], file: string, cwd: string): Baseline {
-  const entries = new Map<string, Entry>();
-  const add = (entry: Entry): void => {
+  const entries = new Map<string, BaselineEntry>();
+  const add = (entry: BaselineEntry): void => {
     const key = JSON.stringify([entry.file, entry.code, entry.component, entry.message]) + (entry.environment ?? '');
     entries.set(key, { ...entry, count: (entries.get(key)?.count ?? 0) + 1 });
   };
@@ -143,11 +131,11 @@ function findingsIn(environment: string | null, findings: readonly ReportedFindi
 
 /** The findings of one environment that no entry accepts, and the unused count of each entry. */
 function matched(
-  entries: readonly Entry[],
+  entries: readonly BaselineEntry[],
   findings: readonly ReportedFinding[],
   file: string,
   cwd: string,
-): { readonly added: readonly ReportedFinding[]; readonly left: readonly { readonly entry: Entry; readonly count: number }[] } {
+): { readonly added: readonly ReportedFinding[]; readonly left: readonly { readonly entry: BaselineEntry; readonly count: number }[] } {
   const left = entries.map((entry) => ({ entry, count: entry.count }));
   const byRule = new Map<string, typeof left>();
   for (const each of left) byRule.set(ruleOf(each.entry), [...(byRule.get(ruleOf(each.entry)) ?? []), each]);
@@ -155,7 +143,7 @@ function matched(
   const all = findings.map((finding) => ({ finding, entry: entryOf(finding, file, cwd) }));
   // When two findings match one entry, the one with the same message is the known one.
   // Only its message names the metric of an expectation or the fact of a question, so the entry of one never accepts another.
-  for (const isSame of [hasMessage, (stored: Entry) => !isFailedExpectation(stored) && !isConditionFinding(stored)]) {
+  for (const isSame of [hasMessage, (stored: BaselineEntry) => !isFailedExpectation(stored) && !isConditionFinding(stored)]) {
     for (const { finding, entry } of all) {
       if (known.has(finding)) continue;
       const match = byRule.get(ruleOf(entry))?.find((each) => each.count > 0 && fits(each.entry, entry) && isSame(each.entry, entry));
@@ -167,15 +155,15 @@ function matched(
   return { added: findings.filter((finding) => !known.has(finding)), left };
 }
 
-function ruleOf({ file, code }: Entry): string {
+function ruleOf({ file, code }: BaselineEntry): string {
   return JSON.stringify([file, formerCodeOf(code)]);
 }
 
-function fits(stored: Entry, { component }: Entry): boolean {
+function fits(stored: BaselineEntry, { component }: BaselineEntry): boolean {
   return stored.component === undefined || stored.component === component;
 }
 
-function hasMessage(stored: Entry, { message }: Entry): boolean {
+function hasMessage(stored: BaselineEntry, { message }: BaselineEntry): boolean {
   return isFailedExpectation(stored) ? withoutRemarks(identityOf(stored)) === withoutRemarks(message) : stored.message === message;
 }
 
@@ -185,12 +173,12 @@ function withoutRemarks(message: string): string {
 }
 
 /** An expectation stays the same finding when its cause or its question changes. So does a question with other verdicts. */
-function identityOf({ code, message }: Pick<Entry, 'code' | 'message'>): string {
+function identityOf({ code, message }: Pick<BaselineEntry, 'code' | 'message'>): string {
   if (isConditionFinding({ code })) return message.replace(/\? .*/s, '?');
   return isFailedExpectation({ code }) ? (message.split(/[:.] /, 1)[0] ?? message) : message;
 }
 
-function entryOf(finding: ReportedFinding, file: string, cwd: string): Entry {
+function entryOf(finding: ReportedFinding, file: string, cwd: string): BaselineEntry {
   const relative = path.relative(path.dirname(file), path.resolve(cwd, finding.file)).split(path.sep).join('/');
   return { file: relative, code: finding.code, component: finding.component, message: withoutNumbers(identityOf(finding)), count: 1 };
 }

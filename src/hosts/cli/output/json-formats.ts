@@ -15,6 +15,7 @@ import type { Scorecard } from '../../../features/risks/scorecard/card.js';
 import type { Sweep } from '../../../features/sweep/sweep.js';
 import type { Constant, KindDeclaration, PropertyDeclaration, Range, Severity, Variant } from '../../../model/index.js';
 import type { CheckedProposal } from '../../../platform/files/import-findings.js';
+import type { BaselineEntry } from '../baseline-entry.js';
 
 export interface JsonFormats {
   readonly check: CheckJson;
@@ -101,14 +102,7 @@ interface CheckJson extends Variant {
     /** The number of findings that the baseline has. */
     readonly known: number;
     /** The entries of the baseline without a finding. */
-    readonly gone: readonly {
-      readonly file: string;
-      readonly code: string;
-      readonly component?: string | null | undefined;
-      readonly message: string;
-      readonly count: number;
-      readonly environment?: string;
-    }[];
+    readonly gone: readonly BaselineEntry[];
     /** The codes of the rules that are newer than the baseline, and have an error or a warning. */
     readonly newRules: readonly string[];
   };

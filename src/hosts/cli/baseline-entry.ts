@@ -1,0 +1,14 @@
+/** An accepted finding in a baseline file. */
+export interface BaselineEntry {
+  /** Path relative to the folder of the baseline file, with slashes. */
+  readonly file: string;
+  readonly code: string;
+  /** Null for a finding about no component or several. Absent in entries of version 0.1.0, which match any component. */
+  readonly component?: string | null | undefined;
+  /** The message without numbers. It distinguishes findings of one component. */
+  readonly message: string;
+  /** The number of such findings. */
+  readonly count: number;
+  /** Absent for an entry that applies to the base design and to each environment. */
+  readonly environment?: string;
+}
