@@ -22,6 +22,7 @@ const COLUMNS: readonly (readonly [Metric, heading: string, Dimension])[] = [
 ];
 
 export interface Reproduction extends TracedFlow {
+  /** The values that the design gives, in the units of `measured`. */
   readonly modelled: FlowValues;
   /** The measured values that the design does not reproduce. */
   readonly misses: readonly Metric[];

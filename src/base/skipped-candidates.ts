@@ -4,6 +4,7 @@ import { oneLine } from './one-line.js';
 
 /** An edit, a fault or a set of sizes that a search could not judge. */
 export interface SkippedCandidate {
+  /** The edit, the fault or the sizes, as text. */
   readonly candidate: string;
   /** The message of the exception. */
   readonly error: string;

@@ -184,6 +184,7 @@ export type FlowStep = CallStep | ParallelStep | ChanceStep | ChoiceStep | Repea
 /** `from -> to: operation`, with all the work of the callee before it answers. */
 export interface CallStep {
   readonly step: 'call';
+  /** The id of the caller. */
   readonly from: string;
   readonly to: string;
   readonly mode: CallMode;
@@ -374,7 +375,9 @@ export type Comparison = '<' | '<=' | '>' | '>=' | '==';
 
 /** A part of a run, in seconds after its start. Without `until` it lasts to the end. */
 export interface Period {
+  /** The start, in seconds after the start of the run. */
   readonly from: number;
+  /** The end, in seconds after the start of the run. Null when the period lasts to the end of the run. */
   readonly until: number | null;
 }
 

@@ -9,7 +9,9 @@ export interface Catalogue {
 
 export interface KindDeclaration {
   readonly name: string;
+  /** True for a kind that only other kinds can extend. */
   readonly abstract: boolean;
+  /** The parent kind. Null without one. */
   readonly extends: string | null;
   /** The kind and its ancestors, nearest first: `['cache', 'placed', 'component']`. */
   readonly lineage: readonly string[];
@@ -22,6 +24,7 @@ export interface KindDeclaration {
   readonly aliases: readonly PropertyDeclaration[];
   /** Own and inherited. */
   readonly metrics: readonly MetricDeclaration[];
+  /** The operations that a call can name after its colon, such as `read`. */
   readonly operations: readonly string[];
   /** The parts that a fault can name: `primary`, `replica(n)`. */
   readonly parts: readonly string[];

@@ -9,9 +9,11 @@ export interface Risk {
   readonly type: 'machine' | 'zone' | 'region' | 'deployment' | 'provider' | 'scenario' | 'steady';
   /** The id of the component or the region, or the name of the scenario or the flow. */
   readonly subject: string;
+  /** The number of the zone in the region. Only for the type `zone`. */
   readonly zone?: number;
   /** Null without a frequency. A provider has only a share of the time. */
   readonly timesPerYear: number | null;
+  /** The source of the frequency: the design states it, a typical value is assumed, or there is none. */
   readonly frequency: 'stated' | 'typical' | 'unknown';
   /** The bad seconds of one occurrence. Null when they are not known. */
   readonly secondsEach: number | null;
@@ -19,6 +21,7 @@ export interface Risk {
   readonly secondsPerYear: number | null;
   /** The bad seconds a year that the formulas cannot rule out. Only for a risk with a frequency and without a run. */
   readonly atMost?: number;
+  /** The source of the bad seconds. */
   readonly method: 'formula' | 'simulation';
 }
 

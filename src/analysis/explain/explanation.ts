@@ -65,6 +65,7 @@ export interface LatencyPart<Source = Span> extends TimeUse {
 
 /** The mean latency of a set of answered requests. The parts add up to `seconds`, and the largest is first. */
 export interface LatencySplit<Source = Span> {
+  /** The mean latency. */
   readonly seconds: number;
   /** The sums of the parts by their `kind`. */
   readonly kinds: Readonly<Record<TimeKind, number>>;
@@ -73,6 +74,7 @@ export interface LatencySplit<Source = Span> {
 
 /** A period in which a span does not wait for another span. Times are seconds since the start of the request. */
 export interface TraceSegment extends TimeUse {
+  /** Seconds since the start of the request. */
   readonly start: number;
   readonly seconds: number;
 }
@@ -82,6 +84,7 @@ export interface TraceSpan<Source = Span> {
   readonly component: string;
   /** Null for the whole request. */
   readonly caller: string | null;
+  /** The endpoint or the operation of the call. Null for the whole request, and for a call that names neither. */
   readonly operation: string | null;
   /** Counted from 1. */
   readonly attempt: number;
@@ -92,7 +95,9 @@ export interface TraceSpan<Source = Span> {
   readonly outcome: 'ok' | 'unfinished' | Cause;
   /** False in a parallel branch that did not decide when its block ended. */
   readonly critical: boolean;
+  /** The place of the call or the flow in the design. */
   readonly source: Source;
+  /** The periods in which the span does not wait for a child. */
   readonly segments: readonly TraceSegment[];
   readonly children: readonly TraceSpan<Source>[];
 }
@@ -114,7 +119,9 @@ export interface FlowExplanation<Source = Span> {
   readonly failed: number;
   /** The median of the answered requests in seconds, within 1%. It is null when none was answered, as are `p99` and the splits. */
   readonly p50: number | null;
+  /** The 99th percentile of the answered requests, in seconds. Null when none was answered. */
   readonly p99: number | null;
+  /** The split of all answered requests. Null when none was answered. */
   readonly mean: LatencySplit<Source> | null;
   /** The slowest 1% of the answered requests. */
   readonly tail: LatencySplit<Source> | null;
@@ -124,7 +131,9 @@ export interface FlowExplanation<Source = Span> {
 
 /** The latency of the flows of a design, split along the critical path of each simulated request. */
 export interface Explanation<Source = Span> {
+  /** The name of the design. */
   readonly architecture: string;
+  /** The simulated scenario. Null for the steady load. */
   readonly scenario: string | null;
   readonly seed: number;
   readonly flows: readonly FlowExplanation<Source>[];

@@ -18,25 +18,34 @@ export interface WhiteboardRow {
   readonly component: string;
   /** The scenario whose surge decides its size. Requests, bytes and `limit` are then those of the surge. */
   readonly scenario?: string;
-  /** The calls that it gets in a second, and their bytes with the answers and its pushes. */
+  /** Calls per second that the component gets. */
   readonly requests: number;
+  /** Bytes per second of those calls, their answers and the pushes of the component. */
   readonly bytes: number;
   /** Bytes after a year of growth, without replicas. */
   readonly storage: number;
   /** Its fullest resource, on its fullest shard. Null without machines. */
   readonly limit: {
     readonly type: ResourceType;
+    /** Arrivals per second. */
     readonly rate: number;
+    /** The servers, places or consumers that the arrivals would keep busy. */
     readonly demand: number;
+    /** The number of servers, places or consumers. */
     readonly size: number;
+    /** The demand divided by the capacity. */
     readonly saturation: number;
+    /** The saturation after the loss of a zone. Null for a surge, and when no other machines take over the load. */
     readonly withoutZone: number | null;
   } | null;
   /** With autoscaling, the maximum. */
   readonly machines: {
     readonly count: number;
+    /** True when the component has autoscaling. */
     readonly scales: boolean;
+    /** The provider's name of the machine type. Null without one, as for a container. */
     readonly type: string | null;
+    /** The vCPUs of each machine. Null when they are not known. */
     readonly cores: number | null;
     /** Requests that each one serves at once. */
     readonly slots: number;

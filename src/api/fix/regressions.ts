@@ -9,10 +9,13 @@ import { charged } from '../../base/charged.js';
 export interface ReportedRegression {
   readonly file: string;
   readonly line: number;
+  /** The expectation as written. */
   readonly text: string;
+  /** The scenario of the expectation. Null for the steady load. */
   readonly scenario: string | null;
   /** Absent for the base design. */
   readonly environment?: string;
+  /** False when the expectation fails after the fixes. Null when it is not known. */
   readonly passed: false | null;
   readonly message: string;
 }

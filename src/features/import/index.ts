@@ -50,7 +50,12 @@ import { Repository } from './evidence/repository.js';
 export interface Imported extends Caveat {
   readonly text: string;
   /** The components of the sources, without the users that the import adds. */
-  readonly components: readonly { readonly name: string; readonly kind: string; readonly origin: string }[];
+  readonly components: readonly {
+    readonly name: string;
+    readonly kind: string;
+    /** The description of the component in its source, such as an image or the address of a resource. */
+    readonly origin: string;
+  }[];
   readonly calls: readonly { readonly from: string; readonly to: string; readonly async: boolean }[];
   /** The names of the users that the import adds as the source of the load. */
   readonly addedUsers: readonly string[];
@@ -59,7 +64,11 @@ export interface Imported extends Caveat {
   /** The path that identifies the imported deployment of each folder. */
   readonly deployments: readonly string[];
   /** The arguments that import each of the others, and the environment of the design that it became. */
-  readonly otherDeployments: readonly { readonly paths: readonly string[]; readonly environment: string | null }[];
+  readonly otherDeployments: readonly {
+    readonly paths: readonly string[];
+    /** The environment that the deployment became. Null when it became none. */
+    readonly environment: string | null;
+  }[];
   /** True when Helm and Kustomize were allowed to run. */
   readonly render: boolean;
   /** The given variables that the sources read, without secrets. */
@@ -68,6 +77,7 @@ export interface Imported extends Caveat {
   readonly read: readonly string[];
   /** The notes at the start of `leftOut`: descriptions of the system that were seen and not read. */
   readonly notRead: readonly string[];
+  /** The notes about parts of the sources that the design lacks. */
   readonly leftOut: readonly string[];
   /** The settings about zones, scaling, sizes and timeouts that were not imported, after their components and places. */
   readonly unread: readonly string[];
@@ -77,6 +87,7 @@ export interface Imported extends Caveat {
   readonly questions: readonly string[];
   /** All open questions, the most important first. The design has at most five. */
   readonly openQuestions: readonly Question[];
+  /** The files in folders that could not be read. They are also in `leftOut`. */
   readonly unreadable: Notes['unreadable'];
 }
 

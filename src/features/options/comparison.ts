@@ -29,6 +29,7 @@ export interface ComparedOption {
   readonly name: string;
   /** The URI of its file. JSON has its name. */
   readonly file: string;
+  /** The environment of the option. Null for the base design. */
   readonly environment: string | null;
   /** The errors of its text. With any, its cells are `invalid` and the lists below are empty. */
   readonly errors: readonly OptionFinding[];
@@ -49,6 +50,7 @@ export interface ComparedOption {
 export interface ComparedGuess extends RangedDefault {
   /** The assumed value as a clause. Set when the figure need not be the value of its property, so for all but default times and sizes. */
   readonly clause?: string;
+  /** The question whose answer gives the value. Absent for a default time or size. */
   readonly question?: string;
 }
 
@@ -125,9 +127,20 @@ export type RowOrder =
   /** No difference exceeds the accuracy of the formulas or the noise of the simulations. */
   | { readonly type: 'same' }
   /** These options are equal, and better than the others without a handicap, over all likely ranges. */
-  | { readonly type: 'leads'; readonly best: readonly number[] }
+  | {
+      readonly type: 'leads';
+      /** Indices of `options`. */
+      readonly best: readonly number[];
+    }
   /** `ahead` has the better value, and `other` passes it within the likely ranges. */
-  | { readonly type: 'depends'; readonly ahead: number; readonly other: number; readonly measure: ValueToMeasure }
+  | {
+      readonly type: 'depends';
+      /** An index of `options`. */
+      readonly ahead: number;
+      /** An index of `options`. */
+      readonly other: number;
+      readonly measure: ValueToMeasure;
+    }
   /** `frequencies`: the order turns within the ranges of typical failure rates. `ranges`: the solver cannot vary the defaults: the design is too large, or only a simulation has the metric. */
   | { readonly type: 'open'; readonly reason: Handicap | 'loads' | 'events' | 'assumed' | 'frequencies' | 'ranges' | 'unknown' };
 
@@ -206,7 +219,13 @@ export interface CostOverLoad {
   /** By option. Null for one with errors. */
   readonly curves: readonly (CostCurve | null)[];
   /** The ranges of load in ascending order, each with its cheapest option. `option` is null where missing prices leave that open. */
-  readonly cheapest: readonly { readonly from: number; readonly until: number; readonly option: number | null }[];
+  readonly cheapest: readonly {
+    /** The lowest load of the range, as a multiple of `rate`. */
+    readonly from: number;
+    /** The highest load of the range, as a multiple of `rate`. */
+    readonly until: number;
+    readonly option: number | null;
+  }[];
 }
 
 export interface CostCurve {

@@ -13,6 +13,7 @@ export interface VerdictPair {
 
 /** The measurements of running processes, beside the simulation of the same design at the same size. */
 export interface Rehearsal extends CodeComparison {
+  /** The name of the design. */
   readonly architecture: string;
   /** Null for the steady load. */
   readonly scenario: string | null;
@@ -27,7 +28,10 @@ export interface Rehearsal extends CodeComparison {
   /** The results of the simulation at the same size. */
   readonly simulated: Results;
   /** The expectations that cannot pass, whatever is measured. They are known at the start. */
-  readonly withheld: readonly (Pick<ExpectationResult, 'text' | 'reason'> & { readonly isSimulatedOnly: boolean })[];
+  readonly withheld: readonly (Pick<ExpectationResult, 'text' | 'reason'> & {
+    /** True when no process can measure the metric. */
+    readonly isSimulatedOnly: boolean;
+  })[];
   /** The reason why no process has started: the run would play no fault, or judge no expectation. */
   readonly refusal: 'no-fault' | 'no-verdict' | null;
   /** Empty until the end. */
@@ -37,7 +41,12 @@ export interface Rehearsal extends CodeComparison {
   /** The failure that has stopped the rehearsal before its load. Its flow is among the unanswered ones. */
   readonly failedProbe: FailedProbe | null;
   /** The processes that have ended although no fault has killed them. Each fails the rehearsal. `at` is negative before the measurement. */
-  readonly crashes: readonly { readonly process: string; readonly at: number; readonly log: string }[];
+  readonly crashes: readonly {
+    readonly process: string;
+    readonly at: number;
+    /** The last lines that the process has printed. */
+    readonly log: string;
+  }[];
   readonly unsentSamples: readonly UnsentSample[];
   readonly unplayedFaults: readonly { readonly text: string; readonly reason: string }[];
   readonly notes: readonly string[];

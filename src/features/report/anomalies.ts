@@ -10,6 +10,7 @@ import { nameText, sentenceText, type TitledResults, type Titles } from './title
 export interface Anomaly extends AnomalyFigures {
   /** Set for a run with faults, whose rate says nothing about a day. `cases` is the mean of its replications. */
   readonly during?: { readonly fault: string; readonly cases: number };
+  /** Set when the run kept every daily curve at its peak, so `rate` is that of the peak. */
   readonly atDailyPeak?: true;
   /** The solved share of stale reads of a cache, when the run is too short to reach it. */
   readonly longRun?: number;

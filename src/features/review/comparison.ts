@@ -6,6 +6,7 @@ import type { Coverage, WeaknessChange } from '../risks/weaknesses/weakness.js';
 
 /** The differences between two designs, as in the JSON of `spandrel diff`. Units are SI. Renamed parts have their new names. */
 export interface Comparison {
+  /** The name of the design. */
   readonly architecture: string;
   /** The effects of the edits, the worst first. Empty when nothing relevant changed. */
   readonly consequences: readonly Consequence[];
@@ -59,7 +60,9 @@ export interface Edit extends Place {
   /** A removed or changed call as the old design has it. `on` is the event on which it is made. */
   readonly formerCall?: {
     readonly mode: CallMode;
+    /** The operation of the call. Null when the call names none. */
     readonly operation: string | null;
+    /** The endpoint or named query of the callee. Absent without one. */
     readonly endpoint?: string;
     readonly on?: 'miss' | 'failure';
   };
@@ -83,7 +86,9 @@ export interface Move {
 
 export interface Rename {
   readonly subject: 'component' | 'flow' | 'scenario';
+  /** The old name. */
   readonly before: string;
+  /** The new name. */
   readonly after: string;
 }
 
@@ -91,26 +96,31 @@ export interface ObjectiveChange extends Place {
   /** The flow or component. Null for the whole architecture. */
   readonly subject: string | null;
   readonly metric: string;
+  /** The scenario of the expectation. Null for the steady state. */
   readonly scenario: string | null;
   /**
    * `worsened`: it failed before, and now misses its limit by more. `uncertain`: it held, and now the engine cannot decide it. Or it did not
    * fail, and now its run is aborted.
    */
   readonly change: 'fails' | 'worsened' | 'holds' | 'uncertain' | 'loosened' | 'tightened' | 'added' | 'removed';
+  /** The outcome in the old design. Null when that design lacks the expectation. */
   readonly before: Outcome | null;
+  /** The outcome in the new design. Null for a removed expectation. */
   readonly after: Outcome | null;
 }
 
 export interface Outcome extends Verdict {
   /** The expectation: `p99(browse) < 250ms`. */
   readonly text: string;
+  /** The limit that the expectation states, in base units. */
   readonly limit: number;
   /** Null when it is unknown or unbounded. */
   readonly value: number | null;
-  /** The value with its unit. */
+  /** The value with its unit. It is `aborted` for an aborted run, and `–` without a run. */
   readonly measured: string;
   /** The engine that gave the value and the verdict. Null for a scenario that was not simulated. */
   readonly engine: Results['engine'] | null;
+  /** The work that the value leaves out, as in an expectation of `solve`. */
   readonly excludes?: ExcludedWork;
   /** For an expectation that the change fixes: the omitted facts that its pass rests on. */
   readonly conditions?: readonly Condition[];
@@ -134,6 +144,7 @@ export interface FindingChange extends Place {
   readonly code: string;
   readonly severity: Severity;
   readonly message: string;
+  /** The id of the component that the finding is about. Null when it is about none or several. */
   readonly component: string | null;
   /** For a note that rests on an assumption, the severity of its rule. */
   readonly assumed?: Severity;
@@ -155,8 +166,11 @@ type Unpriced = readonly ('before' | 'after')[];
 
 interface ComponentCost {
   readonly component: string;
+  /** US dollars per month in the old design. 0 for an added component. */
   readonly before: number;
+  /** US dollars per month in the new design. 0 for a removed component. */
   readonly after: number;
+  /** The designs in which a price of the component is missing. Absent when both are complete. */
   readonly unpriced?: Unpriced;
   /** The line of the bill that moved most, such as `2 → 3 × postgres db.m7g.large`. Null unless both designs bill the component. */
   readonly reason: string | null;

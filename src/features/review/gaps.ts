@@ -33,7 +33,9 @@ export interface Gap {
     | 'guessed'
     | 'errors'
     | 'unreadable';
+  /** The design that has the gap: the old one or the new one. */
   readonly version: 'before' | 'after';
+  /** The scenario that has the gap. Null when the gap is not about a scenario. */
   readonly scenario: string | null;
   /** The expectation, for `undecided` and `noise`. */
   readonly objective: string | null;

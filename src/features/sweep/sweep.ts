@@ -11,25 +11,31 @@ import { metricsNamed } from '../../catalogue/contracts/metrics/subjects.js';
 
 /** A metric of a flow, a component, a system or of the whole design: `p99(browse)`, `cost()`. */
 export interface Column {
+  /** The metric with its subject: `p99(browse)`. */
   readonly name: string;
   readonly metric: string;
+  /** The flow, component or system. Null for the whole design. */
   readonly subject: string | null;
   readonly unit: Unit;
 }
 
 /** The questions of a sweep. With its points, it is the JSON of the command line. */
 export interface SweepHead extends Variant {
+  /** The name of the design. */
   readonly architecture: string;
   /** Null for the solver. */
   readonly simulation: SweepSimulation | null;
+  /** The varied properties and constants, each with its values as text. */
   readonly axes: readonly Pick<Axis, 'name' | 'values'>[];
   readonly columns: readonly Column[];
 }
 
 export interface SweepSimulation {
+  /** The simulated scenario. Null for the steady load. */
   readonly scenario: string | null;
   readonly seed: number;
   readonly replications: number;
+  /** Measured seconds in each replication. Null when the simulator chooses them. */
   readonly duration: number | null;
   /** Absent when the simulator chooses it. */
   readonly warmup?: number;
@@ -47,10 +53,12 @@ export interface Point {
   readonly failed: readonly string[];
   /** The expectations that the engine cannot decide. */
   readonly unknown: readonly string[];
+  /** The reason why the point has no metrics: an error in its design, or a run without a result. Null otherwise. */
   readonly error: string | null;
 }
 
 export interface Sweep extends SweepHead {
+  /** The results for each combination of values. The last axis changes fastest. */
   readonly points: readonly Point[];
 }
 

@@ -381,6 +381,7 @@ export interface ShortcutFacts extends Shortcut {
 
 /** A station that retries keep overloaded, once its calls time out. Loads are ratios of its capacity. */
 export interface RetryOverload {
+  /** The index of the station in the solver's network. `component` has its owner. */
   readonly station: number;
   readonly component: string;
   /** The load of the first attempts. */

@@ -27,6 +27,7 @@ export interface Condition extends OmittedFact {
 }
 
 export interface ConditionBound {
+  /** The side of `value` on which the expectation holds. */
   readonly side: 'at-least' | 'at-most';
   /** Rounded to the side on which the expectation holds. */
   readonly value: number;

@@ -30,6 +30,7 @@ export interface AnomalyRepair {
   readonly title: string;
   /** A fact outside of the model that must be true for it. */
   readonly condition?: string;
+  /** The drawback of the fix, in words. It is not a price. */
   readonly cost: string;
   /** The way in which the data still goes wrong with it. */
   readonly risk: string;
@@ -40,11 +41,15 @@ export interface AnomalyStep {
   readonly at: number;
   /** The request that comes first is 1. Repetitions of a request keep its number. Null for an event of the component, whose `from` is its `to`. */
   readonly request: 1 | 2 | null;
+  /** The flow of the request. Null for an event of the component. */
   readonly flow: string | null;
+  /** The id of the caller. */
   readonly from: string;
+  /** The id of the callee. */
   readonly to: string;
-  /** The position of the call in its flow, from 0, and the type of the event. Older files have neither. */
+  /** The position of the call in its flow, from 0. Absent in older files. */
   readonly call?: number;
+  /** The type of the event, such as `read`, `read_replica` or `wrote`. Absent in older files. */
   readonly event?: string;
   /** The event, as the label of an arrow: `reads version 3 from a replica`. */
   readonly text: string;

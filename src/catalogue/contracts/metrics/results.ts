@@ -20,6 +20,7 @@ export interface Results extends Variant {
   readonly engine: 'solver' | 'simulator';
   /** Null for the steady load. */
   readonly scenario: string | null;
+  /** The seed of the simulation. Null for solved results. */
   readonly seed: number | null;
   /** The metrics of each flow by their names. */
   readonly flows: Readonly<Record<string, Metrics>>;
@@ -28,6 +29,7 @@ export interface Results extends Variant {
    * left out. Absent when no flow is left.
    */
   readonly locations?: Readonly<Record<string, Readonly<Record<string, Metrics>>>>;
+  /** The results of each component, by its id. */
   readonly components: Readonly<Record<string, ComponentFigures>>;
   /** Absent without systems. */
   readonly systems?: Readonly<Record<string, SystemFigures>>;
@@ -63,9 +65,13 @@ export interface Results extends Variant {
   } | null;
   /** The size of the simulation. Null for solved results. */
   readonly run: {
+    /** The number of simulated events in all replications. */
     readonly events: number;
+    /** Simulated seconds of the longest replication, including its warm-up. */
     readonly simulatedSeconds: number;
+    /** Simulated seconds at the start of each replication that the metrics leave out. */
     readonly warmupSeconds: number;
+    /** Real seconds that the simulation took. The JSON of the command line has 0, so that equal runs have equal output. */
     readonly wallSeconds: number;
     readonly replications: number;
     /**
@@ -81,7 +87,13 @@ export interface Results extends Variant {
   /** Set when the results stand in for a longer run. */
   readonly quick?: QuickAnswer;
   /** The simulations behind the verdicts: the events of all of them, and the size of the last one. Absent when none has run. */
-  readonly confirmation?: { readonly seed: number; readonly events: number; readonly replications: number; readonly duration: number };
+  readonly confirmation?: {
+    readonly seed: number;
+    readonly events: number;
+    readonly replications: number;
+    /** Measured seconds in each replication of the last simulation. */
+    readonly duration: number;
+  };
   readonly notes: readonly string[];
   /** The components that may not recover from a backlog, by the solver. Absent without one. */
   readonly retryOverloads?: readonly RetryOverload[];
@@ -258,13 +270,16 @@ export interface Fault {
 }
 
 export interface ExpectationResult extends Verdict {
+  /** The expectation as written. */
   readonly text: string;
   /** The name of the metric, and its flow or component: null for the architecture. Absent in runs that were saved without them. */
   readonly metric?: string;
   readonly subject?: string | null;
+  /** The value of the metric, in base units. Null when it is unknown or unbounded. */
   readonly value: number | null;
   /** Set when the value grows without end, as in `MetricValue`. */
   readonly unbounded?: true;
+  /** The limit that the expectation states, in base units. */
   readonly limit: number;
   /** The part of the scenario that is judged. Absent for the whole run. */
   readonly period?: Period;
@@ -322,7 +337,14 @@ export interface ExpectationResult extends Verdict {
   /** The fitted components behind the metric whose load is far beyond the measured one. Absent when there is none. */
   readonly beyondMeasured?: readonly string[];
   /** For a verdict that holds in a scenario: the largest overload in its time, with the mean demand divided by the capacity. */
-  readonly overload?: { readonly component: string; readonly from: number; readonly until: number; readonly saturation: number };
+  readonly overload?: {
+    readonly component: string;
+    /** The start of the overload, in seconds after the start of the run. */
+    readonly from: number;
+    /** The end of the overload, in seconds after the start of the run. */
+    readonly until: number;
+    readonly saturation: number;
+  };
   /** The omitted facts that can turn the verdict, the likeliest first. They do not change `passed`. Absent or empty without any. */
   readonly conditions?: readonly Condition[];
   /** Set when a default changes the value. */
@@ -376,6 +398,7 @@ export type Omission = 'network' | 'timeout' | 'wait' | 'peak' | 'routing' | 'fa
 export interface AddedCost {
   /** US dollars per month. */
   readonly usd: number;
+  /** The names of the items that add the cost. */
   readonly items: readonly string[];
 }
 
@@ -387,6 +410,7 @@ export interface DefaultValue {
   /** Absent for `time`, whose value is its mean in seconds. */
   readonly property?: string;
   readonly unit?: Unit;
+  /** The default, in base units. */
   readonly value: number;
 }
 
@@ -405,9 +429,11 @@ export interface LeftOutResult extends Pick<ExpectationResult, 'text' | 'line' |
 export interface StrategyFigures {
   /** The id of the recovery plan. */
   readonly plan: string;
+  /** The strategy: `backup_restore`, `pilot_light`, `warm_standby` or `active_active`. */
   readonly strategy: string;
   /** Measured when a run lost the primary region of the plan, otherwise planned. */
   readonly rpo: MetricValue;
+  /** The recovery time in seconds. It is measured or planned, as `rpo` is. */
   readonly rto: MetricValue;
   /** Acknowledged writes that no replica had. Null without such a run. */
   readonly lostWrites: MetricValue;
@@ -422,6 +448,7 @@ export interface StrategyFigures {
 /** A line of the bill. */
 export interface Charge {
   readonly component: string;
+  /** The billed item, in words. */
   readonly what: string;
   readonly quantity: number;
   /** The unit of the quantity, such as `GB-month`. */

@@ -15,6 +15,7 @@ export interface Resource {
   readonly size: number;
   /** The requests that one replica processes at once. Absent when the servers are not processors of replicas. */
   readonly perReplica?: number;
+  /** The demand divided by the capacity, capped at 1. An overload has 1. */
   readonly utilisation: number;
   /** Arrivals with all retries. */
   readonly rate: number;
@@ -25,7 +26,11 @@ export interface Resource {
   /** The arrivals without retries, when those add much. */
   readonly firstTries?: number;
   /** Set for an uneven load. The other fields describe the busiest shard, or all replicas together. */
-  readonly hot?: { readonly part: 'shard' | 'replica'; readonly factor: number };
+  readonly hot?: {
+    readonly part: 'shard' | 'replica';
+    /** The load of the hot shard or replica, as a multiple of the mean load. */
+    readonly factor: number;
+  };
   /** The component in which the holders of a pool spend most of that time. */
   readonly heldFor?: string;
   /** The name of another pool, when the wait for it is most of that time. `heldFor` then has most of the rest. */
@@ -37,29 +42,58 @@ export interface Resource {
 /** The mechanism that fails a request at a component. */
 export type Failure =
   | { readonly by: 'pool' | 'concurrency_limit' | 'overload'; readonly resource: Resource }
-  /** `places` is null when only the time in the queue is limited. */
-  | { readonly by: 'queue'; readonly places: number | null; readonly resource: Resource }
-  | { readonly by: 'connection_limit'; readonly connections: number; readonly resource: Resource }
-  | { readonly by: 'rate_limit'; readonly limit: number; readonly clients: number; readonly rate: number }
-  /** `time` is the mean of the call without waits. `heldFor` is a callee that takes most of it. */
+  | {
+      readonly by: 'queue';
+      /** The number of places in the queue. Null when only the time in the queue is limited. */
+      readonly places: number | null;
+      readonly resource: Resource;
+    }
+  | {
+      readonly by: 'connection_limit';
+      /** The most connections that the component accepts. */
+      readonly connections: number;
+      readonly resource: Resource;
+    }
+  | {
+      readonly by: 'rate_limit';
+      /** Requests per second that the limit allows for each client or partition. */
+      readonly limit: number;
+      /** The number of clients or partitions that each have this limit. */
+      readonly clients: number;
+      /** Requests per second that arrive from all clients. */
+      readonly rate: number;
+    }
   | {
       readonly by: 'timeout';
+      /** The exceeded timeout, in seconds. */
       readonly timeout: number;
       /** Set for the limit of a function without a written `timeout`. */
       readonly isDefault?: true;
       /** Set when the share counts only the requests whose retries fail too. */
       readonly isRetried?: true;
+      /** Mean seconds of the call without waits. */
       readonly time: number;
+      /** The callee that takes most of `time`. Absent when that is the called component itself. */
       readonly heldFor?: string;
+      /** The busy resource that delays the call. Absent without one, and with `fault`. */
       readonly busy?: Resource;
       /** The call waits for a job whose consumer has no replica at first. */
       readonly coldStart?: { readonly component: string; readonly seconds: number };
+      /** The fault that acts on the call or its callees, in the syntax of the language. */
       readonly fault?: string;
       /** The components on the way of the call that a partition separates from some of their callers. */
       readonly separated?: readonly string[];
     }
-  | { readonly by: 'breaker'; readonly caller: string }
-  | { readonly by: 'fault'; readonly fault: string }
+  | {
+      readonly by: 'breaker';
+      /** The component whose circuit breaker is open. */
+      readonly caller: string;
+    }
+  | {
+      readonly by: 'fault';
+      /** The fault, in the syntax of the language. */
+      readonly fault: string;
+    }
   | { readonly by: 'shedding' | 'policy' | 'unpromoted' | 'stated_errors' | 'conflicts' | 'outage' | 'machine_failures' }
   | { readonly by: 'crashes'; readonly crash?: Crash }
   | { readonly by: 'sockets'; readonly resource?: Resource };
@@ -69,7 +103,9 @@ export interface Redelivery {
   readonly component: string;
   readonly share: number;
   readonly failure: Failure;
+  /** Seconds until a failed message is delivered again. */
   readonly after: number;
+  /** Set when `after` is the visibility timeout of the queue. */
   readonly isVisibilityTimeout?: true;
 }
 
@@ -78,17 +114,23 @@ export interface Route {
   /** Share of the requests that make the call. */
   readonly chance?: number;
   /** The cache after whose miss the call is made. */
-  readonly miss?: { readonly cache: string; readonly ratio: number | null };
+  readonly miss?: {
+    readonly cache: string;
+    /** The share of its lookups that miss. Null when it is not known. */
+    readonly ratio: number | null;
+  };
   /** The component after whose failure the call is made. */
   readonly fallback?: string;
-  /** Numbers of calls in one request: one after another, and at once. */
+  /** The number of calls that one request makes one after another. Absent for 1. */
   readonly repeated?: number;
+  /** The number of calls that one request makes at once. Absent for 1. */
   readonly parallel?: number;
 }
 
 /** The time that requests spend at one component in one way. */
 export interface Delay {
   readonly component: string;
+  /** The activity that takes the time. */
   readonly in:
     | 'round_trip'
     | 'transfer'
@@ -106,20 +148,27 @@ export interface Delay {
     | 'cold_start'
     | 'retries'
     | 'hedge_delay';
+  /** Mean seconds per request. */
   readonly seconds: number;
+  /** The caller, for round trips and retries. */
   readonly caller?: string;
+  /** The queue, pool, lock or consumer group that the requests wait for. Absent for other activities. */
   readonly resource?: Resource;
   /** Another flow that causes most of the load of the queue. */
   readonly loadedBy?: string;
   readonly route?: Route;
+  /** The fault that adds to the delay, in the syntax of the language. */
   readonly fault?: string;
 }
 
 /** The work that a flow brings to a component: its share, its calls and their mean service time. */
 export interface FlowLoad {
   readonly flow: string;
+  /** The share of the flow in the work of the resource. */
   readonly share: number;
+  /** Calls per second. */
   readonly rate: number;
+  /** Mean service time of a call, in seconds. */
   readonly time: number;
   readonly route?: Route;
 }
@@ -128,6 +177,7 @@ export interface FlowLoad {
 export interface CallSource {
   readonly flow: string;
   readonly caller: string;
+  /** Calls per second. */
   readonly rate: number;
   readonly route?: Route;
   /** The requests of the cache in `route.miss`, from all flows. */
@@ -136,7 +186,9 @@ export interface CallSource {
 
 /** The part of a run that the numbers of a cause are for. */
 export interface During {
+  /** The start, in seconds after the start of the run. */
   readonly from: number;
+  /** The end, in seconds after the start of the run. */
   readonly until: number;
   /** The faults without which the run is better. */
   readonly faults: readonly string[];
@@ -169,11 +221,17 @@ type Mechanism =
     }
   /** `ways` has a sentence for each group of calls that allows the anomaly. */
   | { readonly type: 'anomaly'; readonly component: string; readonly ways: readonly string[] }
-  | { readonly type: 'overload'; readonly resource: Resource; readonly most?: FlowLoad }
+  | {
+      readonly type: 'overload';
+      readonly resource: Resource;
+      /** The flow that causes most of the work. Absent when it is not known, or when one flow causes all of it with plain calls. */
+      readonly most?: FlowLoad;
+    }
   | {
       readonly type: 'latency';
       /** The times are means over the requests just above this percentile, such as `p99`. Null for all requests. */
       readonly percentile: string | null;
+      /** Mean latency of those requests, in seconds. */
       readonly total: number;
       /** The largest first. */
       readonly delays: readonly Delay[];
@@ -190,6 +248,7 @@ type Mechanism =
       readonly resource: Resource;
       /** The flows with the most work, the largest first. */
       readonly flows: readonly FlowLoad[];
+      /** The fault that acts on the component, in the syntax of the language. */
       readonly fault?: string;
     }
   /** `sources` make most of the calls, the largest first. */
@@ -205,28 +264,75 @@ type Mechanism =
       readonly resource: Resource;
       /** The reason why fewer consumers work than the group has. */
       readonly limit?:
-        | { readonly by: 'partitions'; readonly partitions: number; readonly consumers: number }
-        | { readonly by: 'processors'; readonly processors: number }
-        | { readonly by: 'record'; readonly share: number }
-        | { readonly by: 'skew'; readonly skew: number };
+        | {
+            readonly by: 'partitions';
+            /** The number of partitions. Only so many consumers get messages. */
+            readonly partitions: number;
+            /** The number of consumers in the group. */
+            readonly consumers: number;
+          }
+        | {
+            readonly by: 'processors';
+            /** The number of processors that the consumers share. */
+            readonly processors: number;
+          }
+        | {
+            readonly by: 'record';
+            /** The share of the messages that are for the most popular record. */
+            readonly share: number;
+          }
+        | {
+            readonly by: 'skew';
+            /** The load of the busiest partition, as a multiple of the mean. */
+            readonly skew: number;
+          };
+      /** The overloaded resource that the consumers wait for. */
       readonly busy?: Resource;
+      /** The fault after which messages accumulate, in the syntax of the language. */
       readonly fault?: string;
     }
   | {
       readonly type: 'cost' | 'idle';
       /** The largest items in US dollars per month. For `idle`, the part that pays for idle machines. */
-      readonly items: readonly { readonly component: string; readonly what: string; readonly amount: number; readonly share: number }[];
+      readonly items: readonly {
+        readonly component: string;
+        /** The billed item. It is `total` for a component without lines in the bill. */
+        readonly what: string;
+        readonly amount: number;
+        /** For `cost`, the share of the known total. For `idle`, the share of the time in which the machines are idle. */
+        readonly share: number;
+      }[];
     }
-  | ({ readonly type: 'replication_lag'; readonly component: string; readonly fault?: string } & (
-      | { readonly in: 'replication'; readonly seconds: number }
+  | ({
+      readonly type: 'replication_lag';
+      readonly component: string;
+      /** The fault that acts on the component, in the syntax of the language. */
+      readonly fault?: string;
+    } & (
+      | {
+          readonly in: 'replication';
+          /** The time that a change takes to reach a replica. */
+          readonly seconds: number;
+        }
       | { readonly in: 'queue'; readonly resource: Resource }
       | { readonly in: 'link' }
     ))
-  /** `seconds` is the age of the newest copy of the component's data. */
   | ({ readonly type: 'recovery_point'; readonly component: string } & (
       | { readonly copy: 'none' | 'none_in_region' }
-      | { readonly copy: 'replica' | 'restore' | 'unflushed'; readonly seconds: number }
-      | { readonly copy: 'backup'; readonly seconds: number; readonly every: number; readonly store?: string }
+      | {
+          readonly copy: 'replica' | 'restore' | 'unflushed';
+          /** The age of the newest copy of the data. */
+          readonly seconds: number;
+        }
+      | {
+          readonly copy: 'backup';
+          /** The age of the newest copy of the data. */
+          readonly seconds: number;
+          /** Seconds between two backups. */
+          readonly every: number;
+          /** The store whose backup a recovery plan uses. Absent without a plan. */
+          readonly store?: string;
+        }
     ))
   /** The steps of a recovery plan, the longest first. */
   | {
@@ -234,11 +340,42 @@ type Mechanism =
       readonly component: string;
       readonly steps: readonly { readonly step: string; readonly seconds: number }[];
     }
-  /** `room` is the bytes of one machine, and `growth` bytes per second. */
-  | ({ readonly type: 'storage'; readonly component: string; readonly room: number | null; readonly growth: number | null } & (
-      | { readonly by: 'dataset'; readonly dataset: string; readonly size: number }
+  | ({
+      readonly type: 'storage';
+      readonly component: string;
+      /** Bytes of storage on one machine. Null when the component has no such limit. */
+      readonly room: number | null;
+      /** Bytes per second by which the data grows. Null when the growth is not stated or not known. */
+      readonly growth: number | null;
+    } & (
+      | {
+          readonly by: 'dataset';
+          readonly dataset: string;
+          /** Stored bytes of the dataset. */
+          readonly size: number;
+        }
       | { readonly by: 'inserts' }
-      | { readonly by: 'retention'; readonly retention: number }
+      | {
+          readonly by: 'retention';
+          /** Seconds for which the component stores its data. */
+          readonly retention: number;
+        }
     ))
-  | { readonly type: 'misses'; readonly component: string; readonly by: 'size'; readonly entries: number; readonly keys: number }
-  | { readonly type: 'misses'; readonly component: string; readonly by: 'ttl'; readonly ttl: number; readonly keys: number };
+  | {
+      readonly type: 'misses';
+      readonly component: string;
+      readonly by: 'size';
+      /** The number of entries that the cache has room for. */
+      readonly entries: number;
+      /** The number of distinct keys. */
+      readonly keys: number;
+    }
+  | {
+      readonly type: 'misses';
+      readonly component: string;
+      readonly by: 'ttl';
+      /** Seconds after which an entry expires. */
+      readonly ttl: number;
+      /** The number of distinct keys. */
+      readonly keys: number;
+    };

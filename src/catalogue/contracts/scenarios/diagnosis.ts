@@ -8,6 +8,7 @@ export interface Crash {
   readonly type: 'crashed';
   readonly component: string;
   readonly cause: CrashCause;
+  /** The number of crashes. */
   readonly count: number;
 }
 
@@ -16,18 +17,29 @@ export interface Starvation {
   readonly type: 'starved';
   readonly component: string;
   readonly target: string;
+  /** The faulty component that blocks the consumer. */
   readonly blocker: string;
   readonly flow: string;
+  /** Calls per second that the consumer makes to `target`. */
   readonly rate: number;
+  /** Calls per second to `target` that the messages which do not need `blocker` ask for. */
   readonly owed: number;
 }
 
 /** The state of a flow that is still down at the end of a run. Only `draining` is seen to end by itself, after about `seconds` more. */
 export type Aftermath = { readonly component: string } & (
-  | { readonly type: 'draining'; readonly seconds: number }
+  | {
+      readonly type: 'draining';
+      /** The estimated time after the end of the run until the backlog is gone. */
+      readonly seconds: number;
+    }
   | { readonly type: 'crash_loop'; readonly cause: CrashCause }
-  /** With `timesOut`, the answers come too late to fill the cache. */
-  | { readonly type: 'cold_cache'; readonly cache: string; readonly timesOut: boolean }
+  | {
+      readonly type: 'cold_cache';
+      readonly cache: string;
+      /** True when the answers come too late to fill the cache. */
+      readonly timesOut: boolean;
+    }
   | { readonly type: 'retry_storm' | 'health_checks' | 'backlog_stays' | 'no_primary' | 'breaker_open' }
 );
 
@@ -35,7 +47,9 @@ export type Aftermath = { readonly component: string } & (
 export interface Stoppage {
   readonly type: 'stopped';
   readonly component: string;
+  /** The other components that stop for the same reason. */
   readonly others: readonly string[];
+  /** The reason why nothing takes over. */
   readonly by: 'one-machine' | 'one-per-shard' | 'one-zone' | 'one-region' | 'no-promotion' | 'no-majority' | 'no-standby' | 'no-fallback';
 }
 

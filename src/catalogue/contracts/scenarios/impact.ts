@@ -4,7 +4,9 @@ import { formatQuantity } from '../../../model/index.js';
 /** Times are seconds, and `from` counts from the start of the run. */
 export type Impact = {
   readonly flow: string;
+  /** The start of the effect, in seconds after the start of the run. */
   readonly from: number;
+  /** The duration of the effect. */
   readonly seconds: number;
   /** Set when the run has ended first. */
   readonly isOpen?: true;
@@ -19,8 +21,11 @@ export type Impact = {
       /** The place at which most failures arise, and `by` of their `Failure`. */
       readonly origin?: { readonly component: string; readonly by: string };
     }
-  /** `delay` is the highest p99 of a step of the timeline, or the highest age of a message. */
-  | { readonly effect: 'slow' | 'lag'; readonly delay: number }
+  | {
+      readonly effect: 'slow' | 'lag';
+      /** The highest p99 of a step of the timeline, or the highest age of a message, in seconds. */
+      readonly delay: number;
+    }
 );
 
 /** The weight of a late message and of a slow answer, against a request without an answer. */

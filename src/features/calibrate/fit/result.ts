@@ -50,8 +50,9 @@ export interface SharedTime {
 }
 
 export interface FittedValue extends ValueName {
-  /** In base units. */
+  /** The value before the fit, in base units. */
   readonly before: number;
+  /** The fitted value, in base units. */
   readonly value: number;
   /** False for a value that stays as it is written. */
   readonly changed: boolean;

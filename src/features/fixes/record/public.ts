@@ -23,7 +23,11 @@ interface PublicEdit
   /** The label of `effect` and the gain, in words. */
   readonly outcome: string;
   /** The limits on the cost that then fail, and the verdicts that open. */
-  readonly breaks: readonly (Value & { readonly text: string; readonly scenario: string | null })[];
+  readonly breaks: readonly (Value & {
+    readonly text: string;
+    /** The scenario of the expectation. Null for the steady load. */
+    readonly scenario: string | null;
+  })[];
   /** Its costs besides money, such as requests that fail fast. Absent without any. */
   readonly tradeOffs?: readonly string[];
 }

@@ -15,9 +15,11 @@ export type FlowValues = Readonly<Record<'rate' | 'errors' | 'mean' | 'p99', num
 
 export interface TracedFlow {
   readonly flow: string;
+  /** The number of traces of the flow. */
   readonly traces: number;
   /** Its share of all requests. */
   readonly share: number;
+  /** The values in the traces: requests per second, the share that fails, and latencies in seconds. Null is not known. */
   readonly measured: FlowValues;
 }
 

@@ -51,6 +51,7 @@ export interface CellWords {
 
 export interface Figure extends Pick<MetricValue, 'value' | 'unbounded' | 'atLeast' | 'likely'> {
   readonly unit: Unit;
+  /** The verdict on an expectation. Null when it is not known. Absent in other rows. */
   readonly passed?: boolean | null | undefined;
 }
 

@@ -9,6 +9,7 @@ export interface OptionsJson extends Pick<OptionComparison, 'isSized' | 'loadDif
   /** The version of the format: 1. */
   readonly version: number;
   readonly options: readonly (Pick<ComparedOption, 'name' | 'file' | 'environment' | 'edits' | 'moreFindings'> & {
+    /** The errors in the text of the option. With any, its cells are `invalid`. */
     readonly errors: readonly FindingJson[];
     /** Its most serious errors and warnings, without failing expectations and the reminders that all options have. */
     readonly findings: readonly FindingJson[];
@@ -29,22 +30,31 @@ interface FindingJson extends Omit<OptionFinding, 'advised' | 'source'> {
 
 interface RowJson {
   readonly type: OptionRow['type'];
+  /** The label of the row: an expectation as written, or the name of a metric in words. */
   readonly criterion: string;
+  /** The scenario of the expectation. Only for the type `scenario`. */
   readonly scenario?: string;
+  /** The flow of the row. Only for the types `latency`, `completion` and `error-budget`. */
   readonly flow?: string;
   /** By option. A `known` cell has `value` and `unit`. A load limit is a multiple of the load. */
   readonly cells: readonly (Partial<Figure> & {
+    /** `invalid`: the option has errors. `not-applicable`: it lacks the flow, component, metric, fault or scenario of the row. */
     readonly state: Cell<object>['state'];
+    /** The content of the cell, as the table shows it. */
     readonly text: string;
+    /** The lines below `text`. */
     readonly details: readonly string[];
   })[];
+  /** The ranking of the options in this row. */
   readonly order: RowOrder;
+  /** The footnote of the row. Null without one. */
   readonly note: string | null;
 }
 
 interface CostJson extends Pick<CostOverLoad, 'rate' | 'cheapest'> {
   /** By option. */
   readonly curves: readonly (Pick<NonNullable<CostOverLoad['curves'][number]>, 'points' | 'isLowerBound'> | null)[];
+  /** The sentences about the curves. */
   readonly notes: readonly string[];
 }
 

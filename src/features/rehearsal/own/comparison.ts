@@ -12,9 +12,25 @@ export type Deviation =
   | { readonly type: 'attempts' | 'calls' | 'connections'; readonly seen: number; readonly written: number }
   /** The retries as a share of the first tries. */
   | { readonly type: 'retry-budget'; readonly seen: number; readonly written: number }
-  | { readonly type: 'timeout'; readonly seen: number; readonly written: number | null }
-  | { readonly type: 'no-timeout'; readonly waited: number; readonly written: number }
-  | { readonly type: 'never-called'; readonly requests: number };
+  | {
+      readonly type: 'timeout';
+      /** The timeout of the program, in seconds. */
+      readonly seen: number;
+      /** The timeout in the design, in seconds. Null without one. */
+      readonly written: number | null;
+    }
+  | {
+      readonly type: 'no-timeout';
+      /** The longest time that a call waited, in seconds. */
+      readonly waited: number;
+      /** The timeout in the design, in seconds. */
+      readonly written: number;
+    }
+  | {
+      readonly type: 'never-called';
+      /** The number of answered requests in which the call was not seen. */
+      readonly requests: number;
+    };
 
 export type UntestedReason =
   | 'never-failed'

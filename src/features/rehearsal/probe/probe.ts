@@ -37,7 +37,9 @@ export type Probe = {
 );
 
 export interface ProbeAnswer {
+  /** The HTTP status. */
   readonly status: number;
+  /** The `Location` header. Null without one. */
   readonly location: string | null;
   /** Its start. */
   readonly body: string;
@@ -45,8 +47,19 @@ export interface ProbeAnswer {
 
 export type ProbeProblem =
   /** `expected` is null without a declared status. */
-  | { readonly type: 'status'; readonly expected: number | null; readonly failed: number; readonly sent: number }
-  | { readonly type: 'timeout'; readonly seconds: number }
+  | {
+      readonly type: 'status';
+      readonly expected: number | null;
+      /** The number of requests of the probe that failed. */
+      readonly failed: number;
+      /** The number of requests that the probe sent. */
+      readonly sent: number;
+    }
+  | {
+      readonly type: 'timeout';
+      /** The time that the probe waited for the answer. */
+      readonly seconds: number;
+    }
   /** `code` is that of the connection's error, such as `ECONNRESET`. */
   | { readonly type: 'no-answer'; readonly code: string }
   | {
@@ -54,7 +67,9 @@ export type ProbeProblem =
       readonly from: string;
       readonly to: string;
       readonly isWrite: boolean;
+      /** The number of answered requests for which the call was seen. */
       readonly seen: number;
+      /** The number of answered requests. */
       readonly answered: number;
     }
   /** The JSON of an answer with a good status reports an error. */
@@ -73,9 +88,11 @@ export interface FailedProbe {
   readonly setup: string | null;
   /** The method and the target, as written for a sample. Null for the messages of a worker. */
   readonly request: string | null;
+  /** True when the request is a sample from the file of `--requests`. */
   readonly isSample: boolean;
   /** The stand-in that makes this request, which then cannot have a sample. */
   readonly standIn: string | null;
+  /** The answer to the request. Null without one. */
   readonly answer: ProbeAnswer | null;
   readonly problem: ProbeProblem;
   /** The last lines of the command. */

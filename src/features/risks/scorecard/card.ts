@@ -20,6 +20,7 @@ export type Aspect = (typeof ASPECTS)[number];
 export interface ScoreLine {
   readonly aspect: Aspect;
   readonly verdict: Verdict;
+  /** The metrics of the aspect. The first one summarises it. */
   readonly figures: readonly Scored[];
   /** Worst first. */
   readonly heldBackBy: readonly HeldBack[];
@@ -46,8 +47,9 @@ export interface Growth {
   /** The objectives that already fail at the stated load, and do not limit these loads. */
   readonly leftOut: readonly string[];
   readonly steps: readonly {
+    /** The number of replicas. With autoscaling, its maximum. */
     readonly replicas: number;
-    /** Multiple of the load in the design. */
+    /** The load limit, as a multiple of the load in the design. Null when the design carries every searched load. */
     readonly load: number | null;
     /** Set when the verdicts above `load` are not known. */
     readonly atLeast?: true;
@@ -117,8 +119,9 @@ interface Spending {
 export interface StoreLine {
   readonly component: string;
   readonly kind: string;
+  /** The share of stale reads without a fault. Null for a store without that metric. */
   readonly staleReads: MetricValue | null;
-  /** The largest loss over all single faults and partitions. */
+  /** The largest number of lost writes over all single faults and partitions. Null when no run has counted them. */
   readonly lostWrites: MetricValue | null;
 }
 
@@ -132,6 +135,7 @@ export interface PartitionOutcome extends Omit<PartitionClass, 'allows'> {
   readonly staleReads: number;
   /** Writes that the separated side acknowledged, while the other one took writes too. */
   readonly diverged: number;
+  /** The number of acknowledged writes that were lost in that run. */
   readonly lostWrites: number;
   /** Share of stale reads without a partition. */
   readonly staleWithout: number;
@@ -143,12 +147,15 @@ export interface PartitionOutcome extends Omit<PartitionClass, 'allows'> {
 export interface FirstStep extends Pick<HeldBack, 'file' | 'line'> {
   /** The component or the flow. Null for the whole design. */
   readonly component: string | null;
+  /** The title of the risk, with its cause. */
   readonly problem: string;
+  /** The title of the fix, or else advice on how to find one. Null without both. */
   readonly fix: string | null;
 }
 
 /** The scorecard that `spandrel report` prints. Units are SI. */
 export interface Scorecard extends Variant, Partial<SystemSummary>, Partial<WeaknessReport> {
+  /** The name of the design. */
   readonly architecture: string;
   /** The ranked list, the worst first. */
   readonly risks: readonly RankedRisk[];
@@ -163,6 +170,7 @@ export interface Scorecard extends Variant, Partial<SystemSummary>, Partial<Weak
   readonly scenarios: readonly ScenarioOutcome[];
   /** The first three of `risks`. */
   readonly firstSteps: readonly FirstStep[];
+  /** The load limits with more replicas of the bottleneck. Null without a bottleneck that can get more, and in a summary. */
   readonly growth: Growth | null;
   readonly faults: readonly FaultTrial[];
   /** The objectives of flows that fail without a fault. The faults are not judged by them. */

@@ -11,6 +11,7 @@ export interface RiskFix extends ReportedFix {
 
 /** The first fix of a failing expectation. A scenario has one fix for all of its expectations. */
 export interface ExpectationFix extends ReportedFix {
+  /** The scenario of the expectation. Null for the steady load. */
   readonly scenario: string | null;
   /** The text of the first failing expectation. */
   readonly expectation: string;

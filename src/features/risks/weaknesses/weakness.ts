@@ -65,6 +65,7 @@ export interface Weakness {
 
 /** A weakness of the new design in a comparison. */
 export interface WeaknessChange extends Weakness {
+  /** `added`: the old design does not show the weakness. `easier`: it needs a longer fault or a higher load to show it. */
   readonly change: 'added' | 'easier';
   /** The smallest trigger in the old design. Null for an added weakness. */
   readonly before: Pick<SmallestTrigger, 'seconds' | 'load'> | null;
@@ -99,10 +100,13 @@ export interface Coverage {
   readonly load: number;
   /** Set when a load has a shape. Otherwise the peak load is the stated one. */
   readonly hasPeak?: true;
+  /** The faults for which the search has a result. */
   readonly tried: readonly string[];
+  /** The faults without a result, each with the reason. */
   readonly leftOut: readonly ({ readonly fault: string } & SearchObstacle)[];
   /** The faults and fixes whose trials ended with an internal error. Absent without any. */
   readonly skipped?: readonly SkippedCandidate[];
+  /** The number of simulated events that the search has spent. */
   readonly events: number;
 }
 
