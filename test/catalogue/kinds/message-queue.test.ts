@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { backlogShare } from '../../../src/queueing/network/index.js';
 import { simulated, solved, value } from './design.js';
 
@@ -71,36 +71,19 @@ test('the used storage is rate × size × retention × replicas, reduced by comp
   expect(await kept('compression: zstd')).toBeCloseTo(2.592e9 / 2.887, 0);
 });
 
-describe.each(['rabbitmq', 'sqs'])('%s deletes processed messages', (engine) => {
-  // One consumer processes 10/s. A message has 1,000 B on each of three replicas.
-  const text = (rate: number, more = '', consumer = 'q ~> w'): string =>
-    `users u { rate: ${rate}/s } message_queue q { engine: ${engine}  message_size: 1000B  retention: 1d  time: constant(0s) ${more} }
-    worker w { replicas: 1  concurrency: 1  time: 100ms } flow f { u -> q: publish  ${consumer} }`;
-  const stored = async (design: string): Promise<number> => value(await solved(design), 'components.q.disk_used') / 3000;
+test.each(['rabbitmq', 'sqs'])('a queue of %s is its only partition', async (engine) => {
+  const results = await solved(`users u { rate: 20/s } message_queue q { engine: ${engine} } worker w { replicas: 4  time: 100ms }
+  flow f { u -> q: publish  q ~> w }`);
+  expect(value(results, 'components.q.partition_throughput')).toBeCloseTo(20, 6);
+});
 
-  test('a queue that keeps up stores its backlog: ρ / (1 − ρ) messages', async () => {
-    expect(await stored(text(8))).toBeCloseTo(4, 1);
-  });
-
-  test('an overloaded queue, and one without consumers, store the messages of the retention time', async () => {
-    expect(await stored(text(15))).toBeCloseTo(15 * 86_400, 0);
-    expect(await stored(text(8, '', ''))).toBeCloseTo(8 * 86_400, 0);
-  });
-
-  test('the whole queue is its only partition', async () => {
-    const results = await solved(text(20).replace('replicas: 1', 'replicas: 4'));
-    expect(value(results, 'components.q.partition_throughput')).toBeCloseTo(20, 6);
-  });
-
-  if (engine === 'rabbitmq')
-    test('only the growth of the backlog fills the disks', async () => {
-      // Each of the three brokers has room for 100,000 messages, and the backlog grows by 15 − 10 a second.
-      const fullAfter = async (rate: number): Promise<number> =>
-        value(await solved(text(rate, 'storage: 100MB')), 'components.q.days_to_full');
-      expect(await fullAfter(15)).toBeCloseTo(20_000, 0);
-      const { components } = await solved(text(8, 'storage: 100MB'));
-      expect(components.q?.metrics.days_to_full).toMatchObject({ value: null, unbounded: true });
-    });
+test('the disks of RabbitMQ fill up when its consumers fail for good', async () => {
+  // Each broker has room for 100,000 messages, and gets 10 a second.
+  const text = `users u { rate: 10/s } message_queue q { engine: rabbitmq  message_size: 1000B  storage: 100MB } worker w { time: 10ms }
+  flow f { u -> q: publish  q ~> w } scenario z { duration: 200s  at 1s: fail w }`;
+  const run = await simulated(text, { scenario: 'z', replications: 5 });
+  // The 10,000 messages of the runs give the rate within 3 % at three standard deviations.
+  expect(Math.abs(value(run, 'components.q.days_to_full') / 10_000 - 1)).toBeLessThan(0.03);
 });
 
 test('a message that always fails goes to the dead-letter queue after five attempts, and the flow ends there', async () => {

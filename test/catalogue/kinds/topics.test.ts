@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fillTime } from '../../../src/catalogue/kinds/messaging/message_queue/disk-use.js';
+import { fillTime } from '../../../src/catalogue/kinds/messaging/message_queue/brokers.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design, findings, simulated, solved, value } from './design.js';
@@ -48,8 +48,8 @@ test('a failed broker affects every topic, and a topic has no brokers of its own
 test('the disks of a cluster store all topics, each with its retention', async () => {
   // 11 B/s for 100 s are 1,100 B. The other 400 B come at 1 B/s.
   const topics = [
-    { growth: 10, until: 100 },
-    { growth: 1, until: 1000 },
+    { growth: 10, retention: 100 },
+    { growth: 1, retention: 1000 },
   ];
   expect(fillTime(topics, 1500)).toBeCloseTo(500, 9);
   expect(fillTime(topics, 1100 + 900)).toBe(Infinity);

@@ -22,8 +22,7 @@ import { CROSS_ZONE_RTT, SAME_ZONE_RTT } from '../../../../queueing/network/geog
 import { chooseOnce, delay, sequence } from '../../../contracts/primitives/steps.js';
 import { componentAt, viewOf } from '../../../contracts/view.js';
 import { addBandwidth, BANDWIDTH, transferStep } from './bandwidth.js';
-import { brokerStation, brokersFor } from './brokers.js';
-import { diskUsed, timeToFull } from './disk-use.js';
+import { brokerStation, fillTime, brokersFor, queuesOnBrokers } from './brokers.js';
 import { groupSize, isShared, runsOnReplicas } from './members.js';
 import { engineOf } from './engines/index.js';
 import { jobLogOf, jobOf } from './jobs.js';
@@ -189,12 +188,12 @@ export const messageQueue: Behaviour<'message_queue'> = {
     const host = brokersFor(view, (id) => componentAt(measured.architecture, id));
     const groups = withPrefetchedTimes(view, log, measured);
     const partitioning = partitioningOf(view, readers(view, measured), measured.architecture);
-    const [lag, slope] = [slowest(groups, (group) => group.lag), slopeOf(view, measured, partitioning)];
+    const copies = messageReplicas(view, host.replicas);
     return {
       ...brokerMetrics(view, host, measured),
-      lag,
+      lag: slowest(groups, ({ lag }) => lag),
       lag_time: slowest(groups, ({ wait }) => wait),
-      lag_slope: withMeasuredGrowth(view, slope, log, measured),
+      lag_slope: withMeasuredGrowth(view, slopeOf(view, measured, partitioning), log, measured),
       end_to_end: slowest(groups, ({ latency }) => latency.mean),
       oldest_age: slowest(groups, ({ oldestAge }) => oldestAge),
       delivery_p50: slowest(groups, ({ latency }) => latency.p50),
@@ -208,7 +207,11 @@ export const messageQueue: Behaviour<'message_queue'> = {
       duplicates: totalOf(groups, ({ duplicates }) => duplicates),
       dead_letters: discardsDeadLetters(view) ? known(0, 'it has no dead-letter queue') : totalOf(groups, ({ deadLetters }) => deadLetters),
       rebalances: totalOf(groups, ({ rebalances }) => rebalances),
-      disk_used: diskUsed(view, host, log.published, lag, slope),
+      disk_used: derive(
+        'rate × compressed size × retention × replicas',
+        [log.published],
+        (rate) => rate * storedSize(view) * view.retention * copies,
+      ),
       days_to_full: timeToFull(view, host, log.published, measured),
       ...(engineOf(view).isRegionalApi && { days_to_full: unknown('the service extends its storage') }),
       ...(isInMemory(view.component) && primaryMetrics(host, slopesOn(host, measured))),
@@ -332,6 +335,25 @@ function totalOf(groups: readonly GroupMeasure[], of: (group: GroupMeasure) => E
   const [only] = parts;
   if (!only) return known(0, 'it has no consumers');
   return parts.length === 1 ? only : derive('sum over the groups', parts, (...values) => values.reduce((sum, value) => sum + value, 0));
+}
+
+/** Time until the disks are full. The data of all topics on the same brokers counts. */
+function timeToFull(view: Queue, host: Queue, published: Estimate, measured: Measured): Estimate {
+  const queues = queuesOnBrokers(measured.architecture).get(host.id) ?? [view];
+  const rates = queues.map(({ id }) =>
+    id === view.id ? published : (measured.callsOf(id)?.arrivalRate ?? known(0, 'no flow publishes to it')),
+  );
+  const storage = host.storage * Math.max(1, host.replicas);
+  const after = (...each: readonly number[]): number =>
+    fillTime(
+      queues.map((queue, index) => ({
+        growth: (each[index] ?? 0) * storedSize(queue) * messageReplicas(queue, host.replicas),
+        retention: queue.retention,
+      })),
+      storage,
+    );
+  const filled = derive('storage / (rate × compressed size × replicas)', rates, after);
+  return filled.value === Infinity ? { ...filled, method: 'its data fits on the disks' } : filled;
 }
 
 /** True when an effect stops a whole queue and kills no broker. */

@@ -17,7 +17,7 @@ export interface QueueEngine extends Engine<'message_queue'> {
   readonly name: string;
   /** The properties that only some engines have. */
   readonly settings: readonly string[];
-  /** True when any consumer can get any message, and a processed one is deleted. Otherwise each partition has one consumer, and groups rebalance. */
+  /** True when any consumer can get any message. Otherwise each partition has one consumer, and groups rebalance. */
   readonly hasCompetingConsumers: boolean;
   /** True when the broker sends messages to its consumers, up to their `prefetch`. Otherwise they poll. */
   readonly pushes: boolean;

@@ -89,7 +89,6 @@ export const rabbitmq: QueueEngine = {
       'An immediate requeue after a failure. The consumer repeats the message after 1 s.',
       'A prefetch that hides a random `network` time, or any round trip with a `timeout`, a batch, a stream processor or metrics of records. The consumer waits for these.',
       'The prefetch of a single paused replica. The other replicas process it.',
-      'The processed messages that a quorum queue keeps on disk until its next snapshot. `disk_used` counts only the backlog.',
       'Memory and disk alarms, flow control and streams.',
       'A length limit that drops the oldest messages, which is the default. `queue` stands for `overflow: reject-publish`.',
       'The two weighted priorities of a quorum queue. `priority` is strict, as in a classic priority queue.',
