@@ -10,6 +10,7 @@ import type { ErrorPlaces } from '../validation/damage.js';
 import { checkBodies, checkNameConflicts, checkKinds } from '../validation/declarations.js';
 import { checkEnvironments } from '../validation/environments.js';
 import { checkEscapes } from '../validation/escapes.js';
+import { findingsOfFailedImports } from '../validation/failed-imports.js';
 import { checkImports } from '../validation/imports.js';
 import { findingsOfCompleteStatements } from '../validation/complete-statements.js';
 import { checkNames } from '../validation/names.js';
@@ -139,19 +140,21 @@ export class Architectures {
     const symbols = symbolProvider.of(document);
     // Imports come first. A file of the library is checked alone.
     const documents = symbols.documents.length > 0 ? [...symbols.documents.slice(1), document] : [document];
-    const report = new Report();
+    const [syntax, imports, report] = [new Report(), new Report(), new Report()];
     const broken = new Map<ArchDocument, ErrorPlaces>();
     for (const each of documents) {
-      const places = checkSyntax(each, { symbols, kinds, types }, report);
+      const places = checkSyntax(each, { symbols, kinds, types }, syntax);
       if (places) broken.set(each, places);
     }
-    for (const each of documents) checkImports(each, all, report);
+    for (const each of documents) checkImports(each, all, imports);
+    const ofFailedImports = findingsOfFailedImports(syntax.findings, imports.findings, documents);
+    report.addAll(ofFailedImports ?? [...syntax.findings, ...imports.findings]);
     const hasSyntaxErrors = broken.size > 0;
     if (broken.has(document) && document.parseResult.value.elements.length === 0)
       return { result: { architecture: null, findings: report.findings }, validPart: null, hasSyntaxErrors };
     // A broken statement can hide the declaration of a name. So until the syntax is correct, only those other findings are reported that
     // are certain.
-    const otherFindings = hasSyntaxErrors ? new Report() : report;
+    const otherFindings = hasSyntaxErrors || ofFailedImports ? new Report() : report;
     checkNameConflicts(documents, symbols.documents.length > 0 ? symbols.library : [], otherFindings);
     for (const each of documents) {
       checkKinds(each, symbols, kinds, otherFindings);
@@ -187,7 +190,7 @@ export class Architectures {
       },
       catalogues,
     );
-    if (hasSyntaxErrors) report.addAll(findingsOfCompleteStatements(otherFindings.findings, broken, documents));
+    if (hasSyntaxErrors && !ofFailedImports) report.addAll(findingsOfCompleteStatements(otherFindings.findings, broken, documents));
     // A path with backslashes has an error with a better fix.
     if (!report.hasErrors) for (const each of documents) checkEscapes(each, report);
     // A statement with an error may be the one that uses a constant.

@@ -46,9 +46,6 @@ const CALL_ERRORS: ReadonlySet<string> = new Set(['unknown-name', 'unknown-opera
 
 const ARROW = /[-~]>/;
 
-/** An import, also a misspelt one. */
-const IMPORT = /\bimport\b|\.arch\b|["']\.\.?\//i;
-
 /**
  * Selects the findings that are certain in spite of syntax errors. They concern text that no error has damaged, and they do not
  * depend on a name that a broken statement may declare. `documents` are the files of the findings.
@@ -68,7 +65,7 @@ export function findingsOfCompleteStatements(
   // A declaration that the parser has skipped has its name after its kind. A line with an error can have it anywhere, unless it is a call.
   const skipped = new Set(rows.flatMap(wordsAfterWords));
   const declared = new Set([...errorRows.filter((row) => !ARROW.test(row)).flatMap(wordsIn), ...skipped, DEFAULT_FLOW]);
-  const mayDeclareAnyName = errorRows.some((row) => IMPORT.test(row)) || [...broken.keys()].some(lacksName);
+  const mayDeclareAnyName = [...broken.keys()].some(lacksName);
   return findings.filter(({ code, source }) => {
     const { line } = source.start;
     const { document, damage } = byFile.get(source.file) ?? {};

@@ -109,12 +109,13 @@ async function loadWithFiles(source: string, name: string, files: ReadonlyMap<st
     return { ...(await open(own.source, own.disk)), ...own };
   };
   if (files.has(name) || uriOf('.', uri) === FOLDER) return loadFrom(FOLDER);
-  const missing = ({ findings }: LoadResult): number =>
-    findings.filter(({ code }) => ['missing-import', 'missing-file'].includes(code)).length;
+  const count = ({ findings }: LoadResult, wanted: string): number => findings.filter(({ code }) => code === wanted).length;
   const beside = await loadFrom(uri);
-  if (missing(beside) === 0) return beside;
+  if (count(beside, 'missing-import') + count(beside, 'missing-file') === 0) return beside;
   const likeName = await loadFrom(FOLDER);
-  return missing(likeName) < missing(beside) ? likeName : beside;
+  // A missing import hides the missing files.
+  const fewer = (code: string): number => count(beside, code) - count(likeName, code);
+  return (fewer('missing-import') || fewer('missing-file')) > 0 ? likeName : beside;
 }
 
 export const check: typeof api.check = (design) => checkDesign(loadedFrom(design, 'check')).findings.map(findingOf);

@@ -110,9 +110,11 @@ describe('check', () => {
     const { json } = await spandrel('check design/main.arch --format json');
     expect((json as { findings: { file: string; code: string }[] }).findings.map(({ file, code }) => [file, code])).toEqual([
       ['design/main.arch', 'missing-import'],
-      [path.join('design', 'parts', 'c d.arch'), 'unknown-property'],
     ]);
-    expect(cwd).not.toBe('');
+    writeFileSync(path.join(cwd, 'design', 'main.arch'), 'import "./parts"\n');
+    expect((await spandrel('check design/main.arch --format json')).json).toMatchObject({
+      findings: [{ file: path.join('design', 'parts', 'c d.arch'), code: 'unknown-property' }],
+    });
   });
 
   test('reads standard input', async () => {
