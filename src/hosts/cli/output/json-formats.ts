@@ -16,6 +16,7 @@ import type { Sweep } from '../../../features/sweep/sweep.js';
 import type { Constant, KindDeclaration, PropertyDeclaration, Range, Severity, Variant } from '../../../model/index.js';
 import type { CheckedProposal } from '../../../platform/files/import-findings.js';
 import type { BaselineEntry } from '../baseline-entry.js';
+import type { NotRun } from './not-run.js';
 
 export interface JsonFormats {
   readonly check: CheckJson;
@@ -29,9 +30,9 @@ export interface JsonFormats {
     }[];
   };
   /** With `--all`, the output is that of `simulate --all`. The metrics of flows and components are solved, unless their `accuracy` is `simulated`. */
-  readonly solve: Versioned & Constants & Results;
+  readonly solve: Versioned & Constants & Results & Coverage;
   /** One run has the fields of `solve`. With `--all`, the output has these fields. */
-  readonly simulate: Versioned & AllRunsJson;
+  readonly simulate: Versioned & AllRunsJson & Coverage;
   readonly report: Scorecard;
   readonly explain: PublicExplanation & {
     /** One item for each failing expectation. The items of a scenario have the same edits. */
@@ -144,6 +145,11 @@ export interface Repair {
   readonly unmetExpectations?: readonly string[];
   /** Absent for the base design. */
   readonly environment?: string;
+}
+
+interface Coverage {
+  /** The scenarios and the environments that the command left out. Absent when it ran all. */
+  readonly notRun?: NotRun;
 }
 
 interface Constants {

@@ -4,6 +4,7 @@ import { variantOf, type Finding, type Range, type Severity, type SummaryMark } 
 import { RUN_VERSION } from '../../../features/report/run-version.js';
 import { environmentsField } from '../../../api/variants.js';
 import type { JsonFormats } from './json-formats.js';
+import type { NotRun } from './not-run.js';
 
 /** A finding for the output of `check`, with the name of its file. */
 export interface ReportedFinding {
@@ -103,18 +104,19 @@ export function findingsJson(findings: readonly ReportedFinding[], otherFields: 
  * The public JSON format of solved or simulated results. It is returned in chunks, because the output of a large design can exceed the maximum length of a
  * string. Units are SI, and each metric names its unit.
  */
-export function resultsJson(results: Results): Iterable<string> {
-  return chunks({ version: RUN_VERSION, ...results } satisfies JsonFormats['solve']);
+export function resultsJson(results: Results, notRun: NotRun | null): Iterable<string> {
+  return chunks({ version: RUN_VERSION, ...results, ...(notRun && { notRun }) } satisfies JsonFormats['solve']);
 }
 
 /** The JSON format of `simulate --all`: the design without a scenario, every scenario, and the recovery strategies if there is a plan. */
-export function allResultsJson(runs: readonly Results[], strategies: readonly StrategyFigures[]): Iterable<string> {
+export function allResultsJson(runs: readonly Results[], strategies: readonly StrategyFigures[], notRun: NotRun | null): Iterable<string> {
   return chunks({
     version: RUN_VERSION,
     architecture: runs[0]?.architecture ?? null,
     ...variantOf(runs[0] ?? {}),
     runs,
     ...(strategies.length > 0 ? { strategies } : {}),
+    ...(notRun && { notRun }),
   } satisfies JsonFormats['simulate']);
 }
 

@@ -24,6 +24,7 @@ import type { Architecture, Finding } from '../../../model/index.js';
 import { withLabels, loadSolved, type Label, type SolvedDesign } from '../load.js';
 import type { SimulateOptions } from '../options.js';
 import { printRunFailures } from '../output/expectations.js';
+import { notRunLines, notRunMarkdown, notRunOf, notRunSentences } from '../output/not-run.js';
 import { quickAnswerText } from '../output/quick-answer.js';
 import { problemsOf } from '../output/results.js';
 import { resultsPage } from '../output/results-page.js';
@@ -75,6 +76,8 @@ export async function simulateAndPrint(
     const done = await simulateAll(source, options, simulations, interrupt.signal, terminal);
     if (options.format === 'html') terminal.raw(await resultsPage(done.runs.map((run) => ({ ...run, titles: done.titles }))));
     else await print(done, options, terminal);
+    if (options.format === 'html' || options.format === 'junit')
+      notRunSentences(notRunOf(done.architecture, done.runs)).forEach(terminal.note);
     return printRunFailures(done.runs, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
   } finally {
     terminal.progress(null);
@@ -164,11 +167,13 @@ async function simulateAll(
 async function print(done: Simulated, { format, all, details = false, strict }: SimulateOptions, terminal: Terminal): Promise<void> {
   const { runs, strategies } = done;
   const [first] = runs;
+  const notRun = notRunOf(done.architecture, runs);
   if (format === 'junit') terminal.raw(junit(runs, strict));
   else if (format === 'markdown') {
     const recovery = strategies.length > 0 ? [strategiesMarkdown(first?.architecture ?? '', strategies)] : [];
-    terminal.raw([...runs.map(runReport), ...recovery].join('\n'));
-  } else if (format === 'json') terminal.raw(all === true || !first ? allResultsJson(runs, strategies) : resultsJson(first));
+    terminal.raw([...runs.map(runReport), ...recovery, ...notRunMarkdown(notRun)].join('\n'));
+  } else if (format === 'json')
+    terminal.raw(all === true || !first ? allResultsJson(runs, strategies, notRun) : resultsJson(first, notRun));
   else await printText(done, details, terminal);
 }
 
@@ -190,5 +195,6 @@ async function printText(
     terminal.line();
     terminal.line(strategiesText(runs[0]?.architecture ?? '', strategies, textFormatOf(format), details).trimEnd());
   }
+  terminal.lines(notRunLines(notRunOf(architecture, runs), format));
   terminal.lines(detailsHintLines(runs, { ...format, problems }));
 }

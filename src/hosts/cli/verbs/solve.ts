@@ -18,6 +18,7 @@ import { findingOptions, loadDesign, withLabels, type SolvedDesign } from '../lo
 import { simulationMode, type SolveOptions } from '../options.js';
 import { printRunFailures } from '../output/expectations.js';
 import { junit } from '../output/junit.js';
+import { notRunLines, notRunMarkdown, notRunOf, notRunSentences } from '../output/not-run.js';
 import { problemsOf } from '../output/results.js';
 import type { Terminal } from '../output/terminal.js';
 import type { Input } from '../input.js';
@@ -39,6 +40,7 @@ export async function solve(file: string | Input, options: SolveOptions, host: H
   terminal.progress(null);
   if (printer) printer.end(runs);
   else terminal.raw(documentOf(runs, design, options, host));
+  if (options.format === 'junit') notRunSentences(notRunOf(architecture, runs)).forEach(terminal.note);
   if (runs.some(({ error }) => error !== undefined)) return EXIT.usage;
   return printRunFailures(runs, terminal, options.strict) && options.fail ? EXIT.expectation : EXIT.fine;
 }
@@ -75,6 +77,7 @@ function textPrinter(design: Design, { details = false }: SolveOptions, host: Ho
       if (text !== '') terminal.line(text);
     },
     end: (runs) => {
+      terminal.lines(notRunLines(notRunOf(design.architecture, runs), format));
       terminal.lines(detailsHintLines(runs, { ...format, problems, constants }));
     },
   };
@@ -88,9 +91,10 @@ function documentOf(
 ): string | Iterable<string> {
   const runs = results.map((run) => withLabels(run, design.label));
   if (format === 'junit') return junit(runs, strict);
-  if (format === 'markdown') return runs.map((run) => runReport(dated(run, host))).join('\n');
+  const notRun = notRunOf(design.architecture, runs);
+  if (format === 'markdown') return [...runs.map((run) => runReport(dated(run, host))), ...notRunMarkdown(notRun)].join('\n');
   const full = runs.map((run) => ({ ...run, ...constantsField(design.architecture.constants) }));
-  return all === true || !full[0] ? allResultsJson(full, []) : resultsJson(full[0]);
+  return all === true || !full[0] ? allResultsJson(full, [], notRun) : resultsJson(full[0], notRun);
 }
 
 function dated(run: Results, { today }: Host): Results {

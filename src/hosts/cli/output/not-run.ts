@@ -1,0 +1,46 @@
+// The scenarios and environments that a request leaves out. Their expectations have no verdict, so the answer names them.
+import { listed } from '../../../base/index.js';
+import { textFormatOf, type RunFormat } from '../../../features/report/run-text.js';
+import { wrapped } from '../../../features/report/text.js';
+import type { Architecture } from '../../../model/index.js';
+
+export interface NotRun {
+  /** The names of the scenarios that were not run. */
+  readonly scenarios: readonly string[];
+  /** The names of the environments that were not run. */
+  readonly environments: readonly string[];
+}
+
+/** Null when the runs cover the design. */
+export function notRunOf(architecture: Architecture, runs: readonly { readonly scenario: string | null }[]): NotRun | null {
+  const ran = new Set(runs.map(({ scenario }) => scenario));
+  const scenarios = architecture.scenarios.map(({ name }) => name).filter((name) => !ran.has(name));
+  const environments = (architecture.environments ?? []).map(({ name }) => name).filter((name) => name !== architecture.environment);
+  return scenarios.length + environments.length > 0 ? { scenarios, environments } : null;
+}
+
+/** One sentence for the scenarios and one for the environments, each with the option that runs them. */
+export function notRunSentences(notRun: NotRun | null, code: (text: string) => string = (text) => text): string[] {
+  const sentence = (noun: string, names: readonly string[], ofOne: string, ofSeveral: string): string[] => {
+    const isOne = names.length === 1;
+    const advice = isOne ? `${code(ofOne)} runs it` : ofSeveral;
+    return names.length === 0 ? [] : [`Not run: the ${noun}${isOne ? '' : 's'} ${listed(names.map((name) => code(name)))}. ${advice}.`];
+  };
+  const { scenarios = [], environments = [] } = notRun ?? {};
+  return [
+    ...sentence('scenario', scenarios, '--all', `${code('--all')} runs them`),
+    ...sentence('environment', environments, `--environment ${environments[0] ?? ''}`, `${code('--environment NAME')} runs one`),
+  ];
+}
+
+/** The lines of the text format. */
+export function notRunLines(notRun: NotRun | null, format: RunFormat): string[] {
+  const { width, style } = textFormatOf(format);
+  const lines = notRunSentences(notRun).flatMap((sentence) => wrapped(sentence, width));
+  return lines.length === 0 ? [] : ['', ...lines.map(style.warning)];
+}
+
+/** The paragraphs of the Markdown format. */
+export function notRunMarkdown(notRun: NotRun | null): string[] {
+  return notRunSentences(notRun, (text) => `\`${text}\``).map((sentence) => `${sentence}\n`);
+}
