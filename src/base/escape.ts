@@ -31,3 +31,8 @@ export function escapeXmlLine(text: string): string {
 export function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
+
+/** Breaks each link of the form `[label](address)`, for a notification of an editor. Its text has no escapes. */
+export function withoutLinks(text: string): string {
+  return text.replaceAll('](', '] (');
+}

@@ -151,6 +151,12 @@ export const OWNED_FIELDS = [
 
 export const OWNED_LITERALS = [
   {
+    selector: 'MemberExpression[object.property.name="window"][property.name=/^(show(Information|Warning|Error)Message|withProgress)$/]',
+    within: ['src/hosts/vscode/**'],
+    except: ['src/hosts/vscode/notifications.ts'],
+    message: 'Call a function of src/hosts/vscode/notifications.ts, which shows links as text.',
+  },
+  {
     selector: `CallExpression[callee.name=/^(found|notApplicable|notModelled|otherEngine)$/] :matches(Literal[value=${ADVICE}], TemplateElement[value.raw=${ADVICE}])`,
     within: ['src/**'],
     message: 'Pass `advised(problem, advice)` of src/model/advice.ts.',

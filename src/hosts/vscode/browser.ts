@@ -1,7 +1,8 @@
 // The extension in a browser, as on vscode.dev. `browser-loader.ts` starts it.
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { activateWith, type Activation } from './main.js';
 import { setPlatform } from './platform.js';
+import { showInformation } from './notifications.js';
 
 export function activate(context: vscode.ExtensionContext): void {
   setPlatform({
@@ -16,7 +17,7 @@ export function activate(context: vscode.ExtensionContext): void {
 /** Menus hide these commands. A link in the walkthrough or a key binding can still run them. */
 function explainDesktopCommands({ command }: Activation): void {
   const explain = (subject: string) => (): void =>
-    void vscode.window.showInformationMessage(`${subject} needs VS Code on a desktop or a remote machine, or the command spandrel.`);
+    void showInformation(`${subject} needs VS Code on a desktop or a remote machine, or the command spandrel.`);
   command('arch.import', explain('The import'));
   command('arch.calibrate', explain('Calibration'));
 }

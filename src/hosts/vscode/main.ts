@@ -28,6 +28,7 @@ import { ExpectationTests } from './testing/tests.js';
 import { reportVisibility } from './connection/visibility.js';
 import { PREVIEW_COMMAND, type FixPreviewParams } from '../../protocol/fix-preview.js';
 import { suggestEdits } from './optimize/suggest-edits.js';
+import { showError, showInformation } from './notifications.js';
 
 /** The parts of the active extension, for the features of one platform. */
 export interface Activation {
@@ -78,7 +79,7 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
     command(id, async (argument) => {
       const document = await currentDocument(argument, panels.active);
       if (document) return run(document, argument);
-      void vscode.window.showInformationMessage('Open an .arch file first.');
+      void showInformation('Open an .arch file first.');
       return undefined;
     });
   };
@@ -117,11 +118,11 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
     choose: (uri: vscode.Uri) => Promise<NamedBase | undefined> | NamedBase | undefined,
   ): Promise<void> => {
     const document = await currentDocument(resourceOf(resource), panels.active);
-    if (!document) return void vscode.window.showInformationMessage('Only an .arch file can be compared.');
+    if (!document) return void showInformation('Only an .arch file can be compared.');
     const design = await designOf(document.uri, server);
     const chosen = await choose(design);
     if (chosen && 'commit' in chosen.base && !mayUseGit(design))
-      void vscode.window.showInformationMessage('Only a file on a disk, in a trusted workspace, can be compared with a commit.');
+      void showInformation('Only a file on a disk, in a trusted workspace, can be compared with a commit.');
     else if (chosen) await panels.show(design, chosen);
   };
   command('arch.compareWith', (resource) => compare(resource, (uri) => chooseBase(uri, server)));
@@ -188,6 +189,6 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
 
 async function showFailure(error: unknown, output: vscode.LogOutputChannel): Promise<void> {
   const message = error instanceof Error ? error.message : String(error);
-  const chosen = await vscode.window.showErrorMessage(message, 'Show Output');
+  const chosen = await showError(message, 'Show Output');
   if (chosen) output.show();
 }

@@ -1,4 +1,5 @@
 import { CancellationToken, MessageType, ShowMessageNotification, type Connection } from 'vscode-languageserver';
+import { withoutLinks } from '../../../base/index.js';
 import type { LanguageHost } from '../../../../language/services/host.js';
 import type { AnalysisCache } from '../designs/analysis-cache.js';
 import { VERDICTS_CHANGED, VISIBILITY, type VisibilityParams } from '../../../protocol/confirmation.js';
@@ -43,7 +44,8 @@ export function connectConfirmation(connection: Connection, { language, designs,
     log: (message) => {
       connection.console.error(message);
     },
-    warn: (message) => void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
+    warn: (message) =>
+      void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message: withoutLinks(message) }),
   });
 
   connection.onNotification(VISIBILITY, (params: VisibilityParams) => {

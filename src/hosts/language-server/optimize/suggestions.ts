@@ -1,6 +1,7 @@
 // The repairs of failing expectations, and the prices of other fixes. A job ends at the next edit.
 import { MessageType, type CancellationToken, type CodeAction, type Connection, type WorkspaceEdit } from 'vscode-languageserver';
 import type { Insight } from '../../../../language/context.js';
+import { withoutLinks } from '../../../base/index.js';
 import { applyEdits } from '../../../../language/index.js';
 import type { LanguageHost } from '../../../../language/services/host.js';
 import { DEFAULT_SEED } from '../../../api/defaults.js';
@@ -232,11 +233,14 @@ export function connectSuggestions(connection: Connection, language: LanguageHos
     const architecture = offered.get(action.data);
     const result = architecture ? await preview(architecture, { uri: architecture.file, title: action.title }) : TEXT_CHANGED;
     if (!result.ok) {
-      void connection.sendNotification('window/showMessage', { type: MessageType.Warning, message: result.error });
+      void connection.sendNotification('window/showMessage', { type: MessageType.Warning, message: withoutLinks(result.error) });
       return { ...action, disabled: { reason: result.error } };
     }
     const [first] = result.previews;
-    void connection.sendNotification('window/showMessage', { type: MessageType.Info, message: first?.summary.join('\n') });
+    void connection.sendNotification('window/showMessage', {
+      type: MessageType.Info,
+      message: withoutLinks(first?.summary.join('\n') ?? ''),
+    });
     return { ...action, edit: first?.edit as WorkspaceEdit };
   });
   return { expectationFixes, pricedFixes, deferredFix, repairs, preview };

@@ -10,6 +10,7 @@ import { showCalibration } from './calibration-panel.js';
 import { fileName } from '../documents/documents.js';
 import { shownDesign } from '../documents/shown-design.js';
 import type { Activation } from '../main.js';
+import { showProgress } from '../notifications.js';
 
 const TITLE = 'Calibrate from Measurements';
 
@@ -71,19 +72,16 @@ async function askForOrigin(measurements: readonly Measurements[]): Promise<bool
 
 /** Runs a job with a notification that can cancel it. Undefined when it was cancelled. */
 async function runJob(pool: Pool, job: ReadJob | CalibrateJob, title: string): Promise<Measurements[] | Calibrated | undefined> {
-  const outcome = await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title, cancellable: true },
-    (progress, token) => {
-      const cancel = new AbortController();
-      token.onCancellationRequested(() => {
-        cancel.abort();
-      });
-      const report = ({ step, ratio }: JobProgress): void => {
-        progress.report({ message: ratio > 0 ? `${step}, ${Math.floor(ratio * 100)} %` : step });
-      };
-      return pool.run(job, report, cancel.signal);
-    },
-  );
+  const outcome = await showProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (progress, token) => {
+    const cancel = new AbortController();
+    token.onCancellationRequested(() => {
+      cancel.abort();
+    });
+    const report = ({ step, ratio }: JobProgress): void => {
+      progress.report({ message: ratio > 0 ? `${step}, ${Math.floor(ratio * 100)} %` : step });
+    };
+    return pool.run(job, report, cancel.signal);
+  });
   if (outcome.type === 'cancelled') return undefined;
   if (outcome.type === 'failed') throw new Error(`The calibration failed: ${outcome.error}`);
   if ('error' in outcome.result) throw new Error(outcome.result.error);

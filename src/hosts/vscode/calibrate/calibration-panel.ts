@@ -4,6 +4,7 @@ import { calibrationPage } from '../../../features/calibrate/print/page.js';
 import { randomId } from '../../../ui/controllers/names.js';
 import { fileName, panelColumn } from '../documents/documents.js';
 import type { Activation } from '../main.js';
+import { showError, showInformation } from '../notifications.js';
 
 export interface ShownCalibration extends Calibrated {
   readonly uri: vscode.Uri;
@@ -35,7 +36,7 @@ export function showCalibration(shown: ShownCalibration, activation: Activation)
   panel.iconPath = { light: icon('light'), dark: icon('dark') };
   panel.webview.onDidReceiveMessage(() => {
     previewEdits(shown, activation).catch((error: unknown) => {
-      void vscode.window.showErrorMessage(error instanceof Error ? error.message : String(error));
+      void showError(error instanceof Error ? error.message : String(error));
     });
   });
   panel.webview.html = calibrationPage(shown.calibration, randomId());
@@ -48,7 +49,7 @@ async function previewEdits({ uri, before, text }: ShownCalibration, { proposals
   const checkUnchanged = (): void => {
     if (document.getText() !== before) throw new Error(`${name} has changed since the calibration. Calibrate it again.`);
   };
-  if (document.getText() === text) return void vscode.window.showInformationMessage(`${name} already has these edits.`);
+  if (document.getText() === text) return void showInformation(`${name} already has these edits.`);
   checkUnchanged();
   await proposals.show(`Calibrated ${name}`, vscode.Uri.joinPath(uri, '..'), [{ path: name, text }]);
   const preview = vscode.window.tabGroups.activeTabGroup.activeTab;

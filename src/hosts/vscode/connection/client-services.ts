@@ -3,6 +3,7 @@ import type { Connection, TextEdits } from '../../../ui/controllers/connection.j
 import type { Dialogs, Editor, Services } from '../../../ui/controllers/services.js';
 import { toRange } from '../documents/documents.js';
 import type { Server } from './server.js';
+import { showError } from '../notifications.js';
 
 export interface PanelServices extends Services {
   readonly extension: vscode.Uri;
@@ -39,7 +40,7 @@ function connectionTo(server: Server): Connection {
 const DIALOGS: Dialogs = {
   pick: (choices, options) => vscode.window.showQuickPick(choices, options),
   ask: (question) => vscode.window.showInputBox(question),
-  showError: (message) => void vscode.window.showErrorMessage(message),
+  showError: (message) => void showError(message),
 };
 
 const EDITOR: Editor = {

@@ -19,6 +19,7 @@ import { LAYOUT_SCRIPT } from '../../../ui/markdown/thread-messages.js';
 import { platform, type PlatformClient } from '../platform.js';
 import { readLayoutScript } from './layout-script.js';
 import { readWorkspaceFile, readWorkspaceFolder } from './workspace-files.js';
+import { showError, showWarning } from '../notifications.js';
 
 /** Glob patterns in VS Code are case-sensitive, so both cases are listed. */
 const WATCHED_FILES =
@@ -138,12 +139,12 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
     const cause = (await causeOfExit?.()) ?? 'its connection closed';
     output.error(`The language server ended: ${cause}.`);
     if (willRestart) {
-      const chosen = await vscode.window.showWarningMessage(`The Spandrel language server was restarted, because ${cause}.`, 'Show Output');
+      const chosen = await showWarning(`The Spandrel language server was restarted, because ${cause}.`, 'Show Output');
       if (chosen) output.show();
       return;
     }
     const message = `The Spandrel language server ended ${exitTimes.length} times within three minutes and was not restarted. The last time, ${cause}.`;
-    const chosen = await vscode.window.showErrorMessage(message, 'Restart', 'Show Output');
+    const chosen = await showError(message, 'Restart', 'Show Output');
     if (chosen === 'Restart') await restart();
     if (chosen === 'Show Output') output.show();
   }
@@ -161,7 +162,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
       await connect();
     } catch (error) {
       output.error(error instanceof Error ? error : String(error));
-      const chosen = await vscode.window.showErrorMessage(
+      const chosen = await showError(
         `The Spandrel language server could not be started: ${error instanceof Error ? error.message : String(error)}`,
         'Show Output',
       );

@@ -3,6 +3,7 @@ import { CHOOSE_ENVIRONMENT, ENVIRONMENTS } from '../../../protocol/environments
 import type { DesignPanels } from '../panels/design-panels.js';
 import { fileName, shownDocument } from './documents.js';
 import type { Server } from '../connection/server.js';
+import { showInformation } from '../notifications.js';
 
 const STATE_KEY = 'environment';
 const BASE = 'Base design';
@@ -65,9 +66,7 @@ export class EnvironmentChoice implements vscode.Disposable {
     }));
     const isNamed = typeof argument === 'object' && argument !== null && 'environment' in argument;
     if (!isNamed && environments.length === 0) {
-      void vscode.window.showInformationMessage(
-        `${fileName(uri)} has no environment. Add one: environment staging { api { replicas: 1 } }`,
-      );
+      void showInformation(`${fileName(uri)} has no environment. Add one: environment staging { api { replicas: 1 } }`);
       return;
     }
     const chosen = isNamed

@@ -4,6 +4,7 @@ import { ownerOf, type Owner } from '../../../features/export/folder-owner.js';
 import { MANIFEST } from '../../../features/export/manifest.js';
 import { fileName } from '../documents/documents.js';
 import { designFile, exportFolder } from './export-folder.js';
+import { showWarning } from '../notifications.js';
 
 /** One export of a design. */
 export interface Destination {
@@ -67,11 +68,7 @@ export async function browse(start: vscode.Uri | undefined, destination: Destina
   const owner = folder && (await ownerAt(folder, destination));
   if (owner?.is !== 'other') return folder && { folder };
   const detail = `The export of ${fileName(destination.design)} would replace its files. Nothing was written.`;
-  const answer = await vscode.window.showWarningMessage(
-    `This folder belongs to ${owner.name}.`,
-    { modal: true, detail },
-    'Choose Another Folder',
-  );
+  const answer = await showWarning(`This folder belongs to ${owner.name}.`, { modal: true, detail }, 'Choose Another Folder');
   return answer && pickFolder(destination);
 }
 

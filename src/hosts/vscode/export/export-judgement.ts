@@ -5,33 +5,31 @@ import type { Exported } from '../../../features/export/index.js';
 import { EXPORT, type ExportParams } from '../../../protocol/designs.js';
 import { randomId } from '../../../ui/controllers/names.js';
 import type { Server } from '../connection/server.js';
+import { showProgress, showWarning } from '../notifications.js';
 
 /** The finished export. Undefined when the user cancels. */
 export function judgeExport(server: Server, params: ExportParams, title: string): Thenable<Exported | undefined> {
-  return vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title, cancellable: true },
-    async (progress, token) => {
-      const run = randomId();
-      const listener = server.onProgress((event) => {
-        if (event.run === run) progress.report({ message: `${event.step ?? ''}, ${Math.floor(event.ratio * 100)} %` });
-      });
-      try {
-        const result = await server.request(EXPORT, { ...params, run }, token);
-        if (!result.ok) throw new Error(result.error);
-        return result;
-      } catch (error) {
-        if (token.isCancellationRequested) return undefined;
-        throw error;
-      } finally {
-        listener.dispose();
-      }
-    },
-  );
+  return showProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, async (progress, token) => {
+    const run = randomId();
+    const listener = server.onProgress((event) => {
+      if (event.run === run) progress.report({ message: `${event.step ?? ''}, ${Math.floor(event.ratio * 100)} %` });
+    });
+    try {
+      const result = await server.request(EXPORT, { ...params, run }, token);
+      if (!result.ok) throw new Error(result.error);
+      return result;
+    } catch (error) {
+      if (token.isCancellationRequested) return undefined;
+      throw error;
+    } finally {
+      listener.dispose();
+    }
+  });
 }
 
 /** Nearly every export adds some cost, which the summary names. */
 export function warnAboutJudgement(consequences: readonly Consequence[]): void {
   const [first, ...more] = consequences.filter(({ about, isBlocking }) => about === 'alarm' || (isBlocking && about !== 'cost'));
   const rest = more.length > 0 ? ` The README of the export has ${more.length} more.` : '';
-  if (first) void vscode.window.showWarningMessage(first.message.replaceAll('`', '') + rest);
+  if (first) void showWarning(first.message.replaceAll('`', '') + rest);
 }

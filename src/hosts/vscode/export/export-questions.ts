@@ -6,6 +6,7 @@ import type { Decisions, Exported } from '../../../features/export/index.js';
 import { isMergeable, type Conflict } from '../../../features/export/reconcile.js';
 import { blockingOf } from '../../../features/export/differences/consequence.js';
 import { rankedDifferences, type Difference } from '../../../features/export/differences/ranking.js';
+import { showWarning } from '../notifications.js';
 
 export function lossText({ component, message, protection, migration }: Exported['losses'][number]): string {
   return `Data loss in ${component}: ${message} ${protection} ${migration}`;
@@ -50,7 +51,7 @@ export async function askAboutDeployment(exported: Exported): Promise<Decisions 
     ...(lost.length > 0 ? [KEEP, 'Export Anyway', 'Accept Loss…'] : ['Continue']),
     ...(affected.length > 0 ? ['Not Deployed…'] : []),
   ];
-  const answer = await vscode.window.showWarningMessage(question, { modal: true, detail: detail.replaceAll('`', '') }, ...buttons);
+  const answer = await showWarning(question, { modal: true, detail: detail.replaceAll('`', '') }, ...buttons);
   if (answer === undefined || answer === KEEP) return undefined;
   if (answer === 'Continue' || answer === 'Export Anyway') return 'continue';
   const isAccepted = answer === 'Accept Loss…';
@@ -103,10 +104,10 @@ export async function askAboutFiles(
   const options = { modal: true, detail: detail.filter((line) => line !== '').join('\n\n') };
   // The merge editor saves an unresolved conflict without the user's edit, so a merge is not the default.
   const offered = answers.includes('merge') ? ['Show Changes', ...buttons] : [...buttons, 'Show Changes'];
-  let answer = await vscode.window.showWarningMessage(text, options, ...offered);
+  let answer = await showWarning(text, options, ...offered);
   if (answer === 'Show Changes') {
     await showChanges(changed);
-    answer = await vscode.window.showWarningMessage(text, ...buttons);
+    answer = await showWarning(text, ...buttons);
   }
   return answers.find((each) => BUTTONS[each] === answer);
 }

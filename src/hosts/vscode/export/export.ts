@@ -16,6 +16,7 @@ import { platform } from '../platform.js';
 import type { Proposals } from '../documents/proposals.js';
 import type { Server } from '../connection/server.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
+import { showInformation, showProgress, showWarning } from '../notifications.js';
 
 const TITLES = {
   terraform: 'Export to Terraform',
@@ -76,7 +77,7 @@ export async function exportArchitecture(
   // Errors in the design are reported before the folder is requested.
   const first = await server.request(EXPORT, { ...request, previous: null, decisions: {}, isDraft: true });
   if (!first.ok) {
-    void vscode.window.showWarningMessage(first.error);
+    void showWarning(first.error);
     return undefined;
   }
   const parsedArgument = v.safeParse(Argument, argument);
@@ -96,7 +97,7 @@ export async function exportArchitecture(
     const title = TITLES[target];
     const make = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
       const params = { ...request, previous, decisions: { ...configuredChoices(document.uri, target), ...decisions }, system };
-      const draft = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
+      const draft = await showProgress({ location: vscode.ProgressLocation.Window, title }, () =>
         server.request(EXPORT, { ...params, isDraft: true }),
       );
       if (!draft.ok) throw new Error(draft.error);
@@ -104,7 +105,7 @@ export async function exportArchitecture(
       const finish = async (isWritten: boolean): Promise<Exported> => {
         const judged = await judgeExport(server, params, isWritten ? `The files are in ${nameOf(into)}` : title);
         if (!judged && !isWritten) throw new vscode.CancellationError();
-        if (!judged) void vscode.window.showWarningMessage(`The files in ${nameOf(into)} were not judged. Export again to judge them.`);
+        if (!judged) void showWarning(`The files in ${nameOf(into)} were not judged. Export again to judge them.`);
         else if (!options.dryRun) warnAboutJudgement(addedTo(draft, judged));
         return judged ?? draft;
       };
@@ -112,7 +113,7 @@ export async function exportArchitecture(
     };
     const origin = { source: fileName(document.uri), design: designFile(document.uri, into) };
     const written = await writeExport(exportFolder(into), platform().lockHolder, make, { ...options, ...origin });
-    if (written.readmeWarning !== undefined) void vscode.window.showWarningMessage(written.readmeWarning);
+    if (written.readmeWarning !== undefined) void showWarning(written.readmeWarning);
     return written;
   };
   try {
@@ -140,8 +141,8 @@ async function pickSystem(target: Target, systems: readonly string[]): Promise<{
 async function exportSilently(run: Run, folder: vscode.Uri): Promise<ExportOutcome> {
   const onDraft = (exported: Exported): void => {
     const [missing] = exported.consequences?.filter(({ about }) => about === 'protection') ?? [];
-    if (missing) void vscode.window.showWarningMessage(missing.message.replaceAll('`', ''));
-    for (const loss of exported.losses) void vscode.window.showWarningMessage(lossText(loss));
+    if (missing) void showWarning(missing.message.replaceAll('`', ''));
+    for (const loss of exported.losses) void showWarning(lossText(loss));
   };
   const { comparison, isWritten } = await run(folder, { decisions: {}, onDraft });
   if (isWritten) await showReadme(folder);
@@ -228,7 +229,7 @@ async function showResult(
   const buttons = [...(isWorking ? [OPEN_README] : []), ...(vscode.workspace.getWorkspaceFolder(folder) ? ['Reveal in Explorer'] : [])];
   const cost = consequences.flatMap(({ about, message }) => (about === 'cost' ? message.replaceAll('`', '') : []));
   const sentences = [summary(folder, comparison), verdict ?? [], cost].flat();
-  void vscode.window.showInformationMessage(sentences.join(' '), ...buttons).then(async (answer) => {
+  void showInformation(sentences.join(' '), ...buttons).then(async (answer) => {
     if (answer === OPEN_README) await showReadme(folder);
     else if (answer) await vscode.commands.executeCommand('revealInExplorer', folder);
   });

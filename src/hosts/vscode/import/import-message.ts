@@ -4,6 +4,7 @@ import { counted } from '../../../base/index.js';
 import { questionCommentsIn } from '../../../model/index.js';
 import type { CheckedProposal } from '../../../platform/files/import-findings.js';
 import { showLine } from '../panels/panel-support.js';
+import { showInformation } from '../notifications.js';
 
 type Entry = vscode.QuickPickItem & { readonly line?: number };
 
@@ -27,9 +28,8 @@ export async function announce(
     ...values.slice(0, 1).map(({ label }) => `Fill in first: ${label}.`),
   ];
   const entries = [...group('Findings', facts), ...group('Open questions', questions), ...group('Assumed values', values)];
-  // A notification would show the name of a file such as `[a](b)` as a link.
-  const message = sentences.join(' ').replaceAll('](', '] (');
-  const chosen = await vscode.window.showInformationMessage(message, ...(entries.length > 0 ? ['Fill In…'] : []), 'Show Summary');
+  const message = sentences.join(' ');
+  const chosen = await showInformation(message, ...(entries.length > 0 ? ['Fill In…'] : []), 'Show Summary');
   if (chosen === 'Show Summary') output.show();
   const picked = chosen === 'Fill In…' ? await vscode.window.showQuickPick(entries, { title: 'Complete the Design' }) : undefined;
   if (picked?.line !== undefined) await showLine(file.toString(), picked.line);

@@ -8,6 +8,7 @@ import { createWithRecord, updateWithRecord } from '../../../platform/files/impo
 import { withRendering } from './import-render.js';
 import type { Proposals } from '../documents/proposals.js';
 import { announce } from './import-message.js';
+import { showProgress } from '../notifications.js';
 
 export interface ImportContext {
   /** The path of the bundle with the importer. */
@@ -107,7 +108,7 @@ function freeName(folder: string): string {
 
 /** Runs the import in a thread, so that large files do not block the extension host. Undefined when the user cancels it. */
 async function propose(request: ImportRequest, thread: string): Promise<ImportProposal | ImportRefusal | undefined> {
-  return vscode.window.withProgress(
+  return showProgress(
     { location: vscode.ProgressLocation.Notification, title: 'Importing', cancellable: true },
     (_, token) =>
       new Promise<ImportProposal | ImportRefusal | undefined>((resolve, reject) => {

@@ -8,6 +8,7 @@ import type { PanelServices } from '../connection/client-services.js';
 import { fileName, panelColumn, toRange } from '../documents/documents.js';
 import { cheapestPage } from '../panels/page.js';
 import { inputsOf, save } from '../documents/save.js';
+import { showError } from '../notifications.js';
 
 const Message: v.GenericSchema<FromCheapest> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'preview']) }),
@@ -59,7 +60,7 @@ export function showCheapest({ uri }: vscode.TextDocument, first: Optimization, 
     const read = v.safeParse(Message, message);
     if (!read.success) return;
     handle(read.output).catch((error: unknown) => {
-      void vscode.window.showErrorMessage(error instanceof Error ? error.message : String(error));
+      void showError(error instanceof Error ? error.message : String(error));
     });
   });
   const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(files, name)).toString();

@@ -6,6 +6,7 @@ import { showCheapest } from './cheapest-panel.js';
 import type { PanelServices } from '../connection/client-services.js';
 import { fileName } from '../documents/documents.js';
 import type { Server } from '../connection/server.js';
+import { showError, showProgress } from '../notifications.js';
 
 const TITLE = 'Find the Cheapest Design';
 
@@ -27,14 +28,14 @@ export async function findCheapest(document: vscode.TextDocument, server: Server
   );
   const result = headroom && (await search(document, server, headroom.factor, keep));
   if (result?.ok) showCheapest(document, result, services);
-  else if (result) void vscode.window.showErrorMessage(result.error);
+  else if (result) void showError(result.error);
 }
 
 /** The sizes that the user has deselected. Undefined when the command ends here. */
 async function keptSizes(document: vscode.TextDocument, server: Server): Promise<string[] | undefined> {
   const found = await server.request(SIZES, { uri: document.uri.toString() });
   if (!found.ok) {
-    void vscode.window.showErrorMessage(found.error);
+    void showError(found.error);
     return undefined;
   }
   // The answer then names the obstacles, such as missing prices.
@@ -54,28 +55,25 @@ function search(
   keep: readonly string[],
 ): Thenable<OptimizeResult | undefined> {
   const title = `Finding the cheapest design for ${fileName(document.uri)}`;
-  return vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title, cancellable: true },
-    async (progress, token) => {
-      const run = randomId();
-      // The number of simulations is not known in advance, so there is no bar.
-      const listener = server.onProgress((event) => {
-        if (event.run === run) progress.report({ message: `${event.step ?? ''}, ${Math.floor(event.ratio * 100)} %` });
-      });
-      const seed = vscode.workspace.getConfiguration('arch.simulation', document).get('seed', 1);
-      const unsaved = vscode.workspace.textDocuments
-        .filter(({ isDirty, languageId }) => isDirty && languageId === 'arch')
-        .map((each) => ({ uri: each.uri.toString(), text: each.getText() }));
-      try {
-        const result = await server.request(OPTIMIZE, { uri: document.uri.toString(), run, headroom, keep, seed, unsaved }, token);
-        return token.isCancellationRequested ? undefined : result;
-      } catch (error) {
-        // A cancelled request is rejected, but it is not an error.
-        if (token.isCancellationRequested) return undefined;
-        throw error;
-      } finally {
-        listener.dispose();
-      }
-    },
-  );
+  return showProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, async (progress, token) => {
+    const run = randomId();
+    // The number of simulations is not known in advance, so there is no bar.
+    const listener = server.onProgress((event) => {
+      if (event.run === run) progress.report({ message: `${event.step ?? ''}, ${Math.floor(event.ratio * 100)} %` });
+    });
+    const seed = vscode.workspace.getConfiguration('arch.simulation', document).get('seed', 1);
+    const unsaved = vscode.workspace.textDocuments
+      .filter(({ isDirty, languageId }) => isDirty && languageId === 'arch')
+      .map((each) => ({ uri: each.uri.toString(), text: each.getText() }));
+    try {
+      const result = await server.request(OPTIMIZE, { uri: document.uri.toString(), run, headroom, keep, seed, unsaved }, token);
+      return token.isCancellationRequested ? undefined : result;
+    } catch (error) {
+      // A cancelled request is rejected, but it is not an error.
+      if (token.isCancellationRequested) return undefined;
+      throw error;
+    } finally {
+      listener.dispose();
+    }
+  });
 }

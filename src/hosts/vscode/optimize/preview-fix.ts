@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { FIX_PREVIEW, type FixPreview, type FixPreviewParams } from '../../../protocol/fix-preview.js';
 import type { Services } from '../../../ui/controllers/services.js';
 import type { Proposals } from '../documents/proposals.js';
+import { showInformation, showProgress, showWarning } from '../notifications.js';
 
 /** Applies a quick fix whose title lacks the price. A notification then has the price, and leads to the arithmetic. */
 export async function previewFix(
@@ -12,14 +13,12 @@ export async function previewFix(
 ): Promise<void> {
   const version = editor.version();
   const title = plain(params.title);
-  const result = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
-    connection.request(FIX_PREVIEW, params),
-  );
-  if (!result.ok) return void vscode.window.showWarningMessage(result.error);
+  const result = await showProgress({ location: vscode.ProgressLocation.Window, title }, () => connection.request(FIX_PREVIEW, params));
+  if (!result.ok) return void showWarning(result.error);
   const chosen = await chosenForm(title, result.previews);
   if (!chosen) return;
   if (editor.version() !== version || !(await editor.apply(chosen.edit)))
-    return void vscode.window.showWarningMessage('The fix was not applied, because the text has changed.');
+    return void showWarning('The fix was not applied, because the text has changed.');
   void tellPrice(title, chosen, proposals);
   if (next) await vscode.commands.executeCommand(next.command, ...((next.arguments ?? []) as unknown[]));
 }
@@ -33,9 +32,8 @@ async function chosenForm(title: string, forms: readonly FixPreview[]): Promise<
 
 async function tellPrice(title: string, { summary, details }: FixPreview, proposals: Proposals): Promise<void> {
   if (summary.length === 0) return;
-  // A notification runs the links in its text, and the title can quote the design.
-  const message = `${title}. ${plain(summary.join(' '))}`.replaceAll('](', '] (');
-  if (await vscode.window.showInformationMessage(message, 'Details')) await proposals.read('Details of the fix.txt', details.join('\n'));
+  const message = `${title}. ${plain(summary.join(' '))}`;
+  if (await showInformation(message, 'Details')) await proposals.read('Details of the fix.txt', details.join('\n'));
 }
 
 function plain(text: string): string {

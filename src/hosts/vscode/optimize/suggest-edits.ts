@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { REPAIRS, type Repair } from '../../../protocol/repairs.js';
 import type { Services } from '../../../ui/controllers/services.js';
+import { showInformation, showWarning } from '../notifications.js';
 
 interface Item extends vscode.QuickPickItem {
   /** Absent for advice. */
@@ -50,9 +51,9 @@ export async function suggestEdits(argument: unknown, { connection, editor }: Se
     list.dispose();
   });
   if (!item) return;
-  if (!item.repair) void vscode.window.showInformationMessage(item.detail ?? '');
+  if (!item.repair) void showInformation(item.detail ?? '');
   else if (editor.version() !== version || !(await editor.apply(item.repair.edit)))
-    void vscode.window.showWarningMessage('The fix was not applied, because the text has changed.');
+    void showWarning('The fix was not applied, because the text has changed.');
 }
 
 /** The highlight stays on its repair when others arrive. */

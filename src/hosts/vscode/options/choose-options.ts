@@ -3,6 +3,7 @@ import { ENVIRONMENTS } from '../../../protocol/environments.js';
 import type { ChosenOptions } from '../../../protocol/options.js';
 import type { Server } from '../connection/server.js';
 import { fileName } from '../documents/documents.js';
+import { showInformation } from '../notifications.js';
 
 const TITLE = 'Compare Designs';
 
@@ -16,7 +17,7 @@ export function selectedOptions(selection: unknown): ChosenOptions | undefined {
 
 /** Asks for environments of a design, or for other files. Undefined when the command ends here. */
 export async function chooseOptions(document: vscode.TextDocument | undefined, server: Server): Promise<ChosenOptions | undefined> {
-  if (!document) return void vscode.window.showInformationMessage('Open an .arch file, or select several in the Explorer.');
+  if (!document) return void showInformation('Open an .arch file, or select several in the Explorer.');
   const { uri } = document;
   const { environments } = await server.request(ENVIRONMENTS, { uri: uri.toString() });
   if (environments.length === 0) return chooseFiles(uri);
@@ -59,7 +60,7 @@ async function pickSeveral<Item extends vscode.QuickPickItem>(items: readonly It
   } as const;
   const chosen = items.length > 1 ? await vscode.window.showQuickPick(items, options) : items;
   if (chosen && chosen.length > 1) return items.filter((item) => chosen.includes(item));
-  if (chosen) void vscode.window.showInformationMessage('A comparison needs at least two .arch files or environments.');
+  if (chosen) void showInformation('A comparison needs at least two .arch files or environments.');
   return undefined;
 }
 

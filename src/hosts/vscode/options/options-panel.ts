@@ -10,6 +10,7 @@ import { panelColumn } from '../documents/documents.js';
 import { optionsPage } from '../panels/page.js';
 import { showLine } from '../panels/panel-support.js';
 import { saveOptions } from './save-options.js';
+import { showError } from '../notifications.js';
 
 const Message: v.GenericSchema<FromOptions> = v.variant('type', [
   v.strictObject({ type: v.picklist(['ready', 'copy']) }),
@@ -61,7 +62,7 @@ class OptionsPanel {
     });
     webview.onDidReceiveMessage((message: unknown) => {
       const read = v.safeParse(Message, message);
-      if (read.success) this.#handle(read.output).catch((error: unknown) => void vscode.window.showErrorMessage(messageOf(error)));
+      if (read.success) this.#handle(read.output).catch((error: unknown) => void showError(messageOf(error)));
     });
     const address = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
     webview.html = optionsPage({

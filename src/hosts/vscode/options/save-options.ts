@@ -7,6 +7,7 @@ import type { OptionsClient } from '../../../ui/controllers/options-client.js';
 import { fileName } from '../documents/documents.js';
 import { inputsOf, isMissing, save } from '../documents/save.js';
 import { pickTarget } from '../panels/panel-support.js';
+import { showWarning } from '../notifications.js';
 
 const FORMATS = { markdown: ['Markdown', 'md'], html: ['HTML', 'html'] } as const;
 
@@ -25,7 +26,7 @@ export async function saveOptions(
   const taken: string[] = [];
   for (const [name] of pictures) if (await isForeign(beside(name))) taken.push(name);
   // The dialog has asked only about the document.
-  if (taken.length > 0 && !(await vscode.window.showWarningMessage(`Replace ${listed(taken)}?`, { modal: true }, 'Replace'))) return;
+  if (taken.length > 0 && !(await showWarning(`Replace ${listed(taken)}?`, { modal: true }, 'Replace'))) return;
   const inputs = (await Promise.all(files.map((file) => inputsOf(vscode.Uri.parse(file), connection)))).flat();
   for (const [name, svg] of pictures) await save(beside(name), svg, inputs);
   await save(target, text, inputs);

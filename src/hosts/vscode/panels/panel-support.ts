@@ -3,6 +3,7 @@ import type { Connection } from '../../../ui/controllers/connection.js';
 import { proposedName } from '../../../ui/controllers/names.js';
 import { LOCATE } from '../../../protocol/designs.js';
 import { toRange } from '../documents/documents.js';
+import { showInformation } from '../notifications.js';
 
 /** Asks where to save a file. */
 export function pickTarget(
@@ -20,7 +21,7 @@ export function pickTarget(
 export async function showComponent(connection: Connection, uri: string, component: string): Promise<void> {
   const location = uri === '' ? null : await connection.request(LOCATE, { uri, component });
   if (location) await showRange(vscode.Uri.parse(location.uri), toRange(location.range));
-  else void vscode.window.showInformationMessage(`${component} is not in an open architecture.`);
+  else void showInformation(`${component} is not in an open architecture.`);
 }
 
 /** Shows a line of a file. Runs of this window refer to files by URI; runs of other machines have file names that cannot be opened. */

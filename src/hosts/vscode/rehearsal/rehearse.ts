@@ -10,13 +10,14 @@ import type { Activation } from '../main.js';
 import { settingsOf, type Runs } from '../results/runs.js';
 import { storeVariables } from '../store-setting.js';
 import { playInThread } from './play.js';
+import { showInformation, showWarning } from '../notifications.js';
 
 /** No other field is read, because links, tasks and other extensions can pass an argument. */
 const Argument = v.object({ scenario: v.string() });
 
 /** Rehearses a scenario, and opens its row. */
 export async function rehearseScenario(uri: vscode.Uri, argument: unknown, activation: Activation): Promise<void> {
-  if (!v.is(Argument, argument)) return void vscode.window.showInformationMessage('Hover over the name of a scenario, and click Rehearse.');
+  if (!v.is(Argument, argument)) return void showInformation('Hover over the name of a scenario, and click Rehearse.');
   const { runs } = activation.panels.of(uri);
   runs.rehearsal ??= new RehearsalClient(activation.services, uri.toString(), hostOf(runs, activation));
   await runs.rehearsal.start(argument.scenario);
@@ -62,11 +63,10 @@ function hostOf(runs: Runs, { context, panels, server }: Activation): RehearsalH
 
 async function askForTrust(): Promise<void> {
   const message = 'A rehearsal starts processes on this computer, so it needs a trusted workspace.';
-  if (await vscode.window.showWarningMessage(message, 'Manage Workspace Trust'))
-    await vscode.commands.executeCommand('workbench.trust.manage');
+  if (await showWarning(message, 'Manage Workspace Trust')) await vscode.commands.executeCommand('workbench.trust.manage');
 }
 
 async function offerStop({ uri, rehearsal }: Runs): Promise<void> {
   const message = `A rehearsal of ${fileName(uri)} is running. A second one would disturb its measurements.`;
-  if (await vscode.window.showInformationMessage(message, 'Stop It')) rehearsal?.stop();
+  if (await showInformation(message, 'Stop It')) rehearsal?.stop();
 }

@@ -9,6 +9,7 @@ import { fileName } from '../documents/documents.js';
 import { pickTarget } from '../panels/panel-support.js';
 import { inputsOf, save } from '../documents/save.js';
 import { saveSharedPage } from '../sharing/share.js';
+import { showError, showWarning } from '../notifications.js';
 
 /** Asks for a results file, and reads its runs. Undefined when the user cancels, or the file cannot be shown. */
 export async function pickRuns(): Promise<{ readonly file: vscode.Uri; readonly runs: readonly StoredRun[] } | undefined> {
@@ -18,11 +19,11 @@ export async function pickRuns(): Promise<{ readonly file: vscode.Uri; readonly 
   const decoded = decodeText(await vscode.workspace.fs.readFile(file));
   const read = 'error' in decoded ? `The file ${decoded.error}.` : readRunFile(decoded.text);
   if (typeof read === 'string') {
-    void vscode.window.showErrorMessage(`${fileName(file)} cannot be shown: ${read}`);
+    void showError(`${fileName(file)} cannot be shown: ${read}`);
     return undefined;
   }
   if (read.length > MAX_RUNS) {
-    void vscode.window.showWarningMessage(`${fileName(file)} has ${read.length} runs. The panel shows only ${MAX_RUNS} of them.`);
+    void showWarning(`${fileName(file)} has ${read.length} runs. The panel shows only ${MAX_RUNS} of them.`);
   }
   const runs = read.map((results) => ({
     id: `${file.toString()}#${results.scenario ?? ''}`,

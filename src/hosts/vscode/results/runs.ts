@@ -19,6 +19,7 @@ import { EditedFiles } from '../diagram/edited-files.js';
 import { showComponent, showFile, showLine } from '../panels/panel-support.js';
 import { Reports, type ReportServices } from './reports.js';
 import { saveRun, shareRun } from './run-files.js';
+import { showWarning } from '../notifications.js';
 
 export interface FinishedRun {
   readonly uri: vscode.Uri;
@@ -59,8 +60,7 @@ export class Runs {
       diagrams: host.diagrams,
       open: async () => settingsOf(await vscode.workspace.openTextDocument(uri)),
       refuse: async (message) => {
-        if (await vscode.window.showWarningMessage(message, 'Show Problems'))
-          await vscode.commands.executeCommand('workbench.actions.view.problems');
+        if (await showWarning(message, 'Show Problems')) await vscode.commands.executeCommand('workbench.actions.view.problems');
       },
       showRow: host.showRow,
       withProgress,

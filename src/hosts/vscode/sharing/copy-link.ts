@@ -3,6 +3,7 @@ import { contentsText } from '../../../model/shared-files.js';
 import { linkedFiles, siteAddress, writeLink } from '../../../features/report/design-link.js';
 import { DESIGN_FILES } from '../../../protocol/designs.js';
 import type { Server } from '../connection/server.js';
+import { showError, showInformation } from '../notifications.js';
 
 const NO_SITE =
   'A link needs the address of a playground. `npm run site` in the source of Spandrel builds one, for any static web server or for GitHub Pages. Enter its address in the setting arch.playground.address.';
@@ -14,7 +15,7 @@ export async function copyLink(document: vscode.TextDocument, server: Server): P
   const written = typeof setting === 'string' ? setting.trim() : '';
   const site = siteAddress(written);
   if (site === null) {
-    void vscode.window.showInformationMessage(written === '' ? NO_SITE : WRONG_SITE, 'Open Setting').then(async (chosen) => {
+    void showInformation(written === '' ? NO_SITE : WRONG_SITE, 'Open Setting').then(async (chosen) => {
       if (chosen) await vscode.commands.executeCommand('workbench.action.openSettings', 'arch.playground.address');
     });
     return;
@@ -24,9 +25,7 @@ export async function copyLink(document: vscode.TextDocument, server: Server): P
   const link = design
     ? await writeLink({ files: [design, ...others], environment })
     : { error: 'The language server has not read the file.' };
-  if ('error' in link) return void vscode.window.showErrorMessage(`No link was copied. ${link.error}`);
+  if ('error' in link) return void showError(`No link was copied. ${link.error}`);
   await vscode.env.clipboard.writeText(`${site}#${link.fragment}`);
-  void vscode.window.showInformationMessage(
-    `Copied a link to ${site}. ${contentsText('It', contents)} Everyone with the link can read it.`,
-  );
+  void showInformation(`Copied a link to ${site}. ${contentsText('It', contents)} Everyone with the link can read it.`);
 }

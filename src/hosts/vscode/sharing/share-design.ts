@@ -6,6 +6,7 @@ import type { PanelServices } from '../connection/client-services.js';
 import { fileName } from '../documents/documents.js';
 import { pickBeside } from '../diagram/picture.js';
 import { inputsOf, save } from '../documents/save.js';
+import { showInformation } from '../notifications.js';
 
 export interface ShareServices extends PanelServices {
   /** The version of the extension. */
@@ -34,5 +35,5 @@ export async function shareDesign(
     await interactivePage({ design: { ...source, ...design, uri: uri.toString(), runs: current, start, edges }, picture, version }, read),
     await inputsOf(uri, connection),
   );
-  void vscode.window.showInformationMessage(contentsText(fileName(target), contents));
+  void showInformation(contentsText(fileName(target), contents));
 }

@@ -3,6 +3,7 @@ import { filesOf, type Template } from '../../../platform/files/templates.js';
 import { fileName } from '../documents/documents.js';
 import { START, TEMPLATES } from './templates.js';
 import { arrangeBesideWalkthrough } from './walkthrough-layout.js';
+import { showError } from '../notifications.js';
 
 /**
  * Opens the template with this name, or the one that the user chooses, and its diagram. A single file opens as an unsaved document. The
@@ -59,7 +60,7 @@ async function createFolder(template: Template): Promise<vscode.Uri | undefined>
   const { fs } = vscode.workspace;
   const folder = vscode.Uri.joinPath(parent, template.name);
   if ((await fs.readDirectory(parent)).some(([name]) => name.toLowerCase() === template.name)) {
-    void vscode.window.showErrorMessage(`${vscode.workspace.asRelativePath(folder)} exists and was not changed. Choose another folder.`);
+    void showError(`${vscode.workspace.asRelativePath(folder)} exists and was not changed. Choose another folder.`);
     return undefined;
   }
   await fs.createDirectory(folder);
