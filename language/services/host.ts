@@ -28,6 +28,7 @@ import { isLibrary } from '../workspace/library.js';
 import type { ArchDocument } from '../workspace/imports.js';
 import { ReadError, type ReadFailure } from '../workspace/read-failure.js';
 import type { ArchLanguageServices } from './all-services.js';
+import { outsideWatcher, type Watch } from './outside-files.js';
 import { forgetClosedFiles } from './closed-files.js';
 import { editDesign, type EditResult } from './edits/design-edits.js';
 import { editValues, type ValueChanges } from './edits/value-edits.js';
@@ -96,8 +97,10 @@ export interface LanguageHost {
   chooseEnvironment(environment: string | null): Promise<void>;
   /** The text of a standard library file. */
   libraryText(uri: string): string | null;
-  /** The URIs of the folders whose files may be read: those of the workspace, and those of open files. */
+  /** The URIs of the folders whose files may be read: those of the workspace, those of open files, and the roots of their repositories. */
   readableFolders(): readonly string[];
+  /** Lets the client report changes of files outside of the workspace. */
+  readonly watch: Watch;
   /** The text of a file, or the reason why it cannot be read. Undefined when it does not exist, or when designs have no access to it. */
   readText(uri: string): Promise<string | ReadFailure | undefined>;
   /**
@@ -119,7 +122,8 @@ export interface LanguageHost {
   listen(): void;
 }
 
-export function hostLanguage(services: ArchLanguageServices): LanguageHost {
+/** `rootOf` gives the URI of the repository around a folder, or that of the folder. */
+export function hostLanguage(services: ArchLanguageServices, rootOf: (folder: string) => string = (folder) => folder): LanguageHost {
   const {
     DocumentBuilder: builder,
     LangiumDocuments: documents,
@@ -264,10 +268,14 @@ export function hostLanguage(services: ArchLanguageServices): LanguageHost {
       const address = URI.parse(uri);
       return isLibrary(address) ? (documents.getDocument(address)?.textDocument.getText() ?? null) : null;
     },
-    readableFolders: () => [
-      ...(workspace.workspaceFolders ?? []).map(({ uri }) => uri),
-      ...texts.all().map(({ uri }) => UriUtils.dirname(URI.parse(uri)).toString()),
-    ],
+    readableFolders: () => {
+      const open = [
+        ...(workspace.workspaceFolders ?? []).map(({ uri }) => uri),
+        ...texts.all().map(({ uri }) => UriUtils.dirname(URI.parse(uri)).toString()),
+      ];
+      return [...new Set([...open, ...open.map(rootOf)])];
+    },
+    watch: outsideWatcher(services.shared, () => host.readableFolders()),
     readText: async (uri) => {
       try {
         return await services.shared.workspace.FileSystemProvider.readFile(URI.parse(uri));

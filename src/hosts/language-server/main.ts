@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
-import { nodeFiles } from './files/node-files.js';
+import { nodeFiles, readableRoot } from './files/node-files.js';
 import { nodeHistory } from './review/node-history.js';
 import { clientFiles, clientSource, localOrClientFiles, type FileSource } from './files/client-files.js';
 import { serverThreads } from './threads.js';
@@ -35,6 +35,7 @@ const connection = untilShutdown((options) => createConnection(ProposedFeatures.
 const source: FileSource = clientSource(connection, () => server.client());
 const server = startServer(connection, {
   files: (folders) => localOrClientFiles(nodeFiles(folders), clientFiles(source, folders)),
+  readableRoot,
   rulePage,
   ...serverThreads({
     start: (role) => nodeThread(beside(`${role}-thread`), { background: true }),

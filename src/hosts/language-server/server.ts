@@ -1,19 +1,19 @@
 import type { CancellationToken, Connection } from 'vscode-languageserver';
 import { plainResults } from '../../catalogue/contracts/metrics/selection.js';
 import { firstOf } from '../../features/checks/first-findings.js';
-import { hostLanguage, type Files, type LanguageHost } from '../../../language/services/host.js';
+import { hostLanguage, type LanguageHost } from '../../../language/services/host.js';
 import { createLanguageServices } from '../../../language/services/module.js';
+import { watchedFiles } from '../../../language/services/outside-files.js';
 import { diagnosticOf } from '../../../language/validation/validator.js';
 import type { ExportPool } from './simulation/export-job.js';
 import { wholeGraph, flowDetail } from '../../api/draw/graph.js';
 import { objectivesOf, withSharedPictures } from '../../features/diagram/index.js';
 import { LIBRARY } from '../../catalogue/contracts/generated/library.js';
 import { metricList } from '../../features/report/index.js';
-import { addComparisons, type ComparisonHost } from './review/comparisons.js';
+import { addComparisons } from './review/comparisons.js';
 import { OBJECTIVES, type ObjectivesResult } from '../../protocol/confirmation.js';
 import { connectConfirmation } from './confirmation/connect.js';
 import type { Confirmation, Verdicts } from './confirmation/index.js';
-import type { ConfirmationPool } from './confirmation/job.js';
 import { addDesignFiles } from './files/design-files.js';
 import { addLibrary } from './files/library-texts.js';
 import { designHash } from './designs/design-snapshot.js';
@@ -24,55 +24,29 @@ import { CHOOSE_ENVIRONMENT, ENVIRONMENTS, type ChooseEnvironmentParams, type En
 import { createInsight } from './designs/insight.js';
 import { createSeveritySettings, isConfiguration, type SeveritySettings } from './designs/severity-settings.js';
 import { objectivesResult } from './designs/objectives.js';
-import type { OptimizePool } from './optimize/optimize-job.js';
 import { addOptimize, type OptimizeSources } from './optimize/optimize-requests.js';
-import type { WeaknessPool } from './optimize/weakness-job.js';
 import { addWeaknesses } from './optimize/weakness-requests.js';
 import { addList } from './list/requests.js';
-import type { TrialPool } from './list/trial-job.js';
 import { addOptions } from './options/options-requests.js';
-import type { CreateOptionsPool } from './options/options-worker.js';
 import * as protocol from '../../protocol/designs.js';
 import { reportResult, simulatedDesign, simulateResult } from './simulation/job-outcomes.js';
 import type { ReportPool } from './simulation/report-job.js';
-import type { SuggestionPool } from './optimize/suggestion-job.js';
 import { addFixRequests, connectSuggestions } from './optimize/suggestions.js';
-import { addWhatIf, type WhatIfPool } from './what-if/requests.js';
+import { addWhatIf } from './what-if/requests.js';
 import { totalOf } from '../../features/what-if/summary.js';
 import type { SimulationPool } from '../../platform/workers/simulation.js';
 import { isDeepEqual, contentHash } from '../../base/index.js';
 import { declarationAt, declaredId, type Architecture, type Expectation, type Span } from '../../model/index.js';
 import { systemOf } from './designs/parts.js';
+import type { ServerHost } from './server-host.js';
 import { signalOf } from './signal.js';
-
-/** The platform of the language server: Node, or a worker of a browser. */
-export interface ServerHost {
-  /** Access to files. The folders are URIs, and files outside of them do not exist for the server. */
-  readonly files: (folders: () => readonly string[]) => Files;
-  readonly simulations: SimulationPool;
-  /** Creates the pool of the background simulation, which has one thread. */
-  readonly confirmations: () => ConfirmationPool;
-  readonly reports: ReportPool;
-  readonly exports: ExportPool;
-  readonly comparisons: ComparisonHost;
-  readonly searches: OptimizePool;
-  readonly weaknesses: WeaknessPool;
-  readonly suggestions: SuggestionPool;
-  readonly trials: TrialPool;
-  /** Creates a pool with one thread. */
-  readonly whatIfs: () => WhatIfPool;
-  readonly options: CreateOptionsPool;
-  /** The manual page of a design rule, as Markdown. Null without a manual. */
-  readonly rulePage?: (code: string) => Promise<string | null>;
-  /** Creates the cache of analyses, which writes errors to `log`. */
-  readonly analysisCache: (log: (message: string) => void) => AnalysisCache;
-}
 
 /** Serves the language server protocol and the requests of `protocol.ts` on a connection, until the client ends it. */
 export function startServer(
   connection: Connection,
   {
     files,
+    readableRoot,
     simulations,
     confirmations,
     reports,
@@ -108,9 +82,17 @@ export function startServer(
         pricedFixes: (...request) => advice.pricedFixes(...request),
       },
     },
-    { connection, files: files(() => language.readableFolders()) },
+    {
+      connection,
+      files: watchedFiles(
+        files(() => language.readableFolders()),
+        (folder, pattern) => {
+          language.watch(folder, pattern);
+        },
+      ),
+    },
   );
-  const language: LanguageHost = hostLanguage(services);
+  const language: LanguageHost = hostLanguage(services, readableRoot);
   const designs = createDesignStore(language, (uri, version) => {
     const params: protocol.ChangedParams = { uri, version };
     void connection.sendNotification(protocol.CHANGED, params);

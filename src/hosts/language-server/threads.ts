@@ -4,7 +4,7 @@ import { WorkerPool } from '../../platform/workers/worker-pool.js';
 import { createAnalysisCache } from './designs/analysis-cache.js';
 import type { FileQuestion, FileSource } from './files/client-files.js';
 import type { History } from './review/comparisons.js';
-import type { ServerHost } from './server.js';
+import type { ServerHost } from './server-host.js';
 
 /** The kinds of threads of the server. On Node, each has the file `ROLE-thread.ts`. */
 export type Role = 'design' | 'simulation' | 'confirmation' | 'optimize';

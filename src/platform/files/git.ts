@@ -1,8 +1,8 @@
 /** Runs Git. No command runs a hook or a filter, and only `fetchCommit` changes the repository. */
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { isRoot } from './repository.js';
 
 /** Git is missing, it refused a command, or it lacks the content of a file. The message is one line for the user. */
 export class GitError extends Error {}
@@ -69,11 +69,6 @@ export async function fetchCommit(root: string, commit: string): Promise<void> {
 export async function trackedFiles(root: string): Promise<Map<string, 'checked out' | 'skipped'>> {
   const lines = await gitList(root, ['ls-files', '-z', '-t', '--recurse-submodules']);
   return new Map(lines.map((line) => [line.slice(2), line.startsWith('S') ? 'skipped' : 'checked out']));
-}
-
-/** True for the top folder of a working tree. No commit can contain the name `.git`. */
-export function isRoot(folder: string): boolean {
-  return existsSync(path.join(folder, '.git'));
 }
 
 /** The real path of the working tree around a folder. Null without one. */

@@ -1,7 +1,8 @@
 import { realpath } from 'node:fs/promises';
 import path from 'node:path';
 import { pointedObject, readObject } from './git-lfs.js';
-import { commitOf, fetchCommit, git, GitError, gitLine, gitList, isRoot, nameBelow, rootAround, trackedFiles } from './git.js';
+import { commitOf, fetchCommit, git, GitError, gitLine, gitList, nameBelow, rootAround, trackedFiles } from './git.js';
+import { isRoot } from './repository.js';
 import { decodeFile } from './read.js';
 
 /** An entry of a tree. */

@@ -70,7 +70,8 @@ describe('an import that cannot be read', () => {
 
   test('outside of the allowed directories gives the same message for existing and missing files', async () => {
     const main = 'import "../../a.arch"\nimport "../../none"\nimport "./link.arch"\nimport "./folder"\n';
-    const reason = 'is outside the directory of the design and the working directory; run spandrel in a directory that contains it';
+    const reason =
+      'is outside the directory of the design, its repository and the working directory; run spandrel in a directory that contains it';
     const outside = workspace({ 'a.arch': 'cache c', 'folder/b.arch': 'cache d' }).cwd;
     expect(
       await messages({ 'design/main.arch': main }, (cwd) => {

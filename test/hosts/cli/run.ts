@@ -17,31 +17,33 @@ export function workspace(files: Readonly<Record<string, string | Uint8Array>> =
     mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
     writeFileSync(path.join(cwd, name), text);
   }
-  return {
-    cwd,
-    spandrel: async (args: string | readonly string[], stdin: string | Uint8Array = ''): Promise<Outcome> => {
-      let out = '';
-      let err = '';
-      const exit = await run(typeof args !== 'string' ? [...args] : args === '' ? [] : args.split(' '), {
-        cwd,
-        budget,
-        env: {},
-        terminal: { out: false, err: false },
-        columns: 100,
-        manual: 'file:///manual/',
-        out: (text) => (out += text),
-        err: (text) => (err += text),
-        stdin: () => Promise.resolve(typeof stdin === 'string' ? new TextEncoder().encode(stdin) : stdin),
-        onInterrupt: () => () => undefined,
-      });
-      return {
-        exit,
-        out,
-        err,
-        get json(): unknown {
-          return JSON.parse(out) as unknown;
-        },
-      };
-    },
+  return { cwd, spandrel: spandrelIn(cwd, budget) };
+}
+
+/** A function that runs the command line in a folder, in this process. */
+export function spandrelIn(cwd: string, budget?: number) {
+  return async (args: string | readonly string[], stdin: string | Uint8Array = ''): Promise<Outcome> => {
+    let out = '';
+    let err = '';
+    const exit = await run(typeof args !== 'string' ? [...args] : args === '' ? [] : args.split(' '), {
+      cwd,
+      budget,
+      env: {},
+      terminal: { out: false, err: false },
+      columns: 100,
+      manual: 'file:///manual/',
+      out: (text) => (out += text),
+      err: (text) => (err += text),
+      stdin: () => Promise.resolve(typeof stdin === 'string' ? new TextEncoder().encode(stdin) : stdin),
+      onInterrupt: () => () => undefined,
+    });
+    return {
+      exit,
+      out,
+      err,
+      get json(): unknown {
+        return JSON.parse(out) as unknown;
+      },
+    };
   };
 }

@@ -44,7 +44,11 @@ export async function connect(server: string, folder: string | null = null, uses
   connection.onNotification('window/logMessage', ({ message }: { message: string }) => {
     logged.push(message);
   });
-  connection.onRequest('client/registerCapability', () => null);
+  const watched = [];
+  connection.onRequest('client/registerCapability', ({ registrations }) => {
+    watched.push(...registrations.flatMap(({ registerOptions }) => registerOptions?.watchers ?? []).map(({ globPattern }) => globPattern));
+    return null;
+  });
   connection.onRequest('workspace/configuration', ({ items }: ConfigurationParams) =>
     items.map(({ section }) => (section === 'arch.simulation' ? simulation : null)),
   );
@@ -87,6 +91,7 @@ export async function connect(server: string, folder: string | null = null, uses
     changes,
     progress,
     logged,
+    watched,
     until,
     errors: () => errors,
     diagnostics: (uri: string): readonly Diagnostic[] => diagnostics.get(uri)?.list ?? [],

@@ -26,7 +26,8 @@ import {
 } from '../../../src/hosts/language-server/confirmation/job.js';
 import { nodeFiles } from '../../../src/hosts/language-server/files/node-files.js';
 import { nodeHistory } from '../../../src/hosts/language-server/review/node-history.js';
-import { startServer, type ServerHost } from '../../../src/hosts/language-server/server.js';
+import type { ServerHost } from '../../../src/hosts/language-server/server-host.js';
+import { startServer } from '../../../src/hosts/language-server/server.js';
 import { runSuggestionJob, type Found, type SuggestionJob } from '../../../src/hosts/language-server/optimize/suggestion-job.js';
 import type { SimulationJob } from '../../../src/platform/workers/simulation.js';
 import type { Thread } from '../../../src/platform/workers/thread.js';

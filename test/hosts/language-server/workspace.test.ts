@@ -59,6 +59,23 @@ describe('a workspace', () => {
     expect(JSON.stringify(client.diagnostics(main))).not.toContain('secret_thing');
   });
 
+  test('an import reads and follows a file of the repository outside of the open folder', async () => {
+    const text = 'import "../../shared/platform.arch"\nservice shop\n';
+    const root = folder({ '.git/HEAD': '', 'shared/platform.arch': 'kind service extends app_server {}\n', 'teams/shop/shop.arch': text });
+    const didChangeWatchedFiles = { dynamicRegistration: true, relativePatternSupport: true };
+    client = await connect(server, uriOf(root, 'teams', 'shop'), { capabilities: { workspace: { didChangeWatchedFiles } } });
+    const [shop, platform] = [uriOf(root, 'teams', 'shop', 'shop.arch'), uriOf(root, 'shared', 'platform.arch')];
+    const errors = () => client.diagnostics(shop).filter(({ severity }) => severity === 1);
+    await client.open(shop, text);
+    expect(errors()).toEqual([]);
+    expect(client.watched).toContainEqual({ baseUri: uriOf(root, 'shared'), pattern: 'platform.arch' });
+    expect(client.watched.filter(({ baseUri }) => baseUri !== undefined && !baseUri.startsWith(uriOf(root)))).toEqual([]);
+    rmSync(path.join(root, 'shared', 'platform.arch'));
+    await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: platform, type: 3 }] });
+    await client.until(() => errors().length > 0, 'the error of the import');
+    expect(errors().map(({ code }) => code)).toEqual(['missing-import']);
+  });
+
   test('a closed file keeps its findings only while it exists', async () => {
     const wrong = 'cache pages { ttl: 250mz }\n';
     const root = folder({ 'kept.arch': wrong, 'deleted.arch': wrong });

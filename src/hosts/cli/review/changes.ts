@@ -13,7 +13,7 @@ import { loadOldVersion, type OldVersion } from '../../../platform/files/unread-
 import { uriOfPath } from '../../../platform/files/uri.js';
 import { isDeepEqual } from '../../../base/index.js';
 import type { Architecture, Variant } from '../../../model/index.js';
-import { diskFor } from '../disk.js';
+import { diskFor, readableFolders } from '../disk.js';
 import { expandFiles, NoDesigns, patternOf } from '../files.js';
 import { CommandError, type Host } from '../host.js';
 import { readInput, type Input } from '../input.js';
@@ -105,9 +105,8 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
   );
   const imported = new Set(loaded.flatMap(({ reads }) => reads.map(([, uri]) => uri)));
   const formerlyImported = new Set<string>();
-  const foldersOf = (file: string): string[] => [path.dirname(file), host.cwd];
   const loadOldAs = async (file: string, variant: Variant): Promise<OldVersion | null> =>
-    loadCommitted(revision, file, { folders: foldersOf(file), workingTree: diskFor(file, host) }, async (text, files) => {
+    loadCommitted(revision, file, { folders: readableFolders(file, host.cwd), workingTree: diskFor(file, host) }, async (text, files) => {
       const { disk, reads } = recording(files);
       const result = await load({ path: file, text }, variant, disk);
       for (const [, uri] of reads) formerlyImported.add(uri);
@@ -128,7 +127,8 @@ export async function changesIn(revision: Revision, names: readonly string[], ho
     const old = await revision.read(input.path);
     const former = old === null ? await formerOf(each, revision, deleted) : null;
     if (former !== null) deleted.delete(former);
-    if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, foldersOf(input.path), disk)))) return;
+    if (isSameAnswer(old, input.text) && (await readsTheSame(each, revisionDisk(revision, readableFolders(input.path, host.cwd), disk))))
+      return;
     const before = await loadOld(former ?? input.path);
     const { severities } = await configurationFor(input, host, disk);
     const after: Side = { label: input.label, written: result, load: (variant) => load(input, variant, disk) };

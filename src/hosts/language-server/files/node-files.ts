@@ -5,7 +5,8 @@ import type { Files } from '../../../../language/services/host.js';
 import { realPathInside } from '../../../platform/files/real-path.js';
 import { readReferencedFile, type Unreadable } from '../../../platform/files/read.js';
 import { errorText } from '../../../platform/files/error-text.js';
-import { pathOfUri } from '../../../platform/files/uri.js';
+import { readableRootOf } from '../../../platform/files/repository.js';
+import { pathOfUri, uriOfPath } from '../../../platform/files/uri.js';
 import { OUTSIDE } from './client-files.js';
 
 type Uri = Parameters<Files['readFile']>[0];
@@ -51,6 +52,12 @@ export function nodeFiles(folders: () => readonly string[]): Files {
     readBinarySync: none,
     readDirectorySync: none,
   };
+}
+
+/** The URI of the folder below which the designs of a folder can read files. */
+export function readableRoot(folder: string): string {
+  const own = pathOfUri(folder);
+  return own === null ? folder : uriOfPath(readableRootOf(own));
 }
 
 /** The real path behind a URI, if one of the folders contains it. */
