@@ -33,11 +33,16 @@ test('an unanswered flow is not green, although the expectations hold', () => {
 
 test('a failed probe and a crash are red without any verdict', () => {
   const problem = { type: 'status', expected: null, failed: 2, sent: 2 } as const;
-  const exchange = { request: 'GET /orders/1', answer: { status: 302, location: '/login', body: '' } };
+  const exchange = { request: 'PUT /orders/1', sentBody: 'a\r\nb\n', answer: { status: 302, location: '/login', body: '' } };
   const failedProbe = { flow: 'order', component: 'api', setup: null, isSample: false, standIn: null, ...exchange, problem, log: 'a\nb' };
   expect(viewOf({ ...rehearsal, verdicts: [], unansweredFlows: ['order'], failedProbe })).toMatchObject({
     outcome: { tone: 'bad', text: '1 flow failed the probe' },
-    warnings: expect.arrayContaining(['Location: /login', expect.stringContaining('--requests'), 'The end of the log of api:\na\nb']),
+    warnings: expect.arrayContaining([
+      String.raw`Sent body: a\r\nb\n`,
+      'Location: /login',
+      expect.stringContaining('--requests'),
+      'The end of the log of api:\na\nb',
+    ]),
   });
   const crashed = viewOf({ ...rehearsal, verdicts: [], crashes: [{ process: 'api', at: 1, log: 'Error: lost' }] });
   expect(crashed.outcome).toEqual({ tone: 'bad', text: '1 replica crashed' });

@@ -72,7 +72,9 @@ test.each(['proxy.arch', 'direct.arch'])('a sample with a login reaches the repl
 
 test('a redirect to the login stops the rehearsal, and the log has no secret', SLOW, async () => {
   const { exit, out, err } = await rehearse('proxy.arch --requests http/wrong.http');
-  expect(out).toMatch(/web answered the flow buy with 302, and 303 is expected[\s\S]*Request +PUT \/cart\?n=2\n.*302\nLocation +\/login\n/);
+  expect(out).toMatch(
+    /web answered the flow buy with 302, and 303 is expected[\s\S]*Request +PUT \/cart\?n=2\nSent body +two books\n.*302\nLocation +\/login\n/,
+  );
   expect(out).toContain('  POST /login undefined user=ada&password=***\n  PUT /cart?n=2 sid=*** two books');
   expect([exit, err]).toEqual([2, expect.stringContaining('1 flow failed the probe')]);
 });

@@ -27,7 +27,11 @@ const READS = 'people -> web -> db: read';
 async function checksOf(flow: string, text?: string, commands = ['web']) {
   const architecture = await design(`${PARTS}flow loans {\nroute: "GET /loans/:id"\n${flow}\n}`);
   const planned = planRehearsal(architecture, { shrink: 1, commands: Object.fromEntries(commands.map((id) => [id, 'true'])) }, EQUIPPED);
-  const file = { label: 'a.http', environment: { PASSWORD: 'hunter22' }, readBody: async () => ({ error: 'is missing' }) };
+  const file = {
+    label: 'a.http',
+    environment: { PASSWORD: 'hunter22', KEY: 'ENV5s@cret!x' },
+    readBody: async () => ({ error: 'is missing' }),
+  };
   return withChecks(architecture, planned, text === undefined ? undefined : { ...file, text });
 }
 
@@ -46,7 +50,7 @@ async function checked(flow: string, program: Program, text?: string, change = (
     { ...plan, probes: plan.probes?.map(change) ?? [] },
     {
       secrets,
-      requests: new Requests(plan.samples?.calls),
+      requests: new Requests(plan.samples?.calls, secrets),
       portOf: () => (server.address() as AddressInfo).port,
       traffic: () => new Map(plan.taps.map(({ port }) => [port, { bytes, writes: 0 }])),
     },
@@ -225,6 +229,30 @@ X-Pass: {{login.response.headers.X-Pass}}
     expect(stop).toMatchObject({
       request: 'GET /loans/{{login.response.body.$.ids[0]}}',
       answer: { body: '/loans/*** csrf=***; sid=*** *** ***' },
+    });
+  });
+
+  it('shows the body that it has sent, and no secret of the request', async () => {
+    const text = `@key = {{$env.KEY}}
+### login
+POST /login?api_key=LITERAL1secret&k={{%key}}
+Authorization: Basic buyer:{{$env.PASSWORD}}
+X-Functions-Key: HEADER2secret
+Content-Type: multipart/form-data; boundary=b
+
+--b
+Content-Disposition: form-data; name="password"
+
+MULTI3secret
+--b--
+### loans
+GET /loans/1`;
+    const echo: Program = ({ url, headers }, response) =>
+      response.writeHead(401).end([url, headers.authorization, headers['x-functions-key'], headers['content-type']].join(' '));
+    expect(await checked(READS, echo, text)).toMatchObject({
+      request: 'POST /login?api_key=***&k={{%key}}',
+      sentBody: '--b\r\nContent-Disposition: form-data; name="password"\r\n\r\n***\r\n--b--\r\n',
+      answer: { body: '/login?api_key=***&k=*** *** *** multipart/form-data; boundary=b' },
     });
   });
 

@@ -12,9 +12,10 @@ export interface ProbeWords {
 }
 
 export function probeWords(failed: FailedProbe): ProbeWords {
-  const { request, answer, component, log } = failed;
+  const { request, sentBody, answer, component, log } = failed;
   const exchange = [
     ['Request', request],
+    ['Sent body', sentBody?.replaceAll('\r', '\\r').replaceAll('\n', '\\n')],
     ['Status', answer && String(answer.status)],
     ['Location', answer?.location],
     ['Body', answer?.body],

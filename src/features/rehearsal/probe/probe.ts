@@ -88,6 +88,8 @@ export interface FailedProbe {
   readonly setup: string | null;
   /** The method and the target, as written for a sample. Null for the messages of a worker. */
   readonly request: string | null;
+  /** The start of the body of the request, as it was sent. Null without one. */
+  readonly sentBody: string | null;
   /** True when the request is a sample from the file of `--requests`. */
   readonly isSample: boolean;
   /** The stand-in that makes this request, which then cannot have a sample. */

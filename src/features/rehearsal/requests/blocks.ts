@@ -16,6 +16,8 @@ export interface Block {
   readonly target: Line;
   readonly headers: readonly (Line & { readonly name: string })[];
   readonly body: readonly Line[];
+  /** False with `@no-auto-encoding` of JetBrains. */
+  readonly isAutoEncoded: boolean;
 }
 
 export interface WrittenFile {
@@ -28,6 +30,7 @@ const COMMENT = /^\s*(?:#|\/\/)/;
 const TAG = /^\s*(?:#|\/\/)\s*@(name|status|includes)(?![\w-])(?:\s*=)?(.*)$/s;
 const VARIABLE = /^\s*@([^\s=]+)\s*=(.*)$/s;
 const HEADER = /^\s*([\w!$%&'*+.^`|~-]+)\s*:(.*)$/s;
+const NO_ENCODING = /^\s*(?:#|\/\/)\s*@no-auto-encoding\s*$/;
 const SCRIPT = /^(?:[<>]\s*\{%|>\s+\S+\.js\s*$|\{\{(?:@\w.*|\s*)$)/;
 /** JetBrains stores an answer with `>>`, and names an earlier one with `<>`. */
 const STORED_ANSWER = /^(?:>>!?|<>)\s+\S/;
@@ -56,7 +59,10 @@ function blockOf(title: string, all: readonly Line[], variables: Map<string, Lin
   for (const { text, line } of start < 0 ? lines : lines.slice(0, start)) {
     const [, name, value = ''] = VARIABLE.exec(text) ?? [];
     if (name === undefined) continue;
-    if (variables.has(name)) throw new SampleError(line, `The variable ${name} is already defined in line ${variables.get(name)?.line}`);
+    const earlier = variables.get(name);
+    // REST Client gives the last value to all requests, which a reader of the first one does not expect.
+    if (earlier && earlier.text !== value.trim())
+      throw new SampleError(line, `The variable ${name} is already defined in line ${earlier.line}. Give each value a name of its own`);
     variables.set(name, { text: value.trim(), line });
   }
   const first = lines[start];
@@ -64,27 +70,35 @@ function blockOf(title: string, all: readonly Line[], variables: Map<string, Lin
 
   const gap = lines.findIndex(({ text }, index) => index > start && text.trim() === '');
   const end = gap < 0 ? lines.length : gap;
-  const body = withoutMargins(lines.slice(end));
+  const body = withoutMargins(lines.slice(end).filter(({ text }) => !COMMENT.test(text)));
   const tags = [...lines.slice(0, end), ...lines.slice(end).filter(({ line }) => line > (body.at(-1)?.line ?? 0)), ...asserted];
   const name = tagOf('name', tags)?.text ?? title;
   if (name === '') throw new SampleError(first.line, 'This request has no name. Write `### NAME` above it, with the name of its flow');
   const declared = tagOf('status', tags);
   const head = lines.slice(start + 1, end).filter(({ text }) => !COMMENT.test(text));
-  const firstHeader = head.findIndex(({ text }) => !/^\s*[?&]|^\s+\//.test(text));
+  const firstHeader = head.findIndex((each) => !continuesUrl(each));
   const continued = head.splice(0, firstHeader < 0 ? head.length : firstHeader);
   return {
     name,
     status: declared ? statusOf(declared) : null,
     includes: includedText(tagOf('includes', tags)),
-    ...requestLineOf({ text: [first, ...continued].map(({ text }) => text.trim()).join(''), line: first.line }),
+    ...requestLineOf({
+      text: [first, ...continued].map(({ text }) => text.trim().replace(/^HTTP\/[\d.]+$/, ' $&')).join(''),
+      line: first.line,
+    }),
     headers: head.map(headerOf),
     body,
+    isAutoEncoded: !tags.some(({ text }) => NO_ENCODING.test(text)),
   };
 }
 
-/** The comments after a body belong to the file. */
+/** JetBrains continues a URL in any indented line. One that looks like a header is a header, as in REST Client. */
+function continuesUrl({ text }: Line): boolean {
+  return /^\s*[?&]|^\s+\//.test(text) || (/^\s+[^\s"]+(?:\s+HTTP\/[\d.]+)?\s*$/.test(text) && !HEADER.test(text));
+}
+
 function withoutMargins(lines: readonly Line[]): Line[] {
-  const last = lines.findLastIndex(({ text }) => text.trim() !== '' && !COMMENT.test(text));
+  const last = lines.findLastIndex(({ text }) => text.trim() !== '');
   const first = lines.findIndex(({ text }) => text.trim() !== '');
   return lines.slice(first, last + 1);
 }

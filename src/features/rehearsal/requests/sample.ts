@@ -1,5 +1,6 @@
 // The requests of an `.http` file, with their file variables resolved.
 import type { AttributePath } from './attribute.js';
+import type { Encoding } from './encodings.js';
 
 /** A piece of a target, a header or a body. */
 export type Part =
@@ -7,8 +8,7 @@ export type Part =
   /** A value from the environment. */
   | { readonly type: 'secret'; readonly text: string }
   | { readonly type: 'bytes'; readonly base64: string }
-  /** `{{%name}}`. */
-  | { readonly type: 'url-encoded'; readonly parts: Template }
+  | { readonly type: 'encoded'; readonly encoding: Encoding; readonly parts: Template }
   /** Parts with the same `key` have the same value within one request. `max` is excluded. */
   | { readonly type: 'uuid'; readonly key: string }
   | { readonly type: 'integer'; readonly key: string; readonly min: number; readonly max: number }
@@ -59,9 +59,14 @@ export function pathOf(target: string): string {
   return rest.startsWith('/') ? rest : `/${rest}`;
 }
 
+/** The text of a template before the run, with `?` for each value that is not known yet. */
+export function textOf(template: Template): string {
+  return template.map((part) => ('text' in part ? part.text : part.type === 'bytes' ? atob(part.base64) : '?')).join('');
+}
+
 /** All parts of a sample, also the inner ones. */
 export function partsOf({ target, headers, body }: Sample): Part[] {
-  const flat = (parts: Template): Part[] => parts.flatMap((part) => (part.type === 'url-encoded' ? flat(part.parts) : part));
+  const flat = (parts: Template): Part[] => parts.flatMap((part) => (part.type === 'encoded' ? flat(part.parts) : part));
   return [target, ...headers.map(([, value]) => value), body ?? []].flatMap(flat);
 }
 

@@ -49,12 +49,17 @@ export class Templates {
       const part = value ? undefined : (referenceOf(name, line) ?? this.builtIn(name, line, `${line}.${index}`));
       if (open.includes(name)) throw new SampleError(line, `The variable ${name} uses itself`);
       if (open.length > MOST_LEVELS) throw new SampleError(line, `Variables are nested more than ${MOST_LEVELS} deep`);
+      if (value?.text.includes('\\'))
+        throw new SampleError(
+          value.line,
+          `The variable ${name} has a backslash, which only REST Client reads as an escape. Write the value in the request, or use \`{{$processEnv NAME}}\``,
+        );
       if (value) this.add(value, into, [...open, name], isTarget && into === parts);
       else if (part) into.push(part);
       else if (isTarget && isBeforePath(parts))
         parts.push({ type: 'text', text: /^[a-z]/i.test(pieces[index + 1] ?? '') ? 'host/' : 'host' });
       else throw this.unknown(name, line);
-      if (into !== parts) parts.push({ type: 'url-encoded', parts: into });
+      if (into !== parts) parts.push({ type: 'encoded', encoding: 'component', parts: into });
     }
   }
 
@@ -101,7 +106,12 @@ function referenceOf(written: string, line: number): Reference | undefined {
   if (rest === 'body.*') return { type: 'body', written, request, path: null };
   const attribute = rest.startsWith('body.') && attributePathOf(rest.slice('body.'.length));
   if (attribute) return { type: 'attribute', written, request, path: attribute };
-  const keys = /^body\.\$((?:\.[^.[\]*\s]+|\[\d+\]|\['[^']*'\])*)$/.exec(rest)?.[1];
+  // REST Client accepts a path without `$`, and `asJson.` before it.
+  const rooted = rest
+    .replace(/^body\.asJson\./, 'body.')
+    .replace(/^body\.(?=\[)/, 'body.$$')
+    .replace(/^body\.(?!asXml\.)(?=[\p{L}\d_])/u, 'body.$$.');
+  const keys = /^body\.\$((?:\.[^.[\]*\s]+|\[\d+\]|\['[^']*'\])*)$/.exec(rooted)?.[1];
   if (keys === undefined)
     throw new SampleError(
       line,

@@ -4,8 +4,10 @@ import { isAnsweredStatus } from '../../../features/export/answered-status.js';
 import { payload } from '../../../features/export/stand-in/program/callee.js';
 import { hashed } from '../../../features/export/stand-in/program/random.js';
 import type { HttpCall } from '../../../features/rehearsal/load/load.js';
+import { ENCODINGS } from '../../../features/rehearsal/requests/encodings.js';
 import type { SampledCall } from '../../../features/rehearsal/requests/sample-plan.js';
-import { pathOf, type Part, type Sample, type Template } from '../../../features/rehearsal/requests/sample.js';
+import { isReference, pathOf, type Part, type Sample, type Template } from '../../../features/rehearsal/requests/sample.js';
+import { Secrets } from '../../../features/rehearsal/requests/secrets.js';
 import type { HttpAnswer } from './connections.js';
 import { CookieJar } from './cookies.js';
 
@@ -21,6 +23,12 @@ export interface HttpRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer | string | null;
+}
+
+/** The text of a part, after its encodings so far. */
+interface Piece {
+  readonly text: string;
+  readonly isSecret: boolean;
 }
 
 /** The parameters of a `route` are the numbers from 1 to this one. */
@@ -44,7 +52,11 @@ export class Requests {
   readonly values = new Map<string, string>();
   private readonly calls: ReadonlyMap<string, SampledCall>;
 
-  constructor(calls: readonly SampledCall[] = []) {
+  /** `secrets` gets each value from the environment or from an answer, in each form that it takes in a request. */
+  constructor(
+    calls: readonly SampledCall[] = [],
+    private readonly secrets = new Secrets(),
+  ) {
     this.calls = new Map(calls.map((call) => [call.id, call]));
   }
 
@@ -88,24 +100,37 @@ export class Requests {
     // The text of a compressed answer could not be found.
     if (includes !== null) values.delete('accept-encoding');
     const bytesOf = (part: Part): Buffer =>
-      part.type === 'bytes' ? Buffer.from(part.base64, 'base64') : Buffer.from(this.textOf(part, identity));
-    const path = printable(pathOf(this.text(target, identity)));
+      part.type === 'bytes' ? Buffer.from(part.base64, 'base64') : Buffer.from(this.text([part], identity));
+    const url = this.piecesOf(target, identity);
+    // A URL is sent only up to its `#`.
+    for (const { text, isSecret } of url) if (isSecret) this.secrets.add(text.replace(/#.*/, ''));
+    const path = pathOf(url.map(({ text }) => text).join(''));
     return { method, path, headers: Object.fromEntries(values), body: body && Buffer.concat(body.map(bytesOf)) };
   }
 
   private text(template: Template, identity: Identity): string {
-    return template.map((part) => this.textOf(part, identity)).join('');
+    return this.piecesOf(template, identity)
+      .map(({ text }) => text)
+      .join('');
   }
 
-  private textOf(part: Part, identity: Identity): string {
+  private piecesOf(template: Template, identity: Identity): Piece[] {
+    const pieces = template.flatMap((part): Piece | Piece[] =>
+      part.type === 'encoded'
+        ? this.piecesOf(part.parts, identity).map(({ text, isSecret }) => ({ text: ENCODINGS[part.encoding](text), isSecret }))
+        : { text: this.textOf(part, identity), isSecret: part.type === 'secret' || isReference(part) },
+    );
+    for (const { text, isSecret } of pieces) if (isSecret) this.secrets.add(text);
+    return pieces;
+  }
+
+  private textOf(part: Exclude<Part, { type: 'encoded' }>, identity: Identity): string {
     switch (part.type) {
       case 'text':
       case 'secret':
         return part.text;
       case 'bytes':
         return Buffer.from(part.base64, 'base64').toString();
-      case 'url-encoded':
-        return urlEncoded(this.text(part.parts, identity));
       case 'uuid': {
         const hex = createHash('sha256').update(`${identity.trace} ${part.key}`).digest('hex');
         return hex.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-a$4-$5');
@@ -130,19 +155,10 @@ function fillerOf({ method, path, bytes }: HttpCall, seed: number): HttpRequest 
   const body = ['GET', 'HEAD'].includes(method) ? null : `{"data":"${payload(bytes)}"}`;
   return {
     method,
-    path: printable(path.replace(/\/(?::[^/?]+|\*(?=$|\?))/g, `/${1 + (seed % IDS)}`)),
+    path: ENCODINGS.printable(path.replace(/\/(?::[^/?]+|\*(?=$|\?))/g, `/${1 + (seed % IDS)}`)),
     headers: body === null ? {} : { 'content-type': 'application/json' },
     body,
   };
-}
-
-function printable(path: string): string {
-  return path.replace(/[^\x21-\x7e]+/g, urlEncoded);
-}
-
-/** The buffer replaces a lone surrogate, which cannot be encoded. */
-function urlEncoded(text: string): string {
-  return encodeURIComponent(Buffer.from(text).toString());
 }
 
 /** Both HTTP clients encode `Basic user password` and `Basic user:password`. */

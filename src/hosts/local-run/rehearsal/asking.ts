@@ -6,7 +6,7 @@ import { KEPT_BYTES, type HttpRequest } from '../load/requests.js';
 
 export type Silence = Extract<ProbeProblem, { type: 'timeout' | 'no-answer' }>;
 
-const SHOWN_CHARACTERS = 200;
+const SHOWN_CHARACTERS = { answer: 200, request: 500 };
 
 /** It records the credentials of each request and each answer as secrets. */
 export class Asker {
@@ -18,12 +18,11 @@ export class Asker {
   async ask(port: number, request: HttpRequest, seconds: number): Promise<HttpAnswer | Silence> {
     // A compressed answer could be neither read nor shown.
     const { 'accept-encoding': _, ...headers } = request.headers;
-    this.learn(headers, request.body ?? '');
-    this.secrets.addFields(request.path);
+    this.secrets.addRequest({ path: request.path, headers, body: request.body?.toString() ?? '' });
     const expired = AbortSignal.timeout(Math.ceil(1000 * seconds));
     try {
       const answer = await this.connections.send(port, { ...request, headers }, expired, KEPT_BYTES);
-      this.learn(answer.headers, answer.body);
+      this.learn(answer);
       return answer;
     } catch (error) {
       if (expired.aborted) return { type: 'timeout', seconds };
@@ -33,11 +32,16 @@ export class Asker {
   }
 
   shown({ status, headers, body }: HttpAnswer): ProbeAnswer {
-    const start = (text: string): string => this.secrets.mask(text).replace(/\s+/g, ' ').trim().slice(0, SHOWN_CHARACTERS);
+    const start = (text: string): string => this.secrets.mask(text).replace(/\s+/g, ' ').trim().slice(0, SHOWN_CHARACTERS.answer);
     return { status, location: headers.location === undefined ? null : start(String(headers.location)), body: start(body.toString()) };
   }
 
-  private learn(headers: HttpAnswer['headers'], body: Buffer | string): void {
+  /** The start of the body of a request that it has sent. Its spaces and line ends stay, because they can be the fault. */
+  sentBody({ body }: HttpRequest): string | null {
+    return body === null ? null : this.secrets.mask(body.toString()).slice(0, SHOWN_CHARACTERS.request);
+  }
+
+  private learn({ headers, body }: HttpAnswer): void {
     for (const [name, values = []] of Object.entries(headers)) for (const value of [values].flat()) this.secrets.addHeader(name, value);
     this.secrets.addFields(body.toString());
   }

@@ -88,7 +88,7 @@ export class Play {
     addEnvironmentSecrets(plan, secrets);
     await this.startAll(ports);
     this.isReady = true;
-    const requests = new Requests(plan.samples?.calls);
+    const requests = new Requests(plan.samples?.calls, secrets);
     const stop = await runChecks(plan, { requests, secrets, portOf, traffic: () => taps.traffic() });
     if (stop) {
       emit({ type: 'probe-failed', probe: { ...stop, log: await this.logOf(stop) } });

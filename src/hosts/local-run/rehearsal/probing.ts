@@ -68,7 +68,7 @@ async function probeServer(probe: Extract<Probe, { type: 'server' }>, site: Prob
   const missingSinceStart = watch(site);
   const failures: (number | null)[] = [];
   const missed: RequiredCall[] = [];
-  let lastAnswered: Pick<Stop, 'request' | 'answer'> = { request: null, answer: null };
+  let lastAnswered: Pick<Stop, 'request' | 'sentBody' | 'answer'> = { request: null, sentBody: null, answer: null };
   let [sent, end] = [0, Infinity];
   const stop = (problem: ProbeProblem, exchange: typeof lastAnswered): Stop => {
     return { flow, component, setup: null, isSample: sample !== null, standIn: probe.standIn, ...exchange, problem };
@@ -88,10 +88,11 @@ async function probeServer(probe: Extract<Probe, { type: 'server' }>, site: Prob
     if ('type' in answer) {
       failures.push(null);
       const isHanging = answer.type === 'timeout' && probe.failing < MOSTLY_FAILING;
-      if (isHanging || exceedsDesign(failures, sent, probe)) return stop(answer, { request: written, answer: null });
+      if (isHanging || exceedsDesign(failures, sent, probe))
+        return stop(answer, { request: written, sentBody: asker.sentBody(request), answer: null });
       continue;
     }
-    const exchange = { request: written, answer: asker.shown(answer) };
+    const exchange = { request: written, sentBody: asker.sentBody(request), answer: asker.shown(answer) };
     const problem = isAnsweredStatus(answer.status, expected)
       ? problemOfBody(sample, answer.body)
       : ({ type: 'status', expected, failed: failures.length + 1, sent } as const);
@@ -135,5 +136,15 @@ async function probeWorker({ flow, step, calls, patience }: Extract<Probe, { typ
   const [missing] = await missingSinceStart(calls, ({ wait }) => wait);
   if (!missing) return null;
   const problem: ProbeProblem = { type: 'missing-call', from: missing.from, to: missing.to, isWrite: missing.isWrite, seen: 0, answered };
-  return { flow, component: missing.from, setup: null, request: null, isSample: false, standIn: null, answer: null, problem };
+  return {
+    flow,
+    component: missing.from,
+    setup: null,
+    request: null,
+    sentBody: null,
+    isSample: false,
+    standIn: null,
+    answer: null,
+    problem,
+  };
 }

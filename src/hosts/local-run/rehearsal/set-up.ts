@@ -29,7 +29,13 @@ export async function setUp(plan: SamplePlan, { asker, requests, secrets }: Clie
     const { sample, entry } = step;
     const request = requests.ofSetup(sample, identityOf(index, index));
     const answer = await asker.ask(entry.port, request, SETUP_SECONDS);
-    if ('type' in answer) return stopOf(step, answer, null);
+    const stop = (problem: ProbeProblem, shown: Stop['answer']): Stop => ({
+      ...subjectOf(step),
+      sentBody: asker.sentBody(request),
+      answer: shown,
+      problem,
+    });
+    if ('type' in answer) return stop(answer, null);
     for (const header of [answer.headers['set-cookie'] ?? []].flat()) requests.cookies.store(header, request.path);
     const own = references.filter((each) => each.type !== 'cookie' && each.request === sample.name);
     for (const reference of own) {
@@ -43,8 +49,8 @@ export async function setUp(plan: SamplePlan, { asker, requests, secrets }: Clie
     const isAccepted = sample.status === null ? answer.status < 400 : isAnsweredStatus(answer.status, sample.status);
     // The body of a success can have a token under any name.
     const shown = (): Stop['answer'] => ({ ...asker.shown(answer), ...(answer.status < 400 && { body: '' }) });
-    if (!isAccepted) return stopOf(step, { type: 'status', expected: sample.status, failed: 1, sent: 1 }, shown());
-    if (lacksText(sample, answer.body)) return stopOf(step, { type: 'missing-text', text: sample.includes ?? '' }, shown());
+    if (!isAccepted) return stop({ type: 'status', expected: sample.status, failed: 1, sent: 1 }, shown());
+    if (lacksText(sample, answer.body)) return stop({ type: 'missing-text', text: sample.includes ?? '' }, shown());
     const next = plan.setup[index + 1];
     const following = next ? [next.sample] : samplesOf({ setup: [], calls: plan.calls });
     const missing =
@@ -53,13 +59,13 @@ export async function setUp(plan: SamplePlan, { asker, requests, secrets }: Clie
         .flatMap(partsOf)
         .filter(isReference)
         .find((each) => each.type === 'cookie' && requests.cookies.valueOf(each.name) === undefined);
-    if (missing) return stopOf(step, { type: 'missing-value', reference: missing.written }, shown());
+    if (missing) return stop({ type: 'missing-value', reference: missing.written }, shown());
   }
   return null;
 }
 
-function stopOf({ sample, entry, flow }: SetupRequest, problem: ProbeProblem, answer: Stop['answer']): Stop {
-  return { flow, component: entry.component, setup: sample.name, request: sample.written, isSample: true, standIn: null, answer, problem };
+function subjectOf({ sample, entry, flow }: SetupRequest): Omit<Stop, 'sentBody' | 'answer' | 'problem'> {
+  return { flow, component: entry.component, setup: sample.name, request: sample.written, isSample: true, standIn: null };
 }
 
 function valueIn({ headers, body }: HttpAnswer, reference: Reference): string | undefined {

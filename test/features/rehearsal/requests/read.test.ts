@@ -6,10 +6,12 @@ import { CookieJar } from '../../../../src/hosts/local-run/load/cookies.js';
 import { identityOf, Requests } from '../../../../src/hosts/local-run/load/requests.js';
 import { seeded } from '../../diagram/random.js';
 
+const SIGNS = `S3CR3T @!~'()*"\\%é+#S3CR3T`;
+
 function read(text: string): Promise<Sample[]> {
   return readSamples({
     text,
-    environment: { KEY: 'p&ss word', LINES: 'a\nb' },
+    environment: { KEY: 'p&ss word', LINES: 'a\nb', SIGNS },
     readBody: async (path) => (path === './a.bin' ? { base64: btoa('\xff{{x}}') } : { error: 'does not exist' }),
   });
 }
@@ -81,10 +83,61 @@ test.each([
   ['GET {{baseUrl}}a/b', '/a/b'],
   ['GET {{baseUrl}}', '/'],
   ['GET localhost:3000/a', '/a'],
+  ['GET http://shop.example/\n  api/\n  items?a=1&\n  b=2\n  HTTP/1.1', '/api/items?a=1&b=2'],
+  ['GET /a?f={"b":[1]}&c=5%&d=%2F', '/a?f=%7B%22b%22:[1]%7D&c=5%25&d=%2F'],
+  ['# @no-auto-encoding\nGET /a?f={"b": 1}', '/a?f={"b":%201}'],
 ])('`%s` has the path %s', async (line, path) => {
   const [sample] = await read(`### a\n${line}`);
   expect(sent(sample).path).toBe(path);
   expect(sample.written).not.toContain('pass');
+});
+
+const FORM = 'Content-Type: application/x-www-form-urlencoded';
+const JSON_TYPE = 'Content-Type: application/json';
+const GRAPHQL = `${JSON_TYPE}\nX-REQUEST-TYPE: GraphQL`;
+
+// The expected bodies follow httpRequestParser.ts of REST Client, and for forms with spaces github.com/AnWeber/httpyac/issues/699.
+test.each([
+  [JSON_TYPE, '# first\n\n{\n  // "colour": "red",\n  # "size": 3,\n  "url": "//a#b"\n}', '{\n  "url": "//a#b"\n}'],
+  [FORM, 'name = buyer &\npassword = two words &\nsum = a = b', 'name=buyer&password=two%20words&sum=a%20=%20b'],
+  [FORM, 'name=Zoë&done=a%20b+c&note=100%', 'name=Zo%C3%AB&done=a%20b+c&note=100%25'],
+  [FORM, 'q=a & b\n&user[key]={{%$env.KEY}}', 'q=a%20&%20b&user[key]=p%26ss%20word'],
+  [`# @no-auto-encoding\n${FORM}`, 'q=a b%&c', 'q=a b%&c'],
+  ['Content-Type: {{form}}', 'q=a b', 'q=a%20b'],
+  [FORM, '< ./a.bin', '\xff{{x}}'],
+  ['Content-Type: application/x-ndjson', '{"index":{}}\n{"a":1}\n\n', '{"index":{}}\n{"a":1}\n'],
+  [
+    GRAPHQL,
+    'query ($n: Int) { items(first: $n) { id } }\n\n{ "n": 5 }',
+    JSON.stringify({ query: 'query ($n: Int) { items(first: $n) { id } }', variables: { n: 5 } }),
+  ],
+  [
+    GRAPHQL,
+    'query Find {\n  a(text: "{{$env.LINES}}")\n}\n\n{\n  "b": { "c": "{{$processEnv KEY}}", "d": {{$randomInt 1 2}} }\n}',
+    JSON.stringify({ query: 'query Find {\n  a(text: "a\nb")\n}', operationName: 'Find', variables: { b: { c: 'p&ss word', d: 1 } } }),
+  ],
+  [GRAPHQL, '{ a }', '{"query":"{ a }","variables":{}}'],
+])('a body is sent as its client sends it: %j %j', async (head, body, expected) => {
+  const [sample] = await read(`@form = application/x-www-form-urlencoded\n### a\nPOST /a\n${head}\n\n${body}`);
+  expect(sent(sample).body).toBe(expected);
+  expect(Object.keys(sent(sample).headers)).toEqual(['content-type']);
+});
+
+test.each([
+  ['token', ['token']],
+  ['data.items[0].id', ['data', 'items', '0', 'id']],
+  ['[1].id', ['1', 'id']],
+  ['asJson.$.token', ['token']],
+  ['$', []],
+])('the path `%s` into an answer has its keys', async (written, path) => {
+  const [sample] = await read(`@t = {{login.response.body.${written}}}\n### a\nGET /a\nAuthorization: Bearer {{t}}`);
+  expect(sample.headers[0][1][1]).toMatchObject({ type: 'body', request: 'login', path });
+});
+
+test('a repeated definition, an unused backslash, an indented header and a computed digest are no mistakes', async () => {
+  const digest = 'Digest username="ada", realm="shop"';
+  const [sample] = await read(`@id = 1\n@id = 1\n@folder = C:\\a\n### a\nGET /{{id}}\n  Authorization: ${digest}`);
+  expect(sent(sample)).toMatchObject({ path: '/1', headers: { authorization: digest } });
 });
 
 test('a dynamic value changes with each request, and a variable has one value within it', async () => {
@@ -112,6 +165,13 @@ test.each([
   ['### a\nGET /{{$dotenv X}}', 2, 'is not supported'],
   ['### a\nGET /{{$randomInt 5 5}}', 2, 'above the first'],
   ['### a\nGET /{{b.response.body.$..id}}', 2, 'has the form'],
+  ['### a\nGET /{{b.response.body./order/id}}', 2, 'has the form'],
+  ['@id = 1\n### a\nGET /{{id}}\n###\n@id = 2', 5, 'id is already defined in line 1'],
+  ['@text = a\\nb\n### a\nPOST /a\n\n{{text}}', 1, 'text has a backslash'],
+  ['### a\nGET /a\nAuthorization: Digest ada {{$env.KEY}}', 3, '`Authorization: Digest` is not supported'],
+  ['### a\nGET /a\nAuthorization: AWS id key region:us-east-1', 3, '`Authorization: AWS` is not supported'],
+  [`### a\nPOST /a\n${FORM}\n\na=1\nb=2`, 6, 'need an `&`'],
+  [`### a\nPOST /a\n${FORM}\n\na=1%+1`, 5, 'an escape for JetBrains'],
   ['### a\n# @status ok\nGET /a', 2, 'from 200 to 599'],
   ['### a\nGET /a\n\n?? body == 1', 4, 'only assertion'],
   ['### a\nGET /a\n\n> {% client.global.set("a", 1) %}', 4, 'Scripts are never run'],
@@ -154,6 +214,50 @@ test('cookies follow their path and their expiry', () => {
   jar.store('c=; Path=/; Max-Age=0', '/');
   jar.store('d=; Path=/; Expires=Thu, 01 Jan 1970 00:00:00 GMT', '/');
   expect([jar.headerFor('/shop?q'), jar.headerFor('/shopping'), jar.headerFor('/', 'a=9')]).toEqual(['b=x=y; a=2', 'a=2', 'a=9']);
+});
+
+function masked(sample: Sample): string {
+  const secrets = new Secrets();
+  const { path, headers, body } = new Requests([], secrets).ofSetup(sample, identityOf(1, 0));
+  const request = { path, headers, body: body?.toString() ?? '' };
+  secrets.addRequest(request);
+  return [path, ...Object.values(headers), request.body].map((text) => secrets.mask(text)).join(' ');
+}
+
+test.each(['{{$env.SIGNS}}', '{{%$env.SIGNS}}', '{{%encoded}}'])(
+  '%s is masked at each place, and its neighbours stay as sent',
+  async (use) => {
+    const samples = await read(`@encoded = {{%$env.SIGNS}}
+### query
+GET /a%20b?k=${use}
+### form
+POST /a
+${FORM}
+
+n=a b&k=${use}
+### graph
+POST /a
+${GRAPHQL}
+
+{ a(k: "${use}") }`);
+    expect(samples.map(masked)).toEqual([
+      '/a%20b?k=*** ',
+      '/a application/x-www-form-urlencoded n=a%20b&k=***',
+      String.raw`/a application/json {"query":"{ a(k: \"***\") }","variables":{}}`,
+    ]);
+  },
+);
+
+test.each([
+  'X-Functions-Key: S3CR3T',
+  'X-Api-Key: S3CR3T S3CR3T',
+  `${FORM}\n\nuser[password]=S3CR3T,S3CR3T (S3CR3T)`,
+  `${JSON_TYPE}\n\n{"pass": "S3CR3T\\"S3CR3T", "pin": 73737}`,
+  `${GRAPHQL}\n\nmutation { login(password: "S3CR3T") }`,
+  'Content-Type: text/xml\n\n<a><wsse:Password Type="text">S3CR3T</wsse:Password></a>',
+  'Content-Type: multipart/form-data; boundary="b"\n\n--b\nContent-Disposition: form-data; name=password\nA: b\n\n--S3CR3T\n--b--',
+])('a literal credential is masked: %j', async (rest) => {
+  expect(masked((await read(`### a\nPOST /a\n${rest}`))[0])).toMatch(/^(?!.*(?:S3CR3T|737)).*\*\*\*/s);
 });
 
 test('secrets are masked in their usual encodings, and short ones as whole words', () => {
