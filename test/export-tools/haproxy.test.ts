@@ -80,6 +80,15 @@ if (has({ what: 'HAProxy', isMet: tools !== null })) {
     expect(await answers(socket, lines)).toEqual(['orders1', 'web1', 'web1', 'web1', '504']);
   });
 
+  test('a function gets only its routes', async () => {
+    const socket = await start(`
+      api_gateway entry  function purge  function status
+      flow a { route: "DELETE /cart"  u -> entry -> purge }
+      flow b { route: "GET /cart"  u -> entry -> status }`);
+    const lines = ['DELETE /cart', 'GET /cart', 'GET /favicon.ico', 'OPTIONS /cart'];
+    expect(await answers(socket, lines)).toEqual(['purge1', 'status1', '404', '404']);
+  });
+
   test('the replicas of several targets take turns', async () => {
     const socket = await start(`
       load_balancer entry { targets: [old, next] }  app_server old { replicas: 2 }  app_server next { replicas: 1 }

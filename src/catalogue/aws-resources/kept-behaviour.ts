@@ -18,6 +18,7 @@ const VALUES = {
   paths: /^[a-z0-9-]+(?:,[a-z0-9-]+)*$/,
   default_target: /^\w+$/,
   default_by: /^flow_order$/,
+  unmatched: /^function$/,
   cached_paths: /^all$/,
   service_ttl: /^default$/,
   host: /^origin$/,
@@ -28,6 +29,17 @@ const VALUES = {
 };
 
 export type KeptSetting = keyof typeof VALUES;
+
+/** The harm that a kept setting can do. Its note is then a warning at the top, and an `exposure` fails `--strict`. */
+const HARMS: Readonly<Partial<Record<KeptSetting, Harm>>> = {
+  sign_up: 'exposure',
+  paths: 'exposure',
+  unmatched: 'exposure',
+  cached_paths: 'exposure',
+  service_ttl: 'exposure',
+  default_target: 'outage',
+  host: 'outage',
+};
 
 /** An entry of `PreviousExport.behaviour`. */
 export function behaviourEntry(key: string, setting: KeptSetting, value: string | number): string {
@@ -58,8 +70,9 @@ export class KeptBehaviour {
     return value !== undefined && VALUES[setting].test(value) ? value : undefined;
   }
 
-  /** Names a kept value in a note, and lists it for the next manifest. `what` is the object of "It keeps". With a harm, the note is a warning at the top. */
-  keep(component: Component, setting: KeptSetting, value: string | number, what: string, harm?: Harm): void {
+  /** Names a kept value in a note, and lists it for the next manifest. `what` is the object of "It keeps". `isHarmless` says that this design escapes the harm of the setting. */
+  keep(component: Component, setting: KeptSetting, value: string | number, what: string, { isHarmless = false } = {}): void {
+    const harm = isHarmless ? undefined : HARMS[setting];
     const entry = behaviourEntry(this.keyOf(component), setting, value);
     this.kept.add(entry);
     const message = `From an earlier export, it keeps ${what}. To follow the design, delete \`${entry}\` from .spandrel.json.`;

@@ -3,7 +3,7 @@
  * rest of the plan, the data is plain: names give the unit of a duration, and storage is in GiB.
  */
 import type { Run } from '../contracts/schedule.js';
-import type { RequestMatch } from '../plan-parts/request-match.js';
+import type { RequestMatch, Selection } from '../plan-parts/request-match.js';
 import type { Dependency, ExternalCall, FirewallPlan, RemoteResource, Origin, Parameter, StandInImage, Paired } from './plan-parts.js';
 import type { Program } from '../contracts/program.js';
 import type { TableKey } from '../plan-parts/table-keys.js';
@@ -381,7 +381,6 @@ export interface SchedulePlan extends Managed {
 /** An API Gateway HTTP API. */
 export interface GatewayPlan extends Managed {
   readonly is: 'gateway';
-  /** The first entry gets the requests that no path selects. */
   readonly routes: readonly RoutePlan[];
   /** The limit in requests per second, and the burst limit. */
   readonly throttle: { readonly rate: number; readonly burst: number };
@@ -397,11 +396,10 @@ export interface GatewayPlan extends Managed {
     | null;
 }
 
-export interface RoutePlan {
+export interface RoutePlan extends Selection {
   readonly key: string;
   readonly to: string;
   readonly on: 'balancer' | 'function';
-  readonly matches: readonly RequestMatch[];
   readonly timeoutMs: number;
   /** The header that gets the address of the client, for the rate limit of a load balancer. */
   readonly clientHeader: string | null;

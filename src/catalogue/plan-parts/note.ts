@@ -11,7 +11,7 @@ export interface PlanNote {
   /**
    * Set if the user must know it before the export is written: a store keeps a setting of an earlier export, a deployment needs an action, or the
    * export cannot carry a flow. `unjudged` is code of the user in place of exported code. A `step` is an action without which no flow passes the component.
-   * `inherited` is a harmful default of an earlier version, which the folder keeps.
+   * `inherited` is a harmful default of an earlier version, which the folder keeps. One whose harm is `exposure` fails `--strict`.
    */
   readonly warning?: 'kept' | 'action' | 'step' | 'broken' | 'unjudged' | 'inherited';
   /** Ranks a warning. Without it, a warning ranks as an outage. */

@@ -192,7 +192,7 @@ const CALL_ENTRY = new RegExp(
 );
 
 /** The releases after which defaults were corrected, each with the stamps of all versions up to it. */
-const STAMPS_UP_TO = { '0.3.0': /^0\.(?:[12]\.\d+|3\.0) /, '0.4.0': /^0\.(?:[1-3]\.\d+|4\.0) / };
+const STAMPS_UP_TO = { '0.3.0': /^0\.(?:[12]\.\d+|3\.0) /, '0.4.0': /^0\.(?:[1-3]\.\d+|4\.0) /, '0.5.0': /^0\.(?:[1-4]\.\d+|5\.0) / };
 
 export type Release = keyof typeof STAMPS_UP_TO;
 

@@ -17,6 +17,13 @@ export interface RequestMatch {
   readonly isKept?: true;
 }
 
+/** The requests that a target of a proxy gets. */
+export interface Selection {
+  readonly matches: readonly RequestMatch[];
+  /** True if it also gets the requests that no rule selects. A proxy without such a target answers them with 404. */
+  readonly isDefault: boolean;
+}
+
 /** Null for a route that is only a label. */
 export function matchOf(route: Route | null): RequestMatch | null {
   if (!route?.path.startsWith('/')) return null;

@@ -12,6 +12,7 @@ import {
   type Matching,
   type RequestMatch,
   type SampleRequest,
+  type Selection,
 } from './request-match.js';
 import type { EdgeCall } from './traffic-edge.js';
 
@@ -34,20 +35,22 @@ export interface Destination {
   readonly keptPath?: string | undefined;
   /** True if it got the requests without a rule in an earlier export. */
   readonly isKeptDefault?: boolean;
+  /** True for a function that also gets requests outside its routes, as in an earlier export. */
+  readonly keepsUnmatched?: boolean;
   /** True if the proxy names it as the target of the flows that name none. */
   readonly isStatedDefault?: boolean;
   /** Its own targets, if it is a proxy too. */
   readonly onward?: readonly { readonly matches: readonly RequestMatch[] }[];
 }
 
-export type Routed<D> = D & { readonly matches: readonly RequestMatch[] };
+export type Routed<D> = D & Selection;
 
 interface Rule {
   readonly to: string;
   readonly match: RequestMatch;
 }
 
-/** The destinations that get requests, with their rules. The first one also gets the requests that no rule selects. */
+/** The destinations that get requests, with their rules. The default is the first one. Without a default, other requests get 404. */
 export function routed<D extends Destination>(
   all: readonly D[],
   matching: Matching,
@@ -56,22 +59,19 @@ export function routed<D extends Destination>(
 ): Routed<D>[] {
   const split = all.filter(({ weight }) => weight !== undefined);
   const destinations = withJoinedSplit(all);
-  const declared = components.flatMap((component): Candidate | [] => {
-    const id = split.some((each) => each.id === component.id) ? split[0]?.id : component.id;
-    const destination = destinations.find((each) => each.id === id);
-    return destination ? { destination, component } : [];
-  });
-  const fallback = defaultOf(declared);
-  if (!fallback) return [];
+  const declared = candidatesOf(all, destinations, components);
+  const closed = limitedToRoutes(declared).filter(({ keepsUnmatched }) => !keepsUnmatched);
+  const fallback = defaultOf(declared.filter(({ destination }) => !closed.includes(destination)));
+  noteUnmatched(fallback, declared, note);
   const written = (destination: Destination): Rule[] =>
     pathsOf(destination)
       .filter(isPortable)
       .map((match) => ({ to: destination.id, match: matching === 'wildcards' ? { ...match, method: null } : match }));
   const others = destinations.filter((each) => each !== fallback).flatMap((each) => [...written(each), ...byName(each, note)]);
   const hasParameters = ({ segments }: RequestMatch): boolean => segments.includes(null);
-  const needsRules = fallback.readsParameters === true && pathsOf(fallback).some(hasParameters);
+  const needsRules = fallback?.readsParameters === true && pathsOf(fallback).some(hasParameters);
   // Otherwise, the default needs a rule only where another one would take its requests.
-  const own = written(fallback).filter(
+  const own = (fallback ? written(fallback) : []).filter(
     ({ match }) =>
       (needsRules && (!match.hasRest || hasParameters(match))) ||
       others.some((rule) =>
@@ -89,15 +89,58 @@ export function routed<D extends Destination>(
   for (const destination of destinations)
     noteMisrouted(
       destination,
-      (request) => rules.find((rule) => selects(rule.match, request, matching))?.to ?? fallback.id,
+      (request) => rules.find((rule) => selects(rule.match, request, matching))?.to ?? fallback?.id,
       matching,
       note,
     );
-  const isReached = ({ id }: D): boolean => id === fallback.id || rules.some(({ to }) => to === id);
+  const isReached = ({ id }: D): boolean => id === fallback?.id || rules.some(({ to }) => to === id);
   return all
     .filter((each) => (split.includes(each) ? split.some(isReached) : isReached(each)))
-    .map((each) => ({ ...each, matches: rules.filter(({ to }) => to === each.id).map(({ match }) => match) }))
-    .sort((a, b) => Number(b.id === fallback.id) - Number(a.id === fallback.id));
+    .map((each) => ({
+      ...each,
+      matches: rules.filter(({ to }) => to === each.id).map(({ match }) => match),
+      isDefault: each.id === fallback?.id,
+    }))
+    .sort((a, b) => Number(b.isDefault) - Number(a.isDefault));
+}
+
+/** The components behind a proxy in the order of their declarations. Those of a split have one destination. */
+function candidatesOf(all: readonly Destination[], joined: readonly Destination[], components: readonly Component[]): Candidate[] {
+  const split = all.filter(({ weight }) => weight !== undefined);
+  return components.flatMap((component): Candidate | [] => {
+    const id = split.some((each) => each.id === component.id) ? split[0]?.id : component.id;
+    const destination = joined.find((each) => each.id === id);
+    return destination ? { destination, component } : [];
+  });
+}
+
+/** A function runs for any request that reaches it, so one with written paths gets no others. */
+function limitedToRoutes(declared: readonly Candidate[]): Destination[] {
+  return declared.flatMap(({ destination, component }) => {
+    const paths = pathsOf(destination);
+    return isKind(component, 'function') && paths.length > 0 && !paths.some(isEveryRequest) ? destination : [];
+  });
+}
+
+/** The ID of the default of versions up to 0.5.0, if it is a function whose routes exclude some requests. */
+export function formerDefaultFunction(all: readonly Destination[], components: readonly Component[]): string | undefined {
+  const declared = candidatesOf(all, withJoinedSplit(all), components);
+  const former = defaultOf(declared);
+  return former && limitedToRoutes(declared).includes(former) ? former.id : undefined;
+}
+
+function noteUnmatched(fallback: Destination | undefined, declared: readonly Candidate[], note: Note): void {
+  const isFunction = declared.some(({ destination, component }) => destination === fallback && isKind(component, 'function'));
+  const hasPaths = declared.some(({ destination }) => pathsOf(destination).length > 0);
+  if (!fallback && hasPaths)
+    note(
+      'Its functions get only the `route` of their flows, and other requests get 404. Leave out the method of a `route` to include HEAD and the CORS preflights of browsers.',
+    );
+  if (fallback && isFunction && hasPaths && pathsOf(fallback).length === 0)
+    note(
+      `The function \`${fallback.id}\` runs for every request that no rule selects, because no flow gives its path. Write a \`route\` in its flows.`,
+      'action',
+    );
 }
 
 function withJoinedSplit(all: readonly Destination[]): Destination[] {
@@ -116,7 +159,7 @@ export function routedByConnection<D extends Destination>([first, ...others]: re
       `A layer 4 balancer has one target, so all requests go to \`${first.id}\`, and none to ${others.map(({ id }) => `\`${id}\``).join(', ')}.`,
       others.some(({ calls }) => calls.length > 0) ? 'broken' : undefined,
     );
-  return [{ ...first, matches: [] }];
+  return [{ ...first, matches: [], isDefault: true }];
 }
 
 /** The warning for the reason why a proxy on AWS lacks a target. The tracing of calls decides which flows that breaks. */
@@ -151,6 +194,10 @@ function having(all: readonly Destination[], test: (match: RequestMatch) => bool
 
 function isEveryPage({ segments, method }: RequestMatch): boolean {
   return segments.length === 0 && (method ?? 'GET') === 'GET';
+}
+
+function isEveryRequest({ segments, method }: RequestMatch): boolean {
+  return segments.length === 0 && method === null;
 }
 
 function isRoot(match: RequestMatch): boolean {
@@ -191,7 +238,12 @@ function byName(destination: Destination, note: Note): Rule[] {
   return [own, ...behind.map((match): Rule => ({ to, match: { ...match, source: 'name behind' } }))];
 }
 
-function noteMisrouted({ id, calls }: Destination, targetOf: (request: SampleRequest) => string, matching: Matching, note: Note): void {
+function noteMisrouted(
+  { id, calls }: Destination,
+  targetOf: (request: SampleRequest) => string | undefined,
+  matching: Matching,
+  note: Note,
+): void {
   for (const { flow, route } of calls) {
     const match = matchOf(route);
     if (!match) continue;
@@ -200,6 +252,7 @@ function noteMisrouted({ id, calls }: Destination, targetOf: (request: SampleReq
     const reason = isPortable(match)
       ? `it cannot tell the requests for the two apart by ${matching === 'wildcards' ? 'their path' : 'method and path'}`
       : 'its `route` is too long for a rule, or has other characters than letters, digits and `_.:-`';
-    note(`The requests of \`${flow}\` go to \`${reached[0] ?? ''}\` instead of \`${id}\`, because ${reason}.`, 'broken');
+    const fate = reached[0] === undefined ? 'get 404 instead of reaching' : `go to \`${reached[0]}\` instead of`;
+    note(`The requests of \`${flow}\` ${fate} \`${id}\`, because ${reason}.`, 'broken');
   }
 }

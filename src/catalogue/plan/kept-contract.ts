@@ -1,4 +1,5 @@
 import { slug } from '../plan-parts/names.js';
+import type { Harm, PlanNote } from '../plan-parts/note.js';
 import { isWrittenUpTo, type PreviousExport, type Release } from '../plan-parts/previous-export.js';
 import type { Part } from './types.js';
 
@@ -9,11 +10,21 @@ const TERMS = {
   schedule: ['It stays the permanent service', 'let its schedules start it, as in the other targets'],
   header: ['It keeps the requests', 'add the header `X-Schedule`'],
   default: ['It stays the target of requests without a rule, by the routing', 'send them to the first declared server'],
+  unmatched: ['It runs for methods and paths that its routes exclude, by the routing', 'give it only its routes'],
   tasks: ['It keeps the start for each request', 'start it once for each run, with `RUN_COUNT`'],
 } as const;
 
+type Term = keyof typeof TERMS;
+
+/** The harm of a kept term. Its note is then a warning at the top, and an `exposure` fails `--strict`. */
+const HARMS: Partial<Record<Term, Harm>> = { unmatched: 'exposure' };
+
 /** The last release with a term that its manifests do not list. */
-const UNLISTED_UP_TO: Partial<Record<keyof typeof TERMS, Release>> = { default: '0.3.0', tasks: '0.4.0' };
+const UNLISTED_UP_TO: Partial<Record<Term, Release>> = { default: '0.3.0', tasks: '0.4.0', unmatched: '0.5.0' };
+
+function entryOf({ name }: Part, term: Term): string {
+  return `${slug(name)}=${term}`;
+}
 
 /** The contract that a program had in the folder of an earlier release. Its image may depend on it, so it stays. */
 export class KeptContract {
@@ -22,22 +33,28 @@ export class KeptContract {
   constructor(
     private readonly previous: Pick<PreviousExport, 'contract' | 'written'>,
     private readonly wasExported: (program: Part) => boolean,
-    private readonly note: (component: string, message: string) => void,
+    private readonly note: (component: string, message: string, warning?: PlanNote['warning'], harm?: Harm) => void,
     /** True for a run that a person started in the last export. Only `every` makes it repeat. */
     readonly wasSingle: (schedule: Part) => boolean = () => false,
   ) {}
 
-  /** Ask only where today's term differs. A kept term gets a note, and an entry in the next manifest. */
-  keeps(program: Part, term: keyof typeof TERMS): boolean {
-    const entry = `${slug(program.name)}=${term}`;
-    if (this.kept.has(entry)) return true;
+  /** True if the last export had the term. Only `keeps` lists it again. */
+  had(program: Part, term: Term): boolean {
     const { contract, written } = this.previous;
     const release = UNLISTED_UP_TO[term];
-    const isEarlier = contract?.includes(entry) !== false || (release !== undefined && isWrittenUpTo(release, written));
-    if (!isEarlier || !this.wasExported(program)) return false;
+    const isEarlier = contract?.includes(entryOf(program, term)) !== false || (release !== undefined && isWrittenUpTo(release, written));
+    return isEarlier && this.wasExported(program);
+  }
+
+  /** Ask only where today's term differs. A kept term gets a note, and an entry in the next manifest. */
+  keeps(program: Part, term: Term): boolean {
+    const entry = entryOf(program, term);
+    if (this.kept.has(entry)) return true;
+    if (!this.had(program, term)) return false;
     const [kept, change] = TERMS[term];
     this.kept.add(entry);
-    this.note(program.id, `${kept} of an earlier export. To ${change}, delete \`${entry}\` from .spandrel.json and export again.`);
+    const message = `${kept} of an earlier export. To ${change}, delete \`${entry}\` from .spandrel.json and export again.`;
+    this.note(program.id, message, HARMS[term] && 'inherited', HARMS[term]);
     return true;
   }
 

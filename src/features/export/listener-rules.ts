@@ -37,8 +37,18 @@ export function listenerRules({ origin, targets }: BalancerPlan): ListenerRule[]
 
 /** The routes of an HTTP API to one target: the key of each resource, and its route key. */
 export function gatewayRoutes({ origin, routes }: GatewayPlan, route: RoutePlan): (readonly [key: string, routeKey: string])[] {
-  const rules = route.matches.map((match) => [keyOf(origin.key, route.key, match), routeKeyOf(match)] as const);
-  return route === routes[0] ? [[route.key, '$default'], ...rules] : rules;
+  const matches = route.on === 'function' ? route.matches.flatMap((match) => withRoot(match, routes)) : route.matches;
+  const rules = matches.map((match) => [keyOf(origin.key, route.key, match), routeKeyOf(match)] as const);
+  return route.isDefault ? [[route.key, '$default'], ...rules] : rules;
+}
+
+/** `GET /*` includes the root, which gets a key of its own unless another route has it. */
+function withRoot(match: RequestMatch, routes: readonly RoutePlan[]): RequestMatch[] {
+  if (match.segments.length > 0 || match.method === null) return [match];
+  const isTaken = rulesOf(routes).some(
+    ({ match: other }) => wildcardPath(other) === '/' && (other.method ?? match.method) === match.method,
+  );
+  return isTaken ? [match] : [match, { ...match, segments: [''], hasRest: false }];
 }
 
 /** The route keys that take preflights from the authorizer: one for each route that matches all methods. A written `OPTIONS` route stays. */

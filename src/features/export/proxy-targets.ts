@@ -7,10 +7,12 @@ import {
   type HttpVersion,
   type OwnTimeouts,
 } from '../../catalogue/plan-parts/proxy-calls.js';
+import { matchOf } from '../../catalogue/plan-parts/request-match.js';
 import type { KeptContract } from '../../catalogue/plan/kept-contract.js';
 import type { NeutralPlan } from '../../catalogue/plan/types.js';
 import {
   defaultByFlowOrder,
+  formerDefaultFunction,
   routed,
   routedByConnection,
   type Destination,
@@ -36,7 +38,7 @@ export interface ProxyContext {
   readonly contract: KeptContract;
 }
 
-/** The targets of the proxy that runs a load balancer or an API gateway. The first one gets the requests that no rule selects. */
+/** The targets of the proxy that runs a load balancer or an API gateway. */
 export function proxyTargets<D extends Destination & Pick<ProxyTarget, 'port'>>(
   component: Component,
   behind: readonly D[],
@@ -55,6 +57,10 @@ export function proxyTargets<D extends Destination & Pick<ProxyTarget, 'port'>>(
   const weighted =
     balancer && (isHttp || onLayer4 === 'one list') ? withWeights(behind, balancer, plan.architecture, mayShare, note) : behind;
   const targets = isHttp ? routedByRequest(weighted, context, note) : routedOnLayer4(behind, weighted, note);
+  if (!isHttp)
+    for (const { id, calls } of targets)
+      if (isKind(plan.parts.get(id)?.component ?? component, 'function') && calls.some(({ route }) => matchOf(route)))
+        note(`A layer 4 balancer reads no \`route\`, so the function \`${id}\` runs for every request. Write \`layer: l7\`.`, 'action');
   return targets.map((target) => {
     const timeout = timeoutOf(target.calls, ownTimeouts(component));
     noteShorterTimeouts(target, timeout, note);
@@ -67,17 +73,24 @@ function routedOnLayer4<D extends Destination>(all: readonly D[], weighted: read
   if (weighted[0]?.failover !== 'one list') return routedByConnection(all, note);
   const joined = weighted.slice(1).filter(({ failover }) => failover === 'one list');
   const others = weighted.filter((each) => !joined.includes(each));
-  return [...routedByConnection(others, note), ...joined.map((each) => ({ ...each, matches: [] }))];
+  return [...routedByConnection(others, note), ...joined.map((each) => ({ ...each, matches: [], isDefault: false }))];
 }
 
 /** The folder of an earlier version keeps its default target. */
 function routedByRequest<D extends Destination>(all: readonly D[], { plan, contract }: ProxyContext, note: Note): Routed<D>[] {
   const { components } = plan.architecture;
-  const [usual] = routed(all, 'segments and methods', components, () => undefined);
   const earlier = plan.parts.get(defaultByFlowOrder(all) ?? '');
-  const kept = earlier && earlier.id !== usual?.id && contract.keeps(earlier, 'default') ? earlier.id : null;
-  const marked = all.map((each) => ({ ...each, isKeptDefault: each.id === kept }));
-  return routed(marked, 'segments and methods', components, note);
+  const byOrder = earlier && contract.had(earlier, 'default') ? earlier : undefined;
+  const marked = all.map((each) => ({ ...each, isKeptDefault: each.id === byOrder?.id }));
+  const former = plan.parts.get(formerDefaultFunction(marked, components) ?? '');
+  const exposed = former && contract.keeps(former, 'unmatched') ? former.id : undefined;
+  const withExposed = marked.map((each) => ({ ...each, keepsUnmatched: each.id === exposed }));
+  const targets = routed(withExposed, 'segments and methods', components, note);
+  if (byOrder && targets.some(({ id, isDefault }) => isDefault && id === byOrder.id)) {
+    const usual = formerDefaultFunction(all, components) ?? routed(all, 'segments and methods', components, () => undefined)[0]?.id;
+    if (usual !== byOrder.id) contract.keeps(byOrder, 'default');
+  }
+  return targets;
 }
 
 function ownTimeouts(component: Component): OwnTimeouts {

@@ -4,6 +4,8 @@ import { solveArchitecture } from '../../../src/analysis/solve.js';
 import { verdictsOf } from '../../../src/analysis/verdict/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
+import { blockingOf } from '../../../src/features/export/differences/consequence.js';
+import { withDifferences } from '../../../src/features/export/differences/index.js';
 import { draftOf, reconcile, type ExportTarget } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { built } from './built/index.js';
@@ -126,6 +128,10 @@ describe('CloudFront', () => {
         { harm: 'exposure', message: expect.stringMatching(/the same session.*edge\w*\.service_ttl=default/) },
       ]);
     }
+    const architecture = await design(SESSIONS);
+    expect(blockingOf(withDifferences(architecture, draftOf(architecture, target, second.manifest)))).toMatchObject([
+      { about: 'inherited' },
+    ]);
     if (target === 'terraform') expect(behavioursOf(second)).toContain('/basket 86400 gets sets');
     expect((await exportOf(SESSIONS, target, second.manifest.replace(/(?<="behaviour": \[)[^\]]*/, ''))).code).toMatch(optIn);
   });

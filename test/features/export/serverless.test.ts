@@ -65,11 +65,11 @@ test.each([
 test.each([
   ['GET /orders/:id', 'GET /reports/{year}', ['GET /orders/{id}', 'GET /reports/{year}'], /^(?!.*pathParameters)/],
   ['GET /a/:id', 'PUT /a/:key', ['GET /a/{id}', 'PUT /a/{id}'], /`y` is `pathParameters.id`/],
-  ['GET /a', 'GET /b/:id/:id/<int:n>', ['GET /b/{id}/{p3}/{p4}'], /pathParameters.p3.*pathParameters.p4/],
+  ['GET /a', 'GET /b/:id/:id/<int:n>', ['GET /a', 'GET /b/{id}/{p3}/{p4}'], /pathParameters.p3.*pathParameters.p4/],
 ])('path parameters: %s, %s', async (first, second, keys, note) => {
   const of = await planned(`${API} flow x { route: "${first}" u -> gw -> f } flow y { route: "${second}" u -> gw -> g }`);
   const gateway = only(of).managed.find((each) => each.is === 'gateway')!;
-  expect(gateway.routes.flatMap((route) => gatewayRoutes(gateway, route).map(([, key]) => key))).toEqual(['$default', ...keys]);
+  expect(gateway.routes.flatMap((route) => gatewayRoutes(gateway, route).map(([, key]) => key))).toEqual(keys);
   expect(notesOf(of, 'gw')).toMatch(note);
 });
 

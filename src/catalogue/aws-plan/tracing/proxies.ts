@@ -19,11 +19,12 @@ function selected<T extends { readonly matches: readonly RequestMatch[] }>(
   targets: readonly T[],
   route: Route | null,
   matching: Matching,
+  fallback: T | null = targets[0] ?? null,
 ): T[] {
   const written = matchOf(route);
-  if (!written) return targets.filter(({ matches }, index) => index === 0 || matches.length > 0);
+  if (!written) return targets.filter((each) => each === fallback || each.matches.length > 0);
   const rules = rulesOf(targets);
-  return samplesOf(written).flatMap((request) => rules.find(({ match }) => selects(match, request, matching))?.target ?? targets[0] ?? []);
+  return samplesOf(written).flatMap((request) => rules.find(({ match }) => selects(match, request, matching))?.target ?? fallback ?? []);
 }
 
 export function fromCdn({ origins }: ResourceOf<'cdn'>, hop: Hop): Lack | null {
@@ -66,7 +67,8 @@ export function fromBalancer({ origin, targets, signIn }: ResourceOf<'balancer'>
 export function fromGateway({ origin, routes, authorization }: ResourceOf<'gateway'>, hop: Hop): Lack | null {
   const { plan, design } = hop;
   if (isKind(hop.to, 'identity_provider')) return authorization ? null : 'route';
-  const keys = selected(routes, withoutFinalSlash(hop.route), 'segments and methods').map(({ to }) => to);
+  const fallback = routes.find(({ isDefault }) => isDefault) ?? null;
+  const keys = selected(routes, withoutFinalSlash(hop.route), 'segments and methods', fallback).map(({ to }) => to);
   const targets = [...resourcesIn(plan).values()].filter((each) => keys.includes(each.origin.key));
   const direct = targets.find((each) => each === calleeOf(hop));
   // The export adds a load balancer between a gateway and its containers.

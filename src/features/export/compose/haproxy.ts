@@ -8,6 +8,8 @@ import { sameListAs, sharing, type ProxyTarget } from '../proxy-targets.js';
 
 export interface Backend extends ProxyTarget {
   readonly replicas: number;
+  /** True for a proxy that answers the requests without a rule with 404. */
+  readonly rejectsUnmatched?: boolean;
 }
 
 export interface Limit {
@@ -44,7 +46,6 @@ export type Balancing = Pick<View<'load_balancer'>, 'layer' | 'algorithm' | 'sti
 
 export interface ProxySettings {
   readonly balancing: Balancing;
-  /** The first gets the requests that no path selects. */
   readonly backends: readonly Backend[];
   /** The path of the health check. */
   readonly path: string;
@@ -162,7 +163,11 @@ function backendLines(view: Balancing, backend: Backend, list: readonly Backend[
     ...(hasSockets || (!http && timeout > USUAL_TIMEOUT) ? [`  timeout tunnel ${milliseconds(timeout)}`] : []),
     // A gRPC server answers no GET.
     ...(check?.protocol === 'http' && version !== 'GRPC'
-      ? [`  option httpchk GET ${path}`, `  timeout check ${milliseconds(check.timeout)}`]
+      ? [
+          `  option httpchk GET ${path}`,
+          ...(list.some(({ rejectsUnmatched }) => rejectsUnmatched) ? ['  http-check expect status 200-399,404'] : []),
+          `  timeout check ${milliseconds(check.timeout)}`,
+        ]
       : []),
     ...retryLines(view.retries(replicas), http),
     // The servers of a template have no cookie values of their own.
@@ -171,9 +176,13 @@ function backendLines(view: Balancing, backend: Backend, list: readonly Backend[
   ];
 }
 
+/** The frontend runs `http-request` before it selects a backend, so the 404 needs a backend of its own. */
+const UNMATCHED = ['  default_backend unmatched', '', 'backend unmatched', '  http-request return status 404'];
+
 /** The HAProxy configuration of a load balancer. */
 export function haproxy({ balancing: view, backends, path, limit }: ProxySettings, addresses?: Addresses): string {
   const http = view.layer === 'l7';
+  const fallback = backends.find(({ isDefault }) => isDefault);
   const lines = [
     'global',
     `  maxconn ${MAX_CONNECTIONS}`,
@@ -197,7 +206,7 @@ export function haproxy({ balancing: view, backends, path, limit }: ProxySetting
     ...(view.connection_limit === undefined ? [] : [`  maxconn ${Math.max(1, Math.round(view.connection_limit))}`]),
     ...(limit ? limitLines(limit) : []),
     ...rulesOf(backends).flatMap(({ target, match }) => useLines(target, match, backends, view)),
-    ...backends.slice(0, 1).flatMap((first) => useLines(first, null, backends, view)),
+    ...(fallback ? useLines(fallback, null, backends, view) : UNMATCHED),
     ...backends.flatMap((backend, index) => {
       const list = sameListAs(backend, backends);
       return list[0] === backend ? ['', `backend b${index}`, ...backendLines(view, backend, list, path, addresses)] : [];

@@ -56,7 +56,17 @@ export function replicaProxy({ id, name, component }: Part, project: Project): P
   const replicas = project.containers.get(id)?.service.deploy?.replicas ?? 1;
   if (replicas === 1) return null;
   const calls = callsTo(id, project);
-  const target = { id, name, calls, onward: [], matches: [], replicas, port: portOf(project, id), hasSockets: hasSockets(calls) };
+  const target = {
+    id,
+    name,
+    calls,
+    onward: [],
+    matches: [],
+    isDefault: true,
+    replicas,
+    port: portOf(project, id),
+    hasSockets: hasSockets(calls),
+  };
   const backend = { ...target, timeout: Math.max(USUAL_TIMEOUT, timeoutOf(calls, {})), version: versionOf(target, () => undefined) };
   const algorithm = routingOf(component) ?? 'shared_queue';
   return {
@@ -94,7 +104,8 @@ function backendsOf(component: Component, project: Project, note: Note, before: 
     if (!container && onward.length === 0) return [];
     const calls = callsTo(id, project).filter(({ way }) => running(way, project).at(-1) === component);
     const replicas = container?.service.deploy?.replicas ?? 1;
-    return { id, callee, name: project.hostOf(id), calls, onward, port: portOf(project, id), replicas };
+    const rejectsUnmatched = !container && !onward.some((each) => each.isDefault && !each.rejectsUnmatched);
+    return { id, callee, name: project.hostOf(id), calls, onward, rejectsUnmatched, port: portOf(project, id), replicas };
   });
   // A proxy that calls an identity provider on the way to a server does not forward the request to it.
   const servers = behind.filter(({ callee }) => !isKind(callee, 'identity_provider'));

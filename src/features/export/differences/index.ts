@@ -62,7 +62,7 @@ export function withDifferences(
         harm,
         message: `\`${component}\`: ${message}`,
         restates: [{ component, message }],
-        isBlocking: false,
+        isBlocking: harm === 'exposure',
       })),
     ...requiredSteps(design, exported.warnings),
     ...broken.map(({ component, message, warning, harm = 'outage' }): Consequence => ({

@@ -18,7 +18,6 @@ export interface Entry extends Named {
   readonly isBypassed: boolean;
   /** Domain names that point to it. */
   readonly hosts: readonly string[];
-  /** The first workload gets the requests that no path selects. */
   readonly behind: readonly ProxyTarget[];
 }
 
@@ -84,8 +83,10 @@ function routes(entry: Entry): KubernetesObject[] {
     backendRefs: sharing(target, entry.behind).map(({ name, port, weight }) => ({ name, port, ...(weight !== undefined && { weight }) })),
     timeouts: { request: requestTimeout(sharing(target, entry.behind)) },
   });
+  // A Gateway answers a request without a rule with 404.
+  const fallback = entry.behind.find(({ isDefault }) => isDefault);
   const all = [
-    ...entry.behind.slice(0, 1).map((first) => rule(first, { path: { type: 'PathPrefix', value: '/' } })),
+    ...(fallback ? [rule(fallback, { path: { type: 'PathPrefix', value: '/' } })] : []),
     ...rulesOf(entry.behind).map(({ target, match }) =>
       rule(target, { path: pathOf(match), ...(match.method !== null && { method: match.method }) }),
     ),

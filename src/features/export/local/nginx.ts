@@ -13,6 +13,9 @@ const ALGORITHMS: Readonly<Record<string, readonly string[]>> = {
   power_of_two: ['random two;'],
 };
 
+/** No host name has an underscore. */
+const UNMATCHED = '_unmatched';
+
 /** A setting that only the configuration of HAProxy has. */
 export function missingInNginx({ balancing, backends, limit }: ProxySettings): string | undefined {
   const needs = {
@@ -70,6 +73,7 @@ export function nginx(view: View<'load_balancer'>, settings: ProxySettings, { li
   const rules = rulesOf(backends).map(
     ({ target, match }) => `"~^${match.method ?? '[A-Z]+'} ${pathExpression(match).slice(1)}" /${target.name};`,
   );
+  const fallback = backends.find(({ isDefault }) => isDefault);
   const http = [
     `log_format timed '$remote_addr - - [$time_local] "$request" $status $body_bytes_sent "-" "$http_user_agent" rt=$request_time';`,
     'access_log /dev/stdout timed;',
@@ -80,12 +84,13 @@ export function nginx(view: View<'load_balancer'>, settings: ProxySettings, { li
     'proxy_set_header Host $http_host;',
     'proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;',
     ...limitLines(view, settings),
-    ...block('map "$request_method $uri" $backend', [...rules, `default /${backends[0]?.name ?? ''};`]),
+    ...block('map "$request_method $uri" $backend', [...rules, `default /${fallback?.name ?? UNMATCHED};`]),
     ...backends.flatMap((backend) => block(`upstream ${backend.name}`, upstreamLines(view, listOf(backend).flatMap(serversOf)))),
     ...block('server', [
       `listen ${listen};`,
       'rewrite ^ $backend last;',
       ...backends.flatMap((backend) => block(`location = /${backend.name}`, forwardLines(settings, backend))),
+      ...(fallback ? [] : block(`location = /${UNMATCHED}`, ['return 404;'])),
     ]),
   ];
   const events = block('events', [`worker_connections ${MAX_CONNECTIONS};`]);

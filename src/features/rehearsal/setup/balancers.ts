@@ -28,7 +28,7 @@ function onlyForwards(id: string, { backends }: ProxySettings, { project: { arch
   const routes = backends.flatMap(({ matches }) => [...new Set(matches.map((match) => JSON.stringify(match)))]);
   const rows = callsByCallee(architecture).get(id) ?? [];
   const isRouted = rows.every(({ flow }) => routeOf(flow)?.path.startsWith('/')) && backends.every(({ matches }) => matches.length > 0);
-  if (backends.length > 1 && !(isRouted && new Set(routes).size === routes.length)) return false;
+  if (backends.some(({ isDefault }) => !isDefault) && !(isRouted && new Set(routes).size === routes.length)) return false;
   return rows.every(
     ({
       call: {

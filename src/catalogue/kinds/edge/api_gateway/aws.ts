@@ -67,9 +67,17 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
   };
   const targets = routedOnAws(targetsOf(view, context, note), 'segments and methods', component, context);
   const routes = withParameterNames(targets, note).map((target): RoutePlan => {
-    const { to, on, matches, clientHeader } = target;
+    const { to, on, matches, isDefault, clientHeader } = target;
     noteProtocols(target, note);
-    return { key: context.newKey(`${origin.key}_${to}`), to, on, matches, timeoutMs: timeoutMsOf(view, target, note), clientHeader };
+    return {
+      key: context.newKey(`${origin.key}_${to}`),
+      to,
+      on,
+      matches,
+      isDefault,
+      timeoutMs: timeoutMsOf(view, target, note),
+      clientHeader,
+    };
   });
   if (routes.length === 0) {
     context.note(component, 'It is not exported, because it has no route.');

@@ -14,7 +14,7 @@ export function cachedPathsOf(cdn: Component, cached: readonly EdgeCall[], conte
   if (isUnlimited) return null;
   if (context.behaviour.earlier(cdn, 'cached_paths') === undefined) return cached.flatMap(({ route }) => matchOf(route) ?? []);
   const what = 'a cache for the paths that no flow names, so clients can share a page that sends no `Cache-Control`, with its cookies';
-  context.behaviour.keep(cdn, 'cached_paths', 'all', what, 'exposure');
+  context.behaviour.keep(cdn, 'cached_paths', 'all', what);
   return null;
 }
 

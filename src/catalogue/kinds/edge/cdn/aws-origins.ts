@@ -81,7 +81,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
 function forwardsHost({ component }: Cdn, { behaviour }: PlanContext): boolean {
   if (behaviour.earlier(component, 'host') === undefined) return true;
   const what = 'the name of the load balancer in the `Host` header, so an application can reject forms and build links that bypass the CDN';
-  behaviour.keep(component, 'host', 'origin', what, 'outage');
+  behaviour.keep(component, 'host', 'origin', what);
   return false;
 }
 

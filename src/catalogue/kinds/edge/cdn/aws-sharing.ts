@@ -15,7 +15,7 @@ export function isOptIn({ component, ttl }: Cdn, origins: CdnPlan['origins'], { 
   if (behaviour.earlier(component, 'service_ttl') === undefined) return true;
   const isHarmful = ttl > 0 && ofServices.some(({ isCached }) => isCached);
   const what = `a cache policy for services that stores \`Set-Cookie\`${isHarmful ? ', so new visitors can get the same session' : ''}`;
-  behaviour.keep(component, 'service_ttl', 'default', what, isHarmful ? 'exposure' : undefined);
+  behaviour.keep(component, 'service_ttl', 'default', what, { isHarmless: !isHarmful });
   return false;
 }
 

@@ -1,7 +1,7 @@
 import { isDomain } from './domain-name.js';
 import { isKind, routedTargetsOf, type Component } from '../../../../model/index.js';
 import type { View } from '../../../contracts/behaviour.js';
-import { checkedPath } from './aws-health-path.js';
+import { checkedPath, lacksRoute } from './aws-health-path.js';
 import { cloudKind, isWritten, type PlannedResource, type PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { Continent, DomainPlan, RecordHealth, RecordPlan } from '../../../aws-resources/plan.js';
 import { entries } from '../../../contracts/view.js';
@@ -255,7 +255,14 @@ function healthOf(view: Dns, target: Component, routing: Routing, context: PlanC
     context.note(component, `\`${target.id}\` rejects unauthenticated requests, so its health check only opens a connection to the port.`);
   const needsHttp2 = (context.balancer(target)?.targets[0]?.version ?? 'HTTP1') !== 'HTTP1';
   if (needsHttp2) context.note(component, `\`${target.id}\` rejects HTTP/1.1, so its health check only opens a connection to the port.`);
-  const layer4 = authenticates || needsHttp2 || (engineOfComponent(target)?.layer ?? target.properties.layer) === 'l4';
+  const isUnrouted = !authenticates && lacksRoute(wanted.path, target, context);
+  if (isUnrouted)
+    context.note(
+      component,
+      `\`${target.id}\` answers the request of its health check with 404, so the check only opens a connection to the port. To check a function, write the \`path\` of the \`health_check\` as the \`route\` of a flow.`,
+      'action',
+    );
+  const layer4 = authenticates || needsHttp2 || isUnrouted || (engineOfComponent(target)?.layer ?? target.properties.layer) === 'l4';
   return {
     protocol: layer4 ? 'TCP' : 'HTTPS',
     port: 443,

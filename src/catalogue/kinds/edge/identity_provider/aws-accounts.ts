@@ -34,7 +34,7 @@ function signUpOf({ id, component, sign_up: signUp }: Provider, context: PlanCon
     return 'closed';
   }
   const what = 'open sign-up: anyone can register and get a token, until the design has `sign_up: closed`';
-  context.behaviour.keep(component, 'sign_up', 'open', what, 'exposure');
+  context.behaviour.keep(component, 'sign_up', 'open', what);
   return 'unset';
 }
 

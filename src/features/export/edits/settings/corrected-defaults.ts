@@ -11,6 +11,7 @@ const CORRECTED: readonly (readonly [upTo: Release, setting: KeptSetting, value:
   ['0.3.0', 'sign_up', 'open', 'terraform'],
   ['0.4.0', 'service_ttl', 'default'],
   ['0.4.0', 'tasks', 'per_request'],
+  ['0.5.0', 'unmatched', 'function'],
 ];
 
 /** Returns these defaults for each component of a folder that such a version wrote last. The plan lists again only those that it keeps. */
