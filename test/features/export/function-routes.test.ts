@@ -175,6 +175,7 @@ describe.each(Object.keys(FORMS) as Name[])('A function in %s', (name) => {
         { about: 'inherited', harm: 'exposure', isBlocking: true },
       ]);
     }
+    expect(first.blocking.join()).toContain('first export once without `--strict`');
     const cleared = await exportOf(CART, name, second.manifest.replace(`"${entry}"`, '""'));
     expect([cleared.answers(REQUESTS), cleared.blocking]).toEqual([CLOSED, []]);
     expect((await exportOf(CART + flow('rest', '/*', 'gateway -> purge'), name, second.manifest)).blocking).toEqual([]);

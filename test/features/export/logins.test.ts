@@ -11,7 +11,7 @@ const staff = (properties = '') => `users staff { rate: 5/s }
   api_gateway api { authentication: oidc  identity_provider: accounts }
   function payroll { time: 20ms }
   flow login { share: 5%  staff -> accounts: login }
-  flow salaries { route: "GET /salaries"  staff -> api -> payroll }`;
+  flow salaries { route: "/*"  staff -> api -> payroll }`;
 
 const exported = async (text: string, target: 'terraform' | 'cdk', previous: string | null = null, more = {}) =>
   exportDesign({ architecture: await design(text) }, { target, previous, simulate: false, ...more });

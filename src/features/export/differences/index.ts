@@ -30,6 +30,9 @@ const SKIPPED: Consequence = {
   isBlocking: true,
 };
 
+/** `--strict` writes nothing, so the manifest of the earlier version can still lack the entry to delete. */
+const UNLISTED = 'If that entry is missing, first export once without `--strict`.';
+
 const UNFINISHED = '**Warning.** The export had not finished comparing these files with the design. If it has ended, export again.';
 
 /** The values that a note or the list of protections accounts for. */
@@ -60,7 +63,7 @@ export function withDifferences(
       .map(({ component, message, harm = 'outage' }): Consequence => ({
         about: 'inherited',
         harm,
-        message: `\`${component}\`: ${message}`,
+        message: `\`${component}\`: ${message}${harm === 'exposure' ? ` ${UNLISTED}` : ''}`,
         restates: [{ component, message }],
         isBlocking: harm === 'exposure',
       })),

@@ -4,7 +4,7 @@ export const ENCODINGS = {
   /** `{{%name}}`. */
   component: percentEncoded,
   /** A whole URL or form. Its separators and its `%XX` stay. */
-  url: (text: string): string => text.replace(/%(?![\dA-Fa-f]{2})|[^\w!#$%&'()*+,./:;=?@[\]~-]+/g, percentEncoded),
+  url: (text: string): string => text.replace(/%(?![\da-f]{2})|[^\w!#$%&'()*+,./:;=?@[\]~-]+/gi, percentEncoded),
   /** The least that a request line needs. */
   printable: (text: string): string => text.replace(/[^\x21-\x7e]+/g, percentEncoded),
   /** The inside of a JSON string. */
