@@ -1,5 +1,5 @@
 import { HIGHER_IS_BETTER, type Dimension } from '../../src/model/index.js';
-import type { FieldType, PropertyDeclaration, Type, Value } from '../generated/ast.js';
+import type { FieldType, PropertyDeclaration, Value } from '../generated/ast.js';
 import type { QuantityShape, Shape } from '../types/shape.js';
 import type { Types } from '../types/types.js';
 import { allows } from './quantity-suggestions.js';
@@ -87,7 +87,6 @@ const TYPICAL_VALUES: ReadonlyMap<string, readonly string[]> = new Map([
   ['response', ['20KiB']],
   ['restore_test', ['30d']],
   ['retries', ['2']],
-  ['route', ['"GET /orders/:id"']],
   ['scenario.duration', ['10m']],
   ['scv', ['4']],
   ['shape', ['2.1']],
@@ -149,7 +148,7 @@ export class Samples {
     if (call) return `${call.word?.$refText ?? ''}(${call.parameters.map((each) => `${each.name ?? ''}: ${this.field(each)}`).join(', ')})`;
     if (shape.timeOfDay) return '20:00';
     if (shape.condition) return 'p99(flow) > 1s';
-    if (shape.isText) return name === 'mount_path' ? '"/mnt/data"' : '"…"';
+    if (shape.isText) return '"…"';
     if (shape.lists.length > 0) return `[${this.of(this.types.items(shape))}]`;
     return '';
   }
@@ -160,18 +159,12 @@ export class Samples {
     return known.find((text) => text !== undefined && allows(quantity, text));
   }
 
-  /** `given` is the default. */
-  property(declaration: PropertyDeclaration, given?: Value): string {
-    const { type, name, $container: owner } = declaration;
-    return this.of(type ? this.types.of(type) : null, given, name, owner.name);
+  property({ type, name, $container: owner }: PropertyDeclaration): string {
+    return this.of(type ? this.types.of(type) : null, undefined, name, owner.name);
   }
 
   field(field: FieldType): string {
     return this.of(field.type ? this.types.of(field.type) : null, field.default, field.name);
-  }
-
-  type(type: Type | undefined): string {
-    return type ? this.of(this.types.of(type)) : '';
   }
 }
 

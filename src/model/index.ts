@@ -65,6 +65,7 @@ export * from './attributes.js';
 export * from './container-paths.js';
 export * from './pins.js';
 export * from './question-comment.js';
+export { RUNTIMES, type Runtime } from './runtimes.js';
 export { GLOBAL_KINDS, TYPICAL_TIMEOUT } from './typical.js';
 export * from './workload-observations.js';
 export * from './workloads.js';

@@ -1,4 +1,4 @@
-// The values of a typical deployment. Snippets write them, and verdicts are tried with them where a design has none.
+// The values of a typical deployment. Verdicts are tried with them where a design has none.
 
 /** Seconds that a client waits for an answer: the default read timeout of OkHttp. */
 export const TYPICAL_TIMEOUT = 10;

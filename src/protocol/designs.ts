@@ -209,6 +209,8 @@ export interface ClientOptions {
   readonly suggestsEdits?: boolean;
   readonly rehearses?: boolean;
   readonly reportsVisibility?: boolean;
+  /** The command that opens the list of completions. An item that leaves a value empty runs it. */
+  readonly suggestCommand?: string;
   /** The client answers the requests of `file-protocol.ts`. A server on Node sends them only for schemes other than `file`. */
   readonly readsFiles?: boolean;
   /** The texts of all files by their URI, in place of those requests. */

@@ -1,3 +1,4 @@
+import { holdsAssumptions } from './proposals.js';
 import type { Site } from './site.js';
 import { keyword } from './statements.js';
 import type { Offer } from './values.js';
@@ -7,7 +8,7 @@ import type { Offer } from './values.js';
  * offered below another mark, or after its first letter.
  */
 export function markOffers(site: Site, values: readonly Offer[], before: string): Offer[] {
-  const isValue = site.at === 'value' && site.slot.into.length === 0 && /^(?:component|override|flow|hop)$/.test(site.slot.body.of);
+  const isValue = site.at === 'value' && site.slot.into.length === 0 && holdsAssumptions(site.slot.body);
   const [best] = values.toSorted((a, b) => a.rank - b.rank);
   const line = before.slice(before.lastIndexOf('\n') + 1);
   if (!best || !(isValue || site.at === 'limit') || /\bassumed\s+\w*$/.test(line)) return [];

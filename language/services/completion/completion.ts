@@ -4,6 +4,7 @@ import {
   CompletionItemKind,
   CompletionItemTag,
   InsertTextFormat,
+  type Command,
   type CompletionItem,
   type CompletionList,
   type Position,
@@ -25,6 +26,7 @@ import { COMPARISON_OFFERS, ExpectationOffers } from './expectations.js';
 import { faultOffers, indicesOf, targetOffers } from './faults.js';
 import { importDetails, ImportOffers } from './imports.js';
 import { keywordWords, MIN_TYPED, otherWordOffers } from './other-words.js';
+import { asksForValue } from './proposals.js';
 import { keyword, componentOffer, StatementOffers } from './statements.js';
 import { suppressionOffers } from './suppressions.js';
 import { quantitiesOf, quantityOffer, ValueOffers, withUnits, type Offer } from './values.js';
@@ -33,7 +35,7 @@ import { effectiveOffers } from './effective-offers.js';
 import { textOffers } from '../known-texts.js';
 import { doc } from '../markdown.js';
 import { anyQuantity, quantitiesAround } from '../quantity-suggestions.js';
-import { placeholder, Samples } from '../samples.js';
+import { Samples } from '../samples.js';
 import { isArrow, isNumber, type PrecedingValue, type Site, type Slot } from './site.js';
 import { SlotResolver } from '../slot-resolver.js';
 import { endpointOffers, queryOperationOffers } from './endpoints.js';
@@ -78,7 +80,6 @@ export class ArchCompletion implements CompletionProvider {
   readonly #services: ArchLanguageServices;
   readonly #cursors = new CursorReader();
   readonly #slots: SlotResolver;
-  readonly #samples: Samples;
   readonly #values: ValueOffers;
   readonly #statements: StatementOffers;
   readonly #imports: ImportOffers;
@@ -87,17 +88,21 @@ export class ArchCompletion implements CompletionProvider {
   #shown: { readonly list: number; readonly offers: readonly Offer[] } = { list: 0, offers: [] };
   /** A client without declared capabilities, such as a test or a script, supports snippets. */
   #supportsSnippets = true;
+  /** The command of the client that opens its list of completions. */
+  #suggest: Command | undefined;
 
   constructor(services: ArchLanguageServices) {
     const { kinds, types } = services.arch;
     this.#services = services;
     this.#slots = new SlotResolver(kinds, types);
-    this.#samples = new Samples(types);
-    this.#values = new ValueOffers(this.#slots, types, this.#samples);
-    this.#statements = new StatementOffers(this.#slots, types, this.#values, this.#samples, kinds.vocabulary);
+    const samples = new Samples(types);
+    this.#values = new ValueOffers(this.#slots, types, samples);
+    this.#statements = new StatementOffers(this.#slots, types, this.#values, samples, kinds.vocabulary);
     this.#expectations = new ExpectationOffers(this.#slots, types, services.arch.kinds);
     this.#imports = new ImportOffers(this.#slots, services.shared.workspace, (kind, symbols) => this.#statements.component(kind, symbols));
-    services.shared.lsp.LanguageServer.onInitialize(({ capabilities }: InitializeParams) => {
+    services.shared.lsp.LanguageServer.onInitialize(({ capabilities, initializationOptions }: InitializeParams) => {
+      const { suggestCommand } = Object(initializationOptions) as { readonly suggestCommand?: unknown };
+      if (typeof suggestCommand === 'string') this.#suggest = { title: 'List the values', command: suggestCommand };
       this.#supportsSnippets = capabilities.textDocument?.completion?.completionItem?.snippetSupport === true;
     });
   }
@@ -271,15 +276,15 @@ export class ArchCompletion implements CompletionProvider {
       if (outer?.condition) return this.#expectations.subjects(last.call, symbols);
       const call = outer?.calls.get(last.call);
       const positional = this.#slots.expected(slot, symbols);
-      const byName = fieldOffers(call ? fieldsOf(call).slice(passed) : [], written, this.#samples);
+      const byName = fieldOffers(call ? fieldsOf(call).slice(passed) : [], written, this.#values);
       const byPlace = positional && written.length === 0 ? this.#values.of(positional, symbols, slot) : [];
       return [...byName, ...byPlace.map((offer) => ({ ...offer, rank: offer.rank + 2 }))];
     }
     const shape = this.#slots.shape(slot, symbols);
     if (!shape) return [];
-    const offers = fieldOffers(shape.records.flatMap(fieldsOf), written, this.#samples);
+    const offers = fieldOffers(shape.records.flatMap(fieldsOf), written, this.#values);
     for (const { key, value } of shape.maps) {
-      const text = this.#samples.type(value);
+      const stop = this.#values.stopOf(value, 1);
       const names = [
         ...key.members.keys(),
         ...this.#values.components(key, symbols, slot).flatMap(({ name }) => name ?? []),
@@ -287,8 +292,7 @@ export class ArchCompletion implements CompletionProvider {
         ...(key.operation ? (this.#slots.table(slot.body, symbols)?.operations.keys() ?? []) : []),
       ];
       for (const name of names) {
-        if (!written.includes(name))
-          offers.push({ label: name, kind: CompletionItemKind.Field, snippet: `${name}: ${placeholder(1, text)}`, rank: 0 });
+        if (!written.includes(name)) offers.push({ label: name, kind: CompletionItemKind.Field, snippet: `${name}: ${stop}`, rank: 0 });
       }
     }
     return offers;
@@ -385,6 +389,7 @@ export class ArchCompletion implements CompletionProvider {
       ...(offer.deprecated === true && { tags: [CompletionItemTag.Deprecated] }),
       ...(offer.from && importDetails(document, offer.from)),
       ...(offer.filterText !== undefined && { filterText: offer.filterText }),
+      ...(this.#suggest && asSnippet && asksForValue(snippet) && { command: this.#suggest }),
       sortText: String(index).padStart(5, '0'),
       insertTextFormat: asSnippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
       textEdit: { range, newText: asSnippet ? snippet : plain },
@@ -429,13 +434,13 @@ export function plainText(snippet: string): string {
   );
 }
 
-function fieldOffers(fields: readonly FieldType[], written: readonly string[], samples: Samples): Offer[] {
+function fieldOffers(fields: readonly FieldType[], written: readonly string[], values: ValueOffers): Offer[] {
   return fields
     .filter((field) => field.name !== undefined && !written.includes(field.name))
     .map((field) => ({
       label: field.name ?? '',
       kind: CompletionItemKind.Field,
-      snippet: `${field.name ?? ''}: ${placeholder(1, samples.field(field))}`,
+      snippet: `${field.name ?? ''}: ${values.stopOf(field.type, 1)}`,
       detail: [field.type?.$cstNode?.text, field.default?.$cstNode?.text].filter((text) => text !== undefined).join(' = '),
       node: field,
       rank: 0,

@@ -26,7 +26,7 @@ export function queryOperationOffers({ body, property, into: [step, deeper] }: S
   return ENDPOINT_OPERATIONS.filter((word) => table.operations.has(word)).map((label) => ({
     label,
     kind: CompletionItemKind.Method,
-    snippet: `${label} \${1:5ms}`,
+    snippet: `${label} $1`,
     rank: -1,
   }));
 }

@@ -1,9 +1,9 @@
-import { TYPICAL_TIMEOUT } from '../../../src/model/index.js';
 import { DEFAULT_FLOW } from '../../references/scope-provider.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
 import { placeholder } from '../samples.js';
 import type { SlotResolver } from '../slot-resolver.js';
 import { Candidates, type Candidate, type Role } from './flow-candidates.js';
+import { assumedPlaceholder } from './proposals.js';
 import { STARTER_RATE } from './starter-properties.js';
 
 /** The usual order of the components in front of a service. */
@@ -26,9 +26,9 @@ export function flowSnippet(symbols: VisibleSymbols, slots: SlotResolver): strin
   const isServed = last !== undefined && [...SERVICES, 'web', 'files'].includes(last.role);
   const from = source ?? freeName('visitors', symbols);
   const server = isServed ? last : freeName('service', symbols);
-  const hops = (isServed ? chain : [...chain, server]).flatMap((each, index): Line => {
+  const hops = (isServed ? chain : [...chain, server]).flatMap((each): Line => {
     const operation = typeof each === 'string' ? undefined : each.role === 'files' ? 'read' : each.entry;
-    return [' -> ', each, operation === undefined ? '' : `: ${operation}`, index === 0 ? ` { timeout: ${TYPICAL_TIMEOUT}s }` : ''];
+    return [' -> ', each, operation === undefined ? '' : `: ${operation}`];
   });
   const lines = [[from, ...hops], ...(last?.role === 'files' || last?.entry !== undefined ? [] : callsOf(server, candidates))];
   // A component has a stop when another one can take its place. All its mentions change together.
@@ -38,8 +38,8 @@ export function flowSnippet(symbols: VisibleSymbols, slots: SlotResolver): strin
     return stops.includes(each) ? placeholder(stops.indexOf(each) + 3, each.name) : each.name;
   };
   return [
-    ...(source ? [] : [`users ${print(from)} { rate: ${STARTER_RATE} }`]),
-    ...(isServed ? [] : [`app_server ${print(server)} { replicas: 2 }`]),
+    ...(source ? [] : [`users ${print(from)} { rate: ${assumedPlaceholder(stops.length + 3, STARTER_RATE)} }`]),
+    ...(isServed ? [] : [`app_server ${print(server)}`]),
     `flow ${placeholder(1, flowName(symbols))} "\${2:Title}" {`,
     `${lines.map((line) => `  ${line.map(print).join('')}`).join('\n')}$0`,
     '}',
@@ -87,7 +87,7 @@ function callsOf(service: Candidate | string, candidates: Candidates): Line[] {
   if (cache && (cache.isNew || !store?.isNew))
     groups.push([[service, ' -> ', cache, ': read'], ...(store ? [['  on miss -> ', store, ': read']] : [])]);
   else if (store) groups.push([[service, ' -> ', store, queue?.isNew ? ': write' : ': read']]);
-  if (external) groups.push([[service, ' -> ', external, ' { timeout: 2s }']]);
+  if (external) groups.push([[service, ' -> ', external]]);
   const consumer = candidates.take(candidates.of('consumer'), queue) ?? (queue && candidates.take(candidates.of('function'), queue));
   if (queue) groups.push([[service, ' -> ', queue, ': publish'], ...(consumer ? [[queue, ' ~> ', consumer]] : [])]);
   else if (consumer) groups.push([[service, ' ~> ', consumer]]);

@@ -1,13 +1,14 @@
 import { AstUtils } from 'langium';
 import { USERS_KIND } from '../../references/well-known-kinds.js';
-import { engineDefaultsOf, GLOBAL_KINDS } from '../../../src/model/index.js';
+import { engineDefaultsOf, GLOBAL_KINDS, type Runtime } from '../../../src/model/index.js';
 import { isProperty, type KindDeclaration, type PropertyDeclaration } from '../../generated/ast.js';
 import type { KindTable } from '../../references/kinds.js';
+import { defaultText } from '../../references/spellings.js';
 import type { Types } from '../../types/types.js';
 import { isLibrary } from '../../workspace/library.js';
-import { escapeSnippet, placeholder, type Samples } from '../samples.js';
-import type { Runtime } from './runtimes.js';
-import { STARTER_PROPERTIES, STARTER_TITLES } from './starter-properties.js';
+import type { Samples } from '../samples.js';
+import { assumedPlaceholder, choice } from './proposals.js';
+import { STARTER_PROPERTIES, TITLED_KINDS } from './starter-properties.js';
 
 /** The program that a snippet is for. */
 export interface Software {
@@ -28,6 +29,8 @@ interface AvailableNames {
 const MAX_OWN = 2;
 /** Maximum number of properties on one line. */
 const MAX_INLINE = 3;
+/** No runtime has a default for its CPUs. */
+const STARTER_CORES = '2';
 
 /**
  * The snippet of a component: its name and its most important properties. The first placeholder is the name, and the last is after the
@@ -40,16 +43,17 @@ export function kindSnippet(
   available: AvailableNames,
   { engine, runtime }: Software = {},
 ): string {
-  const title = STARTER_TITLES.get(table.kind.name ?? '');
-  const head = `${table.kind.name ?? ''} \${1:name}${title === undefined ? '' : ` "${placeholder(2, title)}"`}`;
-  const values = new Values(table, types, samples, available, title === undefined ? 2 : 3);
-  const properties = [...propertiesOf(table, engine), ...(runtime?.properties ?? []).map(proposalIn)].flatMap(([key, proposed]) => {
+  const hasTitle = TITLED_KINDS.includes(table.kind.name ?? '');
+  const head = `${table.kind.name ?? ''} \${1:name}${hasTitle ? ' "$2"' : ''}`;
+  const values = new Values(table, types, samples, available, hasTitle ? 3 : 2);
+  const properties = propertiesOf(table, engine).flatMap(([key, proposed]) => {
     // The default of an engine is better than that of its kind.
     if (engine !== undefined && (key === 'engine' || key in engineDefaultsOf([table.kind.name ?? ''], engine))) return [];
     const declaration = table.properties.get(key);
-    const value = declaration && declaration.deprecated === undefined ? values.next(declaration, proposed) : null;
+    const value = declaration && declaration.deprecated === undefined ? values.next(key, declaration, proposed) : null;
     return value === null ? [] : [`${key}: ${value}`];
   });
+  if (runtime) properties.push(...values.ofRuntime(runtime));
   if (engine !== undefined) properties.unshift(`engine: ${engine}`);
   if (available.regions.length > 0 && needsRegion(table)) properties.push(`in: ${values.choice(available.regions)}`);
   if (properties.length === 0) return `${head}$0`;
@@ -77,7 +81,6 @@ function propertiesOf({ kind, properties }: KindTable, engine = ''): (readonly [
       isLibraryKind(each) ? [] : each.members.filter(isProperty).map(({ declaration }) => declaration?.$refText),
     ),
   );
-  if (set.has('time')) set.add('workload');
   return [
     ...own.map(([key]) => [key, undefined] as const),
     ...starters.filter(([key]) => !set.has(key) && !own.some(([name]) => name === key)),
@@ -107,17 +110,14 @@ class Values {
   ) {}
 
   /** Null when there is no useful value. */
-  next(declaration: PropertyDeclaration, proposed: string | undefined): string | null {
+  next(key: string, declaration: PropertyDeclaration, proposed: string | undefined): string | null {
     const shape = declaration.type && this.types.of(declaration.type);
     if (!shape) return null;
-    const given = this.table.defaults.get(declaration.name ?? '');
-    if (shape.members.size > 1 && shape.quantities.length === 0) {
-      const first = proposed ?? given?.$cstNode?.text;
-      const words = [...shape.members.keys()];
-      return this.choice([...words.filter((word) => word === first), ...words.filter((word) => word !== first)]);
-    }
-    // A flag or a group of fields needs no stop.
-    if (proposed !== undefined) return proposed === 'on' || proposed.startsWith('{') ? escapeSnippet(proposed) : this.choice([proposed]);
+    const given = defaultText(this.table, key);
+    const words = shape.flag ? ['on', 'off'] : [...shape.members.keys()];
+    const first = proposed ?? given;
+    if (first !== undefined && words.includes(first) && shape.quantities.length === 0)
+      return this.choice([first, ...words.filter((word) => word !== first)]);
     const kinds = (shape.lists.length > 0 ? this.types.items(shape) : shape)?.kinds ?? [];
     if (kinds.length > 0) {
       // A link has two ends.
@@ -128,9 +128,25 @@ class Values {
       if (items.length === 0) return null;
       return shape.lists.length > 0 ? `[${items.join(', ')}]` : items.join('');
     }
-    if (shape.condition) return this.available.flow === undefined ? null : `p99(${this.choice([this.available.flow])}) > 1s`;
-    const text = this.samples.property(declaration, given);
-    return text === '' || text.startsWith('{') ? null : this.choice([text]);
+    if (shape.condition) return this.available.flow === undefined ? null : this.#assumed(`p99(${this.available.flow}) > 1s`);
+    const text = first ?? this.samples.property(declaration);
+    if (text === '' || text.startsWith('{')) return null;
+    return text === given || shape.isText ? this.choice([text]) : this.#assumed(text);
+  }
+
+  /** The defaults of a runtime. One that uses several CPUs would otherwise get a CPU for each of its processes or loops. */
+  ofRuntime({ workers, threads, hasEventLoop }: Runtime): string[] {
+    const cores = threads === 'cores' || (workers ?? 1) > 1 ? this.#assumed(STARTER_CORES) : undefined;
+    return [
+      ...(cores === undefined ? [] : [`cores: ${cores}`]),
+      ...(hasEventLoop ? ['event_loop: on'] : []),
+      ...(workers === undefined || hasEventLoop ? [] : [`workers: ${this.choice([String(workers)])}`]),
+      ...(threads === undefined ? [] : [`threads: ${threads === 'cores' ? cores : this.choice([String(threads)])}`]),
+    ];
+  }
+
+  #assumed(text: string): string {
+    return assumedPlaceholder(this.index++, text);
   }
 
   #component(kinds: readonly KindDeclaration[], property: string): string | null {
@@ -141,7 +157,6 @@ class Values {
   }
 
   choice(words: readonly string[]): string {
-    const index = this.index++;
-    return words.length === 1 ? placeholder(index, words[0] ?? '') : `\${${index}|${words.join(',')}|}`;
+    return choice(this.index++, words);
   }
 }

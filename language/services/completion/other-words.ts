@@ -1,10 +1,10 @@
 // Offers under the words of other tools: `redis` for a cache, `const` for `let`. They appear only for the letters that are typed.
+import { RUNTIMES } from '../../../src/model/index.js';
 import type { KindTable } from '../../references/kinds.js';
 import { keyIn, sharedSetting } from '../../references/spellings.js';
 import type { Types } from '../../types/types.js';
 import { ANY_KIND, type Vocabulary } from '../../vocabulary/vocabulary.js';
 import type { Software } from './kind-snippets.js';
-import { RUNTIMES } from './runtimes.js';
 import type { Offer } from './values.js';
 
 /** Another word for the label of an offer. */
@@ -37,7 +37,7 @@ export function kindWords(tables: readonly KindTable[], types: Types, vocabulary
     const names = declaration?.type && declaration.$container === kind ? [...types.of(declaration.type).members.keys()] : [];
     return names.filter((name) => name !== 'generic').map((engine) => ({ word: engine, label: kind.name ?? '', engine }));
   });
-  const runtimes = RUNTIMES.flatMap((runtime) => runtime.words.map((word) => ({ word, label: 'app_server', runtime })));
+  const runtimes = RUNTIMES.flatMap((runtime) => runtime.words.map((word) => ({ word, label: runtime.kind, runtime })));
   return [...known.filter(({ word }) => !runtimes.some((each) => each.word === word)), ...engines, ...runtimes];
 }
 

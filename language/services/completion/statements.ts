@@ -16,6 +16,7 @@ import { environmentOffers, withoutOffer } from './environments.js';
 import { componentDetails, type Offer, type ValueOffers } from './values.js';
 import { kindSnippet, type Software } from './kind-snippets.js';
 import { keywordWords, kindWords, otherWordOffers, propertyWords } from './other-words.js';
+import { assumedPlaceholder, choice, dependsOnProvider, holdsAssumptions } from './proposals.js';
 import { usualProperties } from './starter-properties.js';
 import { STATEMENT_WORDS } from '../../vocabulary/keywords.js';
 import type { Vocabulary } from '../../vocabulary/vocabulary.js';
@@ -128,7 +129,7 @@ export class StatementOffers {
       offers.push({
         label: name,
         kind: CompletionItemKind.Property,
-        snippet: `${name}: ${ofEngine === undefined ? this.placeholder(declaration, table, symbols, { body, property: name, into: [] }) : placeholder(1, ofEngine)}`,
+        snippet: `${name}: ${this.placeholder(declaration, given, symbols, { body, property: name, into: [] })}`,
         detail: given === undefined ? type : `${type} = ${given}`,
         node: declaration,
         ...(ofEngine === undefined && isProperty(setting) && { setting }),
@@ -152,8 +153,8 @@ export class StatementOffers {
     return this.callees(symbols).map((offer) => {
       const component = symbols.component(offer.label);
       const operations = usualOperations(component ? this.slots.of(component) : null);
-      const choice = operations.length > 1 ? `\${1|${operations.join(',')}|}` : operations[0];
-      return choice === undefined ? offer : { ...offer, snippet: `${offer.label}: ${choice}` };
+      const operation = operations.length > 1 ? choice(1, operations) : operations[0];
+      return operation === undefined ? offer : { ...offer, snippet: `${offer.label}: ${operation}` };
     });
   }
 
@@ -226,23 +227,28 @@ export class StatementOffers {
     return kindSnippet(table, this.types, this.samples, available, software);
   }
 
-  /** A placeholder for the most likely value of a property, or a choice. */
-  private placeholder(declaration: PropertyDeclaration, table: KindTable, symbols: VisibleSymbols, slot: Slot): string {
+  /**
+   * The stop for the value of a property. A choice begins with the default, which is `given`. A figure or any other word is `assumed`, and
+   * the stop is empty where a value can have no mark.
+   */
+  private placeholder(declaration: PropertyDeclaration, given: string | undefined, symbols: VisibleSymbols, slot: Slot): string {
     const shape = declaration.type && this.types.of(declaration.type);
     if (!shape) return '$0';
-    const components = this.values.components(shape, symbols, slot).flatMap(({ name }) => name ?? []);
-    const choices = [...shape.members.keys(), ...(shape.flag ? ['on', 'off'] : []), ...components];
-    const given = table.defaults.get(slot.property);
-    const first = given?.$cstNode?.text;
-    if (choices.length > 0) {
-      const ordered = first !== undefined && choices.includes(first) ? [first, ...choices.filter((choice) => choice !== first)] : choices;
-      return `\${1|${ordered.join(',')}|}`;
+    const canAssume = holdsAssumptions(slot.body);
+    const words = [...shape.members.keys(), ...(shape.flag ? ['on', 'off'] : [])];
+    const choices = [...words, ...this.values.components(shape, symbols, slot).flatMap(({ name }) => name ?? [])];
+    const first = choices.find((each) => each === given) ?? words[0];
+    if (first !== undefined) {
+      const ordered = [first, ...choices.filter((each) => each !== first)];
+      if (first === given && !dependsOnProvider(declaration)) return choice(1, ordered);
+      return canAssume ? choice(1, [`assumed ${first}`, ...ordered]) : '$1';
     }
-    const brackets = this.values.bracketed(shape, symbols, slot);
-    const [bracketed] = shape.quantities.length === 0 ? brackets : [];
+    if (choices.length > 0) return choice(1, choices);
+    const [bracketed] = shape.quantities.length === 0 ? this.values.bracketed(shape, symbols, slot) : [];
     if (bracketed) return bracketed.snippet;
-    const text = this.samples.property(declaration, given);
-    return text === '"…"' ? '"$1"' : placeholder(1, text);
+    const text = given ?? this.samples.property(declaration);
+    if (text.startsWith('"')) return text === given ? placeholder(1, text) : '"$1"';
+    return canAssume ? assumedPlaceholder(1, text) : '$1';
   }
 
   /** The components at which a chain can start. */
@@ -327,8 +333,8 @@ const HANDLERS: readonly Offer[] = [
 
 const STEPS: readonly Offer[] = [
   keyword('parallel', 'parallel {\n  $0\n}', 'concurrent calls', 3),
-  keyword('repeat', 'repeat ${1:3} {\n  $0\n}', 'repeated calls, in sequence', 3),
-  keyword('parallel repeat', 'parallel { repeat ${1:16} { $0 } }', 'repeated calls, all at once', 3),
+  keyword('repeat', 'repeat $1 {\n  $0\n}', 'repeated calls, in sequence', 3),
+  keyword('parallel repeat', 'parallel { repeat $1 { $0 } }', 'repeated calls, all at once', 3),
   keyword('transaction', 'transaction ${1:database} {\n  $0\n}', 'calls that hold one connection', 3),
   keyword('assumed', 'assumed ${1:caller} -> ${2:callee}', 'a call that is not known', 3),
   keyword('30% { … }', '${1:30%} { $0 }', 'calls for a share of the requests', 3),

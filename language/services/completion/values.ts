@@ -1,7 +1,8 @@
 import type { AstNode } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
-import type { Component } from '../../generated/ast.js';
+import { isProperty, type Component, type Type } from '../../generated/ast.js';
 import type { VisibleSymbols } from '../../references/visible-symbols.js';
+import { defaultText } from '../../references/spellings.js';
 import { PLACE_PROPERTY } from '../../references/placement.js';
 import { CANNOT_BE_CALLED, SERVER_KIND } from '../../references/well-known-kinds.js';
 import { fieldsOf, type QuantityShape, type Shape } from '../../types/shape.js';
@@ -10,6 +11,7 @@ import { allows, anyQuantity, quantitiesAround, unitsOf } from '../quantity-sugg
 import { escapeSnippet, placeholder, type Samples } from '../samples.js';
 import type { ArchDocument } from '../../workspace/imports.js';
 import { likelyKinds } from './likely-references.js';
+import { emptyStop } from './proposals.js';
 import type { Slot } from './site.js';
 import type { ExpectedValue, SlotResolver } from '../slot-resolver.js';
 
@@ -50,20 +52,20 @@ export class ValueOffers {
   /** `slot` is the position of the value. `written` are the other values in the same list. */
   of({ shape, name, owner, given }: ExpectedValue, symbols: VisibleSymbols, slot: Slot | null, written: readonly string[] = []): Offer[] {
     const offers: Offer[] = [];
-    const defaultText = given?.$cstNode?.text;
+    const givenText = given?.$cstNode?.text;
     const value = (label: string, kind: CompletionItemKind, rank: number, more: Partial<Offer> = {}): void => {
       if (written.includes(label) || offers.some((offer) => offer.label === label)) return;
-      offers.push({ label, kind, snippet: escapeSnippet(label), ...(label === defaultText && { detail: 'default' }), rank, ...more });
+      offers.push({ label, kind, snippet: escapeSnippet(label), ...(label === givenText && { detail: 'default' }), rank, ...more });
     };
     const components = this.components(shape, symbols, slot);
 
     for (const [member, node] of shape.members) value(member, CompletionItemKind.EnumMember, 1, { node });
     if (shape.flag) for (const word of ['on', 'off']) value(word, CompletionItemKind.Keyword, 1);
     for (const component of components) value(component.name ?? '', CompletionItemKind.Variable, 2, componentDetails(component));
-    if (defaultText !== undefined && (shape.quantities.length > 0 || shape.per.length > 0)) value(defaultText, CompletionItemKind.Value, 3);
+    if (givenText !== undefined && (shape.quantities.length > 0 || shape.per.length > 0)) value(givenText, CompletionItemKind.Value, 3);
     for (const quantity of shape.quantities) {
-      const isGiven = defaultText !== undefined && allows(quantity, defaultText);
-      const sample = isGiven ? defaultText : this.samples.quantity(quantity, name, owner);
+      const isGiven = givenText !== undefined && allows(quantity, givenText);
+      const sample = isGiven ? givenText : this.samples.quantity(quantity, name, owner);
       for (const text of sample === undefined ? [] : quantitiesAround(quantity, sample)) value(text, CompletionItemKind.Value, 3);
     }
     for (const { dimension, per } of shape.per) {
@@ -71,7 +73,7 @@ export class ValueOffers {
       if (sample !== undefined) value(`${sample} per ${per}`, CompletionItemKind.Value, 3);
     }
     for (const [call, node] of shape.calls) {
-      const parameters = node.parameters.map((each, index) => `${each.name ?? ''}: ${placeholder(index + 1, this.samples.field(each))}`);
+      const parameters = node.parameters.map((each, index) => `${each.name ?? ''}: ${this.stopOf(each.type, index + 1)}`);
       const detail = node.$cstNode?.text.replace(/\s+/g, ' ') ?? '';
       offers.push({ label: call, kind: CompletionItemKind.Function, snippet: `${call}(${parameters.join(', ')})`, detail, node, rank: 4 });
     }
@@ -140,39 +142,50 @@ export class ValueOffers {
     });
   }
 
-  /** `[…]` and `{ … }` with likely content. */
+  /** `[…]` and `{ … }`. They propose names, and have an empty stop for each figure. */
   bracketed(shape: Shape, symbols: VisibleSymbols, slot: Slot | null): Offer[] {
     const offers: Offer[] = [];
     const kind = CompletionItemKind.Struct;
     if (shape.lists.length > 0) {
-      const items = this.types.items(shape);
-      const snippet = `[${placeholder(1, this.likelyValue(items, symbols, slot))}]`;
+      const snippet = `[${this.itemStop(1, this.types.items(shape), symbols, slot)}]`;
       offers.push({ label: '[…]', kind, snippet, detail: shape.text, rank: 3 });
     }
     for (const record of shape.records) {
-      // Fields after the last one with a default are optional.
+      // Fields after the last one with a default are optional. A written default would no longer be a guess, or that of the provider.
       const all = fieldsOf(record);
       const usual = all.slice(0, all.findLastIndex((field) => field.default !== undefined) + 1);
-      const sampled = all.filter((field) => this.samples.field(field) !== '');
-      const fields = ([usual, sampled].find(({ length }) => length > 0) ?? all).map(
-        (field, index) => `${field.name ?? ''}: ${placeholder(index + 1, this.samples.field(field))}`,
-      );
-      offers.push({ label: '{ … }', kind, snippet: `{ ${fields.join(', ')} }`, detail: record.$cstNode?.text ?? '', rank: 3 });
+      const needed = usual.filter((field) => field.default === undefined);
+      const fields = needed.map((field, index) => `${field.name ?? ''}: ${this.stopOf(field.type, index + 1)}`);
+      if (slot?.property === 'scaling') fields.unshift(`min: ${placeholder(fields.length + 1, this.replicasIn(slot.body, symbols))}`);
+      offers.push({ label: '{ … }', kind, snippet: `{ ${fields.join(', ') || '$1'} }`, detail: record.$cstNode?.text ?? '', rank: 3 });
     }
     for (const { key, value } of shape.maps) {
       const [member] = key.members.keys();
       const name = member ?? this.components(key, symbols, slot)[0]?.name ?? (key.operation ? 'read' : 'name');
-      const snippet = `{ ${placeholder(1, name)}: ${placeholder(2, this.likelyValue(value ? this.types.of(value) : null, symbols, slot))} }`;
+      const snippet = `{ ${placeholder(1, name)}: ${this.itemStop(2, value ? this.types.of(value) : null, symbols, slot)} }`;
       offers.push({ label: '{ key: value }', kind, snippet, detail: shape.text, rank: 5 });
     }
     return offers;
   }
 
-  /** A component that fits, or else a sample. */
-  private likelyValue(shape: Shape | null, symbols: VisibleSymbols, slot: Slot | null): string {
+  /** The empty stop of a field or a parameter. */
+  stopOf(type: Type | undefined, index: number): string {
+    return emptyStop(index, type ? this.types.of(type) : null);
+  }
+
+  /** A component that fits, or else an empty stop. */
+  private itemStop(index: number, shape: Shape | null, symbols: VisibleSymbols, slot: Slot | null): string {
     const [component] = shape ? this.components(shape, symbols, slot) : [];
-    const [field] = shape?.records[0]?.fields ?? [];
-    return component?.name ?? (this.samples.of(shape) || (field ? `{ ${field.name ?? ''}: ${this.samples.field(field)} }` : ''));
+    return component ? placeholder(index, component.name ?? '') : emptyStop(index, shape);
+  }
+
+  /** The `replicas` of a component, as written. An autoscaler with a lower minimum would remove some. Empty in any other body. */
+  private replicasIn(body: Slot['body'], symbols: VisibleSymbols): string {
+    const component = body.of === 'component' ? symbols.component(body.name) : undefined;
+    const table = component && this.slots.of(component);
+    if (!table) return '';
+    const own = component.members.filter(isProperty).find(({ declaration }) => declaration?.$refText === 'replicas');
+    return (own ? own.value?.$cstNode?.text : defaultText(table, 'replicas')) ?? '';
   }
 }
 

@@ -300,7 +300,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await press('Escape', 'Escape', 'Shift+Alt+F');
     await expect
       .poll(linkedText)
-      .toMatch(/users guests .*sql_database db \{ replication_factor: 2 \}.*guests -> api.*\ncache pages \{ ttl/s);
+      .toMatch(/users guests .*sql_database db \{ replication_factor: 2 \}.*guests -> api.*\ncache pages \{ replication_factor/s);
 
     const reminder = rowHead(list(), 'db has no backup');
     await reminder.press('Enter');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ApplyWorkspaceEditParams } from 'vscode-languageserver';
+import type { ApplyWorkspaceEditParams, CompletionList } from 'vscode-languageserver';
 import { applyEdits } from '../../../language/fixes.js';
 import { block, code, doc, plainText } from '../../../language/services/markdown.js';
 import { serverInProcess } from './in-process.js';
@@ -36,6 +36,18 @@ test('a client gets the formats that it declares', async () => {
   expect((await ask('documentSymbol')).at(-1).children).toHaveLength(1);
   expect(await ask('codeAction', 1, 14)).toHaveProperty('0.edit');
   expect(offered.executeCommandProvider).toBeUndefined();
+});
+
+test('an item that leaves a value empty opens the next list, in a client that names its command', async () => {
+  const commands = async (initializationOptions: object): Promise<unknown[]> => {
+    const server = await serverInProcess({ initializationOptions });
+    await server.write(uri, 'app_server a {  }');
+    const params = { textDocument: { uri }, position: { line: 0, character: 15 } };
+    const { items } = await server.connection.sendRequest<CompletionList>('textDocument/completion', params);
+    return ['scaling', 'liveness', 'cores', 'image'].map((name) => items.find(({ label }) => label === name)?.command?.command);
+  };
+  expect(await commands({ suggestCommand: 'list' })).toEqual(['list', 'list', undefined, undefined]);
+  expect(await commands({})).toEqual([undefined, undefined, undefined, undefined]);
 });
 
 test('a client without capabilities gets plain text, locations and flat symbols', async () => {

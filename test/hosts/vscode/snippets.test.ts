@@ -41,7 +41,7 @@ region east "us-east-1"
 region west "eu-west-1"
 users u { rate: 20/s }
 ${kind === 'stream_processor' ? 'message_queue events { partitions: 3 }' : ''}
-flow f { u -> ${ENTRIES.test(kind) ? 'name -> ' : ''}front -> api${kind === 'stream_processor' ? ' -> events' : ''}${ENTRIES.test(kind) || UNCALLED.test(kind) ? '' : ' -> name'} }
+flow f { u -> ${ENTRIES.test(kind) ? `name${kind === 'cdn' ? ': read' : ''} -> ` : ''}front -> api${kind === 'stream_processor' ? ' -> events' : ''}${ENTRIES.test(kind) || UNCALLED.test(kind) ? '' : ' -> name'} }
 `;
 
 describe("VS Code's snippets", () => {
@@ -60,7 +60,7 @@ describe("VS Code's snippets", () => {
 
   test.each(sampled('completed components', components, 10))('%s: the completed component passes the design rules', async (name) => {
     const text = surroundings(name);
-    const { completion, change, document } = await editor(text.replace(/ -> name|name -> /, ''));
+    const { completion, change, document } = await editor(text.replace(/ -> name(?::\s\w+)?/, ''));
     const snippet = plainText((await completion()).find(({ label }) => label === name)?.textEdit?.newText ?? '');
     await change(text.replace('<|>', () => snippet));
     const lines = snippet.split('\n').length;
@@ -74,13 +74,13 @@ describe("VS Code's snippets", () => {
     ['app_server', '<|>', /in:/, false],
     ['app_server', 'region home\nregion other {\n<|>\n}', /in:/, false],
     ['cdn', 'region home\n<|>', /\bin:/, false],
-    ['users', '<|>', /from: /, true],
-    ['flow', 'users u { rate: 1/s }\napp_server api\n<|>', /u -> api \{ timeout: 10s \}/, true],
+    ['users', '<|>', /\{ rate: assumed 20\/s \}/, true],
+    ['flow', 'users u { rate: 1/s }\napp_server api\n<|>', /u -> api\n/, true],
     ['flow', 'app_server api\n<|>', /^users visitors .*visitors -> api/s, true],
     ['cdn', 'dns d\nobject_storage media\n<|>', /origin: media/, true],
     ['grafana', 'dns d\nprometheus p\n<|>', /sources: \[p\]/, true],
     ['grafana', 'dns d\n<|>', /sources/, false],
-    ['worker', '<|>', /threads/, true],
+    ['worker', '<|>', /threads/, false],
   ])('%s in %j has %s: %s', async (name, text, part, isWritten) => {
     const { completion } = await editor(text);
     const snippet = plainText((await completion()).find(({ label }) => label === name)?.textEdit?.newText ?? '');

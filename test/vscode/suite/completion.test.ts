@@ -42,7 +42,7 @@ describe('completion', () => {
   it('a kind is a snippet that first selects the name', async () => {
     const { editor, document, at } = await openMarked('kinds.arch', 'cach<|>');
     await take(editor, (await offered(document, at)).item('cache'));
-    assert.match(document.getText(), /^cache name \{ ttl: \d\w+ {2}replication_factor: 2 \}$/);
+    assert.match(document.getText(), /^cache name \{ replication_factor: 1 \}$/);
     assert.equal(document.getText(editor.selection), 'name');
     // The icon identifies the type of the item without colours.
     assert.equal((await offered(document, at)).item('cache').kind, vscode.CompletionItemKind.Class);
@@ -53,8 +53,8 @@ describe('completion', () => {
     const { labels, item } = await offered(document, at);
     assert.ok(!labels.includes('engine'), labels.join(', '));
     await take(editor, item('ttl'));
-    assert.match(document.getText(), /engine: redis {2}ttl: \d\w+ \}/);
-    assert.match(document.getText(editor.selection), /^\d\w+$/);
+    assert.match(document.getText(), /engine: redis {2}ttl: assumed \d\w+ \}/);
+    assert.match(document.getText(editor.selection), /^assumed \d\w+$/);
   });
 
   it('units are offered after a number', async () => {
@@ -143,7 +143,7 @@ describe('completion', () => {
     const editor = await vscode.window.showTextDocument(file('fence.md'));
     editor.selection = new vscode.Selection(3, 3, 3, 3);
     await ask('editor.action.insertSnippet', { langId: 'arch', name: 'cache in other files' });
-    assert.match(editor.document.lineAt(3).text, /cache name \{ ttl: 5m {2}replication_factor: 2 \}/);
+    assert.match(editor.document.lineAt(3).text, /cache name \{ replication_factor: 1 \}/);
   });
 
   it('a metric, its subject and its limit are offered in an expectation', async () => {

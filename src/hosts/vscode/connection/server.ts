@@ -79,6 +79,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
         suggestsEdits: true,
         rehearses: platform().disk !== null,
         reportsVisibility: true,
+        suggestCommand: 'editor.action.triggerSuggest',
         readsFiles: true,
         environment: environment(),
       }),

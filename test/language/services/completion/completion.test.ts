@@ -23,7 +23,7 @@ test('the snippet of an expectation has a limit that can hold, in the right dire
 describe('completion in a component', () => {
   test('offers properties that are not set yet, the usual ones first', async () => {
     const found = await labels('cache c { eviction: lru  <|> }');
-    expect(found.slice(0, 4)).toEqual(['engine', 'ttl', 'replication_factor', 'capacity']);
+    expect(found.slice(0, 4)).toEqual(['engine', 'replication_factor', 'ttl', 'capacity']);
     expect(found).not.toContain('eviction');
   });
 
@@ -38,14 +38,13 @@ describe('completion in a component', () => {
     expect((item!.documentation as { value: string }).value).toMatch(/^Number of nodes in the ring/);
   });
 
-  test('inserts a property with a valid value', async () => {
-    expect(await accepted('cache c { <|> }', 'ttl')).toBe('cache c { ttl: 5m }');
+  test('inserts a property with a valid value, which is assumed if it is a figure or no default', async () => {
+    expect(await accepted('cache c { <|> }', 'ttl')).toBe('cache c { ttl: assumed 5m }');
     expect(await accepted('cache c { ev<|> }', 'eviction')).toBe('cache c { eviction: lru }');
-    expect(await accepted('sql_database d { <|> }', 'shards')).toBe('sql_database d { shards: 1 }');
+    expect(await accepted('sql_database d { <|> }', 'shards')).toBe('sql_database d { shards: assumed 1 }');
+    expect(await accepted('app_server a { <|> }', 'workload')).toBe('app_server a { workload: assumed static_file }');
     expect(await accepted(`${DESIGN}cache c { <|> }`, 'in')).toBe(`${DESIGN}cache c { in: here }`);
-    expect(await accepted('load_balancer b { <|> }', 'health_check')).toBe(
-      'load_balancer b { health_check: { interval: 10s, failures: 3, timeout: 5s, path: "/" } }',
-    );
+    expect(await accepted('load_balancer b { <|> }', 'health_check')).toBe('load_balancer b { health_check: {  } }');
   });
 
   test('inserts only the name when the colon is there already', async () => {
@@ -56,13 +55,15 @@ describe('completion in a component', () => {
     expect(await accepted('cache c { evi<|>xyz }', 'eviction')).toBe('cache c { eviction: lru }');
   });
 
-  test('inserts valid placeholders for every property', async () => {
+  test('inserts valid placeholders for every property, unless a value is left for the author to type', async () => {
     const kinds = ['users', 'dns', 'load_balancer', 'web_server', 'app_server', 'cache', 'sql_database', 'dataset', 'region'];
     // A job needs a cluster on which it runs.
     const design = `${DESIGN}hadoop_cluster cluster\n`;
     for (const kind of kinds) {
       const { completion, document } = await editor(`${design}${kind} mine { <|> }`);
-      const items = (await completion()).filter(({ label }) => /^[a-z_]+$/.test(label));
+      const items = (await completion()).filter(
+        ({ label, textEdit }) => /^[a-z_]+$/.test(label) && !/\w: \$[1-9].*\}|\}: \$2/.test(textEdit?.newText ?? ''),
+      );
       expect(items.length, kind).toBeGreaterThan(5);
       // Each property gets its own component, on a line of its own.
       const own = items.map((item, index) =>
@@ -95,7 +96,7 @@ describe('completion of a value', () => {
   });
 
   test('offers distributions with their parameters', async () => {
-    expect(await accepted('app_server a { time: <|> }', 'lognormal')).toBe('app_server a { time: lognormal(median: 4ms, p99: 20ms) }');
+    expect(await accepted('app_server a { time: <|> }', 'lognormal')).toBe('app_server a { time: lognormal(median: , p99: ) }');
     expect(await labels('app_server a { time: lognormal(<|>) }')).toEqual(expect.arrayContaining(['median', 'p99']));
     expect(await labels('app_server a { time: lognormal(median: 4ms, <|>) }')).not.toContain('median');
   });
@@ -244,7 +245,7 @@ describe('completion of names in files that are not imported', () => {
     expect(await take('import "./b.arch"\ncache c { in: <|> }', 'far_place')).toMatchObject({
       text: 'import "./b.arch"\nimport "../orders.arch"\ncache c { in: far_place }',
     });
-    expect((await take('<|>', 'order_pump'))?.text).toBe('import "../orders.arch"\norder_pump name { replicas: 2  workload: api_call }');
+    expect((await take('<|>', 'order_pump'))?.text).toBe('import "../orders.arch"\norder_pump name { replicas: 1 }');
   });
 
   test('does not offer them where they do not fit, or when they are imported already', async () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findings } from '../../../catalogue/kinds/design.js';
+import { findings, solved } from '../../../catalogue/kinds/design.js';
 import { runs } from '../../../support/campaign.js';
 import { architecture } from '../../reading.js';
 import { accepted } from './offers.js';
@@ -26,15 +26,15 @@ const lastBody = (text: string): string[] => text.slice(text.lastIndexOf('flow '
 test('each flow takes a likely path through components that no flow reaches yet', async () => {
   const first = await withFlow(COMPONENTS.join('\n'));
   expect(lastBody(first)).toEqual([
-    'readers -> names { timeout: 10s } -> lb -> api',
+    'readers -> names -> lb -> api',
     'api -> timeline: read',
     'on miss -> posts: read',
     'api -> events: publish',
     'events ~> fanout',
   ]);
   const second = await withFlow(first);
-  expect(lastBody(second)).toEqual(['readers -> names { timeout: 10s } -> edge -> media: read']);
-  expect(lastBody(await withFlow(second))).toEqual(['readers -> names { timeout: 10s } -> lb -> api', 'api -> finder: read']);
+  expect(lastBody(second)).toEqual(['readers -> names -> edge -> media: read']);
+  expect(lastBody(await withFlow(second))).toEqual(['readers -> names -> lb -> api', 'api -> finder: read']);
 });
 
 test('a database, a search engine and a bucket each get a flow', async () => {
@@ -48,7 +48,7 @@ test('a database, a search engine and a bucket each get a flow', async () => {
 test('the path follows connections, and keeps the flow that expectations name', async () => {
   const design = 'users u { rate: 1/s }\napp_server back\napp_server front\nsql_database other\nsql_database own\n';
   const text = await withFlow(`${design}u -> front -> back -> own\nexpect p99(default) < 1s`);
-  expect(lastBody(text)).toEqual(['u -> front { timeout: 10s } -> back', 'back -> own: read']);
+  expect(lastBody(text)).toEqual(['u -> front -> back', 'back -> own: read']);
   await architecture(text);
 });
 
@@ -71,14 +71,30 @@ test('the design is valid, whichever components it has', async () => {
 });
 
 test.each([
-  'app_server',
-  'users app_server worker',
-  'users api_gateway app_server message_queue worker',
-  'users api_gateway function message_queue worker key_value_store',
-  'users load_balancer web_server app_server cache sql_database external_service',
-])('the untouched snippets of %s and of a flow have no warning', async (kinds) => {
+  ['app_server', ''],
+  ['users app_server worker', ''],
+  ['users api_gateway app_server message_queue worker', 'gateway/no-rate-limit'],
+  ['users api_gateway function message_queue worker key_value_store', 'gateway/no-rate-limit public/no-authentication backup/missing'],
+  [
+    'users load_balancer web_server app_server cache sql_database external_service',
+    'lb/no-redundancy lb/no-rate-limit public/no-tls cache/no-ttl sql/no-backup external/no-timeout',
+  ],
+])('the untouched snippets of %s and of a flow warn only of unstated protections, each with a fix', async (kinds, codes) => {
   let text = '';
   for (const kind of kinds.split(' ')) text = (await accepted(`${text}\n<|>`, kind)).replace(`${kind} name`, `${kind} my_${kind}`);
-  const found = (await findings(await withFlow(text))).filter(({ severity }) => severity === 'error' || severity === 'warning');
-  expect(found.map(({ code, message }) => `${code} ${message}`)).toEqual([]);
+  // The author types the rate over its placeholder.
+  const design = (await withFlow(text)).replace('assumed 20/s', '20/s');
+  const found = (await findings(design)).filter(({ severity }) => severity === 'error' || severity === 'warning');
+  expect(found.map(({ code }) => code).join(' ')).toBe(codes);
+  expect(found.filter(({ fixes }) => !fixes?.length).map(({ code }) => code)).toEqual([]);
+});
+
+test('the first design has a verdict once the author has typed its rate', async () => {
+  let text = (await accepted('<|>', 'users')).replace('name', 'people');
+  for (const word of ['puma', 'postgres']) text = (await accepted(`${text}\n${word}<|>`, word)).replace(' name', ` my_${word}`);
+  const design = await accepted(`${await withFlow(text)}\n<|>`, 'expect');
+  const verdictAt = async (rate: string): Promise<boolean | null | undefined> =>
+    (await solved(design.replace('assumed 20/s', rate))).expectations[0]?.passed;
+  // One core serves 333 requests of 3 ms in a second.
+  expect([await verdictAt('assumed 20/s'), await verdictAt('20/s'), await verdictAt('500/s')]).toEqual([null, true, false]);
 });

@@ -11,18 +11,18 @@ async function selected(text: string, typed: string): Promise<string | undefined
 }
 
 test.each([
-  ['redis<|>', 'cache name { engine: redis  ttl: 5m  replication_factor: 2 }'],
-  ['postg<|>', 'sql_database name { engine: postgres  replication_factor: 2  backup: on }'],
-  ['mariadb<|>', 'sql_database name { engine: mysql  replication_factor: 2  backup: on }'],
-  ['kafka<|>', 'message_queue name { engine: kafka  partitions: 6  min_in_sync: 2 }'],
-  ['lambda<|>', 'function name { workload: api_call }'],
-  ['service<|>', 'app_server name { replicas: 2  workload: api_call }'],
-  ['database<|>', 'sql_database name { engine: postgres  replication_factor: 2  backup: on }'],
+  ['redis<|>', 'cache name { engine: redis  replication_factor: 1 }'],
+  ['postg<|>', 'sql_database name { engine: postgres  replication_factor: 1 }'],
+  ['mariadb<|>', 'sql_database name { engine: mysql  replication_factor: 1 }'],
+  ['kafka<|>', 'message_queue name { engine: kafka  partitions: 1 }'],
+  ['lambda<|>', 'function name'],
+  ['service<|>', 'app_server name { replicas: 1 }'],
+  ['database<|>', 'sql_database name { engine: postgres  replication_factor: 1 }'],
   ['const<|>', 'let name = 1'],
   ['system s { sqs<|> }', 'system s { message_queue name { engine: sqs } }'],
-  ['app_server a { cpu<|> }', 'app_server a { cores: 2 }'],
+  ['app_server a { cpu<|> }', 'app_server a { cores: assumed 2 }'],
   ['app_server a { pods<|>: 3 }', 'app_server a { replicas: 3 }'],
-  ['external_service a { avail<|> }', 'external_service a { availability: 99.9% }'],
+  ['external_service a { avail<|> }', 'external_service a { availability: assumed 99.9% }'],
   ['users u\nscenario s { at 1s: spike<|> }', 'users u\nscenario s { at 1s: surge u to 5x for 60s }'],
 ])('the first item that fits %j inserts %j', async (text, expected) => {
   const typed = /(\w+)<\|>/.exec(text)?.[1] ?? '';
@@ -41,7 +41,7 @@ test('an expectation names a flow of the design', async () => {
   expect(await accepted(`${DESIGN}exp<|>`, 'expect')).toBe(`${DESIGN}expect p99(browse) < 250ms`);
 });
 
-test('every engine inserts a component of each kind that has it, without a finding', async () => {
+test('every engine inserts a component of each kind that has it, whose findings only ask for facts that the author knows', async () => {
   const { kinds } = await standardCatalogue(LIBRARY);
   const components: string[] = [];
   for (const { name, properties } of kinds) {
@@ -56,7 +56,8 @@ test('every engine inserts a component of each kind that has it, without a findi
   }
   expect(components.length).toBeGreaterThan(30);
   const { diagnostics } = await editor(components.join('\n'));
-  expect(diagnostics.filter(({ code }) => !/unused|unreach/.test(String(code))).map(({ message }) => message)).toEqual([]);
+  const asked = /unused|unreach|no-redundancy|no-ttl|no-backup|backup\/missing|acks-all-of-one/;
+  expect(diagnostics.filter(({ code }) => !asked.test(String(code))).map(({ message }) => message)).toEqual([]);
 });
 
 test('other words stay out of an unfiltered list, of flows, and of the way of own names', async () => {
