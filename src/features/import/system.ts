@@ -10,6 +10,8 @@ export interface Property {
   readonly isAssumed?: true;
   /** Set for a default that the sources show by a missing setting, such as no backup. */
   readonly isAbsent?: true;
+  /** Set for a default of the runtime of a program. */
+  readonly isOfRuntime?: true;
   /** The value that holds instead when only queues call the component. */
   readonly ofConsumer?: string;
   /** The unit in which the sources state a `concurrency`. The design gets the word for it. */

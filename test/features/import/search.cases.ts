@@ -207,7 +207,7 @@ describe('workers, threads and pools', () => {
       'sidekiq -C config/sidekiq.yml',
       {},
       { 'config/puma.rb': puma, 'config/sidekiq.yml': ':concurrency: 2\nproduction:\n  :concurrency: 7' },
-      'threads: 7',
+      'threads: 7, workers: assumed 1',
     ],
     [
       'rails server',

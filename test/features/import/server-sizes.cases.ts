@@ -1,6 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { RUNTIMES } from '../../../src/model/index.js';
+import { accepted } from '../../language/services/completion/offers.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { readDesign } from './design.js';
 import { imported, importFiles, type Files } from './imported.js';
@@ -20,6 +22,22 @@ describe('the size of an imported server', () => {
     [{ cpus: 4, command: 'gunicorn app -w 2' }, 'cores: assumed 4, workers: 2', 2],
     [{ command: UVICORN }, 'workers: 4, event_loop: on', 4],
     [{ cpus: 2, command: UVICORN }, 'workers: 4, event_loop: on', 2],
+    // One process uses one core, whatever the limit of its container.
+    [
+      { cpus: 4, command: 'bundle exec puma', environment: { RAILS_MAX_THREADS: 3 } },
+      'cores: assumed 4, threads: 3, workers: assumed 1',
+      1,
+    ],
+    [{ cpus: 4, command: 'puma -w 0' }, 'cores: assumed 4, workers: assumed 1, threads: assumed 5', 1],
+    [{ cpus: 4, command: 'puma -w 2' }, 'cores: assumed 4, workers: 2, threads: assumed 5', 2],
+    [{ cpus: 4, command: 'puma -w 2 -t 8:32' }, 'cores: assumed 4, workers: 2, threads: 32', 2],
+    [{ cpus: 4, command: 'gunicorn --threads 8 app:app' }, 'cores: assumed 4, threads: 8, workers: assumed 1', 1],
+    [{ cpus: 4, command: 'gunicorn app.wsgi' }, 'cores: assumed 4, workers: assumed 1', 1],
+    [{ cpus: 4, command: 'gunicorn -k gevent app.wsgi' }, 'cores: assumed 4, event_loop: assumed on', 1],
+    [{ cpus: 4, command: 'node server.js' }, 'cores: assumed 4, event_loop: assumed on', 1],
+    [{ cpus: 4, command: 'npm start' }, 'cores: assumed 4, event_loop: assumed on', 1],
+    [{ cpus: 4, command: 'hypercorn -w 3 app' }, 'workers: 3, event_loop: on', 3],
+    [{ cpus: 4, command: 'catalina.sh run' }, 'cores: assumed 4, threads: assumed 200', 4],
     // The sources do not state how many requests one of these processes holds.
     [{ cpus: 4, environment: { WEB_CONCURRENCY: 3 } }, 'concurrency: 3', 3],
     [{ cpus: 2000 }, 'concurrency: assumed 2000', 2000],
@@ -28,6 +46,32 @@ describe('the size of an imported server', () => {
     expect(sizesIn(text)).toBe(sizes);
     const { results } = await readDesign(text.replace('replicas: 1', '$&  time: 10ms'));
     expect(results?.components.api?.metrics.capacity?.value).toBeCloseTo(cores / 0.01);
+  });
+
+  const started = RUNTIMES.flatMap(({ runner, commands = [], workers, words: [word] }) =>
+    word === undefined || workers === undefined ? [] : [[runner ?? commands[0], word] as const],
+  );
+
+  test.each(started)('of `%s` has the processes and threads of the snippet `%s`', async (command, word) => {
+    const { text } = await imported({ 'compose.json': { services: { api: { image: 'shop/api', ports: ['80:80'], command } } } });
+    const snippet = await accepted(`${word}<|>`, word);
+    expect(sizesIn(text.replaceAll('assumed ', ''))).toBe(sizesIn(snippet.replace(/cores: assumed \d+/, '')));
+  });
+
+  test('has one process when only a file names its runtime, or when its name suggests a web server', () => {
+    const web = { build: '.', ports: ['80:80'], cpus: 4, command: 'bin/rails server' };
+    const files = { 'compose.yaml': JSON.stringify({ services: { web } }), Dockerfile: 'FROM ruby', 'config/puma.rb': 'threads 3, 3' };
+    expect(sizesIn(importFiles(files).text)).toBe('cores: assumed 4, threads: 3, workers: assumed 1');
+  });
+
+  test('keeps the limit of a platform beside one event loop', () => {
+    const main = `resource "google_cloud_run_v2_service" "a" {
+      template {
+        max_instance_request_concurrency = 80
+        containers { command = ["node", "server.js"] }
+      }
+    }`;
+    expect(sizesIn(importFiles({ 'main.tf': main }).text)).toBe('threads: 80, concurrency: assumed 1');
   });
 
   test('is a `concurrency` for event loops whose requests a platform limits', () => {
@@ -77,10 +121,10 @@ app_server chat { // image shop/chat
   const unsized = (text: string): string => text.replace(/.*(?:cpu_share|assumed 2).*\n/g, '');
 
   /** Updates a design twice from sources with 3 CPUs and 6 processes. `recorded` is the result of its last import. */
-  async function updated(recorded: string | null, design: string): Promise<{ sizes: string; summary: string }> {
+  async function updated(recorded: string | null, design: string, more = ''): Promise<{ sizes: string; summary: string }> {
     const { cwd, spandrel } = workspace({
       'compose.yaml': `services:
-  api: { image: shop/api, ports: ['80:80'], cpus: 3 }
+  api: { image: shop/api, ports: ['80:80'], cpus: 3${more} }
   chat: { image: shop/chat, ports: ['81:80'], command: uvicorn app --workers 6 }\n`,
     });
     const [file, record] = [path.join(cwd, 'a.arch'), path.join(cwd, 'a.import.json')];
@@ -120,6 +164,11 @@ app_server chat { // image shop/chat
   ])('adds no other word beside a written `%s`', async (written, text, chat) => {
     const recorded = unsized(text);
     expect((await updated(recorded, recorded.replace('replicas: 1', `$&  ${written}`))).sizes).toBe(`${written}, ${chat}`);
+  });
+
+  test('adds the default of a runtime to a released design, which keeps its `concurrency`', async () => {
+    const { sizes } = await updated(RELEASED, RELEASED, ', command: node server.js');
+    expect(sizes).toBe('concurrency: assumed 3, event_loop: assumed on, concurrency: 6');
   });
 
   test('follows the sources in a design with `cores`', async () => {

@@ -34,6 +34,12 @@ describe('traces', () => {
     expect(results!.flows.get_items_id!.mean!.value! * 1000).toBeCloseTo(16, 0);
   });
 
+  test('replace the default processes of a runtime, which may be too few for their load', async () => {
+    const compose = 'services:\n  shop: { image: s, ports: ["80:80"], command: gunicorn shop }';
+    expect((await imported({ 'compose.yaml': compose })).text).toContain('workers: assumed 1');
+    expect((await imported({ 'traces.jsonl': traces, 'compose.yaml': compose })).text).not.toContain('workers:');
+  });
+
   test('are merged with the deployment by name', async () => {
     const compose =
       'services:\n  door: { image: haproxy, environment: [BACKEND=shop] }\n  shop: { image: s }\n  price: { image: p, scale: 4, environment: [CACHE_HOST=redis] }\n  db: { image: postgres }\n  bus: { image: kafka }\n  redis: { image: redis }';

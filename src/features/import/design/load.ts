@@ -1,3 +1,4 @@
+import { dropRuntimeDefaults } from '../evidence/runtimes.js';
 import { isPartitionedLog } from '../engines.js';
 import { groupBy, percent, sum } from '../../../base/index.js';
 import { isExternal, isProgram } from '../kinds.js';
@@ -83,6 +84,7 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
   const traced = setTracedTimes(rated, notes);
   for (const [component, rate] of ratesAt(rateOf)) {
     const { meanTime, properties, kind } = component;
+    if (traced.has(component) || meanTime !== undefined) dropRuntimeDefaults(component);
     if (isExternal(component) || traced.has(component)) continue;
     if (meanTime === undefined && isProgram(component))
       notes.questions.add(
@@ -94,6 +96,7 @@ export function setLoad(components: readonly Component[], flows: readonly Flow[]
     properties.delete('cpu_share');
     const needed = Math.ceil((rate * (meanTime ?? typicalTime(component))) / replicasOf(component) / MAX_UTILISATION);
     if (needed > 1 && !/^(?:function|load_balancer|api_gateway|object_storage|cdn|waf|dns)$/.test(kind)) {
+      dropRuntimeDefaults(component);
       set(component, 'concurrency', Math.min(1e6, Math.max(16, 2 ** Math.ceil(Math.log2(needed)))), assumed('enough for the load'));
     }
   }

@@ -9,6 +9,7 @@ import { assumed, set, type Component, type Notes, type Property } from '../syst
 import { snakeCase } from '../words.js';
 import { valueOf, type Line } from './lines.js';
 import type { Program, Programs } from './programs.js';
+import { runnersOf, runtimeDefault, runtimeOf } from './runtimes.js';
 
 /** An option, a line or a variable. The key of an option begins with its program, and that of a line with the name of its file. */
 interface Statement {
@@ -26,11 +27,11 @@ interface Count {
   readonly doubt: string | undefined;
 }
 
-const SERVERS = 'gunicorn|uwsgi|puma|unicorn|uvicorn|hypercorn|granian|waitress';
-const CONSUMERS = 'celery|sidekiq|dramatiq|shoryuken|good_job';
+const SERVERS = runnersOf('app_server');
+const CONSUMERS = runnersOf('worker');
 const RUNNER = new RegExp(`\\b(?:${SERVERS}|${CONSUMERS})(?=$|[\\s"'])`);
-const EVENT_LOOP = /uvicorn|hypercorn|granian|gevent|eventlet|asgi|aiohttp|tornado/i;
-const NODE = /(?:^|[\s/])(?:node|pm2(?:-runtime)?)(?=$|\s)/;
+/** The worker classes of gunicorn that have an event loop. */
+const LOOP_CLASS = /uvicorn|gevent|eventlet|asgi|aiohttp|tornado/i;
 const POOL =
   /(?:^|_)(?:db|databases?|datasource|pg|postgres(?:ql)?|mysql|sqlalchemy|hikari|jdbc|knexfile|repo)_(?:\w+_)?(?:pool(?:_max)?(?:_?size)?|max(?:imum)?_?poolsize|max_(?:open_)?conn(?:ection)?s)$|_jdbc_max_size$|^pool_size$/;
 const POOL_IN_ADDRESS = /[?&;](?:pool|connection_limit|pool_max_conns|max(?:imum)? ?pool ?size)=(\d+)/i;
@@ -38,7 +39,7 @@ const OTHER_POOL = /redis|cache|thread|bouncer|(?:^|_)(?:min|minimum|idle|initia
 const MAX_COUNT = 10_000;
 const MAX_POOL = 100_000;
 
-/** The properties that the files state for a program. */
+/** The properties that the files state for a program, and the defaults of its runtime for the others. */
 export function capacityOf(program: Program, usesDatabase: boolean, files: Programs, notes: Notes): Map<string, Property> {
   const { component, command, scripts, lines, variables } = program;
   const isConsumer = component.kind === 'worker';
@@ -75,7 +76,7 @@ export function capacityOf(program: Program, usesDatabase: boolean, files: Progr
     .map(({ value }) => valueOf(value, variables).value)[0];
   let processes = isConsumer
     ? keyed('processes|workers', '^dramatiq_p$')
-    : keyed('workers|processes|children', '^(?:gunicorn|puma)_w$|^uwsgi_p$|^web_concurrency$');
+    : keyed('workers|processes|children', '^(?:gunicorn|puma|hypercorn)_w$|^uwsgi_p$|^web_concurrency$');
   let threads = keyed('threads', isConsumer ? '^dramatiq_t$' : '^puma_t$|^rails_max_threads$');
   const jobs = isConsumer && mode !== 'solo' ? keyed('concurrency', '^(?:celery|sidekiq)_c$') : undefined;
   // The default pool of Celery forks (its user guide, "Concurrency").
@@ -97,15 +98,26 @@ export function capacityOf(program: Program, usesDatabase: boolean, files: Progr
     });
   };
   const isOpen = (found: Count | undefined): boolean => found !== undefined && found.count === undefined;
-  const isLoop = !isConsumer && EVENT_LOOP.test(`${runner ?? ''} ${mode ?? ''}`);
+  const runtime = runtimeOf(runner, program);
+  const isLoop = !isConsumer && ((runner !== undefined && runtime?.hasEventLoop === true) || LOOP_CLASS.test(mode ?? ''));
   // `workers` without `threads` says that a process serves one request at a time.
   const blocks = threads
     ? Boolean(threads.count)
-    : isConsumer || /unicorn|uwsgi/.test(runner ?? '') || keyed('children', '^$') !== undefined;
-  const hasLoops = isLoop || (runner === undefined && command.some(({ value }) => NODE.test(value)));
+    : isConsumer || (runtime?.workers !== undefined && !runtime.hasEventLoop) || keyed('children', '^$') !== undefined;
+  const hasLoops = isLoop || runtime?.hasEventLoop === true;
   if (blocks && !isLoop) state('workers', processes);
   else state('concurrency', processes, hasLoops ? 'event_loops' : undefined);
   if (!isLoop && !isOpen(processes)) state('threads', threads);
+  if (runtime && (isConsumer || !isBackground(component))) {
+    const { workers, threads: usual } = runtime;
+    // Beside `event_loop`, `threads` would count loops, and no longer limit the requests.
+    const isLimited = properties.has('threads') || component.properties.has('threads');
+    const name = !hasLoops || isConsumer ? 'workers' : isLimited ? 'concurrency' : 'event_loop';
+    // Puma has `workers: 0` for its default.
+    if (workers !== undefined && (!processes || processes.count === 0))
+      properties.set(name, runtimeDefault(runtime, name === 'event_loop' ? 'on' : workers));
+    if (typeof usual === 'number' && !threads && !isOpen(processes)) properties.set('threads', runtimeDefault(runtime, usual));
+  }
   if (pool?.count) {
     const times = Math.max(1, processes?.count ?? 1);
     const doubts = [

@@ -20,9 +20,9 @@ export function editedRival<T extends Item>(kind: string, key: string, before: r
   return before.some(({ code }) => code === rival?.code) ? undefined : rival;
 }
 
-/** True when a server or an environment has one of the properties. */
+/** True when a server or an environment has one of the properties. An assumed `event_loop` is a default, and replaces no `concurrency`. */
 function states(design: string, names: readonly string[]): boolean {
-  return [...outlineOf(design).values()].some(({ word, code, properties }) =>
+  return [...outlineOf(design.replaceAll('event_loop: assumed on', '')).values()].some(({ word, code, properties }) =>
     word === 'environment'
       ? names.some((name) => code.includes(`${name}:`))
       : SERVER.test(word) && properties.some(({ key }) => names.includes(key)),
