@@ -123,6 +123,7 @@ export const ADDED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
     'response',
     'connections',
     'forward_client',
+    'personal',
     'fan_out',
     'network',
     'errors',

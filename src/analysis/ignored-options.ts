@@ -2,6 +2,7 @@
 import { ignoredValuesOf } from '../catalogue/kinds/ignored-values.js';
 import { advised, isKind, type Architecture, type CallStep, type Component } from '../model/index.js';
 import { rowOf, callsByCallee } from '../catalogue/contracts/call-graph.js';
+import { obstacleToPersonal } from '../catalogue/contracts/cdn-sharing.js';
 import {
   needs,
   notApplicable,
@@ -12,6 +13,7 @@ import {
   type Ignoring,
 } from '../catalogue/contracts/ignored-value.js';
 import { selectorByComponent } from '../catalogue/contracts/selector.js';
+import { cachesResponses } from '../catalogue/contracts/unsafe-requests.js';
 import { componentAt } from '../catalogue/contracts/view.js';
 import { connectionsOf, headcountOf, isLongLived } from './callers/senders.js';
 import { ignoredLimits } from './ignored-limits.js';
@@ -31,6 +33,7 @@ export const ignoredValuesAt = selectorByComponent((architecture, component): re
       ...ownOptions(call, componentAt(architecture, call.from), component),
       ...misplacedOptions(call, architecture),
       insert: ignoredInsert(call, component, architecture),
+      personal: ignoredPersonal(call, component, architecture),
       fan_out: call.options.fan_out !== undefined && !call.isPush && NO_PUSH,
       response: call.options.response !== undefined && call.isPush === true && notApplicable('a push has only a `size`', 'cost'),
       ...batchOptions(call, architecture),
@@ -78,6 +81,14 @@ function ownOptions({ options, mode }: CallStep, caller: Component | null, calle
     protocol:
       isKept === false && isLongLived(protocol) && notApplicable('`keep_alive: off` closes the connection after each call', ...TRAFFIC),
   };
+}
+
+/** A cache that ignores `personal: on` answers more requests than the real one. */
+function ignoredPersonal(call: CallStep, callee: Component, architecture: Architecture): Ignoring | false {
+  const { personal } = call.options;
+  const obstacle = personal === undefined ? null : obstacleToPersonal(call, callee, architecture);
+  if (obstacle === null) return false;
+  return personal && cachesResponses(callee, call) ? worsens(notApplicable(obstacle, ...TRAFFIC)) : notApplicable(obstacle);
 }
 
 function batchOptions(call: CallStep, architecture: Architecture): Readonly<Record<string, Ignoring | false>> {

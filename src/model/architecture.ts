@@ -287,6 +287,7 @@ export interface CallOptions {
   readonly keep_alive?: boolean;
   readonly connections?: number;
   readonly forward_client?: boolean;
+  readonly personal?: boolean;
   readonly fan_out?: number;
   /** A distribution. */
   readonly network?: Value;

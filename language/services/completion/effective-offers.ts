@@ -9,6 +9,7 @@ import type { Offer } from './values.js';
 /** The options of a call that only some kinds of callees use. */
 const CALLEES: ReadonlyMap<string, readonly string[]> = new Map([
   ['fan_out', ['users']],
+  ['personal', ['cdn']],
   ['await', ['message_queue']],
   ['priority', ['message_queue']],
   ['delay', ['message_queue']],

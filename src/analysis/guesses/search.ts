@@ -49,7 +49,11 @@ export function turnsOf(tested: TestedVerdict, guesses: readonly DesignGuess[], 
   const suspects = passed && found.length === 0 ? untested.map(({ guess }) => untestedTurn(tested, guess)) : [];
   const byChance = (turns: GuessTurn[]): GuessTurn[] => turns.sort((one, other) => other.chance - one.chance);
   return [
-    ...byChance([...found, ...joint, ...(passed ? separate.flatMap((guess) => choiceTurns(tested, guess)) : [])]),
+    ...byChance([
+      ...found,
+      ...joint,
+      ...(passed ? separate.flatMap((guess) => choiceTurns(tested, guess)) : savingChoices(tested, guesses)),
+    ]),
     ...byChance(suspects).slice(0, Math.max(1, effort.thresholds)),
   ];
 }
@@ -84,6 +88,15 @@ function choiceTurns({ expectation, verdict, results, probe }: TestedVerdict, gu
   ];
   const [value] = failing.sort((one, other) => Math.abs((other ?? limit) - limit) - Math.abs((one ?? limit) - limit) || 0);
   return value === undefined ? [] : [{ guess, chance: guess.chance, threshold: null, value }];
+}
+
+/** The alternatives that end a failure. Each is tried alone, because it would hide the favourable ends of a group. */
+function savingChoices(tested: TestedVerdict, guesses: readonly DesignGuess[]): GuessTurn[] {
+  const { expectation, verdict, results, probe } = tested;
+  return guesses.flatMap((guess) => {
+    if (guess.type !== 'choice' || !guess.alternativeClause || guess.mayTurn?.(expectation, verdict, results) === false) return [];
+    return turnsVerdict(tested, probe([{ guess, value: 1 }])) ? { guess, chance: guess.chance, threshold: null } : [];
+  });
 }
 
 function figureTurns(tested: TestedVerdict, ends: readonly GuessSetting<FigureGuess>[], effort: SearchEffort): GuessTurn[] {

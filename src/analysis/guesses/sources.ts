@@ -6,6 +6,7 @@ import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../../model/index.js';
 import { itemTimeGuesses } from './item-times.js';
 import { cacheGuesses } from './caches/index.js';
+import { sharingGuesses } from './caches/sharing.js';
 import { memoryHitGuesses } from './memory-hits.js';
 import { networkCostGuesses } from './network-cost.js';
 import { measuredGuesses } from './measured-defaults.js';
@@ -20,6 +21,7 @@ import { serverGuesses } from './servers/index.js';
 
 /** The type demands a source for each `tried by` of the standard library. */
 const SOURCES: Readonly<Record<GuessSourceName, GuessSource>> = {
+  sharing: sharingGuesses,
   servers: serverGuesses,
   properties: propertyGuesses,
   batches: batchGuesses,

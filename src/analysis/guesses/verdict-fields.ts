@@ -29,7 +29,10 @@ function conditionOf({ guess, threshold, basis }: GuessTurn, { expectation, verd
     ...(component !== undefined && { component }),
     property,
     ...(operation !== undefined && { operation }),
-    text: guess.type === 'choice' ? guess.clause(expectation) : guess.clause(threshold) + (implied ? ` and ${implied}` : ''),
+    text:
+      guess.type === 'choice'
+        ? ((verdict.passed ? undefined : guess.alternativeClause) ?? guess.clause(expectation))
+        : guess.clause(threshold) + (implied ? ` and ${implied}` : ''),
     question,
     ...(basis && { basis }),
   };

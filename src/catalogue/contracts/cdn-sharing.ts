@@ -17,13 +17,15 @@ export interface Sharing {
   /**
    * - `public`: files, or responses that the design calls cached.
    * - `measured`: the stated `hit_ratio` applies, but the responses can be personal. Only the headers of the origin make them cached.
-   * - `personal`: a service authenticates the client.
+   * - `personal`: the call says so, or a service authenticates the client.
    * - `unstated`: a service answers, and the design describes no cache.
    */
   readonly is: 'public' | 'measured' | 'personal' | 'unstated';
   /** The components that get the request of the client on a miss. */
   readonly reached: readonly string[];
   readonly logins: readonly Login[];
+  /** The properties of the CDN that alone make the response of a service public. They apply to all routes, so that is a guess. */
+  readonly impliedBy: readonly string[];
 }
 
 /** The properties with which a design describes the cache of a CDN. */
@@ -35,14 +37,32 @@ export function sharingOf(cdn: Component, call: CallStep, architecture: Architec
   const logins = behind.flatMap(({ id, properties }) =>
     METHODS.filter((method) => method === properties.authentication).map((method) => ({ at: id, method })),
   );
-  const as = (is: Sharing['is']): Sharing => ({ is, reached: behind.map(({ id }) => id), logins });
-  if (call.operation === 'read') return as('public');
+  const as = (is: Sharing['is'], impliedBy: readonly string[] = []): Sharing => ({
+    is,
+    reached: behind.map(({ id }) => id),
+    logins,
+    impliedBy,
+  });
   const { mode, hit_ratio: measured } = viewOf<'cdn'>(cdn);
+  const { personal } = call.options;
+  if (behind.every(servesFiles)) return as('public');
+  if (personal !== undefined) return as(personal ? 'personal' : 'public');
+  if (call.operation === 'read') return as('public');
   // The properties of a CDN apply to all its routes, so they do not say which route of such a service is public.
   if (logins.length > 0) return as(measured === undefined ? 'personal' : 'measured');
-  const isFile = behind.every((each) => ['storage', 'dns', 'waf'].some((kind) => isKind(each, kind)));
-  const isDescribed = mode === 'push' || call.onMiss !== null || OF_CACHE.some((name) => isSet(cdn, name));
-  return as(isFile || isDescribed ? 'public' : 'unstated');
+  if (mode === 'push' || call.onMiss !== null) return as('public');
+  const described = OF_CACHE.filter((name) => isSet(cdn, name));
+  return as(described.length > 0 ? 'public' : 'unstated', described);
+}
+
+function servesFiles(component: Component): boolean {
+  return ['storage', 'dns', 'waf'].some((kind) => isKind(component, kind));
+}
+
+/** The reason for which the option `personal` of a call has no effect. Null when it has one. */
+export function obstacleToPersonal(call: CallStep, callee: Component, architecture: Architecture): string | null {
+  if (!isKind(callee, 'cdn')) return 'only a call of a `cdn` says whether its response is shared';
+  return reachedBy(callee, call, architecture).every(servesFiles) ? `${callee.name} caches files for all users` : null;
 }
 
 /** True for a call of a CDN that always goes to the origin, also when it only reads. */
@@ -57,7 +77,8 @@ export function passesCdn(call: CallStep, architecture: Architecture): boolean {
 export function passReason(cdn: Component, call: CallStep, architecture: Architecture): string | null {
   const { is, logins } = sharingOf(cdn, call, architecture);
   const advice = `\`${cdn.id}: read\` in each flow whose response is the same for all users`;
-  if (is === 'unstated') return `the design does not say that the responses are public. Give ${cdn.id} a \`ttl\`, or write ${advice}`;
+  if (is === 'unstated') return `the design does not say that the responses are public. Write ${advice}`;
+  if (is === 'personal' && call.options.personal) return 'the call has `personal: on`';
   const [login] = logins;
   return is === 'personal' && login
     ? `${login.at} has \`authentication: ${login.method}\`, so the responses are personal. Write ${advice}`

@@ -226,6 +226,7 @@ const CALL_SETTINGS: Readonly<Record<keyof CallSettings, Dimension>> = {
   keep_alive: 'number',
   connections: 'number',
   forward_client: 'number',
+  personal: 'number',
   fan_out: 'number',
   network: 'duration',
   errors: 'percent',

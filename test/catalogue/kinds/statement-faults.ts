@@ -60,6 +60,7 @@ const IN_OTHER_DESIGNS: Readonly<Record<string, string>> = {
   protocol: 'it keeps the calls on some of several replicas, and otherwise describes the call',
   connections: 'it keeps the calls on some of several replicas',
   forward_client: 'a limit `per client` or a sticky balancer reads it',
+  personal: 'it needs a service behind a CDN',
   idempotency_key: 'it protects the writes behind the call',
   read_from: 'it overrules a store that reads from its replicas',
   record: 'it connects two calls',

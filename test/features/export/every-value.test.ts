@@ -90,6 +90,7 @@ describe('changes each export or gives a note', () => {
     keep_alive: 'off',
     connections: '2',
     forward_client: 'off',
+    personal: 'on',
     fan_out: '2',
     network: '2ms',
     errors: '1%',

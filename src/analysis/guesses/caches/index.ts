@@ -76,8 +76,8 @@ function hitRatioGuess(cache: CachingComponent, { design, solved, storeOf, effec
   const sharings = reads.map(({ call }) => sharingOf(component, call, design).is);
   // Any answer would also declare the responses of a service public.
   if (sharings.includes('unstated')) return null;
-  // A stated ratio would also apply to personal responses.
-  const hasPersonal = sharings.includes('personal');
+  // A stated ratio would also apply to the personal responses that no call marks.
+  const hasPersonal = reads.some(({ call }, index) => sharings[index] === 'personal' && !call.options.personal);
   const keptPersonal = (call: CallStep): CallStep =>
     call.to === id && sharingOf(component, call, design).is === 'personal' ? { ...call, isUncached: true } : call;
   const own = content.lacksCount ? undefined : storeOf(id);

@@ -57,6 +57,8 @@ export interface ChoiceGuess extends AskedFact {
   /** Returns the metric with the alternative, where arithmetic gives it. The worse of this value and that of a trial counts. */
   readonly valueFor?: (expectation: Expectation, verdict: ExpectationResult, results: Results) => number | null;
   readonly clause: (expectation: Expectation) => string;
+  /** The clause after "fails unless". Set for an alternative that can also end a failure. */
+  readonly alternativeClause?: string;
   readonly answers: (expectation: Expectation) => readonly GuessAnswer[];
 }
 

@@ -211,6 +211,7 @@ function optionsOf(call: CallStep): string {
     ...(options.idempotency_key ? ['idempotency key'] : []),
     ...(options.read_from ? ['from the primary'] : []),
     ...(options.fan_out === undefined ? [] : [`fan-out ${formatQuantity(options.fan_out, 'number')}`]),
+    ...(options.personal ? ['personal'] : []),
     ...(options.insert ? ['insert'] : []),
     ...(options.lock ? [lockText(options.lock, call)] : []),
     ...(options.pending ? ['oldest pending row'] : []),

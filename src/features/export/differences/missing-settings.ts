@@ -23,7 +23,7 @@ const OF_CODE: ReadonlySet<string> = new Set(
 );
 
 /** The options that describe the traffic of a call. */
-const OF_TRAFFIC: ReadonlySet<string> = new Set(['size', 'request', 'response', 'network', 'errors', 'units', 'record', 'fan_out']);
+const OF_TRAFFIC: ReadonlySet<string> = new Set('size request response network errors units record fan_out personal'.split(' '));
 
 export function missingSettings(design: Architecture, target: ExportTarget, { unused }: UnusedValues): Stated[] {
   return unused.filter(({ subject, name }) => {

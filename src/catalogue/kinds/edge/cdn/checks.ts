@@ -152,7 +152,7 @@ export const cdnRules: readonly Rule[] = [
       on: ON,
       severity: 'warning',
       title: 'The CDN has no public response to cache',
-      doc: 'A CDN gives a cached response to every client, so it caches that of a service only if the design says that it is public. Call the CDN with `: read` in each such flow. For services without `authentication`, a `ttl` of the CDN says it for all flows. Files of a bucket need neither.',
+      doc: 'A CDN gives a cached response to every client, so it caches that of a service only if the design says that it is public. Call the CDN with `: read` in each such flow. For services without `authentication`, a `ttl` of the CDN implies it for all flows without `personal: on`. Files of a bucket need neither.',
       standard: 'CWE-524 (Use of Cache Containing Sensitive Information)',
     },
     (cdn, found, context) => {

@@ -17,7 +17,7 @@ import { formsOf, isFront, partsOf, rowOfCall } from './compiled-calls.js';
 import { unplayedOptions } from './stated.js';
 
 const PLAYED_OPTIONS = `timeout retries backoff hedge_after optional circuit_breaker concurrency_limit retry_budget network errors size request
-  response record forward_client await priority delay`;
+  response record forward_client personal await priority delay`;
 
 /** The table of answers doubles with each target. */
 const MOST_CHECKED_TARGETS = 10;
