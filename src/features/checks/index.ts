@@ -39,6 +39,7 @@ import { isLeftToHost } from './guests.js';
 import { realLimitRule } from './real-limits.js';
 import { longLivedConnectionRules } from './long-lived-connections.js';
 import { measuredTimeRules } from './measured-times.js';
+import { effectiveDefault } from './effective-defaults.js';
 import { noEffectRules } from './no-effect.js';
 import { objectiveRules } from './objectives.js';
 import { offeredFix } from './offered-fix.js';
@@ -80,6 +81,7 @@ export const RULES: readonly Rule[] = [
   ...structureRules,
   ...shareRules,
   ...noEffectRules,
+  effectiveDefault,
   ...inapplicableWordRules,
   ...programRules,
   ...measuredTimeRules,

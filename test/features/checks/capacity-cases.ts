@@ -132,6 +132,12 @@ export const CAPACITY_CASES: readonly Case[] = [
     'users u { rate: 1/s } message_queue q worker w u -> q ~> w expect queue_length(q) < 100',
     'users u { rate: 1/s } message_queue q worker w u -> q ~> w expect lag(q) < 100',
   ),
+  fixed(
+    'component/default-has-effect',
+    'remove the property',
+    'sql_database d { instance: "db.m7g.2xlarge"  concurrency: 4 }',
+    'sql_database d { instance: "db.m7g.2xlarge" }',
+  ),
   fixed('component/no-effect', 'remove the property', 'sql_database d { shards: 2  shard_key: range }', 'sql_database d { shards: 2 }'),
   fixed(
     'dns/no-health-check',

@@ -139,7 +139,7 @@ export const storage: Behaviour<'storage'> = {
 };
 
 /** True for a bucket or a file system of a cloud, which only its quotas limit. */
-function isProviderService({ component }: Storage): boolean {
+export function isProviderService({ component }: Storage): boolean {
   return statedOperatorOf(component) === 'provider' && !isKind(component, 'block_storage') && providerOf(component) !== 'on_premises';
 }
 
@@ -166,7 +166,7 @@ function replicated(view: Storage): Step | null {
 }
 
 /** The time in which one request of S3 transfers a large object. A written `time` includes it. */
-function streamed({ component }: Storage, bytes: number): Step | null {
+export function streamed({ component }: Storage, bytes: number): Step | null {
   const isTimed = !isKind(component, 'object_storage') || bytes <= SMALL_OBJECT || isSet(component, 'time');
   return isTimed ? null : delay((bytes - SMALL_OBJECT) / REQUEST_RATE, 'service');
 }

@@ -2,6 +2,7 @@ import { compiledOf } from '../../../analysis/compile.js';
 import { atLoad } from '../../../analysis/capacity/at-load.js';
 import { solveCandidate } from '../../../analysis/solve.js';
 import { contextOf } from '../../checks/context.js';
+import { effectiveDefault } from '../../checks/effective-defaults.js';
 import { applySeverities, checkArchitecture, isFailedExpectation, type Severities } from '../../checks/index.js';
 import { formatQuantity, type Architecture, type Finding } from '../../../model/index.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
@@ -128,6 +129,8 @@ export class Judge {
 
   /** The findings without those of expectations, which have conditions of their own. */
   findingsOf(design: Architecture, results: Results): readonly Finding[] {
-    return applySeverities(checkArchitecture(design, results), this.severities).filter((each) => !isFailedExpectation(each));
+    // A size that the search chooses may equal a default.
+    const counts = (each: Finding): boolean => !isFailedExpectation(each) && each.code !== effectiveDefault.code;
+    return applySeverities(checkArchitecture(design, results), this.severities).filter(counts);
   }
 }

@@ -16,6 +16,7 @@ import {
 } from '../../../model/index.js';
 import { idleText, isExactZero, provenance, withInterval } from '../../../features/report/index.js';
 import type { Details, PaletteKind } from '../../../protocol/designs.js';
+import { derivationOf } from '../../../catalogue/kinds/derived-defaults.js';
 import { resolvedFactsOf } from '../../../catalogue/kinds/resolved-facts.js';
 
 /** The details of a component, which a panel shows beside the diagram. Null when there is no such component. */
@@ -61,13 +62,15 @@ function propertiesOf(
     ? ownPropertiesFirst(kind).map((each) => kind.aliases.find(({ name }) => name === ownName(component, each.name)) ?? each)
     : [];
   const properties = spelled.filter(({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name));
+  const isDerived = (name: string): boolean =>
+    !written.has(name) && !omitted.some(({ property }) => property === name) && derivationOf(component, name, architecture) !== null;
   const rows = properties.map(({ name, type, doc, defaultDoc, default: value }) => ({
     name,
     type,
     doc: name === modelName(lineage, name) ? doc : (defaultDoc ?? doc),
     written: written.get(name) ?? null,
     default:
-      name === 'time' && values.workload !== undefined
+      (name === 'time' && values.workload !== undefined) || isDerived(name)
         ? null
         : (omitted.find(({ property }) => property === name)?.text ??
           (setByKind.includes(name) ? undefined : engineDefaultText(lineage, values.engine, name)) ??

@@ -56,7 +56,7 @@ function batchOf(view: Queue, consumer: Component): number {
 }
 
 /** Seconds until the messages of a failed consumer are delivered again. Null when only the visibility timeout returns them. */
-function sessionTimeoutOf(view: Queue): number | null {
+export function sessionTimeoutOf(view: Queue): number | null {
   const { session_timeout: timeout, component } = view;
   const isSet = timeout !== DECLARED_SESSION_TIMEOUT || component.written.some(({ name }) => name === 'session_timeout');
   if (isSet) return Math.max(0, timeout);
