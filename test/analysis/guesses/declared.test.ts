@@ -15,6 +15,7 @@ const caches = (ratio) => `users u { rate: 100/s }  cdn n { ttl: 1h ${ratio} }  
 const DESIGNS = [
   caches(''),
   caches('hit_ratio: 50%'),
+  'users u { rate: 100/s }  cdn n { ttl: 1h }  app_server a  flow f { u -> n -> a }',
   `users u { rate: 100/s  clients: 100k }  web_server w { replicas: 2 }  app_server a { replicas: 2 }
     flow f { u -> a { protocol: "websocket" }  a ~> u: push }  flow g { u -> w { protocol: "websocket" }  w ~> u: push }`,
   `users u { rate: 100/s }  app_server a { workers: 4 }  app_server b { concurrency: 50  time: 100ms }  message_queue q { engine: sqs }
