@@ -18,8 +18,8 @@ import { sharesOfWays, withJoinedWays, type Ways } from './ways.js';
 
 /** Maximum depth of nested calls. Functions that visit a flow call themselves once per level. */
 const MAX_CALLS_DEEP = 200;
-/** Maximum number of calls in a flow. Composites within composites multiply. */
-const MAX_CALLS = 10_000;
+/** Maximum number of written calls in a flow, and of implied ones. Composites within composites multiply, and so do targets. */
+export const MAX_CALLS = 10_000;
 /** The fallback of an optional call. */
 const CAUGHT: readonly FlowStep[] = [];
 

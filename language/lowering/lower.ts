@@ -1,6 +1,6 @@
 import { AstUtils, UriUtils } from 'langium';
 import { withSurgeFactors } from './fault-levels.js';
-import { withImpliedRelations, type Architecture, type Connection, type Flow, type Suppression } from '../../src/model/index.js';
+import type { Architecture, Connection, Flow, Suppression } from '../../src/model/index.js';
 import type { FieldType, Flow as AstFlow, Path } from '../generated/ast.js';
 import type { KindTable } from '../references/kinds.js';
 import { isEntryFlow } from '../references/composites.js';
@@ -18,13 +18,13 @@ import { checkEntries, checkEntry, defaultFlow, isSource, lowerFlow } from './fl
 import { withHosts } from './guests.js';
 import { withHosting } from './hosting.js';
 import { withLayouts } from './layouts.js';
-import { withoutOmitted } from './omissions/omit.js';
 import { environmentsOf } from './overrides.js';
 import { checkPlaces } from './places.js';
 import { evaluationContext, type LoweringContext } from './lowering-context.js';
 import { lowerScenario, lowerView } from './scenarios.js';
 import { checkEndOfCall, withSystems } from './systems.js';
 import { questionsOf } from './questions.js';
+import { withRelations } from './relations.js';
 import { suppressionsOf } from './suppressions.js';
 import { checkUnusedSettings } from './unused-settings.js';
 import type { LooseConnection } from './call-tree.js';
@@ -79,8 +79,8 @@ export function lower(context: LoweringContext, catalogues: Catalogues): Archite
     ...(environment !== undefined && { environment }),
     ...(environments.length > 0 && { environments }),
   };
-  const stated = withAssumedDefaults(withSurgeFactors(withoutOmitted(whole, context, components), context.report), context);
-  const architecture = withServices(lowerStandbys(withImpliedRelations(stated), context, components));
+  const stated = withAssumedDefaults(withSurgeFactors(withRelations(whole, context, components), context.report), context);
+  const architecture = withServices(lowerStandbys(stated, context, components));
   checkUnusedSettings(architecture, context, components.overrides);
   const icons = context.evaluation.files.iconsAt(architecture.components.flatMap(({ icon }) => icon ?? []));
   return withLayouts({ ...architecture, ...(icons.length > 0 && { icons }) }, context);

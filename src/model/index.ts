@@ -10,6 +10,7 @@ export * from './edit.js';
 export * from './endpoints.js';
 export * from './engine-defaults.js';
 export * from './operator.js';
+export type { Absent, AbsentComponents, AbsentRole } from './relations/absent.js';
 export * from './relations/resolve.js';
 export * from './relations/targets.js';
 export * from './services.js';

@@ -1,21 +1,11 @@
-import { isKind, type CallStep, type Component, type Connection, type FlowStep } from '../../../src/model/index.js';
-import { mapCalls } from '../../../src/model/index.js';
-
-/** The role of a component that is left out. Only the calls of a proxy and of a cache remain. */
-export type Role = 'proxy' | 'cache' | 'other';
-
-/** A component that is left out. */
-export interface Absent {
-  readonly component: Component;
-  readonly role: Role;
-}
+import { mapCalls, type AbsentComponents, type CallStep, type Connection, type FlowStep } from '../../../src/model/index.js';
 
 /** Removes components from call trees and from connections. */
 export class CallPruner {
   /** The proxies that choose between several components, with those components. Their callers cannot take over that choice. */
   readonly choices = new Map<string, readonly string[]>();
 
-  constructor(private readonly absent: ReadonlyMap<string, Absent>) {}
+  constructor(private readonly absent: AbsentComponents) {}
 
   /** The steps without the absent components. `caller` takes the steps. */
   steps(steps: readonly FlowStep[], caller: string): FlowStep[] {
@@ -60,7 +50,7 @@ export class CallPruner {
     const absent = this.absent.get(call.to);
     if (!absent) return [{ ...call, from: caller, then: this.steps(call.then, call.to), onMiss, onFailure }];
     if (absent.role === 'other') return [];
-    const behind = this.steps(onwardSteps(call, absent.component), caller);
+    const behind = this.steps(call.then, caller);
     if (absent.role === 'cache') {
       const loads = behind.map((step) => mapCalls(step, (each) => ({ ...each, onFailure: each.onFailure ?? caught })));
       return [...loads, ...(onMiss ?? [])].map((step) => mapCalls(step, (each) => ({ ...each, mode: modeOf(call, each) })));
@@ -69,13 +59,6 @@ export class CallPruner {
     if (targets.size > 1) this.choices.set(call.to, [...targets]);
     return [...behind.map((step) => mapCalls(step, (each) => direct({ ...call, onFailure }, each))), ...(onMiss ?? [])];
   }
-}
-
-/** The calls that a component makes for a request. A CDN without written calls asks its `origin`. */
-function onwardSteps(call: CallStep, component: Component): readonly FlowStep[] {
-  const { origin } = component.properties;
-  if (call.then.length > 0 || call.onMiss || !isKind(component, 'cdn') || typeof origin !== 'string') return call.then;
-  return [{ ...call, to: origin, operation: null, onFailure: null }];
 }
 
 /** The call behind a proxy, made by the proxy's caller. The timeouts and retries are the caller's, and the sizes and the data those of the message. */

@@ -5,6 +5,9 @@ import {
   isKind,
   calledName,
   withCalls,
+  type Absent,
+  type AbsentComponents,
+  type AbsentRole,
   type Architecture,
   type Component,
   type Expectation,
@@ -24,17 +27,24 @@ import { declaredTraits } from '../../references/traits.js';
 import { createFix, spanOf } from '../../validation/report.js';
 import type { Components } from '../components.js';
 import type { LoweringContext } from '../lowering-context.js';
-import { CallPruner, type Absent, type Role } from './calls.js';
+import { CallPruner } from './calls.js';
 import { Needs, withoutNames } from './values.js';
 
 /**
  * The architecture without the components and flows that the environment leaves out. Each statement that goes with them is reported, and
- * each statement that cannot stay without them is an error.
+ * each statement that cannot stay without them is an error. `resolve` returns the architecture with its implied calls, which are then
+ * left out like written ones.
  */
-export function withoutOmitted(architecture: Architecture, context: LoweringContext, components: Components): Architecture {
+export function withoutOmitted(
+  architecture: Architecture,
+  context: LoweringContext,
+  components: Components,
+  resolve: (absent: AbsentComponents) => Architecture,
+): Architecture {
   const { omissions } = components.overrides;
   const absent = new Map(omissions.flatMap(({ subject, path }) => (subject.of === 'scenario' ? [] : [[subject.name, path] as const])));
-  return omissions.length === 0 ? architecture : withoutAbsent(architecture, absent, context, components);
+  if (omissions.length === 0) return resolve(new Map());
+  return withoutAbsent(resolve(new Omitter(architecture, absent, context, components).absentComponents()), absent, context, components);
 }
 
 /** The same for any components and flows, each with the path that an error points to. */
@@ -72,12 +82,14 @@ class Omitter {
     }
   }
 
+  absentComponents(): AbsentComponents {
+    const absent = this.architecture.components.filter(({ id }) => this.causes.has(id));
+    return new Map(absent.map((component): [string, Absent] => [component.id, { component, role: this.roleOf(component) }]));
+  }
+
   result(): Architecture {
     const { architecture, causes, context } = this;
-    const absent = architecture.components.filter(({ id }) => causes.has(id));
-    const calls = new CallPruner(
-      new Map(absent.map((component): [string, Absent] => [component.id, { component, role: this.roleOf(component) }])),
-    );
+    const calls = new CallPruner(this.absentComponents());
     // Flows come first, because the other statements can name them.
     const flows = architecture.flows.flatMap((flow) => this.flow(flow, calls));
     for (const [proxy, targets] of calls.choices)
@@ -118,7 +130,7 @@ class Omitter {
     return [{ ...system, members, services, joins: system.joins.filter(({ component }) => !this.causes.has(component)) }];
   }
 
-  private roleOf(component: Component): Role {
+  private roleOf(component: Component): AbsentRole {
     if (isKind(component, 'cache')) return 'cache';
     const forwards = this.components.get(component.id)?.kind.lineage.some((kind) => declaredTraits(kind).includes('forwards'));
     return forwards === true || isKind(component, 'cdn') ? 'proxy' : 'other';

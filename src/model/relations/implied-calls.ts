@@ -23,7 +23,7 @@ export function writtenCallsOf({ components, flows, connections }: Architecture)
   };
 }
 
-function allCallsIn(steps: readonly FlowStep[]): CallStep[] {
+export function allCallsIn(steps: readonly FlowStep[]): CallStep[] {
   return directCallsIn(steps).flatMap((call) => [call, ...allCallsIn([...call.then, ...(call.onMiss ?? []), ...(call.onFailure ?? [])])]);
 }
 
