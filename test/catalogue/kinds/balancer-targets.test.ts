@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { figure, findings, simulated, solved, value } from './design.js';
+import { figure, findings, repaired, simulated, solved, value } from './design.js';
 
 const SERVERS = 'app_server a { concurrency: 8  time: 10ms } app_server b { concurrency: 8  time: 10ms }';
 const BOTH = 'targets: [a, b]';
@@ -61,6 +61,36 @@ describe('the algorithm', () => {
     expect(value(await solved(design), 'components.a.throughput')).toBeCloseTo(100 * share, 3);
     const run = await simulated(design, { duration: 60, replications: 2 });
     expect(Math.abs(value(run, 'components.a.throughput') / value(run, 'flows.f.throughput') - share)).toBeLessThan(0.02);
+  });
+
+  describe('with weights that do not match the replicas', () => {
+    const CODE = 'lb/weights-per-replica';
+    const weighted = (weights: string, replicas = 2, targets = BOTH): string =>
+      `users u { rate: 100/s }  load_balancer lb { ${targets}  algorithm: weighted_round_robin  weights: [${weights}] }
+      app_server a { time: 5ms  scaling: { min: 2, max: 8 } }  app_server b { time: 5ms  replicas: ${replicas} }  flow f { u -> lb -> a }`;
+    const messagesOf = async (design: string): Promise<string[]> =>
+      (await findings(design)).flatMap(({ code, message }) => (code === CODE ? message : []));
+
+    test('names the shares', async () => {
+      // The replicas have the weights 3, 1, 1 and 1.
+      expect(await messagesOf(weighted('3, 1'))).toEqual([
+        'lb has 2 weights for the 4 replicas of a and b, so a gets 66.7% and b gets 33.3%',
+      ]);
+    });
+
+    test.each([1, 2, 3])('has a fix that gives two targets their ratio, when the second has %i replicas', async (replicas) => {
+      const fixed = await repaired(weighted('3, 1', replicas), (all) => all.find(({ code }) => code === CODE)?.fixes[0]);
+      expect(value(await solved(fixed), 'components.a.throughput')).toBeCloseTo(75, 3);
+      expect(await messagesOf(fixed)).toEqual([]);
+    });
+
+    test('reports the weights of a target that is no longer in the list', async () => {
+      expect(await messagesOf(weighted('3, 2, 1, 1', 2, 'targets: [a]'))).toEqual([expect.stringContaining('uses the first 2')]);
+    });
+
+    test.each(['1, 1', '3, 3, 1, 1', '5, 5, 5, 5, 5'])('accepts [%s]', async (weights) => {
+      expect(await messagesOf(weighted(weights))).toEqual([]);
+    });
   });
 
   test('round robin gives each server the waits of E2/M/1', async () => {

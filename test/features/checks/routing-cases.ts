@@ -201,6 +201,12 @@ export const ROUTING_CASES: readonly Case[] = [
     'users u { rate: 1/s } app_server a app_server b load_balancer l { targets: [a, b] } u -> l l -> a l -> b',
   ),
   fixed(
+    'lb/weights-per-replica',
+    'each replica has a weight',
+    'users u { rate: 1/s } app_server a { replicas: 2 } app_server b load_balancer l { targets: [a, b] algorithm: weighted_round_robin weights: [3, 1] } flow f { u -> l -> a }',
+    'users u { rate: 1/s } app_server a { replicas: 2 } app_server b load_balancer l { targets: [a, b] algorithm: weighted_round_robin weights: [3, 3, 2] } flow f { u -> l -> a }',
+  ),
+  fixed(
     'flows/independent-blocks',
     'each request takes one block',
     'users u { rate: 1/s } app_server a app_server b flow f { 70% { u -> a } 30% { u -> b } }',

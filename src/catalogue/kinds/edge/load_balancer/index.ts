@@ -4,11 +4,12 @@ import { balancerBill } from './bill.js';
 import { loadBalancerRules } from './checks.js';
 import { engineRules } from './engine-checks.js';
 import { inferredTargets, targetsInSequence } from './target-checks.js';
+import { weightsPerReplica } from './weight-checks.js';
 import { defineKind, none } from '../../define-kind.js';
 
 export const loadBalancerKind = defineKind('load_balancer', {
   behaviour: loadBalancer,
-  rules: [...loadBalancerRules, ...engineRules, targetsInSequence, inferredTargets],
+  rules: [...loadBalancerRules, ...engineRules, targetsInSequence, inferredTargets, weightsPerReplica],
   clouds: { aws: { plan: loadBalancerOnAws, bill: balancerBill } },
   partition: none('stores no data'),
   container: none('is HAProxy, which src/features/export/compose/haproxy.ts configures'),

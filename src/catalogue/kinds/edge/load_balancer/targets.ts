@@ -50,7 +50,7 @@ export function replicaWeightsOf(view: Balancer, callee: string, replicas: numbe
   return (all.some((weight) => weight > 0) ? all : all.map(() => 1)).slice(first, first + replicas);
 }
 
-function initialReplicasOf(id: string, architecture: Architecture): number {
+export function initialReplicasOf(id: string, architecture: Architecture): number {
   const placed = viewAt(architecture, id, 'placed');
   return placed ? Math.max(1, replicaRange(placed).initial) : 1;
 }
