@@ -55,7 +55,7 @@ export function check({ architecture, findings: inText }: Loaded, options: Check
 function checkDesign(design: Architecture, results: Results | null, options: CheckOptions): Pick<Checked, 'findings' | 'suppressed'> {
   const { findings, suppressed } = checkWithSuppressed(design, results, options.isCancelled);
   const asking = findings.map((finding) => withProcessorQuestion(finding, design, results));
-  return withQuestionFindings({ findings: asking, suppressed }, design, options.questions ?? []);
+  return withQuestionFindings({ findings: asking, suppressed }, design, options.questions ?? [], options.configuration?.severities);
 }
 
 /** The findings of the rules that need no metrics. An editor shows them before the others. */

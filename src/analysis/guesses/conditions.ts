@@ -1,9 +1,10 @@
-// Tests all guesses of a design against the verdicts of one run.
+// Tests the guesses of each connected part of a design against its verdicts in one run.
 import type { DesignGuess } from '../../catalogue/contracts/guesses/guess.js';
-import type { Results } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { verdictWith } from '../../catalogue/contracts/scenarios/verdict.js';
 import type { Architecture } from '../../model/index.js';
 import { solveCandidate } from '../solve.js';
+import { connectedParts, type JudgedDesign } from './connected-parts.js';
 import type { GuessProbe, TestedVerdict } from './probe.js';
 import { isTriedAlone, turnsOf, type SearchEffort } from './search.js';
 import { SolvedVariants, solverCanTest } from './solver-probe.js';
@@ -24,18 +25,33 @@ interface VerdictTest {
   readonly guesses?: readonly DesignGuess[];
 }
 
+/** Replaces the solver for the verdict at an index. */
+export type VerdictTests = (index: number, solverProbe: GuessProbe) => VerdictTest | undefined;
+
 export interface ConditionOptions {
   /** The solver's results without a scenario, when the caller has them. */
   readonly solved?: Results | undefined;
   readonly signal?: { readonly aborted: boolean } | undefined;
-  /** Replaces the solver for the verdict at an index. */
-  readonly probeOf?: ((index: number, solverProbe: GuessProbe) => VerdictTest | undefined) | undefined;
+  /** Gives other tests than the solver's for the verdicts of a connected part. */
+  readonly testsOf?: (part: JudgedDesign) => VerdictTests | undefined;
 }
 
 /** Adds `conditions`, `failsWith`, `turnsWith` and `onDefaults` to the verdicts. Their outcomes stay. */
 export function withConditions(design: Architecture, results: Results, options: ConditionOptions = {}): Results {
   if (results.error !== undefined || results.expectations.every(({ passed }) => passed === null)) return results;
-  const solved = options.solved ?? solveCandidate(design);
+  const expectations = [...results.expectations];
+  for (const part of connectedParts({ design, results, solved: options.solved ?? solveCandidate(design) }))
+    for (const [index, verdict] of testedVerdicts(part, options).entries()) {
+      const position = part.positions[index] ?? null;
+      if (position !== null) expectations[position] = verdict;
+    }
+  return expectations.every((each, index) => each === results.expectations[index]) ? results : { ...results, expectations };
+}
+
+/** The verdicts of a part share one budget. */
+function testedVerdicts(part: JudgedDesign, options: ConditionOptions): ExpectationResult[] {
+  const { design, results, solved } = part;
+  const testOf = options.testsOf?.(part);
   const all = guessesOf(design, solved);
   const variants = new SolvedVariants(design, solved, options.signal);
   const searches = steadilyProbed(design, results).map((steady, index) => {
@@ -44,7 +60,7 @@ export function withConditions(design: Architecture, results: Results, options: 
     // `withOmissions` gives the same values, and may have solved them already.
     const usual: GuessProbe = (settings) =>
       (isSolved && !settings.every(({ guess }) => isTriedAlone(guess)) ? bySolver : steady).probe(settings);
-    const test = options.probeOf?.(index, usual) ?? {
+    const test = testOf?.(index, usual) ?? {
       probe: usual,
       effort: SOLVER_EFFORT,
       guesses: isSolved ? all : all.filter(isTriedAlone),
@@ -58,7 +74,7 @@ export function withConditions(design: Architecture, results: Results, options: 
       turnsOf(tested, guesses, { ...effort, thresholds: Math.min(most, effort.thresholds) });
   const verdicts = searches.map(({ tested, guesses, effort }) => withTurns(tested, turnsOf(tested, guesses, effort)));
   variants.allow(TURNING_SHARE);
-  const expectations = results.expectations.map((judged, index) => {
+  return results.expectations.map((judged, index) => {
     const search = searches[index];
     const verdict = verdicts[index] ?? judged;
     if (!search || results.scenario !== null || verdict.passed === null) return verdict;
@@ -67,5 +83,4 @@ export function withConditions(design: Architecture, results: Results, options: 
       ? verdictWith(verdict, { ...fields, ...(fields.turnsWith && { conditions: verdict.conditions ?? [] }) })
       : verdict;
   });
-  return expectations.every((each, index) => each === results.expectations[index]) ? results : { ...results, expectations };
 }

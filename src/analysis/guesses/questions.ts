@@ -16,7 +16,10 @@ export function questionsOf(design: Architecture, solved: Results, runs: readonl
   return [...groupBy(asking, ({ condition }) => factKey(condition))].flatMap(([key, verdicts]) => {
     const guess = guessesOf(design, solved).find((each) => factKey(each) === key);
     if (!guess) return [];
-    const strictest = verdicts.reduce((most, each) => (demandOf(each.condition) > demandOf(most.condition) ? each : most));
+    const tested = verdicts.filter(({ condition }) => condition.basis !== 'untested');
+    const strictest = (tested.length > 0 ? tested : verdicts).reduce((most, each) =>
+      demandOf(each.condition) > demandOf(most.condition) ? each : most,
+    );
     const { expectation, condition } = strictest;
     return {
       condition,
@@ -27,14 +30,13 @@ export function questionsOf(design: Architecture, solved: Results, runs: readonl
   });
 }
 
-/** A pass needs all of its conditions, and one is enough to turn a failure. A guess that was not tested is no question. */
+/** A pass needs all of its conditions, and one is enough to turn a failure. Only a pass has untested ones. */
 function askingVerdicts(design: Architecture, { scenario, expectations }: RunVerdicts): AskingVerdict[] {
   const written = design.scenarios.find(({ name }) => name === scenario) ?? design;
   return written.expectations.flatMap((expectation, index) => {
     const verdict = expectations[index];
     if (!verdict?.conditions || verdict.passed === null) return [];
-    const tested = verdict.conditions.filter(({ basis }) => basis !== 'untested');
-    return tested.slice(0, verdict.passed ? undefined : 1).map((condition) => ({ scenario, expectation, verdict, condition }));
+    return verdict.conditions.slice(0, verdict.passed ? undefined : 1).map((condition) => ({ scenario, expectation, verdict, condition }));
   });
 }
 

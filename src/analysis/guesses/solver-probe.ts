@@ -1,4 +1,4 @@
-// A probe that solves and judges the whole design. The verdicts of a run share its solutions and its budget.
+// A probe that solves and judges one connected part of a design. Its verdicts in a run share its solutions and its budget.
 import { memoiseByObject } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { saturationOf } from '../../catalogue/contracts/metrics/resource.js';
@@ -9,7 +9,7 @@ import { solveVariant } from '../solve.js';
 import { countsGoodRequests, isFarFromLimit } from './margin.js';
 import { designWith, settingsKey, type GuessProbe, type GuessSetting, type ProbeOutcome, type TestedVerdict } from './probe.js';
 
-/** The solutions of one budget, times the components of the design. */
+/** The solutions of one budget, times the components of the part. */
 const BUDGET = 2000;
 const MIN_SOLUTIONS = 4;
 const MAX_SOLUTIONS = 150;
@@ -133,7 +133,9 @@ function isLeftToRun({ needsSimulation }: ExpectationResult, value: number, expe
 function movedValue(verdict: ExpectationResult, metric: string, before: number | null, after: number): number {
   const shown = numberOfVerdict(verdict);
   if (shown !== null && after === before) return shown;
-  if (shown === null || before === null || shown === before || !Number.isFinite(shown + before)) return after;
+  if (shown === null || before === null || !Number.isFinite(shown + before)) return after;
+  // The verdict comes from the whole design, and `before` from its part.
+  if (Math.abs(shown - before) <= NOISE * Math.abs(shown)) return after;
   if (verdict.unit !== 'ratio') return shown * before === 0 ? Math.max(0, shown + after - before) : (shown * after) / before;
   const bad = (share: number): number => (countsGoodRequests(metric) ? 1 - share : share);
   return bad(after) < bad(before) ? bad((bad(shown) * bad(after)) / bad(before)) : Math.max(0, shown + after - before);

@@ -23,7 +23,7 @@ export function withSimulatedRemarks(design: Architecture, judged: Results, opti
   if (judged.expectations.length === 0) return judged;
   const { solved = steadyStateOf(design), signal } = options;
   const remarked = (results: Results): Results =>
-    withRemarks(design, results, { solved, signal, probeOf: simulatedProbes(design, results, solved, options) });
+    withRemarks(design, results, { solved, signal, testsOf: (part) => simulatedProbes(part, options) });
   if (judged.scenario !== null || judged.error !== undefined) return remarked(judged);
   // A run that only confirms the solver must not move a threshold, or each host would show another one.
   const deciding = judged.expectations.map((verdict, index) => {

@@ -39,3 +39,18 @@ app_server ${server} { time: 200ms }
 flow ${flow} { ${schedule} -> ${server} }`;
   return { statements, own };
 }
+
+/** Teams that share nothing. Each has a cache without a hit ratio. The first `judged` have a limit, which holds with any ratio. */
+export function unrelatedTeams(design: Architecture, count: number, judged: number): Bystander {
+  const teams = Array.from({ length: count }, (_, team) =>
+    ['people', 'api', 'cache', 'db', 'reads'].map((name) => unusedName(design, `team${team}_${name}`)),
+  );
+  const statements = teams.map(
+    ([users, server, cache, store, flow], team) => `users ${users} { rate: 2/s }
+app_server ${server} { replicas: 4  time: 2ms }
+cache ${cache}
+sql_database ${store} { time: 2ms }
+flow ${flow} { ${users} -> ${server} -> ${cache}: read  on miss -> ${store}: read }${team < judged ? `\nexpect p99(${flow}) < 2s` : ''}`,
+  );
+  return { statements: statements.join('\n'), own: teams.flat() };
+}

@@ -1,6 +1,8 @@
 // Adds an unconnected flow or job to a design. It must change no verdict of a scenario, and no other row of the report.
+// Thirty unconnected teams must change no condition.
 import { fillEvents, replicationEvents } from '../../../src/analysis/trials/efforts.js';
 import { compiledOf } from '../../../src/analysis/compile.js';
+import { withConditions } from '../../../src/analysis/guesses/conditions.js';
 import { probeRunner } from '../../../src/api/probe-runner.js';
 import { scorecard, solvedScorecard } from '../../../src/api/scorecard.js';
 import { solve } from '../../../src/api/solve.js';
@@ -11,14 +13,20 @@ import { reportOf } from '../../../src/features/risks/weaknesses/report.js';
 import { searchWeaknesses } from '../../../src/features/risks/weaknesses/search.js';
 import { withSmallest } from '../../../src/features/risks/weaknesses/shrinking.js';
 import { isKind, type Architecture } from '../../../src/model/index.js';
-import { allowsUnrelatedUsers, unrelatedFlow, unrelatedJob, type Bystander } from '../../analysis/equivalence/bystanders.js';
+import {
+  allowsUnrelatedUsers,
+  unrelatedFlow,
+  unrelatedJob,
+  unrelatedTeams,
+  type Bystander,
+} from '../../analysis/equivalence/bystanders.js';
 import type { CaseOutcome, CorpusSuite } from '../case.js';
 import type { CorpusDesign } from '../designs.js';
 import { drawn, lotOf } from './choice.js';
 import { editable, textOf, withStatements, writtenArchitecture } from './edits.js';
 import { generatedCase, NoAnswer } from './outcomes.js';
 import { judgedRuns, limitedVerdicts, runName } from './runs.js';
-import { reportStatements, verdictStatements, type ResultStatement, type ResultStatements } from './statements.js';
+import { conditionStatements, reportStatements, verdictStatements, type ResultStatement, type ResultStatements } from './statements.js';
 
 /** `share` is the ratio of the designs that get the case. */
 const SIMULATED_REPORTS = [
@@ -27,6 +35,8 @@ const SIMULATED_REPORTS = [
 ];
 /** The largest design whose report is simulated, and the events of that report. */
 const REPORTS = { components: 7, eventsPerMinute: 50_000, budget: 30_000_000 };
+/** The teams beside a design, those of them with a limit, and the ratio of the designs that get them. */
+const TEAMS = { count: 30, judged: 3, share: 0.2 };
 /** Two harms differ when one exceeds the other by this factor and these seconds a year. */
 const HARM = { factor: 2, seconds: 60 };
 
@@ -103,6 +113,15 @@ async function compare(
   return [{ ...(await judgeBystander(read(written), read(edited.architecture))), text: textOf(edited) }];
 }
 
+function compareConditions(design: CorpusDesign, written: Architecture): Promise<CaseOutcome[]> {
+  const teams = allowsUnrelatedUsers(solve(written).results) ? unrelatedTeams(written, TEAMS.count, TEAMS.judged) : null;
+  return compare(design, written, teams, (architecture) => {
+    const { results: solved } = solve(architecture);
+    const statements = conditionStatements(withConditions(architecture, solved, { solved }).expectations, written);
+    return () => statements;
+  });
+}
+
 export const BYSTANDER: CorpusSuite = {
   name: 'bystander',
   async casesOf(design, isWhole) {
@@ -120,6 +139,7 @@ export const BYSTANDER: CorpusSuite = {
           isWhole || lotOf(design.name, result) < share ? () => compare(design, written, of(written), read) : 'not chosen',
         ),
       );
+    const hasTeams = isWhole || lotOf(design.name, 'conditions') < TEAMS.share;
     return [
       ...judgedRuns(written)
         .filter((scenario) => scenario !== null)
@@ -137,6 +157,10 @@ export const BYSTANDER: CorpusSuite = {
           if (!isWhole) requireSmallReport(written);
           return rowsOf(await simulatedReport(architecture, seed, searches));
         }),
+      ),
+      generatedCase(
+        { design: design.name, name: 'teams, conditions', group: 'conditions, teams' },
+        written.expectations.length === 0 ? 'no place' : hasTeams ? async () => compareConditions(design, written) : 'not chosen',
       ),
     ];
   },

@@ -33,6 +33,15 @@ export function verdictStatements(verdicts: readonly ExpectationResult[]): Resul
   return { subjects: [...all.keys()], about: (subject) => all.get(subject) ?? { state: 'is absent' } };
 }
 
+/** The conditions of those verdicts that a design has without the bystander, with their thresholds. */
+export function conditionStatements(verdicts: readonly ExpectationResult[], { expectations }: Architecture): ResultStatements {
+  const stateOf = ({ conditions = [] }: ExpectationResult): string =>
+    `rests on [${conditions.map(({ text, basis }) => (basis ? `${text} (${basis})` : text)).join('; ')}]`;
+  const written = verdicts.filter(({ subject, text }) => subject !== null && expectations.some((each) => each.text === text));
+  const all = new Map(written.map((each) => [each.text, { state: stateOf(each) }]));
+  return { subjects: [...all.keys()], about: (subject) => all.get(subject) ?? { state: 'is absent' } };
+}
+
 /** The id of a finding ends with its position among all findings. */
 function rowSubject({ id, component }: RankedRisk): string {
   return id.startsWith('finding/') ? `${id.slice(0, id.lastIndexOf('/'))} ${component ?? ''}`.trim() : id;

@@ -28,6 +28,25 @@ async function checked(...args: Parameters<typeof project>) {
   return { exit, findings, asked: findings.filter(({ code }) => code === CODE) };
 }
 
+describe('an untested guess', () => {
+  /** The shared server connects 30 teams, whose guesses need more than one budget. */
+  const UNTESTED = `app_server login { replicas: 20  time: 1ms }\n${Array.from(
+    { length: 30 },
+    (_, team) => `users u${team} { rate: 200/s }  cache c${team}  sql_database db${team} { time: 20ms  concurrency: 2 }
+      flow f${team} { u${team} -> login -> c${team}: read  on miss -> db${team}: read }  expect utilisation(db${team}) < 60%\n`,
+  ).join('')}`;
+  const untestedIn = ({ asked }: Awaited<ReturnType<typeof checked>>): unknown[] =>
+    asked.flatMap(({ message, severity }) => (message.includes('holds, but the guess for this fact was not tested') ? severity : []));
+
+  test('fails the gate for questions, and is no finding below an error', async () => {
+    const gated = await checked(UNTESTED);
+    expect([gated.exit, untestedIn(gated)]).toEqual([1, expect.arrayContaining(['error'])]);
+    const asking = gated.asked.flatMap(({ range, related }) => [range, ...related.map((each) => each.range)]);
+    expect(new Set(asking.map(({ start }) => start.line)).size).toBe(30);
+    expect(untestedIn(await checked(UNTESTED, { [CODE]: 'warning' }))).toEqual([]);
+  });
+});
+
 describe('a verdict with a condition', () => {
   test.each<Record<string, string>>([{}, { 'expectation/*': 'error' }, { [CODE]: 'off' }])('is no finding with %o', async (severity) => {
     expect(await checked(UNTIMED, severity)).toMatchObject({ exit: 0, asked: [] });

@@ -1,9 +1,10 @@
 // Gives the search for conditions its probes for scenarios, and for the verdicts that the solver does not describe.
 import type { DesignGuess } from '../../../catalogue/contracts/guesses/guess.js';
 import type { Results } from '../../../catalogue/contracts/metrics/results.js';
-import type { Architecture, Scenario } from '../../../model/index.js';
+import type { Scenario } from '../../../model/index.js';
 import { wantsSimulation } from '../../verdict/wanted.js';
-import type { ConditionOptions } from '../conditions.js';
+import type { VerdictTests } from '../conditions.js';
+import type { JudgedDesign } from '../connected-parts.js';
 import { unroutedServersOf } from '../omitted/random-routing.js';
 import { factKey, type GuessProbe, type GuessSetting, type TestedVerdict } from '../probe.js';
 import { isTriedAlone, turnsOf, type SearchEffort } from '../search.js';
@@ -20,12 +21,7 @@ const RUN_EFFORT: SearchEffort = { thresholds: 3, precision: 1.1, joint: false }
 const DISAGREEMENT = 2;
 
 /** Simulates the variants that the verdicts of a run need. The returned probes answer from those runs. */
-export function simulatedProbes(
-  design: Architecture,
-  results: Results,
-  solved: Results,
-  options: VariantOptions,
-): ConditionOptions['probeOf'] {
+export function simulatedProbes({ design, results, solved }: JudgedDesign, options: VariantOptions): VerdictTests | undefined {
   const scenario = design.scenarios.find(({ name }) => name === results.scenario) ?? null;
   const verdicts = steadilyProbed(design, results)
     .map((steady, index) => ({ steady, index }))

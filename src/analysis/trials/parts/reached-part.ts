@@ -1,9 +1,10 @@
 // The part of a large design that the faults of a scenario can reach. The rest runs as it does without a fault.
 import { memoiseByObject } from '../../../base/index.js';
-import { systemAt, type Architecture, type Expectation, type Scenario } from '../../../model/index.js';
+import type { Architecture, Scenario } from '../../../model/index.js';
 import { compile, compiledOf, type Compiled } from '../../compile.js';
 import { experimentOf } from '../../scenarios/experiment.js';
-import { flowKey, independentGroups, type IndependentGroups } from './groups.js';
+import { independentGroups } from './groups.js';
+import { flowKey, subjectKeys, type Groups } from './links.js';
 import { controllersOf, equivalenceOf, stateUsedBy, type StateKey } from './references.js';
 import { subDesign } from './sub-design.js';
 
@@ -17,7 +18,7 @@ export interface ReachedPart {
 const LEAST_SAVED = 12;
 
 interface Division {
-  readonly groups: IndependentGroups;
+  readonly groups: Groups;
   /** By the numbers of its groups. Null for a part that cannot stand for the design. */
   readonly parts: Map<string, Compiled | null>;
 }
@@ -56,14 +57,6 @@ export function reachedPart(design: Architecture, scenario: Scenario, needed: ()
   if (!part || !equivalenceOf(compiled.network, part.network)(effects, effectsIn(part, scenario))) return whole;
   const expectations = scenario.expectations.filter((_, index) => [...(subjects[index] ?? [])].every((group) => reached.has(group)));
   return { design: part.design, scenario: { ...scenario, expectations } };
-}
-
-/** The flow or the components that an expectation is about. */
-export function subjectKeys({ subject, subjectKind }: Expectation, design: Architecture): readonly StateKey[] {
-  if (subject === null) return design.components.map(({ id }) => id);
-  if (subjectKind === 'flow') return [flowKey(subject)];
-  const system = systemAt(design, subject);
-  return system ? [...system.members, ...system.services] : [subject];
 }
 
 function effectsIn(compiled: Compiled, scenario: Scenario): object {

@@ -3,9 +3,8 @@ import { memoiseByObject } from '../../../base/index.js';
 import { resourcesOf, saturationOf } from '../../capacity/index.js';
 import { dailyPeakOf } from '../../solve.js';
 import { appliesToFaults, type Baseline } from '../trial.js';
-import { flowKey } from './groups.js';
+import { flowKey, subjectKeys } from './links.js';
 import { isSteadySource } from './passages.js';
-import { subjectKeys } from './reached-part.js';
 import type { StateKey } from './references.js';
 
 /** The solved saturation and ratio of errors from which only a run shows that a flow is served. Our estimate. */

@@ -5,6 +5,7 @@ import type { Architecture, Finding } from '../../../model/index.js';
 import { isFailedExpectation } from '../expectations.js';
 import { isOverload } from '../overload-codes.js';
 import { overloadedResourceOf } from '../repeated-causes.js';
+import type { Severities } from '../severities.js';
 import { suppress, type SuppressedFinding } from '../suppressions.js';
 import { asking } from './asking.js';
 import { omissionFindings } from './released-codes.js';
@@ -23,8 +24,16 @@ interface Findings {
   readonly suppressed: readonly SuppressedFinding[];
 }
 
-/** Adds the questions to the findings of the rules. `arch-ignore` comments apply to them, and severities are yet to be applied. */
-export function withQuestionFindings(checked: Findings, design: Architecture, questions: readonly DesignQuestion[]): Findings {
+/**
+ * Adds the questions to the findings of the rules. `arch-ignore` comments apply to them, and `severities` are yet to be applied. An untested
+ * guess is asked only where questions are errors, so that such a gate does not pass when a budget ends.
+ */
+export function withQuestionFindings(
+  checked: Findings,
+  design: Architecture,
+  questions: readonly DesignQuestion[],
+  severities: Severities = {},
+): Findings {
   let { findings, suppressed } = checked;
   const ignoring = (finding: Finding): readonly SuppressedFinding[] => suppress([finding], design, []).suppressed;
   const add = (finding: Finding): void => {
@@ -35,7 +44,8 @@ export function withQuestionFindings(checked: Findings, design: Architecture, qu
   const isKnown = ({ code, source }: Finding): boolean =>
     [...findings, ...suppressed.map(({ finding }) => finding)].some((each) => each.code === code && isDeepEqual(each.source, source));
   for (const question of questions) {
-    const { condition, verdicts, answers } = question;
+    const { condition, answers } = question;
+    const verdicts = question.verdicts.filter((each) => each.condition.basis !== 'untested' || severities[conditionRule.code] === 'error');
     if (question.isOmission) {
       const released = verdicts.flatMap(({ expectation, verdict }) => omissionFindings(design, expectation, verdict));
       released.filter((each) => !isKnown(each)).forEach(add);
@@ -78,5 +88,6 @@ function conditionFinding({ condition, answers }: DesignQuestion, first: AskingV
 
 function statementOf({ scenario, expectation, verdict, condition }: AskingVerdict): string {
   const place = scenario === null ? '' : ` in ${scenario}`;
+  if (condition.basis === 'untested') return `${expectation.text} holds${place}, but the guess for this fact was not tested`;
   return `${expectation.text} ${verdict.passed ? `holds${place} if` : `fails${place} unless`} ${condition.text}`;
 }

@@ -8,7 +8,7 @@ export const conditionRule: Rule = wholeRule(
     severity: 'info',
     solved: true,
     title: 'A verdict rests on a fact that the design does not state',
-    doc: 'The results use a guess, such as a hit ratio or unlimited threads, and a realistic value turns the verdict. Look the fact up, and write it. The quick fixes are possible answers; `--fix` and `--fix-all` apply none. The editor always asks. `spandrel check`, `diff` and `ci` ask only when `.archrc.json` gives this code a severity, and then also simulate the scenarios. The verdict keeps its result.',
+    doc: 'The results use a guess, such as a hit ratio or unlimited threads, and a realistic value turns the verdict. Look the fact up, and write it. The quick fixes are possible answers; `--fix` and `--fix-all` apply none. The editor always asks. `spandrel check`, `diff` and `ci` ask only when `.archrc.json` gives this code a severity, and then also simulate the scenarios. As an error, the rule also asks for a guess that may turn a pass and was not tested. The verdict keeps its result.',
     sources: [{ text: 'Expectations: answers', url: 'reference/expectations.md#answers' }],
     fixable: true,
     safe: false,
