@@ -31,7 +31,7 @@ export interface JudgedDesign {
   readonly solved: Results;
 }
 
-export interface ConnectedPart extends JudgedDesign {
+interface ConnectedPart extends JudgedDesign {
   /** The position of each of its verdicts in the whole run. Null for a verdict of another part. */
   readonly positions: readonly (number | null)[];
 }
@@ -139,7 +139,8 @@ function restOf(whole: JudgedDesign, positions: readonly number[]): ConnectedPar
 }
 
 /** True when two solutions agree in the metric of an expectation, and in the traffic of its subject. */
-function agreeIn({ period: _, ...expectation }: Expectation, one: Results, other: Results): boolean {
+function agreeIn(written: Expectation, one: Results, other: Results): boolean {
+  const { period: _, ...expectation } = written;
   return [expectation.metric, 'mean', 'throughput'].every((metric) => {
     const [first = null, second = null] = [one, other].map((results) => metricOf({ ...expectation, metric }, results)?.value);
     return first === null || second === null ? first === second : Math.abs(first - second) <= AGREEMENT * Math.abs(first);

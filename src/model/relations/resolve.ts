@@ -6,7 +6,7 @@ import { keepsCall, type AbsentComponents } from './absent.js';
 import { allCallsIn, alternativeCall, needsBackend, plainCall, writtenCallsOf, type WrittenCalls } from './implied-calls.js';
 import { callsOfTargets, choosesTarget, directCallsIn, routedTargetsOf, type NamedTarget } from './targets.js';
 
-export interface ResolvedRelations {
+interface ResolvedRelations {
   readonly design: Architecture;
   /** The flows that would get too many calls. They stay as they are written. */
   readonly oversized: readonly Flow[];

@@ -33,7 +33,7 @@ describe('a cutover', () => {
         .filter((line) => /\bDB_[A-Z]+/.test(line))
         .map((line) => line.replaceAll(server, 'server'));
     const green = await linesOf('only_green', 'green');
-    expect(green.join('\n')).toMatch(/DB_(HOST|URL)[^]*DB_PASSWORD/);
+    expect(green.join('\n')).toMatch(/DB_(HOST|URL).*DB_PASSWORD/s);
     expect(green).toEqual(await linesOf('only_blue', 'blue'));
   });
 });
