@@ -25,6 +25,13 @@ import { declinedRun } from './verdict/declined-run.js';
 import { wantsRecords } from './records/wanted.js';
 import { withOmissions } from './guesses/omissions.js';
 import { plainResults, type ResultSelection } from '../catalogue/contracts/metrics/selection.js';
+import { OVER_BUDGET } from '../base/budget.js';
+import { extended } from './scenarios/extension.js';
+import { fullRunSize } from './verdict/run-size.js';
+import { CANCELLED, VERDICT_EVENTS } from './verdict/runs.js';
+
+/** The multiple of the events of a large run up to which a longer one simulates every request. */
+const FULL_EXTENSION = 6;
 
 export interface SimulationSettings {
   /** The name of a scenario. Null simulates the design without one. */
@@ -82,7 +89,7 @@ export function simulateArchitecture(
     ...(onProgress ? { onProgress: withFlowNames(run.compiled, onProgress) } : {}),
     ...(signal ? { signal } : {}),
   };
-  return resultsOfRun(run, simulate(run.compiled.network, run.experiment, options), settings, signal, onProgress);
+  return resultsOfRun(run, simulate(run.compiled.network, run.experiment, options), settings, { signal, onProgress });
 }
 
 /**
@@ -105,16 +112,57 @@ export async function simulateArchitectureShared(
     threads,
     helpers,
   );
-  return resultsOfRun(run, measured, settings, undefined, onProgress);
+  return resultsOfRun(run, measured, settings, { onProgress });
 }
 
-/** The results of a finished simulation, with the causes of its failures. One that the simulator has declined takes shortcuts. */
-export function resultsOfRun(
-  run: NonNullable<ReturnType<typeof prepareRun>>,
+interface RunHost {
+  readonly signal?: { readonly aborted: boolean } | undefined;
+  readonly onProgress?: OnProgress | undefined;
+  /** The events that longer runs may take. Without a limit, a large one takes shortcuts. */
+  readonly events?: number;
+}
+
+/** The results of a finished simulation, with the causes of its failures. A scenario that has ended too early for a verdict goes on. */
+export function resultsOfRun(run: PreparedRun, measurements: Measurements, settings: SimulationSettings, host: RunHost = {}): Results {
+  const { explains = true, impacts = false, select } = settings;
+  const { signal } = host;
+  const usual = judgedRun(run, measurements, settings, host);
+  const selected = (all: Results): Results => (select ? plainResults(all, select) : all);
+  if (impacts) return selected(withFields(usual, { impacts: () => impactsIn(run, measurements, usual) }));
+  const results = run.hasAskedDuration ? usual : extendedRun(run, usual, settings, host);
+  if (!explains) return selected(results);
+  return selected(
+    withOmissions(run.compiled.design, withTestedCauses({ ...run, options: { ...run.options, ...(signal && { signal }) } }, results)),
+  );
+}
+
+/** The longer runs stay in the caller's thread, so that threads and shards give the same results. */
+function extendedRun(run: PreparedRun, usual: Results, settings: SimulationSettings, { signal, onProgress, events }: RunHost): Results {
+  const { onPartial: _, ...asked } = run.options;
+  const watched = { ...(signal && { signal }), ...(onProgress && { onProgress: (): void => onProgress(1, () => []) }) };
+  const most = Math.max(VERDICT_EVENTS, FULL_EXTENSION * (usual.run?.events ?? 0));
+  let left = events ?? Infinity;
+  const results = extended(run, usual, (longer) => {
+    const next = { ...run, ...longer, options: { ...asked, duration: longer.duration } };
+    const size = fullRunSize(next).events;
+    if (size > left) return null;
+    if (size > most) {
+      const host = { seed: settings.seed, signal, onProgress: watched.onProgress };
+      return events === undefined ? declinedRun({ ...next, asked: next.options }, { ...usual, error: OVER_BUDGET }, host) : null;
+    }
+    const measured = simulate(next.compiled.network, next.experiment, { ...next.options, ...watched });
+    left -= measured.run?.events ?? 0;
+    return judgedRun(next, measured, settings, { signal });
+  });
+  return signal?.aborted === true && results.error === undefined ? { ...results, error: CANCELLED } : results;
+}
+
+/** A simulation that the simulator has declined takes shortcuts. */
+function judgedRun(
+  run: PreparedRun,
   measurements: Measurements,
-  { seed, explains = true, impacts = false, select }: SimulationSettings,
-  signal?: { readonly aborted: boolean },
-  onProgress?: OnProgress,
+  { seed, explains = true, select }: SimulationSettings,
+  { signal, onProgress }: RunHost,
 ): Results {
   const { compiled, experiment, options } = run;
   const own = select
@@ -125,13 +173,7 @@ export function resultsOfRun(
     networkProblem(compiled.network, experiment) === null &&
     own.error === planOf(compiled.network, experiment, options);
   const subject = { ...run, duration: options.duration ?? null, asked: options };
-  const results = isDeclined ? declinedRun(subject, own, { seed, signal, onProgress: (ratio) => onProgress?.(ratio, () => []) }) : own;
-  const selected = (all: Results): Results => (select ? plainResults(all, select) : all);
-  if (impacts) return selected(withFields(results, { impacts: () => impactsIn(run, measurements, results) }));
-  if (!explains) return selected(results);
-  return selected(
-    withOmissions(compiled.design, withTestedCauses({ ...run, options: { ...run.options, ...(signal && { signal }) } }, results)),
-  );
+  return isDeclined ? declinedRun(subject, own, { seed, signal, onProgress: (ratio) => onProgress?.(ratio, () => []) }) : own;
 }
 
 export function simulateArchitectureShare(architecture: Architecture, settings: SimulationSettings, share: Share): Part {
@@ -141,12 +183,22 @@ export function simulateArchitectureShare(architecture: Architecture, settings: 
 
 export type { Part as SimulationPart, Share as SimulationShare } from '../queueing/simulator/index.js';
 
+interface PreparedRun {
+  readonly compiled: Compiled;
+  readonly scenario: Scenario | null;
+  readonly experiment: Experiment;
+  readonly notes: readonly string[];
+  readonly options: SimulationOptions;
+  /** True when the settings state a duration. */
+  readonly hasAskedDuration: boolean;
+}
+
 /** Compiles the design and translates the scenario. Null when there is no such scenario. */
 export function prepareRun(
   architecture: Architecture,
   settings: SimulationSettings,
   sites: CallStep[] | undefined = settings.playback === true ? [] : undefined,
-): { compiled: Compiled; scenario: Scenario | null; experiment: Experiment; notes: readonly string[]; options: SimulationOptions } | null {
+): PreparedRun | null {
   const scenario = architecture.scenarios.find(({ name }) => name === settings.scenario) ?? null;
   const plain = compile(
     designInScenario(architecture, scenario),
@@ -164,7 +216,7 @@ export function prepareRun(
     ...(settings.warmup === undefined ? {} : { warmup: settings.warmup }),
     ...(settings.now ? { now: settings.now } : {}),
   };
-  return { compiled, scenario, experiment, notes, options };
+  return { compiled, scenario, experiment, notes, options, hasAskedDuration: typeof settings.duration === 'number' };
 }
 
 const NOTHING_MEASURED: Measurements = {

@@ -36,7 +36,7 @@ export function runWithin(run: PreparedRun, settings: SimulationSettings, events
     simulation.abandon();
     return withoutResult(run);
   }
-  return resultsOfRun(run, simulation.measurements(0), settings);
+  return resultsOfRun(run, simulation.measurements(0), settings, { events: events - simulation.eventCount });
 }
 
 /** Results in which nothing is known. Without a `reason`, the budget has left out the run. */

@@ -22,6 +22,8 @@ import { causeOf, hasChangingLoad, isWait, needsWindow, observer, withCause } fr
 import { measure, withFaults, type Rerun } from './rerun.js';
 import { harmTo, worstWindow, type Span } from '../diagnosis/window.js';
 import { figureFields } from '../metrics/figures.js';
+import { longerScenario } from '../scenarios/extension.js';
+import { isReactionTime } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** Events that the runs without a fault may take, and again those of the windows. A larger simulation allows them as many as it took. */
 const EVENTS = 20_000_000;
@@ -35,6 +37,14 @@ const EARLIER = 0.2;
 /** Adds the causes that need further runs. Nothing is simulated without a failing expectation, or for a steady state. */
 export function withTestedCauses(run: Rerun, results: Results): Results {
   if (results.error !== undefined || !results.expectations.some(needsTests)) return results;
+  if (!run.scenario || results.run?.extendedFrom === undefined) return withCausesIn(run, results, () => true);
+  // Each cause comes from a run as long as that of its verdict.
+  const longer = longerScenario(run.scenario, run.compiled, results.run.simulatedSeconds);
+  const others = withCausesIn(run, results, (each) => !isReactionTime(each));
+  return withCausesIn({ ...run, ...longer, options: { ...run.options, duration: longer.duration } }, others, isReactionTime);
+}
+
+function withCausesIn(run: Rerun, results: Results, isJudged: (expectation: Expectation) => boolean): Results {
   const { compiled, scenario, experiment } = run;
   const { shortcut, events = 0, replications = 1 } = results.run ?? {};
   const options = { ...run.options, ...(shortcut && { shortcut }) };
@@ -43,6 +53,7 @@ export function withTestedCauses(run: Rerun, results: Results): Results {
   const tests = new CauseTests({ ...run, options }, shortcut ? { ...plan, events: events / replications } : plan, results);
   const expectations = results.expectations.map((result, index) => {
     const expectation = (scenario ?? compiled.architecture).expectations[index];
+    if (expectation && !isJudged(expectation)) return result;
     const isWanted = expectation && needsTests(result) && needsWindow(expectation, compiled.network, experiment, plan.atDailyPeak);
     const cause = isWanted ? tests.causeOf(expectation, index, result) : undefined;
     // Blame is news only when it chooses among several faults.

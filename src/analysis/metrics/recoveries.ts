@@ -11,6 +11,7 @@ import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
+import type { FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -21,7 +22,7 @@ export function outagesIn(
   measurements: Measurements,
   scenario: Scenario,
   experiment: Experiment,
-): Record<string, readonly Period[]> {
+): Record<string, readonly FlowOutage[]> {
   const { architecture, network } = compiled;
   const faults = scenario.events.map(({ at }) => at).filter((at) => at < (measurements.run?.simulatedSeconds ?? 0));
   // Consumers that return stop their group again. After a recovery, that is a second outage.
@@ -32,7 +33,7 @@ export function outagesIn(
     experiment.disruptions.length === 0 &&
     faults.length > 0 &&
     scenario.events.every((each) => typeof disruptionsOf(each, compiled) !== 'string');
-  const outages = table<readonly Period[]>();
+  const outages = table<readonly FlowOutage[]>();
   for (const [index, { name }] of architecture.flows.entries()) {
     const lags = sendsNothing(index, compiled, measurements) ? [] : consumers[index];
     const course = faults.length > 0 ? courseOf(index, compiled, measurements, experiment) : null;
@@ -74,8 +75,14 @@ export function withRecoveries(
   return withFields(results, {
     flows: () => withEntries(results.flows, withRecovery),
     components: () => (losesRegion(scenario, compiled.design) ? withUncopiedWrites(results, compiled) : results.components),
-    outages: () => (Object.keys(outages()).length > 0 ? outages() : undefined),
+    outages: () => (Object.keys(outages()).length > 0 ? periodsOf(outages()) : undefined),
   });
+}
+
+function periodsOf(outages: Record<string, readonly FlowOutage[]>): Record<string, readonly Period[]> {
+  const periods = table<readonly Period[]>();
+  for (const [flow, own] of Object.entries(outages)) periods[flow] = own.map(({ from, until }) => ({ from, until }));
+  return periods;
 }
 
 /** The run with the backlogs of each replication of the fluid model. Their mean has the outage of the slowest one. */

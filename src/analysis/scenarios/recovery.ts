@@ -4,15 +4,18 @@ import { unknown } from '../../catalogue/contracts/metrics/estimate.js';
 import { errorTest, SIGMAS, sum, type Course } from '../../catalogue/contracts/scenarios/error-test.js';
 import type { Estimate } from '../../queueing/network/index.js';
 import { lagTest, SLOWER, type LagCourse } from './consumer-lag.js';
+import { unfinishedTime, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** A flow has recovered when it works for these seconds, or for this ratio of a short run, and answers this number of requests. */
 const CALM = { seconds: 10, ratio: 0.1, answers: 10 };
+/** Seconds for which a run waits for the requests of a rare flow. */
+const LONGEST_CALM = 600;
 
 /**
  * The outages after faults that start at some times. Faults that start before the flow has recovered belong to one outage. `until` is null
  * when the run ends first. `patience` is the Apdex threshold in seconds. The flow is also down while one of its `consumers` is behind.
  */
-export function outagesOf(course: Course, faults: readonly number[], patience: number, consumers: readonly LagCourse[] = []): Period[] {
+export function outagesOf(course: Course, faults: readonly number[], patience: number, consumers: readonly LagCourse[] = []): FlowOutage[] {
   const { step, answers } = course;
   // A scaled system has the noise of a part of a replication.
   const replications = course.replications / (course.scale ?? 1);
@@ -45,7 +48,7 @@ export function outagesOf(course: Course, faults: readonly number[], patience: n
     outages.push({ from: open.from, until: open.end * step });
     open = null;
   }
-  return open ? [...outages, { from: open.from, until: null }] : outages;
+  return open ? [...outages, { from: open.from, until: null, downUntil: open.end * step }] : outages;
 }
 
 /** Seconds for which a flow must work at the end of a run of some seconds. */
@@ -53,12 +56,20 @@ export function calmSeconds(run: number): number {
   return Math.min(CALM.seconds, CALM.ratio * run);
 }
 
+/** Seconds after the end of an outage that show the recovery of a flow with some requests per second, in a run of any length. */
+export function secondsToConfirm(rate: number): number {
+  return rate > 0 ? Math.max(CALM.seconds, Math.min(LONGEST_CALM, CALM.answers / rate)) : CALM.seconds;
+}
+
 /** The length of the longest outage. `outages` is undefined when the run has no fault. */
-export function recoveryTime(outages: readonly Period[] | undefined): Estimate {
+export function recoveryTime(outages: readonly FlowOutage[] | undefined): Estimate {
   if (!outages) return unknown('no fault has an effect during the run');
   const value = Math.max(0, ...outages.map(({ from, until }) => (until ?? Infinity) - from));
   const method = value === Infinity ? 'it does not recover before the end of the run' : 'mean timeline of the replications';
-  return { value, ci: null, accuracy: 'simulated', method };
+  const time: Estimate = { value, ci: null, accuracy: 'simulated', method };
+  const open = outages.find(({ until }) => until === null);
+  if (!open) return time;
+  return unfinishedTime(time, open.from, Math.max(...outages.map(({ from, until, downUntil = from }) => (until ?? downUntil) - from)));
 }
 
 /** By step, true when the p99 is far above its highest value before the first fault. */

@@ -6,10 +6,13 @@ import type { CallStep } from '../../model/index.js';
 import { startedRuns, type Estimate, type Experiment, type FaultRun, type Measurements } from '../../queueing/network/index.js';
 import { jobsOfCalls } from './queues.js';
 import type { SolvedRun } from './solved-run.js';
+import { unfinishedTime } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 interface Span {
   readonly seconds: number;
   readonly isComplete: boolean;
+  /** True when the scenario ends first. A run that is stopped stays incomplete in a longer one. */
+  readonly isCut: boolean;
 }
 
 export function measuredMakespan(run: SolvedRun, { timeline, faultRuns = [] }: Measurements, { disruptions }: Experiment): Estimate {
@@ -18,6 +21,7 @@ export function measuredMakespan(run: SolvedRun, { timeline, faultRuns = [] }: M
   const starts = startedRuns(disruptions).filter((each) => each.source === source);
   if (starts.length === 0 || !timeline || faultRuns.length === 0) return unknown(`the scenario starts no run; add \`at 1m: run ${id}\``);
   const { step } = timeline;
+  const end = (timeline.flows[0]?.throughput.length ?? 0) * step;
   const calls = compiled.design.flows.flatMap(({ origin, steps }) => (origin === id ? [...callsOf(steps)] : []));
   // Without a timeout, the answer of a request shows that its awaited jobs are done.
   const givesUp = calls.some(({ options }) => options.timeout !== undefined);
@@ -42,16 +46,20 @@ export function measuredMakespan(run: SolvedRun, { timeline, faultRuns = [] }: M
     }
     const done = Math.max(answered, ...published.values());
     const isStopped = stopsAfter !== null && answered > at + stopsAfter;
-    const seen = isStopped ? stopsAfter : Math.min(done, (timeline.flows[0]?.throughput.length ?? 0) * step) - at;
-    return { seconds: Math.max(0, seen), isComplete: !isStopped && done < Infinity };
+    const seen = isStopped ? stopsAfter : Math.min(done, end) - at;
+    return { seconds: Math.max(0, seen), isComplete: !isStopped && done < Infinity, isCut: done === Infinity && (!isStopped || at + stopsAfter > end) };
   };
   // The mean of the ages would fall as soon as the first replication is done.
   const spans = starts.map((start): Span => {
     const all = faultRuns.map((each) => spanIn(each, start));
-    return { seconds: sumBy(all, (each) => each.seconds) / all.length, isComplete: all.every((each) => each.isComplete) };
+    return { seconds: sumBy(all, (each) => each.seconds) / all.length, isComplete: all.every((each) => each.isComplete), isCut: all.some((each) => each.isCut) };
   });
   const seconds = Math.max(...spans.map((each) => each.seconds));
-  if (spans.some(({ isComplete }) => !isComplete)) return { ...unknown('the run is not complete within the scenario'), atLeast: seconds };
+  if (spans.some(({ isComplete }) => !isComplete)) {
+    const time = { ...unknown('the run is not complete within the scenario'), atLeast: seconds };
+    const cut = starts.find((_, index) => spans[index]?.isCut);
+    return cut ? unfinishedTime(time, cut.at, seconds) : time;
+  }
   const detached = calls.find(({ from, to, mode }) => mode === 'async' && logOf(from) < 0 && logOf(to) < 0);
   if (detached) return { ...unknown(`the end of the asynchronous calls of ${detached.to} is not measured`), atLeast: seconds };
   const method = 'from its start until its requests and their messages are done';

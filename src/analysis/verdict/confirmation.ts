@@ -44,7 +44,7 @@ export function confirmedBy(question: Question, run: Run, shorter: Run | null): 
   const { expectation, index, solved } = question;
   const own = run.results.expectations[index];
   if (!own) return null;
-  if (own.assumed || own.lacksFault) return { result: own, gap: null, isOpen: false };
+  if (own.assumed || own.lacksFault || own.caveats?.includes('run-length')) return { result: own, gap: null, isOpen: false };
   // A run with a changing load takes its cost from the solver.
   if (own.engine === 'solver') return { result: solved ?? own, gap: null, isOpen: false };
   if (solved && onlyRepeats(own, solved)) return { result: solved, gap: null, isOpen: false };

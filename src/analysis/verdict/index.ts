@@ -23,6 +23,8 @@ import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 import { withReplacedMetrics } from '../../catalogue/contracts/metrics/places.js';
 import { overrulingMetrics } from './overruled-metrics.js';
+import { extensionOf } from '../scenarios/extension.js';
+import { isReactionTime } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 export { OVER_BUDGET, VERDICT_EVENTS };
 
@@ -125,7 +127,19 @@ function ofDesign(architecture: Architecture, options: VerdictOptions & Pick<Sub
 
 function* ofScenario(subject: Subject, scenario: Scenario, budget: Budget): Generator<number, Results> {
   const questions = simulatedQuestions(scenario.expectations);
-  const answers = yield* answersInSteps(runsOf(subject, budget), questions, budget);
+  const extension = extensionOf(scenario, subject.compiled, yield* answered(subject, questions, budget));
+  const ofRecovery = questions.map((each) => ({ ...each, isWanted: isReactionTime(each.expectation) }));
+  let step = extension.next();
+  while (!step.done) {
+    yield budget.spent;
+    step = extension.next(yield* answered({ ...subject, ...step.value }, ofRecovery, budget));
+  }
+  return step.value;
+}
+
+function* answered(subject: Subject, questions: readonly Question[], budget: Budget): Generator<number, Results> {
+  const wanted = questions.filter(({ isWanted }) => isWanted);
+  const answers = yield* answersInSteps(runsOf(subject, budget), wanted, budget);
   return withAnswers(measuredIn(subject, answers, budget), questions, answers, budget);
 }
 

@@ -19,6 +19,7 @@ import { caveatChecksOf } from './run-caveats.js';
 import type { LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 import { verdictWith } from '../../catalogue/contracts/scenarios/verdict.js';
 import { judge } from './judge.js';
+import { outageOf } from './outage-seconds.js';
 
 /** Judges the expectations of a run. A pass gets its remarks, and a failure its cause. */
 export function verdictsOfRun(measured: MeasuredRun): Results['expectations'] {
@@ -30,8 +31,9 @@ export function verdictsOfRun(measured: MeasuredRun): Results['expectations'] {
   const checks = caveatChecksOf(measured, steadyState);
   const verdicts = (scenario ?? architecture).expectations.map((expectation): ExpectationResult => {
     const estimate = estimateIn(measured, expectation, steadyState);
+    const outage = outageOf(estimate, expectation, measured);
     const verdict = judge(
-      estimate,
+      outage ? { ...estimate, outage } : estimate,
       checks.flatMap((check) => check(estimate, expectation) ?? []),
     );
     if (verdict.passed) return verdictWith(verdict, remarksOnPass(measured, estimate, expectation));

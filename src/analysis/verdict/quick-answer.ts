@@ -4,8 +4,11 @@ import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Rerun } from '../causes/rerun.js';
 import { answersInSteps, simulatedQuestions, verdictIn } from './answers.js';
 import { FLUID_EVENTS } from './fluid.js';
-import type { RunSize } from './run-size.js';
+import { fullRunSize, type RunSize } from './run-size.js';
 import { quickRuns, VERDICT_EVENTS, type Budget, type Subject } from './runs.js';
+import { extended } from '../scenarios/extension.js';
+
+type AskedRun = Rerun & Pick<Subject, 'notes'> & { readonly hasAskedDuration?: boolean };
 
 interface Listener {
   /** The ratio approaches 1, because the number of runs is not known in advance. */
@@ -18,7 +21,16 @@ interface Listener {
  * Returns the results of the quickest valid method, without the causes that need further runs. A verdict that the method does not decide is
  * open. Returns null when the full run is quick itself, or when no other method is valid.
  */
-export function quickAnswer(run: Rerun & Pick<Subject, 'notes'>, full: RunSize, { onProgress, onPreview }: Listener): Results | null {
+export function quickAnswer(run: AskedRun, full: RunSize, listener: Listener): Results | null {
+  const usual = answerOfRun(run, full, listener);
+  if (!usual || run.hasAskedDuration) return usual;
+  return extended(run, usual, (longer) => {
+    const next = { ...run, ...longer, options: { ...run.options, duration: longer.duration } };
+    return answerOfRun(next, fullRunSize(next), { onProgress: listener.onProgress });
+  });
+}
+
+function answerOfRun(run: AskedRun, full: RunSize, { onProgress, onPreview }: Listener): Results | null {
   const { compiled, scenario, options } = run;
   let hasPreview = false;
   const onFirstReplication = (compute: () => Results): void => {

@@ -47,6 +47,7 @@ const FORMS: Readonly<Record<CaveatType, Form>> = {
   unbalanced: { reason: 'only' },
   'typical-failures': { reason: 'last' },
   'omitted-fault': { reason: 'first', clears: ANY_RUN, marks: { lacksFault: true } },
+  'run-length': { reason: 'only', clears: ['unbounded', 'withinInterval'] },
   assumption: { reason: 'only', clears: ANY_RUN },
   'changing-load': { reason: 'only', clears: SOLVER_ERROR, marks: { uncertain: true, needsSimulation: true } },
   'separate-peaks': { reason: 'only', clears: SOLVER_ERROR },

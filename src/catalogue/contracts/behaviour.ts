@@ -28,6 +28,7 @@ import type { BackgroundLoad } from './metrics/background-load.js';
 import type { TimedHappening } from './metrics/story.js';
 import type { FlowShare } from './metrics/batch-transfer.js';
 import type { CallRates, RateTable } from './call-table.js';
+import type { FlowOutage } from './scenarios/unfinished.js';
 
 /** A component with the properties of its kind, typed: `cache.ttl` is seconds or undefined. */
 export type View<K extends KindName> = Properties[K] & ViewBase;
@@ -238,7 +239,7 @@ export interface Measured {
   /** A metric over time in a simulation, by its name in the timeline: `flows.checkout.p99`. Null when it was not recorded. */
   timeSeries(name: string): { readonly step: number; readonly values: readonly (number | null)[] } | null;
   /** The outages that `recovery_time` measures, by flow. Empty without a simulated fault. */
-  flowOutages(): Readonly<Record<string, readonly Period[]>>;
+  flowOutages(): Readonly<Record<string, readonly FlowOutage[]>>;
   readonly architecture: Architecture;
 }
 

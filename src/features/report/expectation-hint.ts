@@ -3,6 +3,7 @@ import type { ExpectationResult } from '../../catalogue/contracts/metrics/result
 import { fitRangeText } from '../../catalogue/contracts/metrics/value-text.js';
 import { confirmationOf } from '../../catalogue/contracts/scenarios/confirmation.js';
 import {
+  measuredText,
   solvedText,
   verdictForm,
   verdictQualifier,
@@ -78,11 +79,11 @@ const LONGEST_LABEL = 120;
 function labelOf(result: ExpectationResult): string {
   const sign = signOf(result);
   // No run decides these, so their hints have no link, and room for the reason.
-  const open = result.holdsIfUp || result.lacksFault ? `? ${verdictSentence(result)}` : null;
+  const open = result.holdsIfUp || result.lacksFault || result.decidingDuration ? `? ${verdictSentence(result)}` : null;
   if (open !== null && open.length <= LONGEST_LABEL) return open.replaceAll('`', '');
   if (result.passed === null)
     return result.assumed && (result.value !== null || result.unbounded) ? `? ${outcomeText(result)}, assumed` : '? not known';
-  const value = `${sign} ${outcomeText(result)}`;
+  const value = `${sign} ${measuredText(result)}`;
   const isConditional = verdictForm(result) === 'holds if';
   const needsForm = sign === '≈' || isConditional || verdictQuestion(result) !== null;
   const label = needsForm ? `${value}, ${verdictSentence(result)}` : value + verdictQualifier(result);
@@ -93,7 +94,7 @@ function labelOf(result: ExpectationResult): string {
 /** The value and the sentence: `241ms, holds`. An open verdict has a value only when it is assumed. */
 function valuedSentence(result: ExpectationResult): string {
   const hasValue = result.passed !== null || (result.assumed && (result.value !== null || result.unbounded));
-  return `${hasValue ? `${outcomeText(result)}, ` : ''}${verdictSentence(result)}`;
+  return `${hasValue ? `${measuredText(result)}, ` : ''}${verdictSentence(result)}`;
 }
 
 /** The engine of a verdict in a few words, for a list. Null when there is nothing to say. */

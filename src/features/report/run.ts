@@ -2,10 +2,10 @@
 import { counted } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapText } from '../../catalogue/contracts/metrics/run-gap.js';
-import { shortcutText, verdictSentence, verdictWording, whyText, withFullStop } from '../../catalogue/contracts/verdict-wording/index.js';
+import { measuredText, shortcutText, verdictSentence, verdictWording, whyText, withFullStop } from '../../catalogue/contracts/verdict-wording/index.js';
 import { withVariant } from '../../model/index.js';
 import { documentationSections } from './about.js';
-import { mark, metricText, outcomeText } from './metric-text.js';
+import { mark, metricText } from './metric-text.js';
 import { allNotes, detailSections, mainSections } from './run-sections.js';
 import { summaryOf } from './run-summary.js';
 import { reportMarkdown, reportText, type Report, type Section } from './sections.js';
@@ -65,7 +65,7 @@ export function runLines(results: TitledResults): string[] {
 /** The expectations alone, one to a line: `✓ p99(browse) < 250ms: 241ms, holds`. */
 export function expectationLines(expectations: readonly ExpectationResult[]): string[] {
   return expectations.map((expectation) => {
-    const value = expectation.passed === null ? '' : `${outcomeText(expectation)}, `;
+    const value = expectation.passed === null ? '' : `${measuredText(expectation)}, `;
     const sentence = verdictSentence(expectation);
     const { why } = expectation;
     const explained =
@@ -100,9 +100,10 @@ export function shortProvenanceOf({ engine, run, seed, error, confirmation }: Re
   return run ? `${simulatedText(run)}, seed ${seed ?? '–'}.` : 'Simulated.';
 }
 
-function simulatedText({ atDailyPeak, shortcut, replications, simulatedSeconds }: NonNullable<Results['run']>): string {
+function simulatedText({ atDailyPeak, shortcut, replications, simulatedSeconds, extendedFrom }: NonNullable<Results['run']>): string {
   const method = shortcut && shortcutText(shortcut);
-  return `Simulated${atDailyPeak ? ' at the daily peak' : ''}${method ? ` (${method})` : ''}: ${counted(replications, 'replication')} of ${metricText(simulatedSeconds, 's')}`;
+  const extension = extendedFrom === undefined ? '' : ` (extended from ${metricText(extendedFrom, 's')} for the verdicts about recovery alone)`;
+  return `Simulated${atDailyPeak ? ' at the daily peak' : ''}${method ? ` (${method})` : ''}: ${counted(replications, 'replication')} of ${metricText(simulatedSeconds, 's')}${extension}`;
 }
 
 export function confirmationText({ replications, duration, seed }: NonNullable<Results['confirmation']>): string {

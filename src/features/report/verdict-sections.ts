@@ -1,5 +1,5 @@
 // The tables about the verdicts of a run.
-import { outcomeText, verdictQuestion, verdictSentence, verdictWording } from '../../catalogue/contracts/verdict-wording/index.js';
+import { measuredText, verdictQuestion, verdictSentence, verdictWording } from '../../catalogue/contracts/verdict-wording/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { mark, toneOf } from './metric-text.js';
 import type { Section } from './sections.js';
@@ -16,7 +16,7 @@ export function expectationSection({ engine, expectations }: Pick<Results, 'expe
     title: 'Expectations',
     head: ['', 'Expected', 'Value', ...by('By'), ''],
     align: ['left', 'left', 'right', ...by('left' as const), 'left'],
-    rows: expectations.map((each) => [signCell(each), each.text, outcomeText(each), ...by(each.engine ?? 'solver'), verdictSentence(each)]),
+    rows: expectations.map((each) => [signCell(each), each.text, measuredText(each), ...by(each.engine ?? 'solver'), verdictSentence(each)]),
   };
 }
 

@@ -108,6 +108,8 @@ export interface Estimate {
   readonly bounds?: Bounds;
   /** The known part of a cost whose value is null, because a price is missing. */
   readonly atLeast?: number;
+  /** Set for a time that was still counting at the end of the run: its start, and the seconds that it has reached. */
+  readonly unfinished?: { readonly since: number; readonly seconds: number };
   /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
   readonly allRoles?: number;
   /** The type of the resource that a saturation is that of. */

@@ -20,7 +20,7 @@ export function runProbeOf(tested: TestedVerdict, index: number, runs: VariantRu
   const { expectation, verdict } = tested;
   /** True when the same random numbers give the verdict without any change. */
   const isReproduced = (): boolean => {
-    const [look] = runs.looksAt([], 'confirmation');
+    const [look] = runs.looksAt([], 'confirmation', index);
     return leaningOf(look?.at(index).estimate, expectation) === verdict.passed;
   };
   const outcomeIn = (look: VariantLook): boolean | null => {
@@ -38,7 +38,7 @@ export function runProbeOf(tested: TestedVerdict, index: number, runs: VariantRu
   };
   const isConfirmed = (settings: readonly GuessSetting[]): boolean => {
     let outcome: boolean | null = null;
-    for (const look of runs.looksAt(settings, 'confirmation')) {
+    for (const look of runs.looksAt(settings, 'confirmation', index)) {
       const { passed } = look.at(index);
       if (passed !== null) return passed;
       outcome = look.results.run?.replications === 1 ? outcomeIn(look) : null;
@@ -49,7 +49,7 @@ export function runProbeOf(tested: TestedVerdict, index: number, runs: VariantRu
     let last: VariantLook | undefined;
     let outcome: boolean | null = null;
     let isEnough = false;
-    for (const look of runs.looksAt(settings, 'search')) {
+    for (const look of runs.looksAt(settings, 'search', index)) {
       const leansToTurn = leaningOf(look.at(index).estimate, expectation) === !verdict.passed;
       outcome = outcomeIn(look);
       // Only the end of a single guess makes a condition, so only its turn must be certain.

@@ -9,6 +9,7 @@ import { verdictKey } from '../../verdict/key.js';
 import { cheapestRuns, LARGE, type Budget, type Run, type Subject } from '../../verdict/runs.js';
 import { wantsSimulation } from '../../verdict/wanted.js';
 import { designWith, settingsKey, type GuessSetting } from '../probe.js';
+import { longerScenario, nextDuration } from '../../scenarios/extension.js';
 
 /** The budget, as a multiple of the smallest run that gives a verdict, and its limits in events. It is the same in every host. */
 const BUDGET_IN_RUNS = 3;
@@ -38,7 +39,10 @@ export interface VariantLook {
   readonly at: (index: number) => { readonly estimate: ExpectationResult | undefined; readonly passed: boolean | null };
 }
 
+type Purpose = 'search' | 'confirmation';
+
 interface Variant {
+  readonly design: Architecture;
   readonly budget: Budget;
   readonly looks: VariantLook[];
   further: Iterator<VariantLook> | null;
@@ -81,9 +85,27 @@ export class VariantRuns {
     this.left = -Infinity;
   }
 
-  /** Yields longer and longer runs of a variant while the budget lasts. The reserve pays only for a `confirmation`. */
-  *looksAt(settings: readonly GuessSetting[], purpose: 'search' | 'confirmation'): Generator<VariantLook> {
-    const variant = this.variantOf(settings);
+  /**
+   * Yields larger and larger runs of a variant for the expectation at `index`, while the budget lasts. The reserve pays only for a
+   * `confirmation`. A variant can recover later than the design, so its run goes on, whatever the `duration` is.
+   */
+  *looksAt(settings: readonly GuessSetting[], purpose: Purpose, index: number): Generator<VariantLook> {
+    let variant: Variant | null = this.variantOf(settings);
+    while (variant) {
+      const current: Variant = variant;
+      variant = null;
+      for (const look of this.looksOf(current, purpose)) {
+        const duration = nextDuration([look.at(index).estimate], look.results.run?.simulatedSeconds ?? Infinity);
+        if (duration === null) yield look;
+        else {
+          variant = this.variantWith(current.design, duration);
+          break;
+        }
+      }
+    }
+  }
+
+  private *looksOf(variant: Variant, purpose: Purpose): Generator<VariantLook> {
     yield* variant.looks;
     const reserve = purpose === 'confirmation' ? RESERVE * this.events : 0;
     while (variant.further && this.options.signal?.aborted !== true) {
@@ -109,21 +131,22 @@ export class VariantRuns {
   }
 
   /** Values that round to the same count give the same design, and share its runs. */
-  private variantWith(design: Architecture): Variant {
-    const key = verdictKey(design, this.scenario?.name ?? null);
+  private variantWith(design: Architecture, duration?: number): Variant {
+    const key = `${verdictKey(design, this.scenario?.name ?? null)} ${duration ?? ''}`;
     const known = this.byDesign.get(key);
     if (known) return known;
     const budget: Budget = { seed: this.options.seed, events: 0, spent: 0, signal: this.options.signal, onProgress: undefined };
-    const further = this.scenario ? this.scenarioLooks(design, this.scenario, budget) : this.steadyLooks(design, budget);
-    const variant: Variant = { budget, looks: [], further };
+    const further = this.scenario ? this.scenarioLooks(design, this.scenario, budget, duration) : this.steadyLooks(design, budget);
+    const variant: Variant = { design, budget, looks: [], further };
     this.byDesign.set(key, variant);
     return variant;
   }
 
-  private *scenarioLooks(design: Architecture, written: Scenario, budget: Budget): Generator<VariantLook> {
+  private *scenarioLooks(design: Architecture, written: Scenario, budget: Budget, duration?: number): Generator<VariantLook> {
     const scenario = design.scenarios.find(({ name }) => name === written.name) ?? written;
     const usual = subjectOf(design, scenario);
-    const subject: Subject = { ...usual, duration: this.options.duration ?? usual.duration, causes: false };
+    const length = duration === undefined ? { duration: this.options.duration ?? usual.duration } : longerScenario(scenario, usual.compiled, duration);
+    const subject: Subject = { ...usual, ...length, causes: false };
     const questions = simulatedQuestions(scenario.expectations);
     let last: Run | null = null;
     for (const run of cheapestRuns(subject, budget)) {

@@ -79,6 +79,11 @@ export interface Results extends Variant {
      * Absent when all were completed.
      */
     readonly abortedAt?: number;
+    /**
+     * The usual seconds of a scenario that has run longer to decide an expectation about recovery. The other verdicts cover only these
+     * seconds, as their `period` says.
+     */
+    readonly extendedFrom?: number;
     /** Set when every daily curve stayed at its peak. Cost and stored data are solved for the daily mean then. */
     readonly atDailyPeak?: true;
     /** Set when only some of the requests were simulated. The intervals include the error of that. */
@@ -223,6 +228,13 @@ export interface MetricValue {
    * part of a metric.
    */
   readonly atLeast?: number;
+  /** Set for a time, such as that of a recovery, that was still counting at the end of the run. */
+  readonly unfinished?: {
+    /** The second of the run from which it counts. */
+    readonly since: number;
+    /** The seconds that it has reached. */
+    readonly seconds: number;
+  };
   /** The mean over all servers, beside a utilisation that is that of the busiest of several roles. */
   readonly allRoles?: number;
   /** The type of the resource that a saturation is that of: `cpu`, `threads`, `rate limit`. */
@@ -311,6 +323,15 @@ export interface ExpectationResult extends Verdict {
   readonly shortcut?: Pick<ShortcutFacts, 'scale' | 'simulatedTime' | 'fluid'>;
   /** Set when a simulation that could decide the expectation needs more events than the budget of a verdict has. */
   readonly overBudget?: true;
+  /** The `duration` in seconds that decides an expectation about recovery, when the run has ended too early for it. */
+  readonly decidingDuration?: number;
+  /** For `availability` and `errors` in a scenario: the outages of its flows in the judged time. Absent without any. An extended run gives the whole of the last one. */
+  readonly outage?: {
+    /** Their total length, measured as for `recovery_time`. */
+    readonly seconds: number;
+    /** Set when the run ends during an outage. */
+    readonly unfinished?: true;
+  };
   /** The latency of the answered requests alone, when `value` includes requests that timed out. Null when too few were answered. */
   readonly answered?: number | null;
   /** The load that the value is for: the peak, the mean or the lowest rate of a `shape`, or a run that follows it. Absent without one. */

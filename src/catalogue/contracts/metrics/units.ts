@@ -43,6 +43,7 @@ export function metricValue(estimate: Estimate, unit: Unit): MetricValue {
   if (withTimeouts) metric.withTimeouts = withTimeouts;
   if (withUnfinished) metric.withUnfinished = withUnfinished;
   if (resource !== undefined) metric.resource = resource;
+  if (estimate.unfinished) metric.unfinished = estimate.unfinished;
   if (estimate.atLeast !== undefined) return { ...metric, atLeast: estimate.atLeast };
   if (estimate.limitedBy !== undefined) metric.limitedBy = estimate.limitedBy;
   if (estimate.allRoles !== undefined) metric.allRoles = estimate.allRoles;

@@ -24,6 +24,7 @@ import { chooseReader, type Readers } from './reader-failover.js';
 import { chooseOnce, sequence, spawn } from './steps.js';
 import { viewOf } from '../view.js';
 import { hasUncountedLoss, rpoWithoutRegion } from '../lost-region.js';
+import { unfinishedTime } from '../scenarios/unfinished.js';
 
 /**
  * A store with leader-based replication: the common properties of the databases whose writes go to one machine and are replicated to
@@ -360,7 +361,12 @@ function failoverTime({ id, followers, failover }: Leader, set: ReplicaSetMeasur
   if (set.failoverTime.value !== null) return set.failoverTime;
   const planned = failover.detect + failover.promote;
   const outages = measured.indices('primary:').flatMap((station) => measured.outages(station));
-  if (outages.some(({ from, to }) => to - from > planned)) return unknown('no replica took over in the run');
+  const lasting = outages.find(({ from, to }) => to - from > planned);
+  if (lasting) {
+    const missing = unknown('no replica took over in the run');
+    const seen = (measured.measurements.run?.simulatedSeconds ?? Infinity) - lasting.from;
+    return seen > 0 && seen <= planned ? unfinishedTime(missing, lasting.from, seen) : missing;
+  }
   return measured.isDisrupted(id, ['pause']) ? notModelled('a failover from a paused machine') : known(planned, 'detection + promotion');
 }
 

@@ -20,6 +20,7 @@ export const CAVEAT_TYPES = [
   'unbalanced',
   'typical-failures',
   'omitted-fault',
+  'run-length',
   'assumption',
   'changing-load',
   'separate-peaks',

@@ -3,7 +3,10 @@ import { periodEnd, type Scenario } from '../../../model/index.js';
 /** Seconds for the deliveries of a poison message without `for`. */
 const POISON = 540;
 
-/** Simulated duration of a scenario in seconds: its `duration`, or until a minute after its last event and to the end of its periods. Null without events. */
+/**
+ * The usual seconds of a scenario: its `duration`, or until a minute after its last event and to the end of its periods. Null without
+ * events. A run that has not recovered by then goes on, for its expectations about recovery alone.
+ */
 export function durationOf(scenario: Scenario | null): number | null {
   const written = scenario?.properties.duration;
   if (typeof written === 'number' && written > 0) return written;

@@ -18,6 +18,21 @@ export function outcomeText(result: ExpectationResult): string {
   return `${contradicts ? `just ${value > limit ? 'above' : 'below'} ` : ''}${metricText(limit, unit)}`;
 }
 
+/** The value with the outage behind it: `50% (outage of 1m)`. */
+export function measuredText(result: ExpectationResult): string {
+  return outcomeText(result) + outageSuffix(result);
+}
+
+/** `outage of 1m`. Null for a verdict without one. */
+export function outageText({ outage }: ExpectationResult): string | null {
+  return outage ? `outage of ${outage.unfinished ? 'at least ' : ''}${formatQuantity(outage.seconds, 'duration')}` : null;
+}
+
+function outageSuffix(result: ExpectationResult): string {
+  const text = outageText(result);
+  return text === null ? '' : ` (${text})`;
+}
+
 /** The shortest text of a value that differs from that of the limit. Null when there is none. */
 function distinctText(value: number, { limit, unit, digits: measured, accuracy = 'exact' }: ExpectationResult): string | null {
   // The solved value beside a simulated verdict has its own digits.
@@ -31,7 +46,7 @@ function distinctText(value: number, { limit, unit, digits: measured, accuracy =
 
 /** The value of an expectation beside its limit: `p99(order) is 1.43s, above 1s`. */
 export function expectationSentence(result: ExpectationResult): string {
-  return `${comparisonText(result)}${result.load === 'peak' ? ', at the peak load' : ''}`;
+  return `${comparisonText(result)}${outageSuffix(result)}${result.load === 'peak' ? ', at the peak load' : ''}`;
 }
 
 /** An expectation without its limit: `p99(order) after 1m`. */

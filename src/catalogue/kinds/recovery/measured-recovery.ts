@@ -23,6 +23,7 @@ import {
   takeoverSteps,
 } from './planned-recovery.js';
 import { recoveryWait } from './waiting-flows.js';
+import { unfinishedTime } from '../../contracts/scenarios/unfinished.js';
 
 /** The event of a scenario in which the primary region fails; null when there is none. */
 export function lossOf(view: View<'disaster_recovery'>, { scenario }: Measured): FaultEvent | null {
@@ -41,8 +42,10 @@ export function measuredRto(view: View<'disaster_recovery'>, measured: Measured,
     const own = outages[name];
     if (!own) return null;
     for (const { from, until } of own) if (from < lossEnd) recovered = Math.max(recovered, until ?? Infinity);
-    if (recovered === Infinity)
-      return unfinished(view, measured, strategy, loss) ?? rtoAfter(view, measured.architecture, strategy, null, name);
+    if (recovered < Infinity) continue;
+    const time = unfinished(view, measured, strategy, loss) ?? rtoAfter(view, measured.architecture, strategy, null, name);
+    const down = (own.at(-1)?.downUntil ?? loss.at) - loss.at;
+    return time.value === null && !measured.scenario?.skipsRecovery ? unfinishedTime(time, loss.at, Math.max(0, down)) : time;
   }
   return rtoAfter(view, measured.architecture, strategy, recovered - loss.at);
 }

@@ -22,6 +22,7 @@ import type { Recording, Records } from './recording.js';
 import { recoveriesOf } from './recoveries.js';
 import { runCaveatsOf } from './run-caveats.js';
 import type { Span, Stage } from './stage.js';
+import { unfinishedCaveat } from '../../../analysis/verdict/run-length.js';
 
 type Judged = Parameters<typeof evaluate>[1];
 
@@ -106,6 +107,7 @@ function verdictOf(
     plannedCaveatsOf(own),
     runCaveatsOf({ ...own, recording, unanswered }),
     hangingRequestsCaveat(estimate, expectation, stage.architecture, figures) ?? [],
+    unfinishedCaveat(expectation, found, { end: stage.plan.duration, unseen: [], rate: Infinity }) ?? [],
     noiseCaveat(expectation, estimate, found) ?? [],
     busyCaveat(stage, recording, path, span, changes) ?? [],
   ];

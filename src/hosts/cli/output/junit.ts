@@ -1,8 +1,7 @@
 import { withVariant } from '../../../model/index.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
-import { outcomeText } from '../../../features/report/index.js';
 import { escapeXml } from '../../../base/index.js';
-import { verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
+import { measuredText, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
 
 /**
  * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped,
@@ -67,7 +66,7 @@ function caseOf(expectation: ExpectationResult, status: Status): Case {
   const { form, sentence, details } = verdictWording(expectation, ['reason', 'condition', 'scope', 'range']);
   if (status === 'success') return { ...expectation, status, message: '', output: sentence === form ? details : [sentence, ...details] };
   const hasValue = status === 'failure' && (expectation.value !== null || expectation.unbounded === true);
-  const was = `was ${outcomeText(expectation)}`;
+  const was = `was ${measuredText(expectation)}`;
   const message = hasValue ? `${was}, ${sentence}` : sentence;
   return { ...expectation, status, message: sentence === 'fails' ? was : message, output: details };
 }

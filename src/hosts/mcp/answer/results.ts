@@ -1,9 +1,9 @@
-import { qualifiedSentence, verdictRemarks, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
+import { measuredText, qualifiedSentence, verdictRemarks, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
 import { shortList } from '../../../base/index.js';
 import { variantText, type Architecture, type Component, type Variant } from '../../../model/index.js';
 import type { ExpectationResult, Metrics, MetricValue, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapSentences } from '../../../catalogue/contracts/metrics/run-gap.js';
-import { expectationCountText, idleText, outcomeText, rangeOrValue, withInterval } from '../../../features/report/metric-text.js';
+import { expectationCountText, idleText, rangeOrValue, withInterval } from '../../../features/report/metric-text.js';
 import { didYouMean } from '../../../api/did-you-mean.js';
 import { CommandError } from '../../cli/host.js';
 import type { MetricRow, Output } from '../schemas.js';
@@ -82,7 +82,7 @@ function expectationRow(expectation: ExpectationResult): ExpectationRow {
   return {
     expect: text,
     verdict: passed === null ? 'not known' : passed ? 'holds' : 'fails',
-    value: (accuracy === 'rough' ? '~' : '') + outcomeText(expectation),
+    value: (accuracy === 'rough' ? '~' : '') + measuredText(expectation),
     ...(engine && { engine }),
     ...(notes.length > 0 && { note: notes.join('\n') }),
     ...(why !== undefined && { why }),

@@ -114,7 +114,7 @@ function Choice({ expectation, isSelected, onPress }: ChoiceProps): JSX.Element 
     <button
       type="button"
       aria-pressed={isSelected}
-      title={`${expectation.text}: ${outcomeText(expectation)}${verdictQualifier(expectation)}`}
+      title={`${expectation.text}: ${measuredText(expectation)}${verdictQualifier(expectation)}`}
       onClick={onPress}
     >
       <span class={toneOf(expectation)} role="img" aria-label={form === 'holds if' ? 'holds on a condition' : form}>
@@ -135,7 +135,7 @@ function Value({ expectation, results, base }: PartProps): JSX.Element {
   const { text, file, line } = expectation;
   const before = base?.expectations.find((each) => each.text === text);
   const { form, sentence } = verdictWording(expectation);
-  const facts = [coverageText(expectation, results), before ? `before: ${outcomeText(before)}` : ''];
+  const facts = [outageText(expectation) ?? '', coverageText(expectation, results), before ? `before: ${outcomeText(before)}` : ''];
   return (
     <div class="reading">
       <strong class={toneOf(expectation)}>{outcomeText(expectation)}</strong>

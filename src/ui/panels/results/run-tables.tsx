@@ -4,8 +4,8 @@ import { kindWords } from '../../../features/diagram/graph/graph.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { latenciesWithTimeouts } from '../../../catalogue/contracts/metrics/timeouts.js';
 import { endpointMetrics } from '../../../catalogue/contracts/metrics/subjects.js';
-import { verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
-import { outcomeText, provenanceOf, type TitledResults, type Titles } from '../../../features/report/index.js';
+import { measuredText, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
+import { provenanceOf, type TitledResults, type Titles } from '../../../features/report/index.js';
 import { mark, toneOf } from '../../../features/report/metric-text.js';
 import { MetricsTable, type Row } from './metrics-table.js';
 import { MessageButton } from './message-button.js';
@@ -79,8 +79,8 @@ function Expectations({
                   </MessageButton>
                 )}
               </th>
-              <td>{outcomeText(expectation)}</td>
-              {base ? <td>{before ? outcomeText(before) : '–'}</td> : null}
+              <td>{measuredText(expectation)}</td>
+              {base ? <td>{before ? measuredText(before) : '–'}</td> : null}
               <td class={`verdict ${passed === null ? '' : toneOf(expectation)}`}>
                 {mark(expectation)} {withCode(sentence)}
                 {details.map((detail) => (

@@ -24,6 +24,7 @@ import { concurrencyOf } from '../../../contracts/deployment/machine.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
 import { isSet } from '../../../contracts/stated.js';
 import { asynchronousLeader, memoryMetrics, outOfMemory } from './memory.js';
+import { unfinishedTime } from '../../../contracts/scenarios/unfinished.js';
 
 type Store = View<'key_value_store'>;
 
@@ -120,7 +121,17 @@ function leaderChanges(measured: Measured): Readonly<Record<string, Estimate>> {
   const index = measured.index('set');
   const set = index === null ? undefined : measured.measurements.replicaSets[index];
   if (!set) return {};
-  return { leader_changes: set.failovers, leaderless_time: set.leaderless };
+  return { leader_changes: set.failovers, leaderless_time: leaderlessTime(set.leaderless, measured) };
+}
+
+/** The share of the time since the last fault from which a group counts as leaderless at the end of the run. */
+const STILL_LEADERLESS = 0.9;
+
+function leaderlessTime(time: Estimate, { scenario, period, measurements }: Measured): Estimate {
+  const end = measurements.run?.simulatedSeconds ?? 0;
+  const starts = (scenario?.events ?? []).flatMap(({ at }) => (at < end ? at : []));
+  const sinceFault = end - Math.max(period.from, ...starts);
+  return time.value && time.value >= STILL_LEADERLESS * sinceFault ? unfinishedTime(time, end - time.value, time.value) : time;
 }
 
 function limitedByCapacity(view: Store, limits: PartitionLimits, visit: Visit, net: NetworkBuilder): Step {

@@ -4,6 +4,7 @@ import type { Behaviour, Measured, View } from '../../../contracts/behaviour.js'
 import { isInPeriod, secondsInPeriod } from '../../../contracts/scenarios/period.js';
 import { known, unknown } from '../../../contracts/metrics/estimate.js';
 import { detectionOf, isCausedByFault, messages, measuredInRun, alertPath } from '../alarms.js';
+import { unfinishedTime } from '../../../contracts/scenarios/unfinished.js';
 
 /** An alert serves no requests. It reads the time series of a run. */
 export const alert: Behaviour<'alert'> = {
@@ -31,9 +32,7 @@ export const alert: Behaviour<'alert'> = {
           : (missedByOutage(view, measured) ??
             (faults.length > 0
               ? measuredInRun(Math.max(...faults), 'longest time from a fault to its first message')
-              : unknown(
-                  events.length > 0 ? 'undetected: its condition was never true for long enough' : 'this part of the scenario has no fault',
-                ))),
+              : undetected(events))),
       pages: measuredInRun(pages.length, 'messages during the run'),
       false_alarms: measuredInRun(
         pages.filter((message) => !isCausedByFault(message, view, measured)).length,
@@ -42,6 +41,12 @@ export const alert: Behaviour<'alert'> = {
     };
   },
 };
+
+/** The alert may still fire after the run. A fault can also be harmless, so the time so far is no lower bound. */
+function undetected(events: readonly FaultEvent[]): Estimate {
+  if (events.length === 0) return unknown('this part of the scenario has no fault');
+  return unfinishedTime(unknown('undetected: its condition was never true for long enough'), Math.max(...events.map(({ at }) => at)), 0);
+}
 
 function eventsInPeriod({ scenario, period }: Measured): FaultEvent[] {
   return (scenario?.events ?? []).filter(({ at, duration }) => secondsInPeriod(at, at + (duration ?? Infinity), period) > 0);

@@ -19,7 +19,7 @@ import { serviceTime } from '../../../contracts/primitives/service-time.js';
 import { viewAt } from '../../../contracts/view.js';
 import { ownerRole } from '../../../contracts/primitives/network-builder.js';
 import { periodsWithoutMaster } from './masters.js';
-import { healthPeriods, healthTimes, type Cluster } from './health.js';
+import { healthPeriods, healthTimes, type Cluster, type HealthTimes } from './health.js';
 import { changedCall, itemsPerCall, callsByCallee } from '../../../contracts/call-graph.js';
 import { engineOf } from './engines/index.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
@@ -30,6 +30,7 @@ import { staleQueries } from './stale-queries.js';
 import { isChange } from '../../../contracts/data-calls.js';
 import { table, type Architecture, type Called, type CallStep } from '../../../../model/index.js';
 import { stationOutages } from '../../../contracts/primitives/station-outages.js';
+import { unfinishedTime } from '../../../contracts/scenarios/unfinished.js';
 
 const GIB = 2 ** 30;
 
@@ -137,9 +138,16 @@ function health(view: Engine, measured: Measured, size: number): Readonly<Record
   const outages = station === null ? [] : measured.outages(station);
   if (outages.length === 0) return { yellow_time: known(0, 'no node is lost'), red_time: known(0, 'no node is lost') };
   const end = measured.measurements.run?.simulatedSeconds ?? 0;
-  const { yellow, red } = healthTimes(clusterOf(view, measured.machineFaults(view.id).zones, size), outages, end, measured.period);
+  const cluster = clusterOf(view, measured.machineFaults(view.id).zones, size);
+  const seen = healthTimes(cluster, outages, end, measured.period);
+  const all = healthTimes(cluster, outages, Infinity, { ...measured.period, until: null });
+  const timeIn = (status: keyof HealthTimes, method: string): Estimate => {
+    const time = known(seen[status], method);
+    const goesOn = (measured.period.until ?? end) >= end && all[status] > seen[status];
+    return goesOn ? unfinishedTime(time, end - seen[status], seen[status]) : time;
+  };
   const method = 'time until nodes are back, or until their shards are rebuilt: a minute + data / 40 MiB/s';
-  return { yellow_time: known(yellow, method), red_time: known(red, 'time until one node of each shard is back') };
+  return { yellow_time: timeIn('yellow', method), red_time: timeIn('red', 'time until one node of each shard is back') };
 }
 
 function clusterOf(view: Engine, zones: readonly number[], size: number): Cluster {
