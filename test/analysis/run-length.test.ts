@@ -122,8 +122,9 @@ describe('other times of a reaction', () => {
   const REGIONS = `region east region west users u { rate: 5/s } app_server api { in: east } flow f { u -> api }
     disaster_recovery plan { strategy: warm_standby  primary: east  secondary: west }`;
   const BATCH = `schedule job { count: 200  concurrency: 1 } app_server api { time: constant(1s) } flow f { job -> api }`;
-  const ALERT = `users u { rate: 5/s } app_server api flow f { u -> api } prometheus p { scrapes: [api] } alertmanager m
-    alert down { when: errors(f) > 5%  for: 2m }`;
+  const ALERT = `users u { rate: 5/s } app_server api { time: 100ms  concurrency: 16  instrument: [metrics] } flow f { u -> api }
+    alertmanager m { receiver: "team" } prometheus p { scrapes: [api]  alerts_to: m }
+    alert slow_api { when: mean(f) > 300ms  window: 1m  for: 2m  notify: "team" }`;
 
   test.each([
     ['failover_time', CLINIC.replace('backup: on', 'failover: { detect: 10s, promote: 90s }'), PRIMARY_LOST, 'failover_time(db) < 3m', true],
@@ -132,7 +133,7 @@ describe('other times of a reaction', () => {
     ['leaderless_time', ETCD, 'at 60s: fail x.replica(1)\nat 60s: fail x.replica(2)', 'leaderless_time(x) < 90s', false],
     ['rto', REGIONS, 'at 60s: fail east', 'rto(plan) < 30m', true],
     ['makespan', BATCH, 'at 60s: run job', 'makespan(job) < 5m', true],
-    ['detection_time', ALERT, 'at 60s: fail api', 'detection_time(down) < 10m', true],
+    ['detection_time', ALERT, 'at 60s: slow api by 6x', 'detection_time(slow_api) < 10m', true],
   ])('%s is open in a short run, and decided without a duration', async (_, text, events, expectation, passed) => {
     const body = `${events}\nexpect ${expectation}`;
     const [short] = (await run(body, text, 120)).expectations;
