@@ -26,7 +26,7 @@ describe('an expectation for a part of a scenario', () => {
       { passed: true, value: near(0.5) },
       { passed: false, value: near(2 / 3) },
     ]);
-    expect(expectationSentence(expectations[2]!)).toMatch(/^errors\(f\) after 20s until 40s is [\d.]+%, above 1%$/);
+    expect(expectationSentence(expectations[2]!)).toMatch(/^errors\(f\) after 20s until 40s is [\d.]+%, above 1% \(outage of 10s\)$/);
   });
 
   test('has the failures of a fault at its start, and not those of a fault at its end', async () => {
@@ -118,7 +118,8 @@ describe('the recovery time', () => {
   });
 
   test('fails without a recovery, and is not known without a fault', async () => {
-    const verdict = async (faults: string) => (await run(`duration: 30s  ${faults}  expect recovery_time(f) < 1h`)).expectations[0]?.passed;
+    const verdict = async (faults: string) =>
+      (await run(`duration: 30s  ${faults}  expect recovery_time(f) < 15s`)).expectations[0]?.passed;
     expect([await verdict('at 10s: fail s'), await verdict('')]).toEqual([false, null]);
   });
 

@@ -18,25 +18,30 @@ const LONGEST_SCENARIO = 900;
 const CASES = corpusDesigns().flatMap(({ name, text }) =>
   /^import /m.test(text)
     ? []
-    : [...text.matchAll(/^scenario (\w+)[^{]*\{[^}]*?\bat \S+:/gm)].map(([, scenario]) => ({ name: `${name} ${scenario}`, text, scenario })),
+    : [...text.matchAll(/^scenario (\w+)[^{]*\{[^}]*?\bat \S+:/gm)].map(([, scenario]) => ({
+        name: `${name} ${scenario}`,
+        text,
+        scenario,
+      })),
 );
 
 function withScenario(architecture: Architecture, written: Scenario, duration?: number): Architecture {
   const expectations = architecture.flows.flatMap(({ name }) =>
-    LIMITS.map(
-      (limit): Expectation => ({
-        text: `recovery_time(${name}) < ${limit}s`,
-        metric: 'recovery_time',
-        subject: name,
-        subjectKind: 'flow',
-        comparison: '<',
-        limit,
-        source: written.source,
-      }),
-    ),
+    LIMITS.map((limit): Expectation => ({
+      text: `recovery_time(${name}) < ${limit}s`,
+      metric: 'recovery_time',
+      subject: name,
+      subjectKind: 'flow',
+      comparison: '<',
+      limit,
+      source: written.source,
+    })),
   );
   const { duration: _, ...others } = written.properties;
-  return { ...architecture, scenarios: [{ ...written, expectations, properties: copyTable({ ...others, ...(duration && { duration }) }) }] };
+  return {
+    ...architecture,
+    scenarios: [{ ...written, expectations, properties: copyTable({ ...others, ...(duration && { duration }) }) }],
+  };
 }
 
 test.for(sampled('run length', CASES, 12, ({ name }) => name))(

@@ -48,12 +48,19 @@ describe('a scenario without a duration', () => {
     ['has passed its limit', `${PRIMARY_LOST}\nexpect recovery_time(slots) < 30s`, false, 120],
   ])('keeps its usual length when it %s by then', async (_, body, passed, seconds) => {
     const results = await run(body);
-    expect([results.expectations[0].passed, results.run?.simulatedSeconds, results.run?.extendedFrom]).toEqual([passed, seconds, undefined]);
+    expect([results.expectations[0].passed, results.run?.simulatedSeconds, results.run?.extendedFrom]).toEqual([
+      passed,
+      seconds,
+      undefined,
+    ]);
   });
 
   test('judges its other expectations as without the longer run', async () => {
     const others = 'expect availability(slots) >= 60%\nexpect errors(slots) < 80% after 60s';
-    const [alone, beside] = [await run(`${PRIMARY_LOST}\n${others}`), await run(`${PRIMARY_LOST}\n${others}\nexpect recovery_time(slots) < 2m`)];
+    const [alone, beside] = [
+      await run(`${PRIMARY_LOST}\n${others}`),
+      await run(`${PRIMARY_LOST}\n${others}\nexpect recovery_time(slots) < 2m`),
+    ];
     const outcomes = ({ expectations }: Results): unknown[] => expectations.slice(0, 2).map(({ passed, value }) => [passed, value]);
     expect(outcomes(beside)).toEqual(outcomes(alone));
     expect(beside.expectations.map(({ passed }) => passed)).toEqual([false, false, true]);
@@ -124,10 +131,16 @@ describe('other times of a reaction', () => {
   const BATCH = `schedule job { count: 200  concurrency: 1 } app_server api { time: constant(1s) } flow f { job -> api }`;
   const ALERT = `users u { rate: 5/s } app_server api { time: 100ms  concurrency: 16  instrument: [metrics] } flow f { u -> api }
     alertmanager m { receiver: "team" } prometheus p { scrapes: [api]  alerts_to: m }
-    alert slow_api { when: mean(f) > 300ms  window: 1m  for: 2m  notify: "team" }`;
+    alert slow_api { when: mean(f) > 300ms  window: 5m  for: 2m  notify: "team" }`;
 
   test.each([
-    ['failover_time', CLINIC.replace('backup: on', 'failover: { detect: 10s, promote: 90s }'), PRIMARY_LOST, 'failover_time(db) < 3m', true],
+    [
+      'failover_time',
+      CLINIC.replace('backup: on', 'failover: { detect: 10s, promote: 90s }'),
+      PRIMARY_LOST,
+      'failover_time(db) < 3m',
+      true,
+    ],
     ['yellow_time', SEARCH, 'at 60s: fail x.replica(1)', 'yellow_time(x) < 90s', false],
     ['red_time', SEARCH, 'at 60s: fail x', 'red_time(x) < 90s', false],
     ['leaderless_time', ETCD, 'at 60s: fail x.replica(1)\nat 60s: fail x.replica(2)', 'leaderless_time(x) < 90s', false],

@@ -92,7 +92,7 @@ describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
   test.each(['fail', 'pause'])('count with their age after %s', async (fault) => {
     const results = await run(
       queue(`engine: ${engine}`),
-      `duration: 10m  at 20s: ${fault} w  expect lag_time(q) < 5s  expect end_to_end(q) < 5s  expect recovery_time(f) < 1h`,
+      `duration: 10m  at 20s: ${fault} w  expect lag_time(q) < 5s  expect end_to_end(q) < 5s  expect recovery_time(f) < 9m`,
     );
     expect(verdicts(results)).toEqual([false, false, false]);
     for (const metric of ['lag_time', 'end_to_end']) expectNear(value(results, `components.q.${metric}`), 580 ** 2 / 2 / 600);

@@ -11,7 +11,7 @@ import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
-import type { FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
+import { unfinishedTime, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -68,7 +68,7 @@ export function withRecoveries(
     const others = biased().map((each) => recoveryTime(each[name]).value ?? 0);
     const later = others.some((each) => each > 0) ? [Math.max(...others) + batchTime(flow, compiled, measurements)] : [];
     const time = sendsNothing(flow, compiled, measurements)
-      ? unknown('the flow has no request in the run')
+      ? unfinishedTime(unknown('the flow has no request in the run'), Math.max(0, ...scenario.events.map(({ at }) => at)), 0)
       : withRange(recoveryTime(outages()[name]), [...others, ...later]);
     return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(time, 's') });
   };

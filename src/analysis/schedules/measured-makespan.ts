@@ -47,12 +47,20 @@ export function measuredMakespan(run: SolvedRun, { timeline, faultRuns = [] }: M
     const done = Math.max(answered, ...published.values());
     const isStopped = stopsAfter !== null && answered > at + stopsAfter;
     const seen = isStopped ? stopsAfter : Math.min(done, end) - at;
-    return { seconds: Math.max(0, seen), isComplete: !isStopped && done < Infinity, isCut: done === Infinity && (!isStopped || at + stopsAfter > end) };
+    return {
+      seconds: Math.max(0, seen),
+      isComplete: !isStopped && done < Infinity,
+      isCut: done === Infinity && (!isStopped || at + stopsAfter > end),
+    };
   };
   // The mean of the ages would fall as soon as the first replication is done.
   const spans = starts.map((start): Span => {
     const all = faultRuns.map((each) => spanIn(each, start));
-    return { seconds: sumBy(all, (each) => each.seconds) / all.length, isComplete: all.every((each) => each.isComplete), isCut: all.some((each) => each.isCut) };
+    return {
+      seconds: sumBy(all, (each) => each.seconds) / all.length,
+      isComplete: all.every((each) => each.isComplete),
+      isCut: all.some((each) => each.isCut),
+    };
   });
   const seconds = Math.max(...spans.map((each) => each.seconds));
   if (spans.some(({ isComplete }) => !isComplete)) {

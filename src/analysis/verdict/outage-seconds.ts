@@ -34,7 +34,11 @@ function united(periods: readonly Period[]): Period[] {
   for (const next of periods.toSorted((a, b) => a.from - b.from)) {
     const last = all.at(-1);
     if (!last || (last.until !== null && last.until < next.from)) all.push(next);
-    else all[all.length - 1] = { from: last.from, until: last.until === null || next.until === null ? null : Math.max(last.until, next.until) };
+    else
+      all[all.length - 1] = {
+        from: last.from,
+        until: last.until === null || next.until === null ? null : Math.max(last.until, next.until),
+      };
   }
   return all;
 }

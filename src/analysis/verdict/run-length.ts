@@ -26,7 +26,10 @@ export function runLengthCaveat(estimate: LimitEstimate, expectation: Expectatio
   if (!found) return null;
   const end = run.simulatedSeconds;
   if (expectation.metric !== RECOVERY_TIME) return unfinishedCaveat(expectation, found, { end, unseen: [], rate: Infinity });
-  const seen = { end, unseen: unseenTimes(scenario.events, end, compiled), rate: flowRateOf(expectation, measured) };
+  const rate = flowRateOf(expectation, measured);
+  // No affordable run waits for the first request of a very rare flow.
+  if (found.value === null && !found.unbounded && rate * secondsToConfirm(rate) < 1) return null;
+  const seen = { end, unseen: unseenTimes(scenario.events, end, compiled), rate };
   return unfinishedCaveat(expectation, found, seen) ?? coarseCaveat(estimate, timeline?.step ?? 0);
 }
 
@@ -52,7 +55,10 @@ export function unfinishedCaveat(expectation: Expectation, found: MetricValue, {
   if (end >= needed) return null;
   const unit = needed > 60 ? 60 : 10;
   const decidingDuration = Math.ceil(needed / unit) * unit;
-  const what = unfinished ? `before ${endOf(expectation)}` : 'too early to show all effects of its faults';
+  const what =
+    unfinished && (unbounded || expectation.metric !== RECOVERY_TIME)
+      ? `before ${endOf(expectation)}`
+      : 'too early to show all effects of its faults';
   const text = `the run ends at ${timeText(end)}, ${what}; set \`duration: ${durationLiteral(decidingDuration)}\``;
   return { type, effect: 'opens', text, details: { decidingDuration, ...(unbounded && { value: null }) } };
 }
@@ -63,12 +69,13 @@ function coarseCaveat({ meets, value, limit }: LimitEstimate, step: number): Cav
   return { type, effect: 'opens', text: `this run measures a recovery in steps of ${timeText(step)}; shorten \`duration\`` };
 }
 
-/** A fault that ends with the run has lasted as written. Each batch of a release starts on its own. */
+/** A fault that ends with the run has lasted as written. Each batch of a release starts on its own, and the run of a schedule has its own end. */
 function unseenTimes(events: readonly FaultEvent[], end: number, compiled: MeasuredRun['compiled']): number[] {
   return events.flatMap((event) => {
-    const batches = event.fault === 'deploy' ? disruptionsOf(event, compiled) : [];
-    const starts = [event, ...(typeof batches === 'string' ? [] : batches)].map(({ at }) => at);
-    const last = event.at + (event.duration ?? 0);
+    const effects = event.fault === 'deploy' || event.fault === 'run' ? disruptionsOf(event, compiled) : [];
+    const parts = [event, ...(typeof effects === 'string' ? [] : effects)];
+    const starts = parts.map(({ at }) => at);
+    const last = Math.max(...(event.fault === 'run' ? parts : [event]).map(({ at, duration }) => at + (duration ?? 0)));
     return [...starts.filter((at) => at > end - calmSeconds(end)), ...(last > end ? [last] : [])];
   });
 }

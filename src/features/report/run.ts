@@ -2,7 +2,14 @@
 import { counted } from '../../base/index.js';
 import type { ExpectationResult, Results } from '../../catalogue/contracts/metrics/results.js';
 import { runGapOf, runGapText } from '../../catalogue/contracts/metrics/run-gap.js';
-import { measuredText, shortcutText, verdictSentence, verdictWording, whyText, withFullStop } from '../../catalogue/contracts/verdict-wording/index.js';
+import {
+  measuredText,
+  shortcutText,
+  verdictSentence,
+  verdictWording,
+  whyText,
+  withFullStop,
+} from '../../catalogue/contracts/verdict-wording/index.js';
 import { withVariant } from '../../model/index.js';
 import { documentationSections } from './about.js';
 import { mark, metricText } from './metric-text.js';
@@ -102,7 +109,8 @@ export function shortProvenanceOf({ engine, run, seed, error, confirmation }: Re
 
 function simulatedText({ atDailyPeak, shortcut, replications, simulatedSeconds, extendedFrom }: NonNullable<Results['run']>): string {
   const method = shortcut && shortcutText(shortcut);
-  const extension = extendedFrom === undefined ? '' : ` (extended from ${metricText(extendedFrom, 's')} for the verdicts about recovery alone)`;
+  const extension =
+    extendedFrom === undefined ? '' : ` (extended from ${metricText(extendedFrom, 's')} for the verdicts about recovery alone)`;
   return `Simulated${atDailyPeak ? ' at the daily peak' : ''}${method ? ` (${method})` : ''}: ${counted(replications, 'replication')} of ${metricText(simulatedSeconds, 's')}${extension}`;
 }
 

@@ -16,7 +16,13 @@ export function expectationSection({ engine, expectations }: Pick<Results, 'expe
     title: 'Expectations',
     head: ['', 'Expected', 'Value', ...by('By'), ''],
     align: ['left', 'left', 'right', ...by('left' as const), 'left'],
-    rows: expectations.map((each) => [signCell(each), each.text, measuredText(each), ...by(each.engine ?? 'solver'), verdictSentence(each)]),
+    rows: expectations.map((each) => [
+      signCell(each),
+      each.text,
+      measuredText(each),
+      ...by(each.engine ?? 'solver'),
+      verdictSentence(each),
+    ]),
   };
 }
 

@@ -145,7 +145,8 @@ export class VariantRuns {
   private *scenarioLooks(design: Architecture, written: Scenario, budget: Budget, duration?: number): Generator<VariantLook> {
     const scenario = design.scenarios.find(({ name }) => name === written.name) ?? written;
     const usual = subjectOf(design, scenario);
-    const length = duration === undefined ? { duration: this.options.duration ?? usual.duration } : longerScenario(scenario, usual.compiled, duration);
+    const length =
+      duration === undefined ? { duration: this.options.duration ?? usual.duration } : longerScenario(scenario, usual.compiled, duration);
     const subject: Subject = { ...usual, ...length, causes: false };
     const questions = simulatedQuestions(scenario.expectations);
     let last: Run | null = null;

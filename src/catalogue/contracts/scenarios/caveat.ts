@@ -26,6 +26,9 @@ export interface Caveat {
   readonly providers?: readonly string[];
   /** The fields that the result takes from this evidence. */
   readonly details?: Partial<
-    Pick<ExpectationResult, 'value' | 'unbounded' | 'accuracy' | 'why' | 'fitRange' | 'beyondMeasured' | 'assumed' | 'needsSimulation' | 'decidingDuration'>
+    Pick<
+      ExpectationResult,
+      'value' | 'unbounded' | 'accuracy' | 'why' | 'fitRange' | 'beyondMeasured' | 'assumed' | 'needsSimulation' | 'decidingDuration'
+    >
   >;
 }
