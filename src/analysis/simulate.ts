@@ -139,7 +139,11 @@ export function resultsOfRun(run: PreparedRun, measurements: Measurements, setti
 /** The longer runs stay in the caller's thread, so that threads and shards give the same results. */
 function extendedRun(run: PreparedRun, usual: Results, settings: SimulationSettings, { signal, onProgress, events }: RunHost): Results {
   const { onPartial: _, ...asked } = run.options;
-  const watched = { ...(signal && { signal }), ...(onProgress && { onProgress: (): void => onProgress(1, () => []) }) };
+  // The progress of the usual run has reached its end.
+  const keepAlive = (): void => {
+    onProgress?.(1, () => []);
+  };
+  const watched = { ...(signal && { signal }), onProgress: keepAlive };
   const most = Math.max(VERDICT_EVENTS, FULL_EXTENSION * (usual.run?.events ?? 0));
   let left = events ?? Infinity;
   const results = extended(run, usual, (longer) => {
@@ -147,7 +151,7 @@ function extendedRun(run: PreparedRun, usual: Results, settings: SimulationSetti
     const size = fullRunSize(next).events;
     if (size > left) return null;
     if (size > most) {
-      const host = { seed: settings.seed, signal, onProgress: watched.onProgress };
+      const host = { seed: settings.seed, signal, onProgress: keepAlive };
       return events === undefined ? declinedRun({ ...next, asked: next.options }, { ...usual, error: OVER_BUDGET }, host) : null;
     }
     const measured = simulate(next.compiled.network, next.experiment, { ...next.options, ...watched });

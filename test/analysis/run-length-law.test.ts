@@ -18,7 +18,7 @@ const LONGEST_SCENARIO = 900;
 const CASES = corpusDesigns().flatMap(({ name, text }) =>
   /^import /m.test(text)
     ? []
-    : [...text.matchAll(/^scenario (\w+)[^{]*\{[^}]*?\bat \S+:/gm)].map(([, scenario]) => ({
+    : [...text.matchAll(/^scenario (\w+) [^{]*\{[^}]*?\bat \S+:/gm)].map(([, scenario]) => ({
         name: `${name} ${scenario}`,
         text,
         scenario,

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { simulateArchitecture, simulateArchitectureShare } from '../../src/analysis/simulate.js';
+import { prepareRun, simulateArchitecture, simulateArchitectureShare } from '../../src/analysis/simulate.js';
+import { quickAnswer } from '../../src/analysis/verdict/quick-answer.js';
+import { fullRunSize } from '../../src/analysis/verdict/run-size.js';
 import { simulateWithin } from '../../src/analysis/within-budget.js';
 import { verdicts, verdictsWithTurns } from '../../src/api/verdicts.js';
 import { expectationSentence, measuredText, verdictSentence } from '../../src/catalogue/contracts/verdict-wording/index.js';
@@ -73,9 +75,31 @@ describe('a scenario without a duration', () => {
   test('has the same results from shards', async () => {
     const architecture = await design(scenario(RECOVERS));
     const settings = { scenario: 's', seed: 1, replications: 2 };
-    const shares = await Promise.all([0, 1].map((first) => sharesOfShard(architecture, settings, { first, every: 2 }, 1, async () => {})));
+    const shares = await Promise.all(
+      [0, 1].map((first) => sharesOfShard(architecture, settings, { first, every: 2 }, 1, () => Promise.resolve())),
+    );
     const parts = shares.flat().map((share) => simulateArchitectureShare(architecture, settings, share));
     expect(joinedResults(architecture, settings, parts)).toEqual(simulateArchitecture(architecture, settings));
+  });
+
+  test('takes shortcuts for a longer run that is too large, also in a quick answer', async () => {
+    const text = `users u { rate: 100000/s } app_server api { replicas: 200  time: 1ms } flow f { u -> api { timeout: 1s } }`;
+    const architecture = await design(scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text));
+    const settings = { scenario: 's', seed: 1, explains: false };
+    const prepared = prepareRun(architecture, settings)!;
+    const quick = quickAnswer(prepared, fullRunSize(prepared), { onProgress: () => undefined });
+    const declined = simulateArchitecture(
+      await design(
+        scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text.replace('100000/s', '20000000/s').replace('200 ', '40000 ')),
+      ),
+      settings,
+    );
+    for (const results of [quick, verdicts(architecture, { scenario: 's', explains: false })]) {
+      expect(results?.expectations[0]).toMatchObject({ passed: false, unbounded: true });
+      expect(results?.run).toMatchObject({ extendedFrom: 120, shortcut: expect.anything() });
+    }
+    // Two scaled systems disagree here, so the seconds of their outage fail nothing.
+    expect([declined.run?.extendedFrom, declined.expectations[0].passed]).toEqual([120, null]);
   });
 
   test('stays open when the budget lacks the longer run', async () => {

@@ -11,7 +11,7 @@ import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
-import { unfinishedTime, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
+import { unfinishedTime, withoutBound, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -111,7 +111,9 @@ function withRange(time: Estimate, others: readonly number[]): Estimate {
   if (time.value === null) return time;
   const ci = [Math.min(time.value, ...others), Math.max(time.value, ...others)] as const;
   if (ci[0] === ci[1]) return time;
-  return ci[1] < Infinity ? { ...time, ci } : { ...time, value: null, method: 'a few percent of capacity decide whether it recovers' };
+  return ci[1] < Infinity
+    ? { ...time, ci }
+    : withoutBound({ ...time, value: null, method: 'a few percent of capacity decide whether it recovers' });
 }
 
 /** A store also loses the writes that had not reached the second region. Those of its own failover can be among them. */

@@ -8,6 +8,7 @@ import { hasVisibilityTimeout, type Measurements, type Network } from '../../que
 import { calmSeconds } from '../scenarios/recovery.js';
 import { combineMetrics } from './figures.js';
 import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
+import { withoutBound } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** Error of a sampled value as a ratio: the load of a skip differs that much from its sample on average. */
 const SAMPLING_ERROR = 0.02;
@@ -66,7 +67,7 @@ export function withShortcutErrors(
       const other = others && same(others);
       if (own.value === 0 && cannotLose(name, component, network)) return own;
       const { unbounded, ...bounded } = own;
-      if (unbounded && scale > 1 && !other?.unbounded) return { ...bounded, method: 'two scaled systems disagree' };
+      if (unbounded && scale > 1 && !other?.unbounded) return withoutBound({ ...bounded, method: 'two scaled systems disagree' });
       return {
         ...widened(name, own.unit, fluid && name === 'oldest_age' ? withRedelivery(own, component, network) : own, other),
         ...(own.withTimeouts && { withTimeouts: widened(name, own.unit, own.withTimeouts, other?.withTimeouts ?? other) }),

@@ -105,7 +105,7 @@ describe('in an editor that reports its visible designs', () => {
     const hints = await server.hints(uri);
     expect(hints[3]).toMatch(/^✓ [\d.]+%$/);
     expect(hints[4]).toMatch(/^✗ [\d.]+%$/);
-    expect(hints[8]).toMatch(/^✗ [\d.]+%$/);
+    expect(hints[8]).toMatch(/^✗ [\d.]+% \(outage of 20s\)$/);
     expect(hints[12]).toBe('✓ 100%');
     expect(Object.keys(server.failures(uri))).toEqual(['4', '8']);
     expect(server.failures(uri)[8]).toMatch(

@@ -18,3 +18,8 @@ export function isReactionTime({ metric }: Pick<Expectation, 'metric'>): boolean
 export function unfinishedTime(time: Estimate, since: number, seconds: number): Estimate {
   return { ...time, unfinished: { since, seconds } };
 }
+
+/** An unfinished time that its method does not vouch for. A longer run may decide it, but its seconds fail no limit. */
+export function withoutBound<Time extends Pick<Estimate, 'unfinished'>>(time: Time): Time {
+  return time.unfinished ? { ...time, unfinished: { ...time.unfinished, seconds: 0 } } : time;
+}
