@@ -11,6 +11,7 @@ import { disruptionsOf } from '../scenarios/experiment.js';
 import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
+import { unfinishedTime, withoutBound, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -21,7 +22,7 @@ export function outagesIn(
   measurements: Measurements,
   scenario: Scenario,
   experiment: Experiment,
-): Record<string, readonly Period[]> {
+): Record<string, readonly FlowOutage[]> {
   const { architecture, network } = compiled;
   const faults = scenario.events.map(({ at }) => at).filter((at) => at < (measurements.run?.simulatedSeconds ?? 0));
   // Consumers that return stop their group again. After a recovery, that is a second outage.
@@ -32,7 +33,7 @@ export function outagesIn(
     experiment.disruptions.length === 0 &&
     faults.length > 0 &&
     scenario.events.every((each) => typeof disruptionsOf(each, compiled) !== 'string');
-  const outages = table<readonly Period[]>();
+  const outages = table<readonly FlowOutage[]>();
   for (const [index, { name }] of architecture.flows.entries()) {
     const lags = sendsNothing(index, compiled, measurements) ? [] : consumers[index];
     const course = faults.length > 0 ? courseOf(index, compiled, measurements, experiment) : null;
@@ -67,15 +68,21 @@ export function withRecoveries(
     const others = biased().map((each) => recoveryTime(each[name]).value ?? 0);
     const later = others.some((each) => each > 0) ? [Math.max(...others) + batchTime(flow, compiled, measurements)] : [];
     const time = sendsNothing(flow, compiled, measurements)
-      ? unknown('the flow has no request in the run')
+      ? unfinishedTime(unknown('the flow has no request in the run'), Math.max(0, ...scenario.events.map(({ at }) => at)), 0)
       : withRange(recoveryTime(outages()[name]), [...others, ...later]);
     return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(time, 's') });
   };
   return withFields(results, {
     flows: () => withEntries(results.flows, withRecovery),
     components: () => (losesRegion(scenario, compiled.design) ? withUncopiedWrites(results, compiled) : results.components),
-    outages: () => (Object.keys(outages()).length > 0 ? outages() : undefined),
+    outages: () => (Object.keys(outages()).length > 0 ? periodsOf(outages()) : undefined),
   });
+}
+
+function periodsOf(outages: Record<string, readonly FlowOutage[]>): Record<string, readonly Period[]> {
+  const periods = table<readonly Period[]>();
+  for (const [flow, own] of Object.entries(outages)) periods[flow] = own.map(({ from, until }) => ({ from, until }));
+  return periods;
 }
 
 /** The run with the backlogs of each replication of the fluid model. Their mean has the outage of the slowest one. */
@@ -104,7 +111,9 @@ function withRange(time: Estimate, others: readonly number[]): Estimate {
   if (time.value === null) return time;
   const ci = [Math.min(time.value, ...others), Math.max(time.value, ...others)] as const;
   if (ci[0] === ci[1]) return time;
-  return ci[1] < Infinity ? { ...time, ci } : { ...time, value: null, method: 'a few percent of capacity decide whether it recovers' };
+  return ci[1] < Infinity
+    ? { ...time, ci }
+    : withoutBound({ ...time, value: null, method: 'a few percent of capacity decide whether it recovers' });
 }
 
 /** A store also loses the writes that had not reached the second region. Those of its own failover can be among them. */

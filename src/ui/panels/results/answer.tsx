@@ -1,7 +1,13 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
-import { verdictForm, verdictQualifier, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
+import {
+  verdictForm,
+  measuredText,
+  outageText,
+  verdictQualifier,
+  verdictWording,
+} from '../../../catalogue/contracts/verdict-wording/index.js';
 import { coverageText, partsOf, worstFirst } from '../../../features/report/answer.js';
 import { failureTime } from '../../../features/report/failure-time.js';
 import { metricText, summaryOf, type TitledResults } from '../../../features/report/index.js';
@@ -114,7 +120,7 @@ function Choice({ expectation, isSelected, onPress }: ChoiceProps): JSX.Element 
     <button
       type="button"
       aria-pressed={isSelected}
-      title={`${expectation.text}: ${outcomeText(expectation)}${verdictQualifier(expectation)}`}
+      title={`${expectation.text}: ${measuredText(expectation)}${verdictQualifier(expectation)}`}
       onClick={onPress}
     >
       <span class={toneOf(expectation)} role="img" aria-label={form === 'holds if' ? 'holds on a condition' : form}>
@@ -135,7 +141,7 @@ function Value({ expectation, results, base }: PartProps): JSX.Element {
   const { text, file, line } = expectation;
   const before = base?.expectations.find((each) => each.text === text);
   const { form, sentence } = verdictWording(expectation);
-  const facts = [coverageText(expectation, results), before ? `before: ${outcomeText(before)}` : ''];
+  const facts = [outageText(expectation) ?? '', coverageText(expectation, results), before ? `before: ${outcomeText(before)}` : ''];
   return (
     <div class="reading">
       <strong class={toneOf(expectation)}>{outcomeText(expectation)}</strong>
