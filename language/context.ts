@@ -41,6 +41,8 @@ export interface Insight {
   knownTexts?(lineage: readonly string[], property: string | null, component: Component | null): readonly KnownText[];
   /** The meaning of such a text, as Markdown. Null when it has none. */
   describeText?(component: Component, property: string | null): string | null;
+  /** The figures that follow from the value of a property, as Markdown. Null when there are none. */
+  describeValue?(component: Component, property: string): string | null;
   /** The class of the default of a standard property or of its field `a.b`, as Markdown. */
   defaultClass?(lineage: readonly string[], path: string): Promise<string | null>;
   /** The properties and operations that would have no effect on a component, such as the settings of other engines. Completion leaves them out. */

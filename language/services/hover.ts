@@ -31,6 +31,7 @@ import { KEYWORDS } from './keywords.js';
 import { latencyLink } from './latency-link.js';
 import { rehearseLink } from './rehearse-link.js';
 import { textHover } from './known-texts.js';
+import { valueHover } from './value-hover.js';
 import { hintOfExpectation } from './expectation-hints.js';
 import { engineDefaultIn } from '../lowering/engine-defaults.js';
 import { isPart } from '../workspace/designs.js';
@@ -54,7 +55,9 @@ export class ArchHover implements HoverProvider {
     const quantity = quantityAt(root, offset);
     const own = quantity ? this.quantityText(quantity) : leaf ? this.leaf(leaf, document as ArchDocument) : null;
     const result = leaf && (quantity ?? own === null) ? calculationHover(leaf.astNode, document as ArchDocument, this.services) : null;
-    const text = result === null ? own : sections(own, result);
+    const node = quantity ?? leaf?.astNode;
+    const figures = node ? valueHover(node, document as ArchDocument, this.services) : null;
+    const text = result === null && figures === null ? own : sections(own, result, figures);
     const range = quantity?.$cstNode?.range ?? leaf?.range;
     if (text === null || range === undefined) return undefined;
     const value = sections(text, leaf ? await defaultClassHover(leaf, this.services) : null);

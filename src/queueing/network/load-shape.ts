@@ -18,6 +18,13 @@ export function dailyPeak(shape: LoadShape): number {
   return shape.type === 'diurnal' ? (2 * shape.ratio) / (shape.ratio + 1) : 1;
 }
 
+/** The lowest load as a multiple of the rate: for a daily curve, its trough. */
+export function lowestLoad(shape: LoadShape): number {
+  if (shape.type === 'diurnal') return dailyPeak(shape) / shape.ratio;
+  if (shape.type === 'steps') return shape.factors.length > 0 ? Math.min(...shape.factors) : 1;
+  return 'to' in shape ? Math.min(1, shape.to) : 1;
+}
+
 /** The highest load that lasts, as a multiple of the rate. Queues can absorb a spike, so it does not count. */
 export function lastingPeak(shape: LoadShape): number {
   if (shape.type === 'ramp') return Math.max(1, shape.to);

@@ -1,4 +1,5 @@
 import { foreignPropertiesOf } from '../../../catalogue/kinds/ignored-values.js';
+import { dailyRangeText } from '../../../catalogue/kinds/edge/users/daily-range.js';
 import type { Insight } from '../../../../language/context.js';
 import { commandLink } from '../../../../language/services/markdown.js';
 import { isFailedExpectation, RULES, SOLVED_RULES } from '../../../features/checks/index.js';
@@ -71,6 +72,7 @@ export function createInsight(analyses: AnalysisCache, verdicts: () => Verdicts,
     knownTexts: knownNames,
     foreignProperties: foreignPropertiesOf,
     describeText: describeName,
+    describeValue: (component, property) => (property === 'shape' ? dailyRangeText(component) : null),
     defaultClass: async (lineage, path) => (await import('../../../catalogue/kinds/default-class-text.js')).defaultClassText(lineage, path),
     findings: (architecture) => {
       const analysis = analyses.get(architecture);

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { serverInProcess } from './in-process.js';
+
+const URI = 'file:///design/main.arch';
+
+test('the hover of a daily curve has its peak and its trough', async () => {
+  const server = await serverInProcess({});
+  await server.configure({ background: false });
+  const lines = [
+    'users a { rate: 100/s  shape: diurnal(peak: 20:00, ratio: 3) }',
+    'users b { rate: 2 * 50/s  shape: diurnal(peak: 20:00, ratio: 9) }',
+    'users c { rate: 100/s  shape: flat }',
+  ];
+  await server.write(URI, lines.join('\n'));
+  const hoverAt = (line: number, word: string): Promise<string> => server.hover(URI, line, lines[line].lastIndexOf(word));
+  for (const word of ['shape', 'diurnal', 'ratio', '3'])
+    expect(await hoverAt(0, word), word).toContain('The load peaks at **150/s**, and its trough is 50/s.');
+  expect(await hoverAt(1, 'ratio')).toContain('The load peaks at **180/s**, and its trough is 20/s.');
+  expect(await hoverAt(2, 'shape')).toContain('is peak to trough');
+  expect(await hoverAt(2, 'shape')).not.toContain('The load peaks');
+  expect(await hoverAt(0, 'rate')).not.toContain('The load peaks');
+});
