@@ -5,6 +5,7 @@ import { isOverloaded, saturationOf } from '../../catalogue/contracts/metrics/re
 import { metricText } from '../../catalogue/contracts/metrics/value-text.js';
 import type { Component, FaultEvent } from '../../model/index.js';
 import { lastingLoads, strainsAfter, type SolvedDesign, type Strain } from './estimate.js';
+import { hasOneMachine } from './fewest-machines.js';
 import { canLoseMachine, failureOf, machineFaults } from './single-faults.js';
 import { blockAfter, hasFollowers } from './stopped.js';
 
@@ -20,7 +21,7 @@ export function weaknessOf(design: SolvedDesign, component: Component, loss: Los
   const { architecture, compiled } = design;
   const { members, shards, zones } = deploymentOf(architecture, component);
   if (members === 0 || (loss === 'zone' && zones.length === 0) || !canLoseMachine(component, compiled)) return null;
-  if (members === 1) return { cause: shards > 1 ? 'one-per-shard' : 'one-machine' };
+  if (hasOneMachine(component, compiled)) return { cause: shards > 1 ? 'one-per-shard' : 'one-machine' };
   if (loss === 'zone' && zones.length === 1) return { cause: 'one-zone' };
   if (hasFollowers(design, component.id) && changesOf(component.id, architecture).length > 0) {
     const [cause] = faultsOf(design, component, loss).flatMap((fault) => blockAfter(design, fault, component.id) ?? []);

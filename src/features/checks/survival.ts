@@ -1,4 +1,5 @@
 import type { Strain } from '../../analysis/trials/estimate.js';
+import { hasOneMachine } from '../../analysis/trials/fewest-machines.js';
 import { LOSSES, weaknessOf, weaknessText } from '../../analysis/trials/weakness.js';
 import { isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
 import { selector } from '../../catalogue/contracts/selector.js';
@@ -27,7 +28,7 @@ export const survivalRules: readonly Rule[] = [
       solved: true,
       title: 'The component is a single point of failure',
       standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
-      doc: 'Every request of a flow needs this component, which runs on one machine: when the machine fails, the flow fails. The same holds for a consumer of a queue, whose messages are then not processed. Two replicas, in two zones, survive the loss of either. Databases and load balancers have their own rules. Flows of a schedule are ignored, because they can be started again.',
+      doc: 'Every request of a flow needs this component, which runs on one machine: when the machine fails, the flow fails. The same holds for a consumer of a queue, whose messages are then not processed. With autoscaling, the replicas at its lowest load count. Two replicas, in two zones, survive the loss of either. Databases and load balancers have their own rules. Flows of a schedule are ignored, because they can be started again.',
       fixable: true,
       safe: false,
     },
@@ -41,7 +42,7 @@ export const survivalRules: readonly Rule[] = [
       const flows = flowsThatNeed(placed.id, withoutStandbys(architecture));
       // A second pod would run on the same machine, which has its own finding.
       const host = hostOf(architecture, placed.component);
-      if (host && deploymentOf(architecture, host).members === 1) return;
+      if (host && hasOneMachine(host, context.compiled)) return;
       const fix = secondMachineFix(placed.component);
       if (flows.length === 0) {
         const queue = [placed, ...guestsOf(architecture, placed.id)]

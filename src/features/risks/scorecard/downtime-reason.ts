@@ -2,6 +2,8 @@
 import type { BudgetRisk, FlowBudget } from '../../../analysis/error-budget/flow-budget.js';
 import { riskName } from '../../../analysis/error-budget/risk-text.js';
 import { secondsOf } from '../../../analysis/error-budget/risk.js';
+import { compiledOf } from '../../../analysis/compile.js';
+import { hasOneMachine } from '../../../analysis/trials/fewest-machines.js';
 import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
 import { componentAt, componentsOf } from '../../../catalogue/contracts/view.js';
 import { isKind, type Architecture } from '../../../model/index.js';
@@ -29,9 +31,10 @@ function clauseOf(risk: BudgetRisk, design: Architecture): string {
   const blamed = componentAt(design, type === 'zone' ? component : subject);
   if (blamed && isKind(blamed, 'network_link')) return `it needs the link \`${blamed.id}\``;
   if (blamed && isKind(blamed, 'placed') && risk.lastingShare !== 0) {
-    const { members, shards, zones } = deploymentOf(design, blamed);
-    if (type === 'zone' && (zones.length === 1 || members * shards === 1)) return `\`${blamed.id}\` needs one zone`;
-    if (type === 'machine' && members * shards === 1) return `${name} has one machine`;
+    const { shards, zones } = deploymentOf(design, blamed);
+    const isAlone = shards === 1 && hasOneMachine(blamed, compiledOf(design));
+    if (type === 'zone' && (zones.length === 1 || isAlone)) return `\`${blamed.id}\` needs one zone`;
+    if (type === 'machine' && isAlone) return `${name} has one machine`;
   }
   if (type === 'zone') return `an outage of a zone of ${name} disrupts ${component === subject ? 'it' : `\`${component}\``}`;
   return `${riskName(risk, name)} disrupts it`;

@@ -10,7 +10,7 @@ import { entries, viewOf } from '../../../contracts/view.js';
 import { engineOf } from './engines/index.js';
 import { healthCheckOf, layerOf, passiveCheckOf, retryOf, hasFixedLayer } from './settings.js';
 import { NEW_CHECK_TEXT, quickerCheck, SLOW_REMOVAL } from '../../../contracts/advised-values.js';
-import { countOf } from '../../../contracts/deployment/scaling.js';
+import { countOf, replicaRange } from '../../../contracts/deployment/scaling.js';
 import { sumBy } from '../../../../base/index.js';
 import { targetGroupOf } from './targets.js';
 
@@ -249,7 +249,7 @@ export const loadBalancerRules: readonly Rule[] = [
       // A function starts an instance for each request, so it has no replicas to choose from.
       if (backends.length !== 1 || !only || isKind(only, 'function')) return;
       const backend = viewOf<'placed'>(only);
-      if (countOf(only) > 1) return;
+      if (replicaRange(backend).most > 1) return;
       found(
         at(balancer, 'algorithm'),
         `${balancer.name} picks by ${balancer.algorithm} from the one replica of ${backend.name}`,
