@@ -2,6 +2,7 @@ import { callsIn, type CallIn } from '../../catalogue/contracts/call-graph.js';
 import type { View } from '../../catalogue/contracts/behaviour.js';
 import { regionOf, siteOf } from '../../catalogue/contracts/primitives/network-distance.js';
 import { datasetOf, familyOf, PERSONAL } from '../../catalogue/contracts/declarations.js';
+import { statedPlacesOf } from '../../catalogue/kinds/recovery/backup-places.js';
 import { backupsOf } from '../../catalogue/contracts/design-index.js';
 import { at, rule, see, setProperty, wholeRule, type Rule, type RuleContext } from '../../catalogue/contracts/rule.js';
 import { DEFAULT_PROVIDER, formatQuantity, providerOf, isKind, type CallStep, type Component, type Flow } from '../../model/index.js';
@@ -97,11 +98,11 @@ export const boundaryRules: readonly Rule[] = [
       }
       const outside = (place: Component | null): place is Component => place !== null && hasJurisdiction(place) && !isEuropean(place);
       for (const backup of backupsOf(architecture, store.id)) {
-        const to = backup.copy_to === undefined ? null : context.component(backup.copy_to);
-        if (!outside(to)) continue;
+        const place = statedPlacesOf(backup, architecture).find(({ region }) => outside(region));
+        if (!place) continue;
         found(
-          at(backup, 'copy_to'),
-          `${backup.name} copies ${dataset.name} (${what}) of ${here.name} to ${to.name}, which is outside the European Union`,
+          at(backup, place.by),
+          `${backup.name} copies ${dataset.name} (${what}) of ${here.name} to ${place.region.name}, which is outside the European Union`,
         );
       }
       const remoteCall = context.callsOf(store.id).find(({ call }) => {

@@ -1,6 +1,7 @@
 import { counterpartsOf, isKind, mirrorOf, withoutStandbys, type Architecture } from '../../../model/index.js';
 import type { Plan } from '../../aws-resources/plan.js';
 import { componentAt, viewsOf } from '../../contracts/view.js';
+import { statedPlacesOf } from '../../kinds/recovery/backup-places.js';
 import { strandedFlows } from '../../kinds/recovery/moved-clients.js';
 import { copyGaps, flowsThrough, followsFault, unreplicatedGaps, type Gap } from '../../plan/gaps.js';
 import { isLeftOut } from '../deployed/calls.js';
@@ -78,13 +79,18 @@ function callGap(call: Untraced, isAfterFault: boolean): Gap {
 /** The stores whose backups the design copies to another region, and the plan does not. */
 function missingBackups(design: Architecture, plan: Plan): Gap[] {
   const resources = resourcesIn(plan);
-  return viewsOf(design, 'backup').flatMap(({ id, component, of = [], copy_to: region }) => {
-    if (region === undefined || isUnbuilt(plan, component)) return [];
-    const backup = resources.get(id);
-    const copied = backup?.is === 'backup' && backup.copyTo !== null ? backup.of : [];
+  return viewsOf(design, 'backup').flatMap((view) => {
+    const { id, component, of = [] } = view;
+    if (isUnbuilt(plan, component)) return [];
+    // The export has no storage in `to`. A recovery plan adds a backup with copies in its place.
+    const backups = view.copy_to === undefined ? [...resources.values()] : [resources.get(id)];
+    const copied = backups.flatMap((each) => (each?.is === 'backup' && each.copyTo !== null ? each.of : []));
+    const regions = statedPlacesOf(view, design).map((place) => place.region.id);
     return of.flatMap((store): Gap | [] => {
       const key = resources.get(store)?.origin.key;
-      if (key === undefined || copied.includes(key) || regionsByKey(plan).get(key)?.origin?.component === region) return [];
+      if (key === undefined || copied.includes(key)) return [];
+      const region = regions.findLast((each) => each !== regionsByKey(plan).get(key)?.origin?.component);
+      if (region === undefined) return [];
       const cause = `the export copies no backup of \`${store}\` to \`${region}\``;
       return { component: id, cause, flows: flowsThrough(design, [store]), effect: 'restore', stores: [store] };
     });

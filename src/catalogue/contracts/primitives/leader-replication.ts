@@ -13,6 +13,7 @@ import { callsByCallee } from '../call-graph.js';
 import { hotPartitionShare, meanHotShare } from '../hot-records.js';
 import { mean } from '../../../queueing/network/moments.js';
 import type { Measured, NetworkBuilder, Visit } from '../behaviour.js';
+import { backupsOf } from '../design-index.js';
 import { derive, known, notModelled, total, unknown, weighted } from '../metrics/estimate.js';
 import { recordsOf } from '../metrics/records.js';
 import { possibleLoss } from '../metrics/unseen.js';
@@ -405,6 +406,8 @@ function utilisation(measured: Measured, prefix: string): Estimate {
 function recoveryPoint(leader: Leader, measured: Measured): Estimate {
   if (leader.sharesVolume) return known(0, 'the shared volume outlasts an instance');
   if (leader.followers === 0) {
+    const [plan] = backupsOf(measured.architecture, leader.id).toSorted((a, b) => a.every - b.every);
+    if (plan && !leader.backup) return { ...unknown(`no replica: its recovery point is \`rpo(${plan.id})\``), atLeast: plan.every };
     return leader.backup
       ? known(BACKUP_AGE, 'no replica: restored from a backup that is at most five minutes old')
       : known(Infinity, 'no replica and no backup: all data is lost');

@@ -9,6 +9,7 @@ import { backupsOf, componentsIn } from '../../contracts/design-index.js';
 import { changeTargetsOf, primaryOf, replicationDelay } from '../../contracts/followers.js';
 import { regionOf } from '../../contracts/primitives/network-distance.js';
 import { viewAt } from '../../contracts/view.js';
+import { placeIn } from './backup-places.js';
 import { backupRpo, backupTransfers, durationOf } from './backup-times.js';
 import { NO_FLOWS } from '../../contracts/deployment/batch-limits.js';
 
@@ -83,12 +84,13 @@ export function replicaOf(store: Component, plan: Plan, architecture: Architectu
 
 /** The backups of a store in the secondary region, with the smallest RPO; null when there are none. */
 export function snapshotsOf(store: Component, plan: Plan, architecture: Architecture): Snapshots | null {
-  const [best] = backupsOf(architecture, store.id)
-    .filter(({ copy_to: to }) => to !== undefined && to === plan.secondary)
-    .sort((a, b) => backupRpo(a, architecture) - backupRpo(b, architecture));
-  if (!best) return null;
-  const takes = durationOf(backupTransfers(best, architecture, NO_FLOWS));
-  return { interval: Math.max(1, backupRpo(best, architecture) - takes), duration: takes };
+  const all = backupsOf(architecture, store.id).flatMap((backup): Snapshots | [] => {
+    const place = placeIn(backup, plan.secondary, architecture);
+    if (!place) return [];
+    const takes = durationOf(backupTransfers(backup, architecture, NO_FLOWS));
+    return { interval: Math.max(1, backupRpo(backup, architecture) - takes), duration: takes + place.delay };
+  });
+  return all.sort((a, b) => a.interval + a.duration - (b.interval + b.duration))[0] ?? null;
 }
 
 /** A written store of the secondary region with the same dataset, or of the same kind when the store has no dataset. */

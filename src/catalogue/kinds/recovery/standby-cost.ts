@@ -6,6 +6,7 @@ import { deploymentOf } from '../../contracts/deployment/index.js';
 import { componentsIn } from '../../contracts/design-index.js';
 import { known, unknown } from '../../contracts/metrics/estimate.js';
 import { viewsOf } from '../../contracts/view.js';
+import { placeIn } from './backup-places.js';
 import { twinOf, type Strategy } from './data-copies.js';
 import { copiesOf, withoutBackup } from './planned-recovery.js';
 import { standbyOf } from './standby.js';
@@ -24,7 +25,7 @@ export function standbyCost(plan: Plan, architecture: Architecture, strategy: St
   if (omitted) return unknown(`the design has no backup of ${omitted.id} to take the price from`);
   const restored = copiesOf(plan, architecture, strategy).flatMap(({ store, copy }) => (copy.is === 'snapshots' ? store.id : []));
   const backups = viewsOf(architecture, 'backup')
-    .filter(({ copy_to: to }) => to !== undefined && to === plan.secondary)
+    .filter((backup) => placeIn(backup, plan.secondary, architecture))
     .filter(({ of }) => strategy === 'backup_restore' || of?.some((id) => restored.includes(id)))
     .map(({ id }) => ({ id, share: 1 }));
   const withBackups = (parts: readonly Part[], method: string): Estimate =>

@@ -3,6 +3,7 @@ import type { Estimate } from '../../../../queueing/network/index.js';
 import type { View } from '../../../contracts/behaviour.js';
 import { incompleteCost, withReduction } from '../../../contracts/bill.js';
 import { GIB, type PriceOf } from '../../../aws-resources/prices.js';
+import { regionOf } from '../../../contracts/primitives/network-distance.js';
 import { known } from '../../../contracts/metrics/estimate.js';
 import { componentAt, viewWith } from '../../../contracts/view.js';
 import { coveredBytes, backupSize } from '../backup-times.js';
@@ -37,7 +38,16 @@ function costOf(view: View<'backup'>, architecture: Architecture, priceOf: Price
   const stored = [...shares].map(([sku, share]) => ({ sku, price: priceOf(sku), bytes: share * kept }));
   const missing = stored.find(({ price }) => price === undefined);
   if (missing || !transfer) return incompleteCost(0, `the price list has no ${missing?.sku ?? 'xfer.region'}; write \`cost\``);
-  const sent = view.copy_to === undefined ? 0 : (backupSize(view, architecture) * SECONDS_PER_MONTH) / Math.max(1, view.every);
+  const storage = componentAt(architecture, view.to ?? '');
+  const region = storage && regionOf(architecture, storage);
+  const remote = (view.of ?? []).filter((id) => {
+    const store = componentAt(architecture, id);
+    const home = store && regionOf(architecture, store);
+    return region && home && home.id !== region.id;
+  });
+  const toStorage = coveredBytes(viewWith(view, { of: remote }), architecture);
+  const leaving = toStorage + (view.copy_to === undefined ? 0 : all);
+  const sent = (backupSize(view, architecture, leaving) * SECONDS_PER_MONTH) / Math.max(1, view.every);
   const lines = [
     ...stored.map(({ price, bytes }) => ({ price, bytes, what: 'kept' })),
     { price: transfer, bytes: sent, what: 'sent to the other region' },

@@ -4,6 +4,7 @@ import { regionOf } from '../../../contracts/primitives/network-distance.js';
 import { expectationsOf } from '../../../contracts/design-index.js';
 import { at, rule, see, setProperty, type Rule, type RuleContext, type Where } from '../../../contracts/rule.js';
 import { componentsOf, viewsOf, viewWith } from '../../../contracts/view.js';
+import { statedPlacesOf } from '../backup-places.js';
 import { backupRpo, backupSize, backupTransfers, durationOf } from '../backup-times.js';
 import { limitedByText } from '../../../contracts/deployment/batch-limits.js';
 import { countOf } from '../../../contracts/deployment/scaling.js';
@@ -58,7 +59,7 @@ export const backupRules: readonly Rule[] = [
       severity: 'warning',
       reminder: true,
       title: 'The backup is in the region of its source',
-      doc: 'The loss of the region takes both the source and its backup. `copy_to` names another region.',
+      doc: 'The loss of the region takes both the source and its backup. `copy_to` names another region, and so can the storage in `to` or a follower of it.',
       standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',
       fixable: true,
       safe: false,
@@ -70,8 +71,9 @@ export const backupRules: readonly Rule[] = [
       });
       const [home] = regions;
       const other = componentsOf(architecture, 'region').find((each) => !regions.includes(each));
+      if (!home || statedPlacesOf(backup, architecture).some(({ region }) => region.id !== home.id)) return;
       // Without `copy_to` and other regions, the design has a single region on purpose. A `copy_to` is meant to be another region.
-      if (!home || (backup.copy_to === undefined ? !other : backup.copy_to !== home.id)) return;
+      if (backup.copy_to === undefined && !other) return;
       found(
         at(backup, 'copy_to'),
         `${backup.name} stays in ${home.name}, the region of its source`,
