@@ -4,6 +4,7 @@ import { callsOf } from '../../catalogue/contracts/call-graph.js';
 import { unknown } from '../../catalogue/contracts/metrics/estimate.js';
 import type { CallStep } from '../../model/index.js';
 import { startedRuns, type Estimate, type Experiment, type FaultRun, type Measurements } from '../../queueing/network/index.js';
+import { measuredLimit } from './measured-limit.js';
 import { jobsOfCalls } from './queues.js';
 import type { SolvedRun } from './solved-run.js';
 
@@ -55,5 +56,7 @@ export function measuredMakespan(run: SolvedRun, { timeline, faultRuns = [] }: M
   const detached = calls.find(({ from, to, mode }) => mode === 'async' && logOf(from) < 0 && logOf(to) < 0);
   if (detached) return { ...unknown(`the end of the asynchronous calls of ${detached.to} is not measured`), atLeast: seconds };
   const method = 'from its start until its requests and their messages are done';
-  return { value: seconds, ci: null, accuracy: 'simulated', method, limitedBy: run.course().limitedBy };
+  const hasFaults = disruptions.some(({ effects }) => effects.some(({ effect }) => effect !== 'run'));
+  const limitedBy = measuredLimit(run, seconds, step, hasFaults);
+  return { value: seconds, ci: null, accuracy: 'simulated', method, ...(limitedBy !== undefined && { limitedBy }) };
 }

@@ -1,6 +1,5 @@
 // The evidence about a run that is judged as a second steady state: its name in a verdict, and the cases that this state lacks.
 import { listed } from '../../base/index.js';
-import { isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
 import type { MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
@@ -9,6 +8,7 @@ import { startedRuns } from '../../queueing/network/index.js';
 import { isUtilisation } from '../metrics/simulated.js';
 import type { MeasuredRun } from '../verdict/measured-run.js';
 import { calleesOf } from './demands.js';
+import { autoscalerText, lateScalerOf } from './measured-limit.js';
 import { isSimulatedIn, reaches } from './run-figures.js';
 import { solvedRunsOf, type SolvedRun } from './solved-run.js';
 import { backlogFor, isJudgedDuringRuns, isOwnSubject, pathOf, subjectOf, valueDuring, type MetricSubject } from './values-during.js';
@@ -63,7 +63,6 @@ function whyOf(run: SolvedRun, subject: MetricSubject, metric: string): string {
 }
 
 function makespanCaveat(run: SolvedRun, { meets, value }: LimitEstimate, expectation: Expectation, measured: MeasuredRun): Caveat | null {
-  const { limitedBy } = run.course();
   const errors = measured.results.components[run.id]?.metrics.errors;
   const failed = errors?.doubt ? 0 : (errors?.value ?? 0);
   if (meets === true && failed > MANY_FAILURES)
@@ -79,14 +78,25 @@ function makespanCaveat(run: SolvedRun, { meets, value }: LimitEstimate, expecta
       effect: 'opens-pass',
       text: `jobs leave ${losing} unprocessed, and are not done; raise \`max_receives\` or \`backoff\``,
     };
-  if (measured.scenario && meets === false) {
-    const why = `without faults, ${run.id} takes about ${formatQuantity(run.course().makespan, 'duration', 2)}, and is limited by ${limitedBy}`;
-    return { type, effect: 'remark', details: { why } };
+  if (meets === false) {
+    const why = makespanWhy(run, measured);
+    return why === undefined ? null : { type, effect: 'remark', details: { why } };
   }
   if (measured.scenario || meets === null) return null;
-  if (!meets) return { type, effect: 'remark', details: { why: `${run.id} is limited by ${limitedBy}` } };
   const gap = makespanGap(run, value ?? 0, expectation, errors);
   return gap === null ? null : { type, effect: 'opens-pass', text: `${gap}; ${scenarioText(run)}`, details: SIMULATE };
+}
+
+/** The solved run is no cause of a measured one that contradicts it. It only shows the effect of faults, unless it lacks an autoscaler's delay. */
+function makespanWhy(run: SolvedRun, { scenario, results }: MeasuredRun): string | undefined {
+  const { makespan, limitedBy: solved } = run.course();
+  const limitedBy = scenario ? results.components[run.id]?.metrics.makespan?.limitedBy : solved;
+  const hasFaults = scenario?.events.some(({ fault }) => fault !== 'run') === true;
+  if (!hasFaults && limitedBy !== undefined) return `${run.id} is limited by ${limitedBy}`;
+  const scaler = lateScalerOf(run);
+  if (scaler) return `${hasFaults ? 'also without faults, ' : ''}${run.id} waits for ${autoscalerText(scaler)}`;
+  if (!hasFaults) return undefined;
+  return `without faults, ${run.id} takes about ${formatQuantity(makespan, 'duration', 2)}, and is limited by ${solved}`;
 }
 
 /** A queue that gives up so many jobs under the faults of a scenario that the run ends early. */
@@ -175,11 +185,7 @@ function scalingCaveat(
 ): Caveat | null {
   const hasRoom = (run: SolvedRun): boolean => unit === 's' && holds((value ?? 0) + run.scalingTime(), comparison, limit);
   for (const run of isUtilisation(metric) ? [] : runs.filter((each) => each.scalingTime() > 0 && !hasRoom(each))) {
-    const late = [...pathOf(run, subject, metric)].find((id) => {
-      const [before, after] = [run.between().components[id]?.scaledReplicas, run.during().components[id]];
-      const replicas = after?.scaledReplicas ?? 0;
-      return before !== undefined && replicas > before && isOverloaded(((after?.metrics.saturation?.value ?? 0) * replicas) / before);
-    });
+    const late = lateScalerOf(run, pathOf(run, subject, metric))?.owner;
     if (late !== undefined)
       return {
         type,

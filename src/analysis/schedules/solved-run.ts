@@ -2,9 +2,10 @@
 import { lazy, memoiseByObject } from '../../base/index.js';
 import type { View } from '../../catalogue/contracts/behaviour.js';
 import { callsOf } from '../../catalogue/contracts/call-graph.js';
+import { isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
-import { DAY, shapesOf, type Experiment } from '../../queueing/network/index.js';
+import { DAY, shapesOf, type Experiment, type Scaler } from '../../queueing/network/index.js';
 import { loadAt } from '../separate-peaks.js';
 import { SHORTEST_RUN } from '../capacity/batches.js';
 import type { Compiled } from '../compile.js';
@@ -131,6 +132,15 @@ export class SolvedRun {
     const { scalers = [] } = this.compiled.network;
     return scalingTimeOf(scalers.filter(({ owner }) => replicasIn(this.during(), owner) !== replicasIn(this.between(), owner)));
   }
+
+  /** The components that the run overloads until autoscaling adds replicas. The solved run has these replicas from its start. */
+  readonly lateScalers = lazy((): readonly Scaler[] =>
+    (this.compiled.network.scalers ?? []).filter(({ owner }) => {
+      const [before, after] = [this.between().components[owner]?.scaledReplicas, this.during().components[owner]];
+      const replicas = after?.scaledReplicas ?? 0;
+      return before !== undefined && replicas > before && isOverloaded(((after?.metrics.saturation?.value ?? 0) * replicas) / before);
+    }),
+  );
 
   private closedLoop(): LastingLoad {
     const { count, concurrency = count } = this.view;

@@ -1,5 +1,5 @@
 // The open verdicts about the time of a run. The simulator gets the same second steady state as the solver, or else one whole run.
-import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, MetricValue } from '../../catalogue/contracts/metrics/results.js';
 import { groupBy, sumBy } from '../../base/index.js';
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { verdictWithout } from '../../catalogue/contracts/scenarios/verdict.js';
@@ -8,6 +8,7 @@ import { dailyPeak, shapesOf, type Experiment } from '../../queueing/network/ind
 import type { Compiled } from '../compile.js';
 import { spareRate } from '../schedules/demands.js';
 import { compileLasting } from '../schedules/lasting.js';
+import { autoscalerText, lateScalerOf } from '../schedules/measured-limit.js';
 import { reaches } from '../schedules/run-figures.js';
 import { solvedRunsOf, type SolvedRun } from '../schedules/solved-run.js';
 import { isJudgedDuringRuns, isOutcome, isOwnSubject, pathOf, subjectOf } from '../schedules/values-during.js';
@@ -21,8 +22,13 @@ import type { Question } from './confirmation.js';
 import { rejudge } from './judge.js';
 import type { Budget, Subject } from './runs.js';
 
+export interface RunAnswers extends Answers {
+  /** By schedule: the measured durations that contradict the solved ones. */
+  readonly makespans: ReadonlyMap<string, MetricValue>;
+}
+
 /** Answers the questions that exactly one run decides. */
-export function answersDuringRuns(compiled: Compiled, questions: readonly Question[], budget: Budget): Answers {
+export function answersDuringRuns(compiled: Compiled, questions: readonly Question[], budget: Budget): RunAnswers {
   const shapes = shapesOf(compiled.network);
   const peaks = shapes.map(dailyPeak);
   const runs = shapes.every(({ type }) => type === 'flat' || type === 'diurnal') ? solvedRunsOf(compiled, peaks) : [];
@@ -31,6 +37,7 @@ export function answersDuringRuns(compiled: Compiled, questions: readonly Questi
       ? expectation.subject === run.id
       : isJudgedDuringRuns(expectation.metric) && reaches(run, expectation);
   const verdicts = new Map<number, ExpectationResult>();
+  const makespans = new Map<string, MetricValue>();
   let last: Answers['last'] = null;
   for (const run of runs) {
     const own = questions.filter(
@@ -49,11 +56,19 @@ export function answersDuringRuns(compiled: Compiled, questions: readonly Questi
       if (!isSteady && pollsOf(compiled.design).some(({ take }) => take.flow.origin === run.id)) continue;
       const answers = isSteady ? answersOf(lastingRun(run, load), asked, budget) : answersOfOneRun(run, load, asked, budget);
       last = answers.last ?? last;
-      for (const { index, solved } of asked)
-        if (solved) verdicts.set(index, namingRun(verdictIn(answers, index, solved, budget), solved, run));
+      for (const { index, solved, expectation } of asked)
+        if (solved) verdicts.set(index, namingRun(verdictIn(answers, index, solved, budget), solved, expectation, run));
+      const makespan = answers.last?.results.components[run.id]?.metrics.makespan;
+      if (!isSteady && makespan && contradictsSolver(run, makespan)) makespans.set(run.id, makespan);
     }
   }
-  return { verdicts, last, end: { cause: 'done' } };
+  return { verdicts, last, end: { cause: 'done' }, makespans };
+}
+
+/** True for a measured duration that the solver's limit does not explain, and for an unfinished run that has outlasted the solved one. */
+function contradictsSolver(run: SolvedRun, { value, atLeast = 0, limitedBy }: MetricValue): boolean {
+  const solved = run.course();
+  return value === null ? atLeast > 2 * solved.makespan : limitedBy !== solved.limitedBy;
 }
 
 /** True when a run leaves no backlog, and no autoscaler follows it. */
@@ -170,10 +185,17 @@ function periodOf(run: SolvedRun, expectation: Expectation, working: number, wit
   return { from, until: from + Math.max(SHORTEST_RUN, Math.ceil(working + DRAIN_MARGIN * Math.max(0, ...drains))) };
 }
 
-function namingRun(simulated: ExpectationResult, solved: ExpectationResult, { id }: SolvedRun): ExpectationResult {
+function namingRun(simulated: ExpectationResult, solved: ExpectationResult, expectation: Expectation, run: SolvedRun): ExpectationResult {
+  const { id } = run;
   const verdict = verdictWithout(simulated, 'period');
   if (verdict.engine === 'solver') return verdict;
-  const details = verdict.passed === false ? { why: verdict.why ?? solved.why ?? `the limit breaks while ${id} runs` } : {};
+  const whyOf = (): string => {
+    const scaler = lateScalerOf(run, pathOf(run, subjectOf(expectation), expectation.metric));
+    if (scaler) return `${id} waits for ${autoscalerText(scaler)}`;
+    // The measured duration has the solver's limit only when it agrees with the solved one.
+    return (verdict.metric === 'makespan' ? undefined : solved.why) ?? `the limit breaks while ${id} runs`;
+  };
+  const details = verdict.passed === false ? { why: verdict.why ?? whyOf() } : {};
   return rejudge(verdict, {
     type: 'scheduled-run',
     effect: 'remark',

@@ -22,7 +22,7 @@ import { CANCELLED, fewestEvents, runsOf, VERDICT_EVENTS, type Budget, type Subj
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 import { withReplacedMetrics } from '../../catalogue/contracts/metrics/places.js';
-import { overrulingMetrics } from './overruled-metrics.js';
+import { overrulingMetrics, overrulingRunMetrics } from './overruled-metrics.js';
 
 export { OVER_BUDGET, VERDICT_EVENTS };
 
@@ -119,8 +119,10 @@ function ofDesign(architecture: Architecture, options: VerdictOptions & Pick<Sub
   const answers = isDone ? during : overTheDay(subject, rest, answersOf(subject, rest, budget), budget);
   const results = withAnswers(solved, questions, { ...answers, verdicts: new Map([...answers.verdicts, ...during.verdicts]) }, budget);
   if (options.measured === true) return { ...measuredIn(subject, answers, budget), expectations: results.expectations };
-  if (options.overrulesMetrics !== true || !answers.last?.isSteady) return results;
-  return withReplacedMetrics(results, overrulingMetrics(architecture, results, answers.last.results));
+  if (options.overrulesMetrics !== true) return results;
+  const steady = answers.last?.isSteady ? overrulingMetrics(architecture, results, answers.last.results) : undefined;
+  const ofRuns = overrulingRunMetrics(architecture, results, during.verdicts.keys(), during.makespans);
+  return withReplacedMetrics(withReplacedMetrics(results, steady), ofRuns);
 }
 
 function* ofScenario(subject: Subject, scenario: Scenario, budget: Budget): Generator<number, Results> {

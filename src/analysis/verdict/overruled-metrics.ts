@@ -45,6 +45,38 @@ export function overrulingMetrics(design: Architecture, judged: Results, run: Re
   return { places: found, ...(replacesBill && { bill: run.bill }) };
 }
 
+/**
+ * The metrics that the simulation of single runs refutes: the `makespans` by schedule, and the values of the verdicts at some `indices`.
+ * Such a simulation measures no mean over a whole interval, so the other metrics stay.
+ */
+export function overrulingRunMetrics(
+  design: Architecture,
+  judged: Results,
+  indices: Iterable<number>,
+  makespans: ReadonlyMap<string, MetricValue>,
+): MetricReplacements {
+  const measured = new Map<MetricValue | undefined, MetricValue>();
+  for (const index of indices) {
+    const [expectation, verdict] = [design.expectations[index], judged.expectations[index]];
+    const solved = expectation && metricOf(expectation, judged);
+    if (!solved || !verdict || !refutesSolver(verdict, expectation)) continue;
+    const { unit, during, limitedBy } = solved;
+    const value = { value: verdict.value, ci: verdict.ci ?? null, unit, accuracy: 'simulated', method: 'simulation of one run' } as const;
+    measured.set(solved, { ...value, ...(during !== undefined && { during }), ...(limitedBy !== undefined && { limitedBy }) });
+  }
+  for (const [id, makespan] of makespans) measured.set(judged.components[id]?.metrics.makespan, makespan);
+  const places = new Map<string, Metrics>();
+  if (measured.size === 0) return { places };
+  for (const [place, metrics] of metricsByPlace(judged)) {
+    const own = Object.entries(metrics).flatMap(([name, metric]) => {
+      const replacement = measured.get(metric);
+      return replacement ? [[name, replacement] as const] : [];
+    });
+    if (own.length > 0) places.set(place, tableOf(own));
+  }
+  return { places };
+}
+
 /** The replacements that solved results already have. */
 export function overruledMetricsIn(results: Results): MetricReplacements {
   if (results.engine !== 'solver') return { places: new Map() };

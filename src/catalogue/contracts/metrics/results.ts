@@ -227,7 +227,7 @@ export interface MetricValue {
   readonly allRoles?: number;
   /** The type of the resource that a saturation is that of: `cpu`, `threads`, `rate limit`. */
   readonly resource?: string;
-  /** The name of the resource or the property that limits the duration of a run. */
+  /** The name of the resource or the property that limits the duration of a run. Absent when a simulated run contradicts the solver and shows no limit. */
   readonly limitedBy?: string;
   /** The schedule whose run this value describes. */
   readonly during?: string;
