@@ -1,13 +1,12 @@
-// The faults `fill` and `corrupt`.
+// The fault `fill`.
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
 import { dataShareOf } from '../../catalogue/contracts/deployment/data-share.js';
 import { operationOf } from '../../catalogue/contracts/deployment/operation.js';
 import { usableStorageOf } from '../../catalogue/contracts/deployment/stored-size.js';
 import { ownerRole } from '../../catalogue/contracts/primitives/network-builder.js';
-import { disruption } from '../../catalogue/contracts/primitives/server.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { engineOfComponent } from '../../catalogue/kinds/engine-registry.js';
-import { isKind, property, type Component, type FaultEvent } from '../../model/index.js';
+import { isKind, type Component, type FaultEvent } from '../../model/index.js';
 import type { Disruption, Effect } from '../../queueing/network/index.js';
 import { growthOf } from '../../catalogue/contracts/metrics/storage-growth.js';
 import { demandedInRun, ratesInRun } from '../call-rates.js';
@@ -42,16 +41,4 @@ function timeToFill(store: Component, free: number, design: CompiledDesign): num
   const { completed } = ratesInRun(design, solved, demandedInRun(design, solved, steady), steady);
   const { rate } = growthOf(store, design.architecture, completed);
   return rate > 0 ? (free * usableStorageOf(store)) / (rate * dataShareOf(store)) : Infinity;
-}
-
-/** Replication copies the damage, so all calls fail: those of the store, or of all stores that hold the dataset, and of their followers. */
-export function corruption(event: FaultEvent, { architecture, builder }: CompiledDesign): readonly Disruption[] | string | null {
-  const { component: target, part } = event.target;
-  if (part !== null) return null;
-  const stores = architecture.components.filter((each) => isKind(each, 'data_store'));
-  const damaged = new Set(stores.filter((each) => each.id === target || property(each, 'holds') === target).map(({ id }) => id));
-  // The loop also visits the followers that it adds.
-  for (const id of damaged) for (const each of stores) if (property(each, 'follows') === id) damaged.add(each.id);
-  const effects = [...damaged].flatMap((id) => builder.lookup(id, ownerRole()) ?? []).map((owner) => failedCalls(owner));
-  return effects.length > 0 ? [disruption(event, effects)] : 'no flow calls a data store with these data';
 }

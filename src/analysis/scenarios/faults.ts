@@ -21,7 +21,8 @@ import { pause, skew, stress } from './resource-faults.js';
 import { entriesOf } from '../systems/boundaries.js';
 import { release } from './release.js';
 import { processCallsOf } from '../compile-processes.js';
-import { corruption, fullDisk } from './data-faults.js';
+import { corruption } from './corruption.js';
+import { fullDisk } from './data-faults.js';
 import { startedRun } from './started-run.js';
 import { poison } from './poison.js';
 

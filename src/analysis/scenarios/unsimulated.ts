@@ -16,6 +16,7 @@ import { membersOf } from './faults.js';
 import { skew } from './resource-faults.js';
 import { separatesMachines } from './machine-partition.js';
 import { missingLog, type LogOverflow } from './retained-log.js';
+import { missingRepair } from './corruption.js';
 import { missingPoison } from './poison.js';
 import type { FaultRun, Measurements } from '../../queueing/network/index.js';
 
@@ -83,6 +84,7 @@ function missingEffectOf(
     (typeof partition === 'string' ? undefined : partition?.missing) ??
     missingLog(outcome, overflows, end, compiled) ??
     missingRestore(outcome, compiled) ??
+    missingRepair(event, compiled) ??
     missingPoison(outcome, runs, compiled) ??
     sparedGuestsText(event, architecture) ??
     sparedContentsText(event, scenario, architecture);
