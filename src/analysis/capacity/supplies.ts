@@ -16,6 +16,7 @@ import {
   largestShare,
   recordKeysOf,
   limitedParts,
+  remainingWork,
   replicaShares,
   requestRate,
   type LimitedPart,
@@ -60,6 +61,20 @@ export function suppliesOf(compiled: CompiledDesign, offered: Visits): Supply[] 
         return consumers(part, slot, compiled, offered);
     }
   });
+}
+
+/** The share of the demand on a resource that is left while `up` of its `all` machines are up. */
+export function remainingShare(
+  { part }: { readonly part: { readonly primitive: string; readonly index: number } },
+  { network }: CompiledDesign,
+  offered: Visits,
+  up: number,
+  all: number,
+): number {
+  if (part.primitive !== 'station') return 1;
+  // A disk or a network interface serves the copies that its machine gets.
+  const machines = network.stations[part.index]?.deviceOf?.station ?? part.index;
+  return remainingWork(offered, offered.copied.has(machines) ? machines : part.index, up, all);
 }
 
 function servers(part: LimitedPart, slot: number, { network, builder }: CompiledDesign, offered: Visits, imbalance: Imbalance): Supply[] {

@@ -10,7 +10,7 @@ import { experimentOf } from '../scenarios/experiment.js';
 import { bottleneckOf, fullestOf } from './bottleneck.js';
 import type { MeasuredResource } from './measured-resource.js';
 import { withSlowServices } from './slow-services.js';
-import { suppliesOf, type Supply } from './supplies.js';
+import { remainingShare, suppliesOf, type Supply } from './supplies.js';
 import { groupBy, isDeepEqual } from '../../base/index.js';
 import { socketResources } from './sockets.js';
 import { socketsOf } from '../callers/open-sockets.js';
@@ -136,8 +136,12 @@ function loadsAt(design: Design, at: Moment, phase: Phase): MomentLoad[] {
     const down = at.down.get(station);
     return down?.has(ALL) ? 0 : count - [...(down ?? [])].filter((replica) => replica < count).length;
   });
-  return suppliesOf(design.compiled, offeredAt(design, at, phase)).map((supply) => {
-    const { component, name, part, slot, offered } = supply;
+  const visits = offeredAt(design, at, phase);
+  return suppliesOf(design.compiled, visits).map((supply) => {
+    const { component, name, part, slot } = supply;
+    const machines = part.primitive === 'station' ? (network.stations[part.index]?.deviceOf?.station ?? part.index) : -1;
+    const left = remainingShare(supply, design.compiled, visits, up[machines] ?? 0, all[machines] ?? 0);
+    const offered = left === 1 ? supply.offered : { rate: supply.offered.rate * left, work: supply.offered.work * left };
     const zones = part.primitive === 'station' && at.down.has(part.index) ? new Set(network.stations[part.index]?.zones).size : 0;
     return {
       component,

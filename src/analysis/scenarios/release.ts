@@ -6,6 +6,7 @@ import { viewAt } from '../../catalogue/contracts/view.js';
 import { STARTUP } from '../../catalogue/kinds/compute/app_server/process.js';
 import type { FaultEvent } from '../../model/index.js';
 import type { Disruption, Effect } from '../../queueing/network/index.js';
+import { isSeamless, seamlessRelease } from './seamless-release.js';
 
 /**
  * Share of replicas that a rolling update replaces at a time: Kubernetes' default (`maxUnavailable: 25%`, rounded down, but at least one).
@@ -29,18 +30,21 @@ interface Course {
   readonly batches: readonly Batch[];
 }
 
-/** One batch at a time gets no new requests, finishes the current ones, and comes back. A single replica is unavailable meanwhile. */
+/** One batch at a time gets no new requests, finishes the current ones, and comes back. A single replica is unavailable meanwhile, or until its standby serves. */
 export function release(event: FaultEvent, compiled: CompiledDesign): readonly Disruption[] | string | null {
   if (event.target.part !== null) return null;
   const station = compiled.builder.lookup(event.target.component, MAIN);
   if (station === null) return 'it has no servers that could be restarted';
-  if (compiled.builder.stationAt(station).replicas === 0) return 'it has no replicas';
+  const { replicas: all, takeover } = compiled.builder.stationAt(station);
+  if (all === 0) return 'it has no replicas';
+  if (isSeamless(event.target.component, station, compiled)) return seamlessRelease(event, station, compiled);
   const course = courseOf(event, station, compiled);
+  const duration = takeover > 0 ? Math.min(takeover, course.each) : course.each;
   const restarts = course.batches
     .flatMap(({ replicas, at, rolledBackAt }) =>
       [at, rolledBackAt]
         .filter(Number.isFinite)
-        .map((time): Disruption => ({ at: time, duration: course.each, effects: [{ effect: 'away', station, replicas }] })),
+        .map((time): Disruption => ({ at: time, duration, effects: [{ effect: 'away', station, replicas }] })),
     )
     .sort((one, other) => one.at - other.at);
   if (!event.flaw) return restarts;

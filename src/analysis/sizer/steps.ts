@@ -1,4 +1,5 @@
 // The edits that make room on one resource. They are arithmetic only, so rules offer them as fixes, and the sizer repeats them.
+import { remainingShare } from '../capacity/supplies.js';
 import { has } from '../../catalogue/contracts/declarations.js';
 import { isInMemory } from '../../catalogue/contracts/deployment/in-memory.js';
 import { meanHotShare } from '../../catalogue/contracts/hot-records.js';
@@ -68,9 +69,12 @@ export function growthOf(load: Load, context: RuleContext, { target, hasReserve 
 export function saturationWithoutZone(load: Load, context: RuleContext): number | null {
   const fleet = fleetOf(load, context);
   const left = fleet && fleet.zones > 1 ? machinesLeft(fleet.machines, fleet.zones, fleet.primaries) / fleet.machines : 0;
-  if (!(left > 0)) return null;
+  if (!fleet || !(left > 0)) return null;
   const log = load.part.primitive === 'group' ? context.compiled.network.logs?.[load.part.index] : undefined;
-  return log && !log.competing ? load.demand * largestShare(log, Math.round(load.size * left)) : saturationOf(load) / left;
+  if (log && !log.competing) return load.demand * largestShare(log, Math.round(load.size * left));
+  // The fleet of a primary includes a machine of another resource.
+  const share = fleet.primaries > 0 ? 1 : remainingShare(load, context.compiled, context.demanded(), fleet.machines * left, fleet.machines);
+  return (share * saturationOf(load)) / left;
 }
 
 /** The machines that share the load of a resource. */

@@ -7,7 +7,7 @@ import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import { property, type FaultEvent } from '../../model/index.js';
 import { dailyPeak, shapesOf, sourceRates, type LoadShape, type Network } from '../../queueing/network/index.js';
-import { suppliesOf, type Supply } from '../capacity/supplies.js';
+import { remainingShare, suppliesOf, type Supply } from '../capacity/supplies.js';
 import { dailyPeakOf } from '../solve.js';
 import { effectsOf } from './single-faults.js';
 import { afterFailovers, isStoppedBy, stoppedBy } from './stopped.js';
@@ -78,8 +78,8 @@ function requestStrains(design: SolvedDesign, fault: FaultEvent): Strain[] {
       if (!resource || resource.waitsFor !== undefined || capacity >= full.capacity) return [];
       const demand = resource.demand * factor;
       const before = saturationOf({ demand, capacity: full.capacity });
-      const replayed = replayedShare(design, supply);
-      const after = demand * ((1 - replayed) * kept + (replayed * left) / machines);
+      const after =
+        demand * (remainingShare(supply, compiled, design.demanded(), left, machines) - (1 - replayedShare(design, supply)) * (1 - kept));
       return [{ component: owner, type, machines, left, saturation: saturationOf({ demand: after, capacity }), before }];
     });
   });

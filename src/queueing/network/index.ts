@@ -41,6 +41,7 @@ export * from './usage.js';
 export * from './validity.js';
 export * from './attempts.js';
 export * from './visits.js';
+export * from './write-copies.js';
 export * from './window-load.js';
 export * from './windows.js';
 export * from './election.js';

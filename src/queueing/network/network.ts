@@ -297,12 +297,20 @@ export interface Program {
 /** The reason for a delay that is not a round trip. It changes only the explanation of a latency. */
 export type DelayPurpose = 'replication' | 'service' | 'wait';
 
+/** One of the copies of a write, each of which goes to another replica of a station. A lost replica takes its copies with it. */
+export interface WriteCopy {
+  readonly of: number;
+  /** The copies that a write has as long as so many replicas are up. All of them when the other replicas take over those of a lost one. */
+  readonly least: number;
+}
+
 export type Step =
   | { readonly do: 'sequence'; readonly steps: readonly Step[] }
   /**
    * Waits for a server and is served. `router` picks the replica when the station has a queue per replica. `rank` (0 when absent, at most
    * 7) is for stations with priority: the lowest goes first, and equal ranks go in order of arrival.
    * `isReplay` marks a replicated write, which every replica of the station must apply. `pushParts` marks one of so many parts of a push.
+   * `copy` marks the equal branches of a fork that write the same data.
    */
   | {
       readonly do: 'serve';
@@ -313,6 +321,7 @@ export type Step =
       readonly pin?: number;
       readonly isReplay?: true;
       readonly pushParts?: number;
+      readonly copy?: WriteCopy;
     }
   /** Time without a server: network, resolver, think time. `error` is the possible error of an estimated time, as a ratio of it. */
   | { readonly do: 'delay'; readonly time: Distribution; readonly error?: number; readonly purpose?: DelayPurpose }
@@ -496,6 +505,8 @@ export type Effect =
   | { readonly effect: 'slow'; readonly station: number; readonly replicas?: readonly number[]; readonly factor: number }
   /** Planned restart: the replicas (by index from 0) get no new requests, finish those that they have, and come back. */
   | { readonly effect: 'away'; readonly station: number; readonly replicas: readonly number[] }
+  /** Replaces all processes of a station without a gap. The instances that a function has started serve no further request. */
+  | { readonly effect: 'renew'; readonly station: number }
   /**
    * Pauses the replicas (by index from 0, all when null) without losing requests. Services continue afterwards where they stopped. Waiting
    * and new requests wait, or are rejected by a full queue. Callers notice only the delay. When replicas share a queue, a random selection

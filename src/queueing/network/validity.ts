@@ -362,6 +362,7 @@ function problemOfEffects(network: Network, experiment: Experiment): string | nu
       switch (effect.effect) {
         case 'down':
         case 'away':
+        case 'renew':
         case 'isolate':
         case 'take_memory':
         case 'slow':

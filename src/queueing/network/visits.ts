@@ -7,7 +7,7 @@ import { mean, variance } from './moments.js';
 import { windowLoads, type WindowLoad } from './window-load.js';
 import { windowsAt } from './windows.js';
 import type { PinLoad } from './pins.js';
-import type { Call, Experiment, Network, Step } from './network.js';
+import type { Call, Experiment, Network, Step, WriteCopy } from './network.js';
 import type { BufferDemand } from './buffers.js';
 import { awaitedBy, type Collect } from './collect.js';
 
@@ -66,6 +66,8 @@ export interface Visits {
   readonly stations: readonly Demand[];
   /** The part of the work of a station that applies replicated writes. Each replica has its own. */
   readonly replayed: ReadonlyMap<number, number>;
+  /** The part of it that writes copies of a record to several replicas. */
+  readonly copied: ReadonlyMap<number, { readonly work: number; readonly copy: WriteCopy }>;
   /** The visits with their pins, by station. Only for networks with pins. */
   readonly pinned: ReadonlyMap<number, readonly PinLoad[]>;
   /** Lookups per second. */
@@ -135,14 +137,16 @@ export function visitsAsFilled(
   const scaled = new Set(network.scalers?.map(({ station }) => station));
   const pinned = new Map(network.routers.flatMap(({ pins, station }): [number, PinLoad[]][] => (pins ? [[station, []]] : [])));
   const replayed = new Map<number, number>();
+  const copied = new Map<number, { work: number; copy: WriteCopy }>();
   const calls = new Map<number, number>();
   let steps = 0;
   let time = 0;
   const visitor: Visitor = {
     hitRatio,
     ...(shifted ? { shifted } : {}),
-    serve: ({ station, time: law, pin, isReplay, pushParts }, rate) => {
-      if (isReplay) replayed.set(station, (replayed.get(station) ?? 0) + rate * mean(law));
+    serve: ({ station, time: law, pin, isReplay, pushParts, copy }, rate) => {
+      if (copy) copied.set(station, { work: (copied.get(station)?.work ?? 0) + rate * mean(law), copy });
+      else if (isReplay) replayed.set(station, (replayed.get(station) ?? 0) + rate * mean(law));
       if (pinned.size > 0) pinned.get(station)?.push({ pin, rate });
       const demand = stations[station];
       if (demand) add(demand, rate, law, pushParts);
@@ -216,6 +220,7 @@ export function visitsAsFilled(
   return {
     stations,
     replayed,
+    copied,
     pinned,
     stores,
     hits,

@@ -8,6 +8,8 @@ import { simulate } from '../../../src/queueing/simulator/index.js';
 import type { Measurements } from '../../../src/queueing/network/index.js';
 import type { SimulationOptions } from '../../../src/queueing/simulator/options.js';
 
+export const FLUID = { scale: 1, sampleEvents: 1000, fluid: true } as const;
+
 /** Simulates a design with the statements of a scenario. */
 export function run(text: string, seconds: number, ...statements: string[]): Promise<Results> {
   return simulated(`${text}\nscenario x {\nduration: ${seconds}s\n${statements.join('\n')}\n}`, { scenario: 'x', replications: 2 });

@@ -1,4 +1,4 @@
-import type { DelayPurpose, Step } from '../../../queueing/network/index.js';
+import type { DelayPurpose, Step, WriteCopy } from '../../../queueing/network/index.js';
 
 export const NOTHING: Step = { do: 'sequence', steps: [] };
 
@@ -31,6 +31,11 @@ export function choose(choices: readonly { readonly weight: number; readonly ste
 export function chooseOnce(choices: Parameters<typeof choose>[0]): Step {
   const chosen = choose(choices);
   return chosen.do === 'choose' && choices.every(({ step }) => step !== chosen) ? { ...chosen, isKept: true } : chosen;
+}
+
+/** Marks a service as one of the copies of a write. The equal branches of a fork must run it. */
+export function asCopy(work: Step, copy: WriteCopy): Step {
+  return work.do === 'serve' && copy.of > 1 ? { ...work, copy } : work;
 }
 
 /** Runs a step without waiting for it. */

@@ -4,6 +4,7 @@ import type { EventList } from './events.js';
 import { Step } from './fault-step.js';
 import type { Links } from './guards/links.js';
 import type { Image } from './image.js';
+import type { Instances } from './instances.js';
 import type { Log } from './logs/log.js';
 import { newBytes, newInts, truncated } from './native.js';
 import type { Bytes, Ints, Reals } from './native.js';
@@ -72,6 +73,8 @@ export const SUSPEND = 31;
 /** The seconds in which a stated hit ratio returns at `count` lookups per second, and those in which it expires. */
 export const REFILL = 32;
 export const EXPIRE = 33;
+/** Retires the instances of the function `subject`. It is −1 for a station without instances. */
+export const RENEW = 34;
 
 /** Executes the scheduled actions: failures and repairs of servers, slow stations, flushed stores. */
 export class Faults {
@@ -101,6 +104,7 @@ export class Faults {
     private readonly streams: Streams,
     private readonly ready: Ready,
     private readonly chances: Reals,
+    private readonly instances: Instances,
   ) {
     this.stream = image.int();
     const count = image.int();
@@ -195,6 +199,9 @@ export class Faults {
         if (replicas !== null) this.resources.supervisorAt(subject).replace(replicas, step.amount);
         break;
       }
+      case RENEW:
+        if (subject >= 0) this.instances.retire(subject);
+        break;
       case MEMORY:
         if (this.resources.isSupervised(subject)) this.resources.supervisorAt(subject).setMemory(step.amount);
         break;

@@ -29,7 +29,7 @@ class Fleet {
 /** Instances of functions. They need no timers: a request finds out whether the last idle one has expired, and then all have. */
 export class Instances {
   private readonly fleets: Fleet[] = [];
-  /** By task: its function plus 1, negative for a provisioned instance. 0 without an instance. */
+  /** By task: its function plus 1, negative for a provisioned instance, and plus the number of functions for a retired one. 0 without an instance. */
   private held: Ints = newInts(0);
 
   constructor(
@@ -58,6 +58,12 @@ export class Instances {
     return !isWarm;
   }
 
+  /** Removes the idle instances of a function, and the busy ones after their requests. Provisioned ones are replaced in advance. */
+  retire(index: i32): void {
+    this.fleets[index]!.idle = 0;
+    for (let task = 0; task < this.held.length; task++) if (this.held[task]! === index + 1) this.held[task]! += this.fleets.length;
+  }
+
   /** Makes the instance of a task idle, if it has one. */
   release(task: i32): void {
     const held = task < this.held.length ? this.held[task]! : 0;
@@ -65,6 +71,10 @@ export class Instances {
     this.held[task] = 0;
     if (held < 0) {
       this.fleets[-held - 1]!.provisionedBusy--;
+      return;
+    }
+    if (held > this.fleets.length) {
+      this.fleets[held - this.fleets.length - 1]!.busy--;
       return;
     }
     const fleet = this.fleets[held - 1]!;

@@ -3,7 +3,8 @@ import { REFUSED, REJECTED, TIMED_OUT, UNAVAILABLE } from './causes.js';
 import { CALL_FAILED } from './endings.js';
 import { ACTION, ARRIVAL, END, NOTHING, NOW, RESUME, SERVED, SHARED, THINK, TIMER } from './events.js';
 import { BACKLOG_IS_FULL, NOT_IN_SYNC, CONTINUES, WAITS_FOR_LEADER } from './logs/partitions.js';
-import { truncated } from './native.js';
+import { newInts, truncated } from './native.js';
+import type { Ints } from './native.js';
 import * as op from './opcodes.js';
 import { ReplicaSteps } from './replica-steps.js';
 import type { Service } from './services.js';
@@ -23,6 +24,8 @@ const MAX_STATION = 1 << 30;
 export class Kernel extends ReplicaSteps {
   /** Number of steps that may still run without passing time. */
   private turn: i32 = 0;
+  /** The addresses of the branches that the current fork starts. */
+  private selected: Ints = newInts(0);
 
   /** Schedules the first requests and the disruptions. Call it once before `run`, after the stores have their initial content. */
   start(): void {
@@ -276,10 +279,10 @@ export class Kernel extends ReplicaSteps {
         return task;
       case op.FORK:
         ints[at + t.PC] = pc;
-        return this.fork(task, operand, 0, code[pc + 2]!);
+        return this.fork(task, operand, 0, code[pc + 2]!, code[pc + 3]!);
       case op.SPREAD:
         ints[at + t.PC] = pc;
-        return this.fork(task, operand, this.streams.at(code[pc + 4]!).below(MAX_STATION), 0);
+        return this.fork(task, operand, this.streams.at(code[pc + 4]!).below(MAX_STATION), 0, code[pc + 3]!);
       case op.APART:
         ints[at + t.PC] = pc;
         return this.serveApart(task, at, pc);
@@ -474,20 +477,38 @@ export class Kernel extends ReplicaSteps {
     return this.enterQueue(task, this.stations.services[pc]!, queue);
   }
 
-  private fork(task: i32, table: i32, drawn: i32, stride: i32): i32 {
+  private fork(task: i32, table: i32, drawn: i32, stride: i32, groups: i32): i32 {
     const tables = this.tables;
-    const branches = tables[table]!;
-    const need = tables[table + 1]!;
+    const branches = groups > 0 ? this.selectCopies(table, groups) : tables[table]!;
+    const need = tables[table + 1]! < branches ? tables[table + 1]! : branches;
     const meeting = this.tasks.inherit(this.tasks.take(t.MEETING, 0, need > 0 ? task : -1, need), task);
     this.tasks.ints[meeting * t.STRIDE + t.EXTRA] = branches;
     this.tasks.ints[meeting * t.STRIDE + t.REPLICA] = drawn;
     for (let branch = 0; branch < branches; branch++) {
-      this.ready.wake(this.tasks.take(t.BRANCH, tables[table + 2 + branch]!, meeting, branch));
+      this.ready.wake(this.tasks.take(t.BRANCH, groups > 0 ? this.selected[branch]! : tables[table + 2 + branch]!, meeting, branch));
       this.tasks.setIdentity(meeting, (this.tasks.identity(meeting) + stride) | 0);
     }
     if (need > 0) return -1;
     this.tasks.ints[task * t.STRIDE + t.PC]! += op.WIDTH;
     return task;
+  }
+
+  /** Leaves out the copies of a write that lost replicas would store. Returns the number of `selected` branches. */
+  private selectCopies(table: i32, groups: i32): i32 {
+    const tables = this.tables;
+    const all = tables[table]!;
+    if (this.selected.length < all) this.selected = newInts(all);
+    let count: i32 = 0;
+    let first: i32 = 0;
+    // A group has its number of branches, its station or −1, and its least number of copies.
+    for (let group: i32 = groups; first < all; group += 3) {
+      const size = tables[group]!;
+      const station = tables[group + 1]!;
+      const sent = station < 0 ? size : this.routing.copiesAt(station, this.resources.serving[station]!, size, tables[group + 2]!);
+      for (let branch = 0; branch < sent; branch++) this.selected[count++] = tables[table + 2 + first + branch]!;
+      first += size;
+    }
+    return count;
   }
 
   private publish(task: i32, at: i32, pc: i32): i32 {

@@ -12,8 +12,8 @@
  * | PUT       | store     | 1 removes    |                 |            |      |
  * | LIMIT     | limiter   | tokens or -1 |                 |            |      |
  * | REFUSE    | chance    | cause        |                 | stream     |      |
- * | FORK      | table     | stride       |                 |            |      |
- * | SPREAD    | table     |              |                 | stream     |      |
+ * | FORK      | table     | stride       | groups or 0     |            |      |
+ * | SPREAD    | table     |              | groups or 0     | stream     |      |
  * | CHOOSE    | table     | choices      | first chance    | stream     |      |
  * | BALANCE   | table     | targets      | first share, −1 | stream     |      |
  * | REPEAT    | register  | times        |                 |            |      |

@@ -68,7 +68,7 @@ export class Parts {
   protected readonly processes: Processes[] = [];
   protected readonly hasProcesses: boolean;
   protected readonly residents: Residents;
-  private readonly resources: ReplicaResources;
+  protected readonly resources: ReplicaResources;
   protected readonly ledger: Ledger;
   readonly tally: Tally;
   protected readonly code: Ints;
@@ -180,6 +180,7 @@ export class Parts {
       streams,
       ready,
       this.chances,
+      this.calling.instances,
     );
     this.faults = faults;
     this.resources = resources;

@@ -60,6 +60,8 @@ export class RouterState {
   turn: i32 = 0;
   /** The turn of each rotation. */
   readonly turns: Ints;
+  /** The part of a copy that the writes so far have not sent, times the number of replicas. */
+  owed: i32 = 0;
   /** Weighted round robin: credit of each replica. */
   readonly credit: Reals;
   /** Running mean of each replica's response time. */
@@ -247,6 +249,18 @@ export class Routing {
     if (way.count === 0) return -1;
     const queue = first + way.candidates[(drawn + branch) % way.count]!;
     return this.stations.isUp(queue) ? queue : -1;
+  }
+
+  /** The copies that the next write sends to a station with `all` replicas. Their mean is that of `sentCopies`. */
+  copiesAt(station: i32, all: i32, copies: i32, least: i32): i32 {
+    const way = this.ways[this.firstDefault + station]!;
+    const up = way.count;
+    if (up === 0 || up >= all) return copies;
+    const fewest = least < up ? least : up;
+    if (fewest * all >= copies * up) return fewest;
+    let sent: i32 = 0;
+    for (way.owed += copies * up; way.owed >= all; way.owed -= all) sent++;
+    return sent < copies ? sent : copies;
   }
 
   /** Records the response time of a replica, for policies that use it. */

@@ -32,6 +32,8 @@ type Happening =
   | { readonly do: 'away'; readonly station: number; readonly count: number }
   /** Replaces processes by new ones, which start for at least some seconds. */
   | { readonly do: 'replace'; readonly station: number; readonly replicas: readonly number[]; readonly seconds: number }
+  /** Retires the instances of the function at a station. */
+  | { readonly do: 'renew'; readonly station: number }
   /** Memory of the processes of a station, as a ratio of their limit. */
   | { readonly do: 'memory'; readonly station: number; readonly ratio: number }
   /** Replicas of a central queue are down without detection by a router, or no longer. */
@@ -153,6 +155,9 @@ class Planner {
             break;
           case 'away':
             this.removeReplicas(effect.station, effect.replicas, at, end);
+            break;
+          case 'renew':
+            this.add({ at, do: 'renew', station: effect.station });
             break;
           case 'flush':
             this.add({ at, do: 'flush', store: effect.store, share: effect.share ?? 1, node: effect.node ?? null });

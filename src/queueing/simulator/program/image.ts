@@ -263,7 +263,7 @@ function spareOf(of: Store | undefined): number {
   return of ? of.entries / Math.max(1, Math.floor(Math.min(of.entries, of.keys))) : 1;
 }
 
-function writeAction(writer: Writer, action: Action, { network, storeSizes }: Model): void {
+function writeAction(writer: Writer, action: Action, { network, storeSizes, code }: Model): void {
   const write = (kind: number, subject: number, named: readonly number[] | null, count: number, amount: number, cause = 0): void => {
     writer.int(kind, subject, cause, ('outage' in action ? action.outage : undefined) ?? -1, named ? 1 : 0);
     writer.intList(named ?? []);
@@ -326,6 +326,11 @@ function writeAction(writer: Writer, action: Action, { network, storeSizes }: Mo
     case 'replace':
       write(fault.REPLACE, action.station, action.replicas, 0, action.seconds);
       break;
+    case 'renew': {
+      const fleet = code.functions.findIndex(({ station }) => station === action.station);
+      write(fault.RENEW, fleet, null, 0, 0);
+      break;
+    }
     case 'memory':
       write(fault.MEMORY, action.station, null, 0, action.ratio);
       break;

@@ -1,5 +1,6 @@
 import {
   batchCalls,
+  branchGroups,
   type Collect,
   boundariesEntered,
   CAUSES,
@@ -353,10 +354,11 @@ class Compiler {
     if (branches.length === 0) return;
     this.width = Math.max(this.width, branches.length);
     const table = this.tables.push(branches.length, Math.min(need, branches.length), ...branches.map(() => 0)) - branches.length;
+    const groups = this.copyGroups(branches);
     // The replicas of a row and the shards of an index are on different machines.
     const [first] = branches;
     if (first?.do === 'serve' && !(first.isReplay && this.lagging.has(first.station)) && areServedApart(branches, this.network.stations)) {
-      this.emit(op.SPREAD, table - 2, 0, 0, this.stream('spread'));
+      this.emit(op.SPREAD, table - 2, 0, groups, this.stream('spread'));
       // A copy, because a body is compiled once and the step may also be the body of another task.
       this.compileLater({ ...first }, (body) => {
         this.code[body] = op.APART;
@@ -364,10 +366,19 @@ class Compiler {
       });
       return;
     }
-    this.emit(op.FORK, table - 2, stride);
+    this.emit(op.FORK, table - 2, stride, groups);
     branches.forEach((branch, index) => {
       this.compileLater(branch, (body) => (this.tables[table + index] = body));
     });
+  }
+
+  /** The address of the table of the groups of branches, or 0 when no branch is the copy of a write. */
+  private copyGroups(branches: readonly Step[]): number {
+    const groups = branchGroups(branches);
+    if (groups.every(({ copy }) => copy === null)) return 0;
+    const address = this.tables.length;
+    for (const group of groups) this.tables.push(group.count, group.copy ? group.station : -1, group.copy?.least ?? 0);
+    return address;
   }
 
   private choose(choice: Extract<Step, { do: 'choose' }>): void {

@@ -32,6 +32,8 @@ export function coldCopies(view: Cache, disruptions: readonly Disruption[], stor
   const startup = Number(net.component(owner)?.properties.startup ?? 0);
   return disruptions.flatMap(({ at, duration, effects }) =>
     effects.flatMap((effect): Disruption | [] => {
+      if (effect.effect === 'renew' && effect.station === station)
+        return { at, duration: null, effects: inRealTime(view, store, [{ effect: 'flush', store }], net.architecture) };
       if ((effect.effect !== 'down' && effect.effect !== 'away') || effect.station !== station || duration === null) return [];
       const some = effect.replicas?.filter((index) => index < of).map((index): Effect => ({ effect: 'flush', store, node: { index, of } }));
       const back = at + duration + (effect.effect === 'down' ? startup : 0);

@@ -23,6 +23,7 @@ export function cacheLosses(view: View<'cache'>, disruptions: readonly Disruptio
   const lossBy = (effect: Effect): Pick<DataFault, 'share' | 'exposure'> | null => {
     if (effect.effect === 'flush' && effect.store === store)
       return { share: effect.share ?? 1 / (effect.node?.of ?? 1), exposure: unsaved };
+    if (effect.effect === 'renew' && effect.station === station && view.runs_in !== undefined) return { share: 1, exposure: unsaved };
     if ((effect.effect !== 'down' && effect.effect !== 'away') || effect.station !== station) return null;
     const share = effect.replicas ? effect.replicas.length / net.stationAt(station).replicas : 1;
     const untilCopied = effect.replicas && hasStandby(view) ? CROSS_ZONE_RTT : persists ? FSYNC_INTERVAL : null;

@@ -3,7 +3,7 @@ import type { Behaviour, Measured, NetworkBuilder, View } from '../../../contrac
 import { derive, known } from '../../../contracts/metrics/estimate.js';
 import { addStation, serve, stationFault, MAIN } from '../../../contracts/primitives/server.js';
 import { withExtraTime } from '../../../contracts/primitives/service-time.js';
-import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { asCopy, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
 import { waitingPlaces } from '../../../contracts/primitives/leader-replication.js';
 import { engineOf } from './engines/index.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
@@ -36,8 +36,8 @@ export const timeSeriesDatabase: Behaviour<'time_series_database'> = {
     const work = serve(view, visit, net);
     if (visit.call.operation !== 'write') return visit.answered(sequence(reading(view, work, net), visit.then()));
     const points = { type: 'constant', value: pointsOf(view, visit.call, net.architecture) * Math.max(0, view.point_time) } as const;
-    const one = withExtraTime(work, points);
     const copies = copiesOf(view);
+    const one = asCopy(withExtraTime(work, points), { of: copies, least: copies });
     const all: Step = copies > 1 ? { do: 'fork', branches: Array.from({ length: copies }, () => one), need: 1 } : one;
     return visit.answered(sequence(measuredAs(net.owner(view.id, WRITING), all), visit.then()));
   },
@@ -46,7 +46,7 @@ export const timeSeriesDatabase: Behaviour<'time_series_database'> = {
 
   fault: (view, event, net) => stationFault(view.id, event, net),
 
-  // Writes go to the remaining nodes.
+  // Writes go to the remaining nodes, each of which stores a point once.
   derivedDisruptions: (view, disruptions, net) => {
     const [station, to] = [net.lookup(view.id, MAIN), net.lookup(view.id, ownerRole(READING))];
     if (station === null || to === null) return [];

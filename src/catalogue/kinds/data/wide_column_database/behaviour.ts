@@ -9,7 +9,7 @@ import { storageUse } from '../../../contracts/metrics/storage-use.js';
 import { ownerRole } from '../../../contracts/primitives/network-builder.js';
 import { needsReplicas } from '../../../contracts/primitives/random-quorum.js';
 import { addStation, MAIN, stationFault } from '../../../contracts/primitives/server.js';
-import { measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { asCopy, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
 import { storeTime } from '../../../contracts/primitives/data-times.js';
 import { distributionOf } from '../../../contracts/primitives/service-time.js';
 import { periodsWithoutNodes, shareWithout, choose } from '../../../contracts/primitives/missing-replicas.js';
@@ -180,5 +180,7 @@ function quorum(view: Ring, visit: Visit, net: NetworkBuilder): Step {
   const asked = writes ? copies : read;
   const need = writes ? write : read;
   const atReplicas = (one: Step): Step => (asked === 1 ? one : { do: 'fork', branches: Array.from({ length: asked }, () => one), need });
-  return sequence(needsReplicas(station, copies, need, net), onPartition(view.id, visit.call, work, net, atReplicas));
+  // No other node stores the rows of a lost one. A read asks other replicas instead.
+  const one = writes ? asCopy(work, { of: copies, least: need }) : work;
+  return sequence(needsReplicas(station, copies, need, net), onPartition(view.id, visit.call, one, net, atReplicas));
 }

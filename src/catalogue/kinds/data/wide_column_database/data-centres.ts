@@ -12,7 +12,7 @@ import { linkTransfers } from '../../../contracts/primitives/network-links.js';
 import { needsReplicas } from '../../../contracts/primitives/random-quorum.js';
 import { sourceRole } from '../../../contracts/primitives/remote-copies.js';
 import { MAIN } from '../../../contracts/primitives/server.js';
-import { delay, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { asCopy, delay, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
 
 type Ring = View<'wide_column_database'>;
 
@@ -26,13 +26,16 @@ export function acrossDataCentres(view: Ring, { needed, local, total }: GlobalQu
   const peers = peersOf(view, architecture);
   const isWrite = call.operation === 'write';
   const stationOf = ({ id }: Ring): number => net.lookup(id, MAIN) ?? 0;
-  const work = (ring: Ring): Step => ({
+  const served = (ring: Ring): Step => ({
     do: 'serve',
     station: stationOf(ring),
     time: storeTime(ring, call, architecture),
     router: null,
     ...(isWrite && ring !== view && { isReplay: true }),
   });
+  const ownNeed = (ring: Ring): number => needed - (total - rowReplicasOf(ring));
+  const work = (ring: Ring): Step =>
+    isWrite ? asCopy(served(ring), { of: rowReplicasOf(ring), least: Math.max(1, ownNeed(ring)) }) : served(ring);
   const remote = peers.flatMap((peer) => {
     const asked = isWrite || peers.length > 1 ? rowReplicasOf(peer) : needed - local;
     const trip = delay(roundTripBetween(view, peer, architecture), 'replication');
@@ -45,7 +48,7 @@ export function acrossDataCentres(view: Ring, { needed, local, total }: GlobalQu
     return Array<Step>(asked).fill(measuredAs(net.owner(view.id, remotePart(peer)), answer));
   });
   const least = [view, ...peers].map((ring) => {
-    const own = needed - (total - rowReplicasOf(ring));
+    const own = ownNeed(ring);
     return own > 0 ? needsReplicas(stationOf(ring), rowReplicasOf(ring), own, net) : null;
   });
   return sequence(...least, { do: 'fork', branches: [...Array<Step>(local).fill(work(view)), ...remote], need: needed });

@@ -58,7 +58,7 @@ function lostSessions(view: View<'web_server'>, measured: Measured): Estimate {
     1,
   );
   const failed = known(1 - Math.max(0, kept), 'failed replicas / replicas');
-  return measured.isDisrupted(view.id, ['away']) ? notModelled('the loss of sessions in a restart', failed) : failed;
+  return measured.isDisrupted(view.id, ['away', 'renew']) ? notModelled('the loss of sessions in a restart', failed) : failed;
 }
 
 /** Share of the requests that begin with a signature: the first of each connection, unless it resumes a session. */

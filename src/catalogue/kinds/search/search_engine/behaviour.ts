@@ -14,7 +14,7 @@ import { derive, known, notModelled, unknown } from '../../../contracts/metrics/
 import { shardHoldersName } from '../../../contracts/metrics/resource.js';
 import { datasetSize, storageUse, storedData } from '../../../contracts/metrics/storage-use.js';
 import { addStation, MAIN, stationFault } from '../../../contracts/primitives/server.js';
-import { holding, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
+import { asCopy, holding, measuredAs, sequence } from '../../../contracts/primitives/steps.js';
 import { serviceTime } from '../../../contracts/primitives/service-time.js';
 import { viewAt } from '../../../contracts/view.js';
 import { ownerRole } from '../../../contracts/primitives/network-builder.js';
@@ -220,7 +220,9 @@ function asked(view: Engine, call: CallStep, net: NetworkBuilder): Step {
 function onShards(count: number, call: CallStep, view: Engine, net: NetworkBuilder): Step {
   const station = net.lookup(view.id, MAIN);
   if (station === null) return sequence();
-  const work: Step = { do: 'serve', station, time: shardTime(view, call, net), router: null };
+  const served: Step = { do: 'serve', station, time: shardTime(view, call, net), router: null };
+  // The other nodes rebuild the shards of a lost one, and none gets two replicas of a shard.
+  const work = isChange(call) ? asCopy(served, { of: count, least: count }) : served;
   const holders = net.lookup(view.id, HOLDERS);
   const shard = holders === null ? work : holding(holders, net.owner(view.id, HOLDERS), work);
   const atAll = (one: Step): Step => (count === 1 ? one : { do: 'fork', branches: Array.from({ length: count }, () => one), need: count });

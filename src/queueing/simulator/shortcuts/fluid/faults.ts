@@ -20,7 +20,8 @@ export function planFaults(system: FluidSystem): void {
   for (const action of model.schedule.actions)
     clock.at(action.at + startupBefore(action, system), () => {
       clock.changed();
-      if ('station' in action) changeMachines(ofStarted(action), itemOf(system.stations, action.station).machines);
+      if (action.do === 'renew') system.instances.get(action.station)?.retire();
+      else if ('station' in action) changeMachines(ofStarted(action), itemOf(system.stations, action.station).machines);
       else act(ofStarted(action), system);
     });
   planReleases(system);

@@ -9,6 +9,8 @@ import { FluidStep, Survey, type Probe } from './step.js';
 export interface Branch {
   readonly step: FluidStep;
   readonly count: number;
+  /** The mean number of them that run. Lost replicas get no copies of a write. */
+  sent(): number;
 }
 
 export class Fork extends FluidStep {
@@ -83,7 +85,9 @@ export class Fork extends FluidStep {
   carry(rate: number): number {
     let pace = 0;
     let nearest = Infinity;
-    for (const { step, count } of this.branches) {
+    for (const branch of this.branches) {
+      const { step } = branch;
+      const count = branch.sent();
       const completed = step.carry(rate * count);
       const distance = Math.abs((this.success * step.time) / step.success - this.typical);
       if (!(distance < nearest)) continue;
@@ -94,7 +98,7 @@ export class Fork extends FluidStep {
   }
 
   follow(probe: Probe): number {
-    const { apart, values, failures, need, width } = this;
+    const { apart, values, failures } = this;
     const { time, queued } = probe;
     const candidates = apart?.entrance.spread.at(time).candidates;
     const first = candidates ? this.run.random.below(candidates.length) : 0;
@@ -102,7 +106,10 @@ export class Fork extends FluidStep {
     let failed = 0;
     let cause = 0;
     let longest = 0;
-    for (const { step, count } of this.branches)
+    for (const each of this.branches) {
+      const { step } = each;
+      const sent = each.sent();
+      const count = Number.isInteger(sent) ? sent : Math.floor(sent + this.run.random.uniform());
       for (let branch = 0; branch < count; branch++) {
         probe.time = time;
         probe.queued = 0;
@@ -113,6 +120,9 @@ export class Fork extends FluidStep {
         cause ||= failure;
         longest = Math.max(longest, probe.queued);
       }
+    }
+    const width = answered + failed;
+    const need = Math.min(this.need, width);
     this.run.work += width;
     probe.time = answered >= need ? Math.max(time, ranked(values, answered, need)) : ranked(failures, failed, width - need + 1);
     probe.queued = queued + Math.min(longest, probe.time - time);

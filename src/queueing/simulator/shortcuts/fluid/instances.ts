@@ -39,6 +39,12 @@ export class FluidInstances implements Part {
     return sumBy(this.starts, ({ count }) => count);
   }
 
+  /** A new version leaves only the provisioned instances. */
+  retire(): void {
+    this.warm = this.settings.provisioned;
+    this.starts = [];
+  }
+
   commit(): void {
     const { clock, bias } = this.run;
     const { now, end, seconds } = clock;

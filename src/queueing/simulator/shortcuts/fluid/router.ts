@@ -65,6 +65,11 @@ export class FluidRouter implements Part {
     machines.listeners.push(() => (this.isStale = true));
   }
 
+  /** The replicas that it believes to be up. */
+  get up(): number {
+    return this.healthy;
+  }
+
   entrance(pin: number | undefined): Entrance {
     const known = this.entrances.get(pin);
     if (known) return known;

@@ -23,14 +23,18 @@ export class Serve extends FluidStep {
   private readonly square: number;
   /** True when a wait is proportional to the own work. */
   private readonly isShared: boolean;
+  /** True for a write that every follower applies, so that a lost one leaves no work to the others. */
+  private readonly isOfFollowers: boolean;
 
   constructor(
     run: Run,
-    { time, pin }: Extract<Step, { do: 'serve' }>,
+    { time, pin, isReplay, station }: Extract<Step, { do: 'serve' }>,
     readonly router: FluidRouter,
   ) {
     super(run);
     this.station = router.station;
+    this.isOfFollowers =
+      isReplay === true && run.network.replicaSets.some(({ followers, remoteCopy }) => !remoteCopy && followers.includes(station));
     this.entrance = router.entrance(pin);
     this.waiting = run.add(new Waiting(run.clock, this.entrance.passage));
     this.duration = run.sampler(time);
@@ -59,10 +63,11 @@ export class Serve extends FluidStep {
   carry(rate: number): number {
     const { entrance } = this;
     const live = rate * (1 - entrance.spread.current.dead);
+    const served = this.isOfFollowers ? live * Math.min(1, this.router.up / this.station.machines.serving) : live;
     this.router.rate += rate;
-    entrance.rate += live;
-    entrance.work += live * this.work;
-    entrance.squares += live * this.square;
+    entrance.rate += served;
+    entrance.work += served * this.work;
+    entrance.squares += served * this.square;
     return this.waiting.through(live);
   }
 

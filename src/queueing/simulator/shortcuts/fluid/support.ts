@@ -48,7 +48,7 @@ const GROUP =
 
 const STEPS: Partial<Record<Step['do'], string>> = {
   sequence: 'steps',
-  serve: 'station time router rank pin isReplay pushParts',
+  serve: 'station time router rank pin isReplay pushParts copy',
   delay: 'time error purpose',
   lookup: 'store hit miss',
   put: 'store mode',
@@ -72,6 +72,7 @@ const EFFECTS: Partial<Record<Effect['effect'], string>> = {
   down: 'station replicas',
   slow: 'station replicas factor',
   away: 'station replicas',
+  renew: 'station',
   pause: 'station replicas',
   flush: 'store share node',
   real_time: 'store',

@@ -6,8 +6,10 @@ import {
   boundariesEntered,
   CAUSES,
   children,
+  branchGroups,
   joinedWays,
   mostDeliveries,
+  sentCopies,
   UNCHANGED,
   waysOf,
   heldPartOf,
@@ -30,7 +32,7 @@ import { History } from './clock.js';
 import { Contention } from './contention.js';
 import { DrawWatch, type Given } from './draw-watch.js';
 import { FanOut, isFanOut } from './fan-out.js';
-import { Fork } from './fork.js';
+import { Fork, type Branch } from './fork.js';
 import { FluidGroup } from './group.js';
 import type { Holder } from './holding.js';
 import { ColdStart, FluidInstances } from './instances.js';
@@ -106,7 +108,7 @@ export class FluidSystem {
   readonly splits: ReadonlyMap<number, History<readonly number[]>>;
   steps = 0;
   /** By station, and by table. */
-  private readonly instances = new Map<number, FluidInstances>();
+  readonly instances = new Map<number, FluidInstances>();
   private readonly tables = new Map<number | string, Contention>();
   /** By lookup: the load of the class of requests that miss. */
   private readonly loads = new Map<Step, FluidStep>();
@@ -360,10 +362,17 @@ export class FluidSystem {
   }
 
   private fork({ branches, need }: Extract<Step, { do: 'fork' }>, scope: Scope): Fork {
-    const equal = [...groupBy(branches, (each) => each)].map(([each, { length }]) => ({
-      step: this.stepOf(each, { ...scope, holder: null }),
-      count: length,
-    }));
+    const groups = branchGroups(branches);
+    const equal = [...groupBy(branches, (each) => each)].map(([each, { length }]): Branch => {
+      const own = { step: this.stepOf(each, { ...scope, holder: null }), count: length };
+      const group = groups.find(({ step }) => step === each);
+      if (!group?.copy) return { ...own, sent: () => length };
+      const router = itemOf(this.routers, this.run.network.routers.length + group.station);
+      return {
+        ...own,
+        sent: () => (router.station.isCentral ? length : sentCopies(group.copy, router.up, router.station.machines.serving)),
+      };
+    });
     const first = equal[0]?.step;
     const fork = new Fork(
       this.run,

@@ -1,0 +1,43 @@
+// The work of a store that writes each record to several of its replicas, while some replicas are down.
+import { children } from './children.js';
+import type { Step, WriteCopy } from './network.js';
+import type { Visits } from './visits.js';
+
+/** Equal branches of a fork that follow each other. `copy` is null unless they are the copies of a write at `station`. */
+export type BranchGroup = { readonly step: Step; readonly count: number } & (
+  | { readonly copy: null }
+  | { readonly copy: WriteCopy; readonly station: number }
+);
+
+export function branchGroups(branches: readonly Step[]): BranchGroup[] {
+  const starts = [...branches.entries()].filter(([index, step]) => step !== branches[index - 1]);
+  return starts.map(([first, step], index): BranchGroup => {
+    const count = (starts[index + 1]?.[0] ?? branches.length) - first;
+    const write = count > 1 ? copyIn(step) : undefined;
+    return write?.copy?.of === count ? { step, count, copy: write.copy, station: write.station } : { step, count, copy: null };
+  });
+}
+
+function copyIn(step: Step): Extract<Step, { do: 'serve' }> | undefined {
+  if (step.do === 'serve') return step.copy && step;
+  if (step.do === 'fork') return undefined;
+  for (const child of children(step)) {
+    const found = copyIn(child);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** The mean number of copies of a write while `up` of `all` replicas are up. Without any, all copies are sent, and fail. */
+export function sentCopies({ of, least }: WriteCopy, up: number, all: number): number {
+  return up <= 0 || up >= all ? of : Math.max((of * up) / all, Math.min(least, up));
+}
+
+/** The share of the work of a station that is left while `up` of `all` replicas are up. No replica repeats a write that it has already. */
+export function remainingWork({ stations, replayed, copied }: Visits, station: number, up: number, all: number): number {
+  const work = stations[station]?.work ?? 0;
+  if (!(work > 0 && up > 0 && up < all)) return 1;
+  const writes = copied.get(station);
+  const lostCopies = writes ? writes.work * (1 - sentCopies(writes.copy, up, all) / writes.copy.of) : 0;
+  return 1 - ((replayed.get(station) ?? 0) * (1 - up / all) + lostCopies) / work;
+}
