@@ -158,3 +158,17 @@ test('a folder of version 0.3.0 keeps a false alarm, whose threshold its owner m
   expect(files.find(({ path }) => path === 'main.tf')!.text).toContain('expected: errors(a)');
   expect(consequences!.filter(({ about }) => about === 'alarm')).toHaveLength(2);
 });
+
+test.each([
+  ['', 'the export copies no backup of `db` to `far`'],
+  [
+    'disaster_recovery dr { primary: r  secondary: far  strategy: backup_restore }  expect rpo(dr) < 2d',
+    'the export replaces the storage of `nightly` with backups of the recovery plan',
+  ],
+])('a backup to a storage in another region is not deployed as designed, with `%s`', async (rest, cause) => {
+  const { consequences } = await exported(`${SERVICE}  dataset rows { size: 10GB }  sql_database db { in: r  holds: rows }
+    region far "eu-west-1" { object_storage vault }  backup nightly { of: [db]  to: vault }  flow f { u -> lb -> api -> db }  ${rest}`);
+  const messages = consequences!.map(({ message }) => message).join('\n');
+  expect(messages).toContain(cause);
+  expect(messages).not.toContain('infinite');
+});

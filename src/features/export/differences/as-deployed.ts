@@ -17,7 +17,8 @@ import { overlappingRuns } from './overlapping-runs.js';
 import type { Consequence } from './consequence.js';
 import { addedByPolling } from '../../../catalogue/aws-plan/stream-polling.js';
 import type { DeployedChange, Deployment } from '../../../catalogue/plan/deployed-design.js';
-import { viewAt } from '../../../catalogue/contracts/view.js';
+import { viewAt, viewsOf } from '../../../catalogue/contracts/view.js';
+import { placeIn } from '../../../catalogue/kinds/recovery/backup-places.js';
 import { solvedAsDeployed } from './solved-as-deployed.js';
 import { falseAlarms } from './false-alarms.js';
 import { judgedTarget, type JudgedTarget } from './judged-target.js';
@@ -155,6 +156,9 @@ function whyUnknown({ design, deployed, added, lacksPrice }: Pair, expectation: 
   const source = design.flows.find(({ name }) => name === expectation.subject)?.origin ?? expectation.subject;
   if (OF_VOLUME.has(expectation.metric) && deployed.changes.some(({ component, isLighter }) => isLighter && component.id === source))
     return `the export gives \`${source ?? ''}\` a lower load`;
+  const plans = ['rpo', 'rto'].includes(expectation.metric) ? viewsOf(design, 'disaster_recovery') : [];
+  const replaced = viewsOf(design, 'backup').find((each) => plans.some(({ secondary }) => placeIn(each, secondary, design)?.by === 'to'));
+  if (replaced) return `the export replaces the storage of \`${replaced.id}\` with backups of the recovery plan`;
   const restores = (id: string): boolean => Boolean(viewAt(design, id, 'backup') ?? viewAt(design, id, 'disaster_recovery'));
   const missing =
     deployed.leftOut.find((id) => id === expectation.subject) ??
