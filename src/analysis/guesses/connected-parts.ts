@@ -21,7 +21,7 @@ import { rejudge } from '../verdict/judge.js';
 
 /** The ratio by which the iterations of the solver move a metric between a part and its design. */
 const AGREEMENT = 1e-3;
-/** So many components without requests cost less than another solution. */
+/** The most components without requests that cost less than another solution. */
 const FEW_IDLE = 12;
 
 /** A run of a design, with the solver's results without a scenario. */

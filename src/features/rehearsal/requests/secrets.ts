@@ -26,7 +26,7 @@ interface Request {
 export class Secrets {
   private readonly values = new Set<string>();
 
-  /** Whoever encodes a secret adds the result too. */
+  /** Adds one form of a secret. The code that encodes a secret adds the encoded form too. */
   add(value: string): void {
     if (this.values.has(value)) return;
     for (const each of [value, ...value.split(/\r?\n/)]) if (each.trim() !== '') this.values.add(each.trim());
