@@ -2,6 +2,7 @@ import {
   asService,
   hasEngineOfRegion,
   hasService,
+  inOneZone,
   isKind,
   providerOf,
   statedOperatorOf,
@@ -16,7 +17,8 @@ import {
  */
 export function withServices(design: Architecture): Architecture {
   const { components } = design;
-  if (!components.some((each) => hasService(each) && (each.container !== null || statedOperatorOf(each) === 'provider'))) return design;
+  const isResolved = (each: Component): boolean => hasService(each) || isKind(each, 'sql_database');
+  if (!components.some((each) => isResolved(each) && (each.container !== null || statedOperatorOf(each) === 'provider'))) return design;
   const byId = new Map(components.map((each) => [each.id, each]));
   const around = (component: Component, link: 'container' | 'parent'): Component[] => {
     const chain: Component[] = [];
@@ -33,12 +35,12 @@ export function withServices(design: Architecture): Architecture {
   const linked = new Set(components.flatMap(({ id, standby, properties: { follows } }) => (follows && !standby ? [id, follows] : [])));
   const onAws = (component: Component): Component => {
     if (providerOf(component) !== 'aws' || !isBuiltInCloud(component)) return component;
-    // A standby needs a second zone.
-    if (isKind(component, 'sql_database') && regionOf(component)?.properties.zones === 1) return component;
     const service = asService(component);
     return hasEngineOfRegion(service) && linked.has(component.standby?.of ?? component.id) ? component : service;
   };
   const resolve = (component: Component): Component => {
+    // A standby needs a second zone.
+    if (isKind(component, 'sql_database')) return regionOf(component)?.properties.zones === 1 ? inOneZone(component) : component;
     if (!hasService(component) || component.assumesDefaults) return component;
     const built = onAws(component);
     if (built !== component) return built;

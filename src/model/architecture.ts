@@ -83,7 +83,11 @@ export interface Component {
   /** The properties whose values come from a kind of the design instead of the standard library. Absent without any. */
   readonly setByKind?: readonly string[];
   /** Set when a service of a cloud decides its omitted facts (`services.ts`). `replaced` has the defaults of the kind that gave way to another engine. */
-  readonly service?: { readonly replaced: Fields };
+  readonly service?: {
+    readonly replaced: Fields;
+    /** Set for a relational database in a region with one zone, where a service has no standby. */
+    readonly isInOneZone?: true;
+  };
   /** The component in `runs_in`, when a provider operates it. It decides whether its guest can lose a machine. */
   readonly managedHost?: Component;
   /** The names of standard properties to which a kind of the design has given another meaning (`redeclared.ts`). */

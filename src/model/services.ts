@@ -18,8 +18,8 @@ const INSTANCE_CLASS = /^db\./;
 const DISKS = ['iops', 'disk_bandwidth'];
 const MACHINES = ['instance', 'replicas', 'concurrency', 'cores', 'scaling', 'zone', 'mtbf', 'mttr'];
 
-/** By kind. Null for a kind whose service runs the default engine. */
-const SERVICES: ReadonlyMap<string, Service | null> = new Map<string, Service | null>([
+/** By kind. */
+const SERVICES: ReadonlyMap<string, Service> = new Map<string, Service>([
   [
     'load_balancer',
     {
@@ -57,7 +57,6 @@ const SERVICES: ReadonlyMap<string, Service | null> = new Map<string, Service | 
       allows: {},
     },
   ],
-  ['sql_database', null],
 ]);
 
 export function hasService({ lineage }: Component): boolean {
@@ -87,6 +86,12 @@ export const asService = memoiseByObject((component: Component): Component => {
   const replaced = Object.fromEntries(['engine', ...ofEngine.map(([name]) => name)].map((name) => [name, properties[name]]));
   return { ...component, properties: copyTable({ ...properties, ...values, ...Object.fromEntries(ofEngine) }), service: { replaced } };
 });
+
+/** A relational database in a region with one zone. */
+export const inOneZone = memoiseByObject((component: Component): Component => ({
+  ...component,
+  service: { replaced: {}, isInOneZone: true },
+}));
 
 /** The settings that only a balancer on the user's own machines has. */
 const OWN_BALANCER = [...MACHINES, 'failover'];

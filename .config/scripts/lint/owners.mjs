@@ -35,7 +35,17 @@ const SEARCH = 'Pass a goal to src/features/fixes/search/search.ts.';
 const DIAGNOSIS = 'Ask src/analysis/diagnosis/index.ts, or add the mechanism there.';
 const GUESSES = 'Add a source to src/analysis/guesses/sources.ts, and read the `conditions` of the verdict.';
 const WORDING = 'Take the words of a verdict from src/catalogue/contracts/verdict-wording/index.ts.';
+const TOPOLOGY = 'Read the topology of the store from src/catalogue/contracts/deployment/store-topology.ts.';
 const DOCUMENT = 'Build the blocks of src/features/report/document/blocks.ts, and pass them to a renderer of that folder.';
+
+const STORE_TOPOLOGY = 'src/catalogue/contracts/deployment/store-topology.ts';
+/** The code of the stores with a primary, and the code that judges, bills or exports them. */
+const TOPOLOGY_READERS = [
+  'src/catalogue/kinds/data/{sql_database,document_database,graph_database,key_value_store,cache}/**',
+  'src/catalogue/{contracts,aws-plan}/**',
+  'src/analysis/{guesses,protections,records,scenarios,sites,trials}/**',
+  'src/features/{checks,fixes,review,risks,export/kubernetes}/**',
+];
 
 /** The features that print reports. */
 const REPORTS = ['src/features/{report,risks,options,review,calibrate,rehearsal,sweep,optimize}/**'];
@@ -102,6 +112,22 @@ export const OWNED_EXPORTS = [
     within: RULES,
     message: FACTS,
   },
+  {
+    from: String.raw`/roles\.js$`,
+    names: ['rolesOf', 'managedSqlRoles'],
+    // The export builds RDS also for a database that the design hosts itself.
+    except: [STORE_TOPOLOGY, 'src/catalogue/contracts/deployment/index.ts', 'src/catalogue/kinds/data/sql_database/aws.ts'],
+    message: TOPOLOGY,
+  },
+  {
+    names: ['resolvedAcksOf'],
+    // These print, compare or export the value of the property.
+    except: [
+      'src/catalogue/{kinds/resolved-facts,aws-plan/deployed/values}.ts',
+      'src/features/{review/weakened,export/kubernetes/stores/postgres}.ts',
+    ],
+    message: TOPOLOGY,
+  },
   { names: ['repairsFor'], except: ['src/features/fixes/search/levers.ts'], message: SEARCH },
   {
     names: ['regressionsInSteps'],
@@ -145,6 +171,17 @@ export const OWNED_FIELDS = [
     names: ['faultRuns'],
     except: ['src/analysis/{diagnosis,metrics,schedules}/**', 'src/analysis/{scenarios/unsimulated,verdict/guest-memory}.ts'],
     message: DIAGNOSIS,
+  },
+  {
+    names: ['acks', 'hasLaggingReaders'],
+    within: TOPOLOGY_READERS,
+    // These check the written value, repeat the layout of an earlier export, and count the quorum of a ring.
+    except: [
+      STORE_TOPOLOGY,
+      'src/catalogue/kinds/data/{document_database/checks,sql_database/aws}.ts',
+      'src/catalogue/contracts/global-quorums.ts',
+    ],
+    message: TOPOLOGY,
   },
   { names: ['series', 'stories'], within: ['src/analysis/causes/**', 'src/features/{risks/weaknesses,fixes}/**'], message: DIAGNOSIS },
 ];

@@ -1,5 +1,6 @@
 // The protections of one write, the preferred one first.
-import { acksOf, hasAddedStandby } from '../../catalogue/contracts/deployment/acks.js';
+import { allMembersOf } from '../../catalogue/contracts/voting-members.js';
+import { documentTopologyOf, losesWritesInFailover, sqlTopologyOf } from '../../catalogue/contracts/deployment/store-topology.js';
 import { leaseAround } from '../../catalogue/contracts/leases.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
@@ -53,9 +54,10 @@ export function againstLoss(id: string, architecture: Architecture): Protection[
   const durable = (property: string, value: string): Protection[] => [byProperty('durability', id, property, value)];
   const database = viewAt(architecture, id, 'sql_database');
   if (database?.acid === false) return durable('acid', 'on');
-  if (database && database.replication_factor > 1 && acksOf(database) === 1 && !hasAddedStandby(database))
-    return [synchronous(database.component)];
-  if (viewAt(architecture, id, 'document_database')?.acks === 1) return durable('acks', 'majority');
+  if (database && losesWritesInFailover(sqlTopologyOf(database))) return [synchronous(database.component)];
+  const documents = viewAt(architecture, id, 'document_database');
+  if (documents && losesWritesInFailover(documentTopologyOf(documents, allMembersOf(documents, architecture))))
+    return durable('acks', 'majority');
   const cache = viewAt(architecture, id, 'cache');
   if (cache?.write === 'back') return durable('write', 'through');
   return cache && !cache.persistence && !hasStandby(cache) && engineOf(cache).persists ? durable('persistence', 'on') : [];

@@ -24,6 +24,7 @@ import { batchingsOf } from '../../catalogue/contracts/batching.js';
 import { callsByCallee, callsIn } from '../../catalogue/contracts/call-graph.js';
 import { pollOf } from './state/polls.js';
 import { tableCallsOf } from './state/record-calls.js';
+import { waitsForEveryReplica } from '../../catalogue/contracts/deployment/store-topology.js';
 
 export const sitesByCallee = selector((architecture) => groupBy(sitesOf(architecture), ({ call }) => call.to));
 
@@ -122,7 +123,6 @@ export function meetsBatches(id: string, architecture: Architecture): boolean {
 }
 
 function isSynchronous(store: Component): boolean {
-  if (store.hasLaggingReaders) return false;
   const leader = isKind(store, 'data_store') ? replicationOf(store)?.leader?.(viewOf(store)) : null;
-  return Boolean(leader && leader.followers > 0 && !leader.sharesVolume && leader.acknowledgements >= leader.followers);
+  return Boolean(leader && waitsForEveryReplica(leader.topology));
 }

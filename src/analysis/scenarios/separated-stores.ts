@@ -12,6 +12,7 @@ import { nodesByZone, shareWithout } from '../../catalogue/contracts/primitives/
 import type { FaultEvent } from '../../model/index.js';
 import { distantVotersOf, type DataFault, type Disruption, type Effect, type ReplicaSet } from '../../queueing/network/index.js';
 import { callerShare, idleOn, replicasOn, type Side } from './partition-sides.js';
+import { cacheTopologyOf } from '../../catalogue/contracts/deployment/store-topology.js';
 
 export interface Separation {
   readonly store: string;
@@ -93,7 +94,7 @@ function ofCache(view: View<'cache'>, split: Split): Separation | null {
   const isAtRisk = hasOnlyCopy(view, architecture);
   if (!isAtRisk && changesOf(store, architecture).length > 0) return null;
   const { part, index } = far.target;
-  const standbys = Math.round(view.replication_factor) - 1;
+  const standbys = cacheTopologyOf(view).replicas;
   const isAlone = (shard: number): boolean =>
     part === 'zone'
       ? builder.zones(view.component, standbys, shard + 1).every((zone) => zone === index)

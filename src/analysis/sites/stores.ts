@@ -1,12 +1,12 @@
 // The guarantees that a store gives to a call.
 import { hasTrait } from '../../catalogue/contracts/traits.js';
 import { lagsBehindRegions, readsRemoteWrites } from '../../catalogue/contracts/remote-writes.js';
-import { hasPeers } from '../../catalogue/kinds/data/sql_database/behaviour.js';
 import { viewOf } from '../../catalogue/contracts/view.js';
 import { replicationOf } from '../../catalogue/kinds/registry.js';
 import { isReadOnlyCopy, isKind, type Architecture, type Component } from '../../model/index.js';
 import { mayReadStale } from '../metrics/stale-stores.js';
 import { transactionOf, type Site } from './sites.js';
+import { sqlTopologyOf } from '../../catalogue/contracts/deployment/store-topology.js';
 
 const WITH_PRIMARY = ['sql_database', 'document_database', 'graph_database', 'key_value_store'];
 
@@ -30,8 +30,9 @@ export function lags(site: Site, architecture: Architecture): boolean {
 /** True for several primaries that commit without each other. A lock or a condition holds on only one of them. */
 export function mergesLater(store: Component, architecture: Architecture): boolean {
   if (!isReadOnlyCopy(store) && lagsBehindRegions(store.id, architecture)) return true;
-  const database = isKind(store, 'sql_database') ? viewOf<'sql_database'>(store) : null;
-  return database !== null && hasPeers(database) && database.acks !== 'all';
+  if (!isKind(store, 'sql_database')) return false;
+  const { successor, needsMajority } = sqlTopologyOf(viewOf<'sql_database'>(store));
+  return successor === 'peers' && !needsMajority;
 }
 
 /** True for a store that can commit a message together with a record. */

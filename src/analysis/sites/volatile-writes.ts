@@ -6,6 +6,7 @@ import { hasStandby } from '../../catalogue/kinds/data/cache/content.js';
 import { hasOnlyCopy } from '../../catalogue/kinds/data/cache/sources.js';
 import { isKind, type Architecture } from '../../model/index.js';
 import { sameRecordOf, type Site } from './sites.js';
+import { keyValueTopologyOf, losesWritesInFailover } from '../../catalogue/contracts/deployment/store-topology.js';
 
 /** A write that only a memory has, until it is on a disk (`crash`) or on a replica (`failover`). */
 interface VolatileWrite {
@@ -36,6 +37,6 @@ function lossOf(id: string, architecture: Architecture): VolatileWrite['after'] 
     return cache.persistence && engineOf(cache).persists ? null : 'crash';
   }
   const store = viewAt(architecture, id, 'key_value_store');
-  if (!store || !isInMemory(store.component) || store.replication_factor < 2) return null;
+  if (!store || !losesWritesInFailover(keyValueTopologyOf(store))) return null;
   return store.holds === undefined || holdersOf(architecture, store.holds).every(isInMemory) ? 'failover' : null;
 }

@@ -3,13 +3,13 @@ import { sumBy } from '../../base/index.js';
 import { isKind, regionalReplicationOf, type Architecture } from '../../model/index.js';
 import type { View } from './behaviour.js';
 import type { Operation } from './capacity-units.js';
-import { acksOf } from './deployment/acks.js';
+import { isSynchronousFollower, writeConcernOf } from './deployment/store-topology.js';
 import { copiesIn } from './deployment/database-copies.js';
 import { peersOf } from './followers.js';
 import { majorityOf } from './primitives/random-quorum.js';
 import { isSet } from './stated.js';
 import { viewOf } from './view.js';
-import { allMembersOf, hasVotes, ownMembersOf, writeConcernOf } from './voting-members.js';
+import { allMembersOf, hasVotes, ownMembersOf } from './voting-members.js';
 
 type Store = View<'data_store'>;
 
@@ -45,9 +45,10 @@ export function spanningQuorumOf(store: Store, operation: Operation, architectur
 
 /** True when a copy has every write that its source has acknowledged. */
 export function isSynchronousCopy(copy: Store, source: Store, architecture: Architecture): boolean {
-  if (isKind(copy.component, 'sql_database')) return acksOf(viewOf<'sql_database'>(copy.component)) !== 1;
+  if (isKind(copy.component, 'sql_database')) return isSynchronousFollower(viewOf<'sql_database'>(copy.component));
   // A new primary first gets the writes that any other member has.
-  if (hasVotes(copy)) return writeConcernOf(source, allMembersOf(source, architecture)) > ownMembersOf(source);
+  if (hasVotes(copy))
+    return writeConcernOf(viewOf<'document_database'>(source.component), allMembersOf(source, architecture)) > ownMembersOf(source);
   const write = globalQuorumOf(source, 'write', architecture);
   return write !== null && write.needed > write.total - rowReplicasOf(copy);
 }

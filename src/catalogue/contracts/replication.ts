@@ -52,13 +52,20 @@ const READS = {
 
 /** The protocol of a database with a leader. */
 export function leaderProtocol(leader: Leader): LeaderBased {
+  const { waitsFor, acknowledgements, successor } = leader.topology;
   const reads = READS[leader.readFrom];
-  return ledProtocol(leader.followers + 1, {
-    acknowledgements: Math.min(leader.acknowledgements, leader.followers),
+  const protocol = ledProtocol(leader.followers + 1, {
+    acknowledgements: Math.min(acknowledgements, leader.followers),
     reads: reads === 'leader' && leader.vote?.confirmsReads ? 'confirmed leader' : reads,
     election: leader.vote ? 'majority' : 'outside',
     failover: leader.failover.detect + leader.failover.promote,
     stepsDown: leader.vote?.stepsDown ?? null,
     lag: leader.followers > 0 ? leader.lag : IMMEDIATELY,
   });
+  // The members are the three zones of the volume. A primary that reaches only one of them cannot commit.
+  if (waitsFor === 'volume' && successor !== 'none')
+    return { ...protocol, members: 3, acknowledgements: 1, election: 'majority', stepsDown: leader.failover.detect };
+  if (successor !== 'standby') return protocol;
+  // As in a run, a primary that loses its standby goes on alone. Neither the standby nor a read replica becomes a second primary.
+  return { ...protocol, election: 'kept', failover: waitsFor === 'standby' ? 0 : leader.patience };
 }

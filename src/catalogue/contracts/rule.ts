@@ -53,6 +53,8 @@ export interface Rule {
   readonly solved: boolean;
   /** The protection whose absence the rule reports. Its first fix writes it. */
   readonly asksFor?: ImpliedProtection;
+  /** True for a rule whose finding means that acknowledged data can be lost. No tested fix adds such a finding, whatever its severity. */
+  readonly losesData?: true;
   /** True for a rule that reads the title of its component, unless that is a region. An editor runs no other rule after an edit of it. */
   readonly readsTitle?: true;
   readonly check: (subject: View<KindName> | null, context: RuleContext, found: Found) => void;
@@ -144,12 +146,16 @@ interface RuleOptions<K extends KindName | null> {
   readonly sources?: readonly Source[];
   readonly solved?: boolean;
   readonly asksFor?: ImpliedProtection;
+  readonly losesData?: true;
   readonly readsTitle?: true;
 }
 
-function common(options: Omit<RuleOptions<null>, 'on'>): Pick<Rule, 'reminder' | 'fixable' | 'safe' | 'standard' | 'sources' | 'solved'> {
+type CommonFields = Pick<Rule, 'reminder' | 'fixable' | 'safe' | 'standard' | 'sources' | 'solved' | 'losesData'>;
+
+function common(options: Omit<RuleOptions<null>, 'on'>): CommonFields {
   const { reminder = false, fixable = false, safe = fixable, standard = null, sources = [], solved = false } = options;
-  return { reminder, fixable, safe, standard, sources: [...(standard === null ? [] : itemsOf(standard)), ...sources], solved };
+  const allSources = [...(standard === null ? [] : itemsOf(standard)), ...sources];
+  return { reminder, fixable, safe, standard, sources: allSources, solved, ...(options.losesData && { losesData: true }) };
 }
 
 /** Declares a rule about components of one kind (and of kinds that extend it). */

@@ -3,7 +3,6 @@ import { sumBy } from '../../base/index.js';
 import { regionalReplicationOf, type Architecture } from '../../model/index.js';
 import type { View } from './behaviour.js';
 import { peersOf } from './followers.js';
-import { majorityOf } from './primitives/random-quorum.js';
 import { viewOf } from './view.js';
 
 type Store = View<'data_store'>;
@@ -24,13 +23,6 @@ export function ownMembersOf({ component }: Store): number {
 /** The voting members of all regions. */
 export function allMembersOf(store: Store, architecture: Architecture): number {
   return sumBy([store, ...votingPeersOf(store, architecture)], ownMembersOf);
-}
-
-/** The members, with the primary, that must have a write when the set has a number of them. */
-export function writeConcernOf({ component }: Store, members: number): number {
-  const { acks } = viewOf<'document_database'>(component);
-  if (acks === 'all') return members;
-  return acks === 'majority' ? majorityOf(members) : Math.min(members, Math.max(1, Math.round(acks)));
 }
 
 /** True when the members outside the source are a majority, so that they elect a primary after its loss. */

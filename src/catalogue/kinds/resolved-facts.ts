@@ -11,7 +11,7 @@ import {
   type Value,
 } from '../../model/index.js';
 import type { View } from '../contracts/behaviour.js';
-import { acksOf, hasAddedStandby } from '../contracts/deployment/acks.js';
+import { resolvedAcksOf } from '../contracts/deployment/store-topology.js';
 import { burstOf } from '../contracts/primitives/rate-limit.js';
 import { isSet } from '../contracts/stated.js';
 import { viewOf } from '../contracts/view.js';
@@ -100,8 +100,8 @@ function gatewayFacts({ rate_limit: limit, burst }: View<'api_gateway'>): Resolv
 }
 
 function databaseFacts(view: View<'sql_database'>): ResolvedFact[] {
-  const acks = hasAddedStandby(view) ? 2 : acksOf(view);
-  return acks === 1 && view.acks === undefined ? [] : [plain('acks', acks, 'standby')];
+  const acks = resolvedAcksOf(view);
+  return acks === 1 && !isSet(view.component, 'acks') ? [] : [plain('acks', acks, 'standby')];
 }
 
 function queueFacts(view: View<'message_queue'>, architecture: Architecture): ResolvedFact[] {

@@ -220,6 +220,7 @@ export const dataStoreRules: readonly Rule[] = [
     {
       on: 'placed',
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The database has no follower to fail over to',
       standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
@@ -279,6 +280,7 @@ export const dataStoreRules: readonly Rule[] = [
       asksFor: 'backup',
       on: 'placed',
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The data store has no backup',
       doc: 'Replicas repeat a mistaken deletion within milliseconds. Only a backup (`backup: on`, a `backup` of the store, snapshots or object versions) restores an earlier state. Relational databases have their own rule, `sql/no-backup`.',

@@ -174,11 +174,15 @@ export function checkUnsolved(architecture: Architecture): readonly Finding[] {
   );
 }
 
-/** Runs some rules only. Returns their findings without suppressed ones, in the order of the rules. */
-export function checkRules(rules: readonly Rule[], architecture: Architecture, results: Results): readonly Finding[] {
+/** Runs some rules only. Returns their findings in the order of the rules. */
+export function checkRules(rules: readonly Rule[], architecture: Architecture, results: Results): Checked {
   const context = contextOf(architecture, results);
-  const findings = rules.flatMap((rule) => findingsOf(rule, context));
-  return withoutDuplicates(suppress(findings, architecture, CODES).reported.filter(({ code }) => code !== unusedSuppression.code));
+  const { reported, suppressed } = suppress(
+    rules.flatMap((rule) => findingsOf(rule, context)),
+    architecture,
+    CODES,
+  );
+  return { findings: withoutDuplicates(reported.filter(({ code }) => code !== unusedSuppression.code)), suppressed };
 }
 
 /** It runs after the suppressions, so that the common fix writes no protection whose finding is ignored. */

@@ -19,7 +19,7 @@ import type { Edit } from './comparison.js';
 import type { Sides } from './sides.js';
 import { isLooser } from './objectives.js';
 import { PROTECTIVE_KINDS, SAFEGUARDS, type Safeguard } from './safeguards.js';
-import { acksOf, hasAddedStandby } from '../../catalogue/contracts/deployment/acks.js';
+import { resolvedAcksOf } from '../../catalogue/contracts/deployment/store-topology.js';
 import { machineSizeOf } from '../../catalogue/contracts/deployment/machine.js';
 import { isSet } from '../../catalogue/contracts/stated.js';
 
@@ -82,7 +82,7 @@ function declares({ catalogue }: Architecture, { lineage }: Component, property:
 function withDerivedDefaults(component: Component, design: Architecture): Component {
   if (isKind(component, 'sql_database')) {
     const view = viewOf<'sql_database'>(component);
-    return { ...component, properties: { ...component.properties, acks: hasAddedStandby(view) ? 2 : acksOf(view) } };
+    return { ...component, properties: { ...component.properties, acks: resolvedAcksOf(view) } };
   }
   if (!isKind(component, 'message_queue')) return component;
   const seconds = visibilityOf(viewOf<'message_queue'>(component), design);

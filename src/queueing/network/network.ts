@@ -240,6 +240,8 @@ export interface ReplicaSet {
   readonly followers: readonly (number | null)[];
   /** With `shared`, the members use one storage, or a standby has each commit: followers lag as with `async`, and a failover loses no commit. */
   readonly replication: 'sync' | 'async' | 'semi_sync' | 'shared';
+  /** True when a standby that is none of the followers takes over, so that all of them go on serving reads. */
+  readonly hasStandby?: true;
   /** Seconds from a commit until it is visible on a follower or on another leader. */
   readonly lag: Distribution;
   /**

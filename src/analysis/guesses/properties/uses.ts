@@ -8,7 +8,7 @@ import { operationOf } from '../../../catalogue/contracts/deployment/operation.j
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import type { PropertyGuessKey } from '../../../catalogue/contracts/generated/guesses.js';
 import { declaredFigure } from '../../../catalogue/contracts/guesses/declared.js';
-import { acksOf } from '../../../catalogue/contracts/deployment/acks.js';
+import { sqlTopologyOf } from '../../../catalogue/contracts/deployment/store-topology.js';
 import { peersOf } from '../../../catalogue/contracts/followers.js';
 import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
 import { failoverOf } from '../../../catalogue/contracts/promotion-times.js';
@@ -189,7 +189,11 @@ export const PROPERTY_USES: Readonly<Record<PropertyGuessKey, PropertyUse>> = {
   // A written lag would make a synchronous standby an asynchronous one.
   'sql_database.lag': {
     ...LAG,
-    when: all(hasCopies, hasOwnLag, (store) => isSet(store, 'acks') || acksOf(viewOf<'sql_database'>(store)) === 1),
+    when: all(
+      hasCopies,
+      hasOwnLag,
+      (store) => isSet(store, 'acks') || sqlTopologyOf(viewOf<'sql_database'>(store)).waitsFor !== 'replicas',
+    ),
   },
   'sql_database.key_skew': CALLED,
   'sql_database.secondary_indexes': INDEXES,

@@ -25,7 +25,7 @@ import { isPolled } from '../stream-polling.js';
 import { streamValues, withDeployedRetries } from './retries.js';
 import { cloudKindOf } from '../../kinds/registry.js';
 import { cacheChanges, withCacheKeys } from './cache-keys.js';
-import { acksOf } from '../../contracts/deployment/acks.js';
+import { sqlTopologyOf } from '../../contracts/deployment/store-topology.js';
 import { withValues, type Values, type DeployedChange, type DeployedDesign } from '../../plan/deployed-design.js';
 import { routingValues } from '../../contracts/replica-routing.js';
 import { resolvedFactsOf } from '../../kinds/resolved-facts.js';
@@ -110,7 +110,7 @@ function hasLaggingReaders(plan: Plan, component: Component): boolean {
   const resource = resourcesIn(plan).get(component.id);
   if (resource?.is !== 'database' || resource.storage === 0 || resource.replicas === 0) return false;
   const view = viewOf<'sql_database'>(component);
-  return acksOf(view) !== 1 && view.read_from !== 'primary';
+  return sqlTopologyOf(view).waitsFor === 'replicas' && view.read_from !== 'primary';
 }
 
 /** A copy follows nothing when the export builds its source without the replication. A missing relational one is a gap of the plan. */

@@ -9,7 +9,7 @@ import { plainType } from '../../providers/aws/instance-types.js';
 import type { Resource } from './resources.js';
 import { ALIAS_TTL } from '../../kinds/edge/dns/aws.js';
 import { deployedProcess } from './process.js';
-import { acksOf, hasAddedStandby } from '../../contracts/deployment/acks.js';
+import { resolvedAcksOf, sqlTopologyOf } from '../../contracts/deployment/store-topology.js';
 import { keptReplicaValues } from '../../contracts/scale-to-zero.js';
 import { spotShareOf } from '../../contracts/deployment/spot.js';
 import { ONE_TASK } from '../../plan-parts/runs.js';
@@ -184,9 +184,11 @@ function cacheValues({ shards, replicas, nodeType, parameters }: CachePlan, comp
 
 /** A commit of RDS waits for the standby, and for no read replica. */
 function deployedAcks(hasStandby: boolean, view: View<'sql_database'>): number | 'all' {
-  if (view.replication_factor === 1) return acksOf(view);
-  if (!hasStandby || hasAddedStandby(view)) return 1;
-  return view.replication_factor === 2 && acksOf(view) !== 2 ? 'all' : 2;
+  const { replicas } = sqlTopologyOf(view);
+  const designed = resolvedAcksOf(view);
+  if (replicas === 0) return designed;
+  if (!hasStandby) return 1;
+  return replicas === 1 && designed !== 2 ? 'all' : 2;
 }
 
 function databaseValues({ storage, shards, replicas, multiAz, instanceClass, follows }: DatabasePlan, component: Component): Values {
@@ -200,7 +202,7 @@ function databaseValues({ storage, shards, replicas, multiAz, instanceClass, fol
     acid: true,
     write_to: 'primary',
     promote: 'manual',
-    ...(!isCluster && acks !== acksOf(view) && { acks }),
+    ...(!isCluster && acks !== resolvedAcksOf(view) && { acks }),
     ...(!isCluster && { storage: storage * GIB }),
     ...machine(instanceClass, component),
     ...failover(isCluster ? FAILOVER.cluster : FAILOVER.instance, component),

@@ -24,6 +24,7 @@ import { chooseReader, type Readers } from './reader-failover.js';
 import { chooseOnce, sequence, spawn } from './steps.js';
 import { viewOf } from '../view.js';
 import { hasUncountedLoss, rpoWithoutRegion } from '../lost-region.js';
+import { waitsForEveryReplica, type StoreTopology } from '../deployment/store-topology.js';
 
 /**
  * A store with leader-based replication: the common properties of the databases whose writes go to one machine and are replicated to
@@ -41,12 +42,8 @@ export interface Leader extends Readers {
   readonly waitingAtLeader?: number | null;
   /** Wraps a read that chooses the leader of a shard instead of a follower. */
   readonly atLeader?: (read: Step, shard: number) => Step;
-  /** Number of followers that store a write before it is acknowledged. */
-  readonly acknowledgements: number;
-  /** True when all members use one volume in several zones. A commit waits for it, and followers repeat no writes. */
-  readonly sharesVolume?: true;
-  /** True when a commit waits for a standby that is none of the followers. */
-  readonly hasStandby?: true;
+  /** Its `replicas` are the `followers`. On a shared volume, they repeat no writes. */
+  readonly topology: StoreTopology;
   /** Time that a follower takes to write a commit to its disk. */
   readonly flush: Distribution;
   /** Replication lag of an asynchronous follower. */
@@ -67,7 +64,7 @@ export interface Leader extends Readers {
   time(call: Called, architecture: Architecture): Distribution;
 }
 
-/** The machines of other stores that vote for a leader, and count towards its `acknowledgements`. */
+/** The machines of other stores that vote for a leader, and count towards the `acknowledgements` of its topology. */
 interface DistantMembers {
   readonly owners: readonly string[];
   /** The step that fails while random failures leave too few members in all stores. */
@@ -125,16 +122,16 @@ export function buildLeader(leader: Leader, net: NetworkBuilder): void {
 
 /** The properties of a replica set, without its machines. */
 export function replicationOf(leader: Leader, net: NetworkBuilder): Omit<ReplicaSet, 'primaries' | 'followers'> {
-  const { acknowledgements, followers } = leader;
+  const { acknowledgements, waitsFor } = leader.topology;
   const records = recordsOf(net.architecture, leader.holds);
-  const mode = acknowledgements === 0 ? 'async' : acknowledgements >= followers ? 'sync' : 'semi_sync';
   return {
     owner: leader.id,
     ...(records && { records: Math.ceil(records.count / leader.shards.length), popularity: records.popularity }),
-    replication: leader.sharesVolume || leader.hasStandby || leader.component.hasLaggingReaders ? 'shared' : mode,
+    replication: modeOf(leader.topology),
+    ...(waitsFor === 'standby' && { hasStandby: true }),
     lag: leader.lag,
     failover: leader.failover,
-    acknowledgements: Math.min(acknowledgements, followers),
+    acknowledgements: Math.min(acknowledgements, leader.followers),
     ...(leader.distant && { acknowledgements, distantVoters: leader.distant.owners }),
     ...(leader.patience < Infinity ? { patience: leader.patience } : {}),
     ...(leader.vote ? { vote: leader.vote } : {}),
@@ -143,6 +140,11 @@ export function replicationOf(leader: Leader, net: NetworkBuilder): Omit<Replica
     shardShares: (callsByCallee(net.architecture).get(leader.id) ?? []).reduce((most, { call }) => withHotShard(most, call, net), leader)
       .shards,
   };
+}
+
+function modeOf({ waitsFor, acknowledgements, replicas }: StoreTopology): ReplicaSet['replication'] {
+  if (waitsFor === 'replicas') return acknowledgements >= replicas ? 'sync' : 'semi_sync';
+  return waitsFor === 'primary' ? 'async' : 'shared';
 }
 
 /**
@@ -176,7 +178,7 @@ function writeTo(leader: Leader, call: Called, net: NetworkBuilder, shard: numbe
   const { distant } = leader;
   if (distant)
     return sequence(
-      distant.quorum(shard, leader.acknowledgements),
+      distant.quorum(shard, leader.topology.acknowledgements),
       untilElected(leader, 'election', set, shard),
       write,
       followers === null ? null : acknowledged(leader, net, primary),
@@ -187,15 +189,15 @@ function writeTo(leader: Leader, call: Called, net: NetworkBuilder, shard: numbe
   if (followers === null) return sequence(write, storedOnVolume(leader), commit);
 
   // A commit that waits for the repair of a follower counts as unavailable.
-  const members = needsMembers(leader, primary, followers, leader.patience === Infinity ? leader.acknowledgements : 0, net);
-  if (leader.sharesVolume) return sequence(members, write, storedOnVolume(leader), commit);
+  const members = needsMembers(leader, primary, followers, leader.patience === Infinity ? leader.topology.acknowledgements : 0, net);
+  if (leader.topology.waitsFor === 'volume') return sequence(members, write, storedOnVolume(leader), commit);
   const elected = untilElected(leader, leader.vote?.losesWrites ? 'forwarding' : 'election', set, shard);
   return sequence(members, elected, write, acknowledged(leader, net, primary), commit, spawn(applyOnReplicas(leader, time, followers)));
 }
 
 /** The step in which a commit waits for the copy of a shared volume in another zone. */
-function storedOnVolume({ sharesVolume, flush, flushInterval }: Leader): Step | null {
-  if (!sharesVolume || flushInterval !== undefined) return null;
+function storedOnVolume({ topology, flush, flushInterval }: Leader): Step | null {
+  if (topology.waitsFor !== 'volume' || flushInterval !== undefined) return null;
   return { do: 'delay', time: { type: 'sum', parts: [{ type: 'constant', value: CROSS_ZONE_RTT }, flush] }, purpose: 'replication' };
 }
 
@@ -230,7 +232,7 @@ export function replicateWrite(leader: Leader, write: Called, net: NetworkBuilde
         weight,
         step: sequence(
           primary === null ? null : { do: 'serve', station: primary, time, router: null, isReplay: true },
-          followers === null || leader.sharesVolume ? null : applyOnReplicas(leader, time, followers),
+          followers === null || leader.topology.waitsFor === 'volume' ? null : applyOnReplicas(leader, time, followers),
         ),
       };
     }),
@@ -239,11 +241,12 @@ export function replicateWrite(leader: Leader, write: Called, net: NetworkBuilde
 
 /** The step in which a write waits for the required number of acknowledgements. */
 export function acknowledged(leader: Leader, net: NetworkBuilder, primary: number): Step | null {
-  if (leader.acknowledgements === 0 && !leader.hasStandby) return null;
+  const { waitsFor, acknowledgements } = leader.topology;
+  if (waitsFor !== 'replicas' && waitsFor !== 'standby') return null;
   const acknowledgementDelay: Step = { do: 'delay', time: acknowledgement(leader, net, primary), purpose: 'replication' };
-  if (leader.followers === 1 || leader.hasStandby) return acknowledgementDelay;
+  if (leader.followers === 1 || waitsFor === 'standby') return acknowledgementDelay;
   const branches = Array.from({ length: leader.followers }, () => acknowledgementDelay);
-  return { do: 'fork', branches, need: Math.min(leader.acknowledgements, leader.followers) };
+  return { do: 'fork', branches, need: Math.min(acknowledgements, leader.followers) };
 }
 
 /** Time of one acknowledgement: the round trip to a follower and its flush to disk. */
@@ -324,7 +327,7 @@ export function leaderMetrics(leader: Leader, measured: Measured): Readonly<Reco
   const copy = measured.measurements.replicaSets[measured.index(COPY) ?? -1];
   const withoutReplicas = unknown('it has no replicas');
   const replaying = measured.index(replicasRole(0)) === null ? 'primary:' : 'replicas:';
-  const lag = leader.sharesVolume ? set.lag : withBacklog(set.lag, measured, replaying);
+  const lag = leader.topology.waitsFor === 'volume' ? set.lag : withBacklog(set.lag, measured, replaying);
   return {
     primary_utilisation: utilisation(measured, 'primary:'),
     replica_utilisation: leader.followers > 0 ? utilisation(measured, 'replicas:') : withoutReplicas,
@@ -346,12 +349,8 @@ function lostWrites(leader: Leader, set: ReplicaSetMeasure, measured: Measured):
 }
 
 /** True for a run with a failover, when commits wait for no follower or for no disk. */
-function canLoseWrites(
-  { acknowledgements, sharesVolume, hasStandby, flushInterval }: Leader,
-  { writes, failovers }: ReplicaSetMeasure,
-): boolean {
-  const isAsynchronous = acknowledgements === 0 && !sharesVolume && !hasStandby;
-  return Boolean(writes.value && failovers.value && (isAsynchronous || flushInterval));
+function canLoseWrites({ topology, flushInterval }: Leader, { writes, failovers }: ReplicaSetMeasure): boolean {
+  return Boolean(writes.value && failovers.value && (topology.waitsFor === 'primary' || flushInterval));
 }
 
 /** The measured time of a failover. Without one it is the configured time, unless the run contradicts that. */
@@ -380,8 +379,7 @@ const INVISIBLE = 1e-3;
 function staleReads(leader: Leader, set: ReplicaSetMeasure, measured: Measured): Estimate {
   const isAtPrimary = leader.readFrom === 'primary' || (leader.readFrom === 'primary_preferred' && set.staleReads.value === null);
   if (leader.followers === 0 || isAtPrimary) return known(0, 'reads go to the primary');
-  if (leader.acknowledgements >= leader.followers && !leader.component.hasLaggingReaders)
-    return known(0, 'a commit waits for every replica');
+  if (waitsForEveryReplica(leader.topology)) return known(0, 'a commit waits for every replica');
   return staleShare(leader, set, measured);
 }
 
@@ -403,14 +401,14 @@ function utilisation(measured: Measured, prefix: string): Estimate {
 
 /** Recovery point: the seconds of writes that are lost with a leader. */
 function recoveryPoint(leader: Leader, measured: Measured): Estimate {
-  if (leader.sharesVolume) return known(0, 'the shared volume outlasts an instance');
+  if (leader.topology.waitsFor === 'volume') return known(0, 'the shared volume outlasts an instance');
   if (leader.followers === 0) {
     return leader.backup
       ? known(BACKUP_AGE, 'no replica: restored from a backup that is at most five minutes old')
       : known(Infinity, 'no replica and no backup: all data is lost');
   }
-  if (leader.hasStandby) return known(0, 'a commit waits for the standby');
-  if (leader.acknowledgements > 0) return known(0, 'a commit waits for a replica');
+  if (leader.topology.waitsFor === 'standby') return known(0, 'a commit waits for the standby');
+  if (leader.topology.waitsFor === 'replicas') return known(0, 'a commit waits for a replica');
   const usual = known(mean(leader.lag), 'mean replication lag');
   return measured.isDisrupted(leader.id, ['pause_replication', 'pause'])
     ? notModelled('the recovery point during a pause; `replication_lag` and `lost_writes` are simulated', usual)

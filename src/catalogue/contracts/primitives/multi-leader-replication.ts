@@ -9,6 +9,7 @@ import { primaryRole } from './leader-roles.js';
 import { majorityOf, needsReplicas } from './random-quorum.js';
 import { breakdowns, disruption, slow, stationFault } from './server.js';
 import { choose, chooseOnce, sequence, spawn } from './steps.js';
+import { waitsForEveryReplica } from '../deployment/store-topology.js';
 
 /**
  * Builds a store with multi-leader replication: every machine takes writes and replicates them to the others. No election is needed when a
@@ -45,7 +46,7 @@ export function buildMultiLeader(leader: Leader, net: NetworkBuilder): void {
 
 /** Time until the other leaders have a write: the acknowledgement when a commit waits for all of them, otherwise the replication lag. */
 function propagationDelay(leader: Leader, net: NetworkBuilder, station: number): Distribution {
-  return leader.acknowledgements >= leader.followers ? acknowledgement(leader, net, station) : leader.lag;
+  return waitsForEveryReplica(leader.topology) ? acknowledgement(leader, net, station) : leader.lag;
 }
 
 /** The steps of a request, at any machine of the shard of its key. */
@@ -103,12 +104,11 @@ export function multiLeaderMetrics(leader: Leader, measured: Measured): Readonly
   return {
     ...leaderMetrics(leader, measured),
     replica_utilisation: unknown('every machine takes writes'),
-    stale_reads:
-      leader.acknowledgements >= leader.followers
-        ? known(0, 'a commit waits for every machine')
-        : hasRecords
-          ? set.staleReads
-          : withoutRecords,
+    stale_reads: waitsForEveryReplica(leader.topology)
+      ? known(0, 'a commit waits for every machine')
+      : hasRecords
+        ? set.staleReads
+        : withoutRecords,
     failover_time: known(leader.failover.detect, 'detection: the other machines already take writes'),
     conflicts: hasRecords ? set.conflicts : withoutRecords,
   };

@@ -11,6 +11,7 @@ export const analyticsClusterRules: readonly Rule[] = [
     {
       on: 'analytics_cluster',
       severity: 'warning',
+      losesData: true,
       title: 'The replication factor does not fit the number of nodes',
       doc: 'With one replica, a failed disk loses its blocks, and replicas beyond the number of nodes have no node. Three are HDFS’s default.',
       sources: [

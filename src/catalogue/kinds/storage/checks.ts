@@ -31,6 +31,7 @@ export const storageRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The data is stored only once',
       doc: 'About one disk in sixty fails in a year, and its data is lost unless it is stored elsewhere. Three replicas, or an erasure code, survive one failure and leave time to repair it.',
@@ -55,6 +56,7 @@ export const storageRules: readonly Rule[] = [
       asksFor: 'backup',
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The storage has neither versioning nor snapshots',
       doc: 'Replicas protect against disk failures, not against mistakes: a deletion reaches all of them. Snapshots (of disks and files), old versions (of objects) or a backup restore an earlier state. The rule ignores data that background work derives from other data (thumbnails, reports), because it can be created again.',

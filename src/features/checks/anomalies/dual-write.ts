@@ -13,6 +13,7 @@ export const dualWrite = wholeRule(
   'data/dual-write',
   {
     severity: 'warning',
+    losesData: true,
     title: 'Two systems are written without an outbox',
     doc: 'No transaction spans a database and a queue, two stores, or a store and an outside provider. When one write fails, or the caller crashes between them, the two disagree for good. Store the second call in an outbox with the first write, or let a change feed (`db ~> reader`) make it. A compensation in `on failure` ends the finding too, although a crash skips it. So does a schedule that copies the `record` from one system to the other.\n\nThe finding is a warning for writes of the same dataset, for a payment with its message, and with an expectation on `diverged_writes`. It is a note for any other write to a queue or a search index that the caller waits for.',
     sources: [

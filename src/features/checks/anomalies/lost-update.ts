@@ -10,6 +10,7 @@ export const lostUpdate = wholeRule(
   'data/lost-update',
   {
     severity: 'warning',
+    losesData: true,
     title: 'A read and the write after it can lose an update',
     doc: 'Two requests read the same record, and each writes a value that it computed from its read. The second write undoes the first. A transaction does not prevent this with `read_committed`, nor with `repeatable_read` of MySQL. Lock the record with the read, or make the write conditional or atomic. A lease protects the record only with `conditional: fenced`, because it can expire under its holder. One consumer for each key protects it too. A `form` is read in one request and saved in another, so only `conditional: on` protects it.\n\nThe finding is a warning when both calls of a request have the same `record`, for a write with `form`, and with an expectation on `lost_updates`. It is a note for any other `read` and write in one transaction.',
     sources: [

@@ -13,6 +13,7 @@ export const onlyInMemory = wholeRule(
   'data/only-in-memory',
   {
     severity: 'warning',
+    losesData: true,
     title: 'An acknowledged write exists only in the memory of one node',
     doc: 'A node without persistence comes back empty after a crash. With it, the crash of a machine loses up to a second of writes. Replicas do not close the gap: Redis acknowledges a write before they have it, and a primary that is cut off accepts writes that the failover discards. Write data that must last to a database too.\n\nA `cache` is reported when it is used as a store: with `persistence`, `eviction: none`, a TTL of a day or more, a `record` without a TTL, or an expectation on `lost_writes`.',
     sources: [REPLICATION],

@@ -6,6 +6,7 @@ export const reorderedWrites = wholeRule(
   'data/reordered-writes',
   {
     severity: 'warning',
+    losesData: true,
     title: 'Consumers can write an older version over a newer one',
     doc: 'Competing consumers, and the threads behind one partition, process two messages of a record at the same time. When the older one finishes last, the copy keeps the old value. Let the store apply only a newer version, or give each record one consumer with a `key`.',
     sources: [{ text: 'Definition of `key` of `message_queue`', url: 'kinds/messaging.md#message_queue' }],

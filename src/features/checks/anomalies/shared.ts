@@ -8,6 +8,7 @@ import { viewAt, storedDataset } from '../../../catalogue/contracts/view.js';
 import { isKind, property, type CallStep, type Fix } from '../../../model/index.js';
 import { fixesOf } from '../../fixes/candidates/records.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
+import { sharesVolume } from '../../../catalogue/contracts/deployment/store-topology.js';
 
 export const HOT_STANDBY = {
   text: 'PostgreSQL documentation, “Hot Standby”',
@@ -64,7 +65,8 @@ export interface Lagging {
 export function laggingOf(read: CallStep, context: RuleContext): Lagging | null {
   const store = context.component(read.to);
   if (!store || property(store, 'consistency') === 'strong') return null;
-  const isBrief = property(store, 'acks') === 'all' && (hasTrait(store, 'has_followers') || isKind(store, 'storage'));
+  const isBrief =
+    property(store, 'acks') === 'all' && (hasTrait(store, 'has_followers') || isKind(store, 'storage')) && !sharesVolume(store);
   const replica = { place: `a replica of ${store.id}`, advice: '', isBrief };
   if (hasPrimary(store)) return replica;
   if (isKind(store, 'search_engine')) return { ...replica, place: `the index of ${store.id}`, advice: '; a `read` by id needs no refresh' };

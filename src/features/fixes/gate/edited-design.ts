@@ -7,7 +7,7 @@ import type { DesignText } from '../../edits/design-text.js';
 import type { Design } from '../../risks/weaknesses/triggers.js';
 import { keyOf, type Option } from '../candidates/option.js';
 import { flowEffectsBetween } from './harm.js';
-import { objectionsTo } from './objections.js';
+import { isDataLoss, objectionsTo } from './objections.js';
 import { changesWorldFact } from './world-facts.js';
 
 /** Share of a flow's requests whose failure is too high a price for any gain. */
@@ -36,18 +36,34 @@ export function fits(text: DesignText, changes: readonly Change[]): boolean {
 
 /**
  * Applies edits, and then the fixes of the findings that they add. Null when the text is invalid, a fact about the world changes, many
- * requests fail without a fault, or an error or a reliability warning is new.
+ * requests fail without a fault, or an error, a reliability warning or a loss of data is new.
  */
-export async function editedDesign(written: WrittenDesign, options: readonly Option[]): Promise<EditedDesign | null> {
-  const first = await loaded(written, options);
-  if (!first) return null;
-  const objections = objectionsTo(first, written, changesOfOptions(options));
-  if (objections.every(isOverload)) return { ...first, written, options, overloads: objections };
+export function editedDesign(written: WrittenDesign, options: readonly Option[]): Promise<EditedDesign | null> {
+  return completedDesign(written, options, []);
+}
+
+/** `answered` has the objections of each earlier round. The fix of a loss of data can need a fix of its own, and gets a second round. */
+async function completedDesign(
+  written: WrittenDesign,
+  options: readonly Option[],
+  answered: readonly Finding[][],
+): Promise<EditedDesign | null> {
+  const design = await loaded(written, options);
+  if (!design) return null;
+  const objections = objectionsTo(design, written, changesOfOptions(options));
+  if (objections.every(isOverload)) return { ...design, written, options, overloads: objections };
+  const [first] = answered;
+  if (answered.length > (first?.some(isDataLoss) ? 1 : 0)) return null;
   const completed = withFollowUps(options, objections, written.architecture);
-  const second = completed && (await loaded(written, completed));
-  if (!second) return null;
-  const remaining = objectionsTo(second, written, changesOfOptions(completed));
-  return remaining.every(isOverload) ? { ...second, written, options: completed, overloads: remaining } : null;
+  return completed && completedDesign(written, first ? withoutSuperseded(completed) : completed, [...answered, objections]);
+}
+
+/** Leaves out each edit whose properties later edits set again: one of two synchronous replicas replaces a single one. */
+function withoutSuperseded(options: readonly Option[]): Option[] {
+  return options.filter(({ changes }, index) => {
+    const later = new Set(changesOfOptions(options.slice(index + 1)).map(keyOf));
+    return !changes.every((each) => each.change === 'set' && later.has(keyOf(each)));
+  });
 }
 
 async function loaded({ text, results: before }: WrittenDesign, options: readonly Option[]): Promise<Design | null> {

@@ -1,9 +1,9 @@
-// The errors and the reliability warnings that an edit adds.
+// The errors, the reliability warnings and the losses of data that an edit adds.
 import { memoiseByObject } from '../../../base/index.js';
 import { countOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture, Change, Finding } from '../../../model/index.js';
-import { checkRules, RULES, SOLVED_RULES } from '../../checks/index.js';
+import { checkRules, RULES, SOLVED_RULES, type Checked } from '../../checks/index.js';
 import { isOverload } from '../../checks/overload-codes.js';
 import { addsRedundancy } from '../../risks/scorecard/rows/finding-rows.js';
 import { CONCERNS } from '../../risks/scorecard/security.js';
@@ -17,32 +17,60 @@ const OTHER_SUBJECTS = /^(?:expectation|assumption|suppression|cloud)\//;
 /** The warnings about waste, the practice of a team, and a latency that the gate measures. No fix makes a component public. */
 const NO_RISK = /\/(?:idle-consumers|tiering-costs-more|never-drilled|never-tested|far-sync|private-target)$/;
 
-const OBJECTING = RULES.filter(
-  ({ code, severity }) =>
-    !OTHER_SUBJECTS.test(code) && (severity === 'error' || (severity === 'warning' && !SECURITY.has(code) && !NO_RISK.test(code))),
+const RELIABILITY: ReadonlySet<string> = new Set(
+  RULES.filter(
+    ({ code, severity }) =>
+      !OTHER_SUBJECTS.test(code) && (severity === 'error' || (severity === 'warning' && !SECURITY.has(code) && !NO_RISK.test(code))),
+  ).map(({ code }) => code),
 );
+const DATA_LOSS: ReadonlySet<string> = new Set(RULES.filter(({ losesData }) => losesData).map(({ code }) => code));
+const OBJECTING = RULES.filter(({ code }) => RELIABILITY.has(code) || DATA_LOSS.has(code));
 
-const knownFindings = memoiseByObject<Architecture, { findings?: readonly Finding[] }>(() => ({}));
+const knownFindings = memoiseByObject<Architecture, { checked?: Checked }>(() => ({}));
+
+function checked({ architecture, results }: Design): Checked {
+  return (knownFindings(architecture).checked ??= checkRules(OBJECTING, architecture, results));
+}
+
+function isReliabilityFinding({ code, severity }: Finding): boolean {
+  return RELIABILITY.has(code) && (severity === 'error' || severity === 'warning');
+}
+
+export function isDataLoss({ code }: Finding): boolean {
+  return DATA_LOSS.has(code);
+}
 
 /** The errors of a design, and its warnings about reliability. */
-export function reliabilityFindingsOf({ architecture, results }: Design): readonly Finding[] {
-  const isSevere = ({ severity }: Finding): boolean => severity === 'error' || severity === 'warning';
-  return (knownFindings(architecture).findings ??= checkRules(OBJECTING, architecture, results).filter(isSevere));
+export function reliabilityFindingsOf(design: Design): readonly Finding[] {
+  return checked(design).findings.filter(isReliabilityFinding);
+}
+
+/** A loss of data counts at any severity, and also under an `arch-ignore` comment. */
+function objectionableFindingsOf(design: Design): Finding[] {
+  const { findings, suppressed } = checked(design);
+  return [
+    ...findings.filter((each) => isReliabilityFinding(each) || isDataLoss(each)),
+    ...suppressed.map(({ finding }) => finding).filter(isDataLoss),
+  ];
 }
 
 /** The findings that speak against an edit. */
 export function objectionsTo(edited: Design, written: Design, changes: readonly Change[]): Finding[] {
-  const before = reliabilityFindingsOf(written);
+  const before = objectionableFindingsOf(written);
   const added = addedFindings(
     { architecture: written.architecture, findings: before },
-    { architecture: edited.architecture, findings: reliabilityFindingsOf(edited) },
+    { architecture: edited.architecture, findings: objectionableFindingsOf(edited) },
   );
   // An overload hides the warnings that need its metrics. A size only uncovers them.
   const uncovers = before.some(isOverload) && changes.every(({ change }) => change === 'set');
   const wasHidden = ({ severity, code }: Finding): boolean => uncovers && severity === 'warning' && SOLVED_RULES.has(code);
-  // A copy of a component has the flaws of its original.
-  const isInherited = ({ code, component }: Finding): boolean =>
-    component !== undefined && !componentAt(written.architecture, component) && before.some((each) => each.code === code);
+  // A copy of a component has the flaws of its original. A new store that loses data is a copy only when a recovery plan derives it.
+  const isInherited = (finding: Finding): boolean => {
+    const { code, component } = finding;
+    if (component === undefined || componentAt(written.architecture, component)) return false;
+    if (isDataLoss(finding) && !componentAt(edited.architecture, component)?.standby) return false;
+    return before.some((each) => each.code === code);
+  };
   // So has a copy of a call, such as one in a fallback.
   const isRepeated = (finding: Finding): boolean => {
     const key = callKey(finding, edited.architecture);

@@ -1,6 +1,6 @@
 // The faults of the replicas that serve the reads of a store.
 import { failureOf } from '../../../analysis/trials/single-faults.js';
-import { acksOf } from '../../../catalogue/contracts/deployment/acks.js';
+import { sqlTopologyOf, waitsForEveryReplica } from '../../../catalogue/contracts/deployment/store-topology.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { property, type Architecture, type Component, type FaultEvent } from '../../../model/index.js';
 
@@ -12,10 +12,12 @@ export function hasReadReplicas(store: Component): boolean {
 /** The loss of all read replicas, as in their rebuild after a promotion. Empty for fewer than two. */
 export function rebuildOf(id: string, architecture: Architecture): FaultEvent[] {
   const database = viewAt(architecture, id, 'sql_database');
-  if (!database || !hasReadReplicas(database.component) || acksOf(database) === 'all') return [];
+  if (!database || !hasReadReplicas(database.component)) return [];
+  const topology = sqlTopologyOf(database);
+  if (waitsForEveryReplica(topology)) return [];
   // Without the last replica, these commits and reads stop at any load.
-  const needsOne = acksOf(database) === 2 || database.read_from === 'replicas';
-  const length = database.replication_factor - (needsOne ? 2 : 1);
+  const needsOne = topology.waitsFor === 'replicas' || database.read_from === 'replicas';
+  const length = topology.replicas - (needsOne ? 1 : 0);
   return length < 2 ? [] : Array.from({ length }, (_, index) => failureOf(database.component, 'replica', index + 1));
 }
 

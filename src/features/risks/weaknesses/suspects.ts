@@ -3,9 +3,11 @@ import { hazardsOf, type Hazard } from '../../../analysis/hazards/index.js';
 import { otherCallOf } from '../../../analysis/hazards/protections.js';
 import { memoiseByObject } from '../../../base/index.js';
 import type { AnomalyMetric } from '../../../catalogue/contracts/metrics/anomalies.js';
+import { isSet } from '../../../catalogue/contracts/stated.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
 import { checkUnsolved } from '../../checks/index.js';
+import { isSynchronousFollower, sqlTopologyOf } from '../../../catalogue/contracts/deployment/store-topology.js';
 
 export interface Suspect {
   readonly hazard: Hazard;
@@ -31,7 +33,9 @@ const EARLY_ACKNOWLEDGEMENT = new Set(['sql/async-failover', 'document/write-con
 export function losesByRule(store: string, architecture: Architecture): boolean {
   if (architecture.expectations.some(({ subject, metric }) => subject === store && metric.startsWith('lost_'))) return false;
   // A stated `acks: 1` accepts the loss.
-  if (viewAt(architecture, store, 'sql_database')?.acks === 1) return true;
+  const database = viewAt(architecture, store, 'sql_database');
+  if (database && isSet(database.component, 'acks') && !isSynchronousFollower(database) && sqlTopologyOf(database).waitsFor === 'primary')
+    return true;
   return findingsOf(architecture).some(({ code, component }) => component === store && EARLY_ACKNOWLEDGEMENT.has(code));
 }
 

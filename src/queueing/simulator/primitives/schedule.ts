@@ -353,7 +353,7 @@ class Planner {
 
   /** Adds the outages of a shard's leaders, and the changes when a follower takes over. */
   private addVacancies({ set, shard, vacancies }: ShardCourse): void {
-    const { owner = '', primaries = [], followers = [], flushInterval } = this.network.replicaSets[set] ?? {};
+    const { owner = '', primaries = [], followers = [], flushInterval, hasStandby } = this.network.replicaSets[set] ?? {};
     const [primary, follower] = [primaries[shard], followers[shard] ?? null];
     if (primary === undefined) return;
     const others = follower === null ? 0 : (this.network.stations[follower]?.replicas ?? 0);
@@ -367,7 +367,7 @@ class Planner {
       this.failovers.push({ set, shard, at });
       // The promoted follower no longer serves reads with the others until the old leader returns as a follower. A single follower serves
       // both.
-      if (follower !== null && others > 1) this.outage(follower, [others - 1], end, outage.end);
+      if (follower !== null && others > 1 && !hasStandby) this.outage(follower, [others - 1], end, outage.end);
     }
   }
 

@@ -32,6 +32,7 @@ export const streamRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       solved: true,
       title: 'The events of a stream processor cannot be replayed',
       doc: 'After a crash, a stream processor reads the events since its last checkpoint again. This needs a log that retains them, such as Kafka or Kinesis, and a `delivery` other than `at_most_once`. Otherwise its state lacks those events. The metrics do not count that loss. Another queue can serve when the job acknowledges messages only with its checkpoints, which is not modelled.',

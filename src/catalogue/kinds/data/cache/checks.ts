@@ -24,6 +24,7 @@ import { capacityOf, nodeCapacity, typeForCapacity } from './capacity.js';
 import { engineOf } from './engines/index.js';
 import { storeFix } from './store-fix.js';
 import { storesRecords } from './sources.js';
+import { cacheTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 const ON = 'cache';
 const MIB = 2 ** 20;
@@ -110,6 +111,7 @@ export const cacheRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       title: 'The write-back cache has the only copy of new values',
       doc: 'With `write: back` the cache acknowledges a write before the store has it. Until then a cache node that fails loses the value, unless a replica or a disk has it too.',
       sources: [
@@ -122,7 +124,7 @@ export const cacheRules: readonly Rule[] = [
       safe: false,
     },
     (cache, found) => {
-      if (cache.write !== 'back' || cache.persistence || cache.replication_factor > 1) return;
+      if (cache.write !== 'back' || cache.persistence || cacheTopologyOf(cache).replicas > 0) return;
       const fix =
         engineOf(cache).replicates && cache.runs_in === undefined
           ? setProperty(cache.component, 'replication_factor', '2')

@@ -9,6 +9,7 @@ import { capacityOf } from './capacity.js';
 import { engineOf } from './engines/index.js';
 import { oversizedRecord } from '../../engine-limits.js';
 import { recordSize } from '../../../contracts/record-size.js';
+import { cacheTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Cache = View<'cache'>;
 
@@ -45,7 +46,7 @@ export function refreshTime({ stampede, ttl }: Cache): number {
 }
 
 export function hasStandby(view: Cache): boolean {
-  return engineOf(view).replicates && view.replication_factor > 1;
+  return cacheTopologyOf(view).successor !== 'none';
 }
 
 /** Cached objects: those of the dataset, or those that the properties of the cache describe. */

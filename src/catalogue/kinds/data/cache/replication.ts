@@ -1,5 +1,5 @@
 import { copyProtocol, ledProtocol, type Replication } from '../../../contracts/replication.js';
-import { hasStandby } from './content.js';
+import { cacheTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 /**
  * Redis acknowledges a write before its standbys have it. In a cluster with several shards, a node that does not reach a majority stops serving after
@@ -7,9 +7,8 @@ import { hasStandby } from './content.js';
  */
 export const cacheReplication: Replication<'cache'> = {
   protocol: (view) => {
-    if (!hasStandby(view))
-      return copyProtocol({ ttl: view.ttl ?? null, invalidated: view.consistency === 'invalidate', write: view.write });
-    const members = Math.round(view.replication_factor);
-    return ledProtocol(members, { election: 'outside', failover: view.failover, stepsDown: view.shards > 1 ? view.failover : null });
+    const { replicas } = cacheTopologyOf(view);
+    if (replicas === 0) return copyProtocol({ ttl: view.ttl ?? null, invalidated: view.consistency === 'invalidate', write: view.write });
+    return ledProtocol(replicas + 1, { election: 'outside', failover: view.failover, stepsDown: view.shards > 1 ? view.failover : null });
   },
 };

@@ -17,12 +17,11 @@ import {
 import { readerFailover } from '../../../contracts/primitives/reader-failover.js';
 import { sequence } from '../../../contracts/primitives/steps.js';
 import { distributionOf } from '../../../contracts/primitives/service-time.js';
-import { onSharedStorage } from '../../../contracts/primitives/shared-storage.js';
 import { isStated } from '../../../contracts/stated.js';
-import { writeConcernOf } from '../../../contracts/voting-members.js';
 import { fartherAcknowledgements, withDistantMembers } from './distant-members.js';
 import { engineOf } from './engines/index.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
+import { documentTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Documents = View<'document_database'>;
 
@@ -61,7 +60,8 @@ export const documentDatabase: Behaviour<'document_database'> = {
 };
 
 export function documentLeader(view: Documents): Leader {
-  const followers = Math.max(0, Math.round(view.replication_factor) - 1);
+  const topology = documentTopologyOf(view);
+  const followers = topology.replicas;
   const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view), view.connections ?? Infinity)));
   const { sharedStorage } = engineOf(view);
   const failover = isStated(view.component, 'failover', { detect: 10, promote: 2 }) ? view.failover : null;
@@ -73,18 +73,19 @@ export function documentLeader(view: Documents): Leader {
     shards: shardShares(view.shards, view.key_skew),
     servers,
     waiting: waitingPlaces(view.queue, view.connections, servers),
-    acknowledgements: writeConcernOf(view, followers + 1) - 1,
+    topology,
     flush: FLUSH,
     lag: distributionOf(view.lag),
-    failover: failover ?? { detect: meanDetection(TIMERS, followers + 1), promote: 0 },
+    failover: failover ?? sharedStorage?.failover ?? { detect: meanDetection(TIMERS, followers + 1), promote: 0 },
     // A primary that has not reached a majority for `electionTimeoutMillis` steps down (MongoDB manual, "Replica set elections").
-    vote: { stepsDown: view.failover.detect, confirmsReads: view.read_concern === 'linearizable', ...(!failover && { timers: TIMERS }) },
+    vote: topology.needsMajority
+      ? { stepsDown: view.failover.detect, confirmsReads: view.read_concern === 'linearizable', ...(!failover && { timers: TIMERS }) }
+      : null,
     selection: SERVER_SELECTION,
     patience: Infinity,
     readFrom: readFrom(view),
     backup: view.backup,
     time: (call, architecture) => indexedTime(view, call, architecture),
-    ...(sharedStorage && onSharedStorage(sharedStorage, followers, failover)),
   };
 }
 

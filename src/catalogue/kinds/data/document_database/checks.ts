@@ -3,6 +3,7 @@ import type { CallIn } from '../../../contracts/call-graph.js';
 import { datasetOf } from '../../../contracts/declarations.js';
 import { at, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
 import { allMembersOf } from '../../../contracts/voting-members.js';
+import { documentTopologyOf, losesWritesInFailover } from '../../../contracts/deployment/store-topology.js';
 
 const ON = 'document_database';
 
@@ -12,6 +13,7 @@ export const documentDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'Only one member acknowledges writes',
       doc: 'A write that only the primary has is rolled back when another member is elected, although the client got an acknowledgement. MongoDB’s own default is `majority`, since 5.0.',
@@ -19,7 +21,7 @@ export const documentDatabaseRules: readonly Rule[] = [
       fixable: true,
     },
     (database, found, { architecture }) => {
-      if (database.acks !== 1 || database.replication_factor === 1) return;
+      if (!losesWritesInFailover(documentTopologyOf(database))) return;
       const dataset = datasetOf(architecture, database.component);
       found(
         at(database, 'acks'),

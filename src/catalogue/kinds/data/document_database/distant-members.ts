@@ -9,9 +9,11 @@ import { primaryRole, replicasRole } from '../../../contracts/primitives/leader-
 import { regionOf, withDistanceError } from '../../../contracts/primitives/network-distance.js';
 import { majorityOf, needsQuorum } from '../../../contracts/primitives/random-quorum.js';
 import { delay, NOTHING, sequence } from '../../../contracts/primitives/steps.js';
-import { allMembersOf, electsWithout, ownMembersOf, votingPeersOf, writeConcernOf } from '../../../contracts/voting-members.js';
+import { allMembersOf, electsWithout, ownMembersOf, votingPeersOf } from '../../../contracts/voting-members.js';
+import { documentTopologyOf, writeConcernOf } from '../../../contracts/deployment/store-topology.js';
 
 type Store = View<'data_store'>;
+type Documents = View<'document_database'>;
 
 /** The choice of the farthest store that a write waits for. */
 const farthestRole = (shard: number): string => `farthest:${shard}`;
@@ -25,7 +27,7 @@ function electorateOf(view: Store, architecture: Architecture): readonly Store[]
 }
 
 /** Adds the voting members of other stores to a leader. */
-export function withDistantMembers(leader: Leader, view: Store, net: NetworkBuilder): Leader {
+export function withDistantMembers(leader: Leader, view: Documents, net: NetworkBuilder): Leader {
   const stores = electorateOf(view, net.architecture);
   if (stores.length === 1) return leader;
   const members = allMembersOf(view, net.architecture);
@@ -33,7 +35,7 @@ export function withDistantMembers(leader: Leader, view: Store, net: NetworkBuil
   const shares = farthestShares(stores.map(ownMembersOf), concern);
   return {
     ...leader,
-    acknowledgements: concern - 1,
+    topology: documentTopologyOf(view, members),
     distant: {
       owners: stores.slice(1).map(({ id }) => id),
       quorum: (shard, acknowledgements) => {
@@ -80,7 +82,7 @@ function farthestShares(members: readonly number[], concern: number): number[] {
 /** While near members are unavailable, a write waits for those of a farther region. */
 export function fartherAcknowledgements(
   { shards }: Leader,
-  view: Store,
+  view: Documents,
   disruptions: readonly Disruption[],
   net: NetworkBuilder,
 ): Disruption[] {

@@ -16,10 +16,10 @@ import { sequence } from '../../../contracts/primitives/steps.js';
 import { storeTime } from '../../../contracts/primitives/data-times.js';
 import { recordsOf } from '../../../contracts/metrics/records.js';
 import { distributionOf } from '../../../contracts/primitives/service-time.js';
-import { onSharedStorage } from '../../../contracts/primitives/shared-storage.js';
 import { isStated } from '../../../contracts/stated.js';
 import { engineOf } from './engines/index.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
+import { graphTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Graph = View<'graph_database'>;
 
@@ -82,27 +82,25 @@ function timeOf(view: Graph, call: Called, architecture: Architecture): Distribu
 
 export function graphLeader(view: Graph): Leader {
   const servers = concurrencyOf(view);
-  const followers = Math.max(0, Math.round(view.replication_factor) - 1);
+  const topology = graphTopologyOf(view);
   const { queue, sharedStorage } = engineOf(view);
-  const failover = isStated(view.component, 'failover', { detect: 5, promote: 2 }) ? view.failover : null;
+  const hasOwnFailover = isStated(view.component, 'failover', { detect: 5, promote: 2 });
   return {
     id: view.id,
     component: view.component,
     holds: view.holds,
-    followers,
+    followers: topology.replicas,
     shards: [1],
     servers,
     waiting: view.queue ?? queue(servers),
-    // A Neo4j cluster commits when a majority of its members has the transaction.
-    acknowledgements: Math.floor((followers + 1) / 2),
+    topology,
     flush: FLUSH,
     lag: distributionOf(view.lag),
-    failover: view.failover,
-    vote: { stepsDown: view.failover.detect, confirmsReads: false },
+    failover: sharedStorage && !hasOwnFailover ? sharedStorage.failover : view.failover,
+    vote: topology.needsMajority ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
     patience: Infinity,
     readFrom: view.read_from,
     backup: view.backup,
     time: (call, architecture) => timeOf(view, call, architecture),
-    ...(sharedStorage && onSharedStorage(sharedStorage, followers, failover)),
   };
 }

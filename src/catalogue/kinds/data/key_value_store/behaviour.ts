@@ -24,6 +24,7 @@ import { concurrencyOf } from '../../../contracts/deployment/machine.js';
 import { isInMemory } from '../../../contracts/deployment/in-memory.js';
 import { isSet } from '../../../contracts/stated.js';
 import { asynchronousLeader, memoryMetrics, outOfMemory } from './memory.js';
+import { keyValueTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Store = View<'key_value_store'>;
 
@@ -77,22 +78,22 @@ function isWrite(visit: Visit): boolean {
 
 /** Raft: the leader counts as one acknowledgement, so a majority of five members needs two others. Strongly consistent reads use the leader. */
 export function keyValueLeader(view: Store): Leader {
-  const members = Math.max(1, Math.round(view.replication_factor));
+  const topology = keyValueTopologyOf(view);
   const servers = concurrencyOf(view);
-  const { vote, detect } = electionOf(view, members);
+  const { vote, detect } = electionOf(view, topology.replicas + 1);
   return {
     id: view.id,
     component: view.component,
     holds: view.holds,
-    followers: members - 1,
+    followers: topology.replicas,
     shards: [1],
     servers,
     waiting: waitingPlaces(view.queue, undefined, servers),
-    acknowledgements: Math.floor(members / 2),
+    topology,
     flush: distributionOf(view.fsync),
     lag: distributionOf(view.lag),
     failover: { detect, promote: mean(distributionOf(view.fsync)) },
-    vote,
+    vote: topology.needsMajority ? vote : null,
     patience: Infinity,
     readFrom: view.consistency === 'strong' ? 'primary' : 'any',
     backup: view.backup,

@@ -11,6 +11,7 @@ import type { Leader } from '../../../contracts/primitives/leader-replication.js
 import { serviceTime } from '../../../contracts/primitives/service-time.js';
 import { entryMemory, PER_BYTE } from '../../../contracts/redis.js';
 import { recordSize } from '../../../contracts/record-size.js';
+import { keyValueTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Store = View<'key_value_store'>;
 
@@ -18,12 +19,10 @@ type Store = View<'key_value_store'>;
 const KEY = 24;
 const DAY = 86_400;
 
-/** The differences from a Raft group: a write waits for no replica, and a system beside the members promotes one. */
-export function asynchronousLeader(view: Store): Pick<Leader, 'acknowledgements' | 'flush' | 'vote' | 'failover' | 'time'> {
+/** The differences from a Raft group: a write waits for no disk, and a system beside the members detects a loss. */
+export function asynchronousLeader(view: Store): Pick<Leader, 'flush' | 'failover' | 'time'> {
   return {
-    acknowledgements: 0,
     flush: { type: 'constant', value: 0 },
-    vote: null,
     failover: { detect: failoverOf(view.component), promote: 0 },
     time: (call, architecture) => withBytes(serviceTime(view, call), view, recordSize(view.component, architecture) ?? 0, PER_BYTE),
   };
@@ -47,7 +46,7 @@ export function memoryMetrics(view: Store, design: Loaded): Readonly<Record<stri
   const { architecture } = design;
   const size = datasetSize(architecture, view.holds);
   const memory = datasetMemory(view, architecture);
-  const replicas = Math.max(0, Math.round(view.replication_factor) - 1);
+  const { replicas } = keyValueTopologyOf(view);
   const overhead = size ? memory / size : 1;
   const use = storageUse(design, view, memoryLimitOf(view.component), overhead);
   return {

@@ -20,7 +20,7 @@ import type { RdsEngine } from './engine.js';
 import { engineOf } from './engines/index.js';
 import { managedSqlRoles, type Roles } from '../../../contracts/deployment/roles.js';
 import { exportedType } from '../../../aws-resources/exported-type.js';
-import { acksOf } from '../../../contracts/deployment/acks.js';
+import { isSynchronousFollower } from '../../../contracts/deployment/store-topology.js';
 import { insertsOf } from '../../../contracts/metrics/storage-growth.js';
 import { capacityRangeOf } from '../../../contracts/deployment/capacity-range.js';
 import { explaining } from '../../../plan-parts/note.js';
@@ -145,7 +145,7 @@ function planDatabase(view: Database, context: PlanContext): PlannedResource {
         'Its `replication_factor` adds one standby in another zone. A database that follows another one has no read replicas.',
       ),
     );
-  if (source && acksOf(view) !== 1)
+  if (source && isSynchronousFollower(view))
     context.note(component, 'RDS replicates between regions asynchronously, so no write waits for this replica.');
 
   const plan: DatabasePlan = {

@@ -34,14 +34,14 @@ import { declareLocks, hasLocks, locked } from './row-locks.js';
 import { connected, declareSessions, hasSessions, inSession, needsSessions, poolWait, transactionFailures } from './sessions.js';
 import { transactionsOn } from '../../../contracts/transactions.js';
 import { engineOf } from './engines/index.js';
-import { onClusterVolume, roomOf, volumeRequests } from './cluster-volume.js';
+import { roomOf, volumeRequests } from './cluster-volume.js';
 import { concurrencyOf } from '../../../contracts/deployment/machine.js';
 import { operationOf } from '../../../contracts/deployment/operation.js';
 import { recordSize } from '../../../contracts/record-size.js';
 import { failoverOf } from '../../../contracts/promotion-times.js';
 import { INDEX_ENTRY, secondaryIndexesOf } from '../../../contracts/deployment/stored-size.js';
 import { capacitySlowdown } from '../../../contracts/deployment/capacity-range.js';
-import { acksOf, hasAddedStandby } from '../../../contracts/deployment/acks.js';
+import { sqlTopologyOf } from '../../../contracts/deployment/store-topology.js';
 
 type Database = View<'sql_database'>;
 
@@ -139,7 +139,7 @@ const ONE_LEADER = known(0, 'one primary accepts all writes');
 
 /** True when several primaries accept writes. */
 export function hasPeers(view: Database): boolean {
-  return view.write_to === 'any' && replicasOf(view) > 0 && !engineOf(view).sharedStorage;
+  return sqlTopologyOf(view).successor === 'peers';
 }
 
 /** Seconds until a managed service goes on without a lost standby. Our estimate: the timeout of MySQL and SQL Server. */
@@ -150,28 +150,26 @@ function patienceOf(view: Database): number {
 }
 
 export function sqlLeader(view: Database): Leader {
-  const followers = replicasOf(view);
-  const acks = acksOf(view);
+  const topology = sqlTopologyOf(view);
   // Connections limit the number of requests in service.
   const servers = Math.max(1, Math.round(Math.min(concurrencyOf(view), view.connections ?? Infinity)));
   return {
     id: view.id,
     component: view.component,
     holds: view.holds,
-    followers,
+    followers: topology.replicas,
     shards: sharesOf(view),
     servers,
     waiting: view.pooler ? (view.queue ?? null) : waitingPlaces(view.queue, view.connections, servers),
-    acknowledgements: acks === 'all' ? followers : Math.min(acks - 1, followers),
-    ...(hasAddedStandby(view) && { hasStandby: true }),
+    topology,
     flush: FLUSH,
     lag: distributionOf(view.lag),
     failover: failoverOf(view),
-    vote: hasPeers(view) && acks === 'all' ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
-    patience: hasPeers(view) ? view.failover.detect : patienceOf(view),
-    readFrom: view.read_from,
+    vote: topology.needsMajority ? { stepsDown: view.failover.detect, confirmsReads: false } : null,
+    patience: topology.successor === 'peers' ? view.failover.detect : patienceOf(view),
+    // The reader endpoint of a shared volume leads to the primary while no replica is available.
+    readFrom: topology.waitsFor === 'volume' && view.read_from === 'replicas' ? 'replicas_preferred' : view.read_from,
     backup: view.backup,
-    ...onClusterVolume(view),
     ...(!view.acid && { flushInterval: engineOf(view).unflushed.interval }),
     time: (call, architecture) =>
       scaleTime(
@@ -205,8 +203,4 @@ function withoutFlush(time: Distribution): Distribution {
 /** The share of the load of each shard. */
 function sharesOf(view: Database): readonly number[] {
   return shardShares(view.shards, view.key_skew);
-}
-
-export function replicasOf(view: Database): number {
-  return Math.max(0, Math.round(view.replication_factor) - 1);
 }

@@ -5,12 +5,13 @@ import { backupsOf, expectationsOf, expectsRedundancy } from '../../../contracts
 import { neededShare, solvedMetric, at, rule, see, setProperty, type Rule } from '../../../contracts/rule.js';
 import { viewAt } from '../../../contracts/view.js';
 import { primaryOf } from '../../../contracts/followers.js';
-import { hasPeers, replicasOf } from './behaviour.js';
+import { hasPeers } from './behaviour.js';
 import { roomOf } from './cluster-volume.js';
 import { engineOf } from './engines/index.js';
 import { followerRules } from './follower-checks.js';
 import { sizeOf } from '../../../contracts/declarations.js';
-import { acksOf, hasAddedStandby } from '../../../contracts/deployment/acks.js';
+import { losesWritesInFailover, sqlTopologyOf, waitsForEveryReplica } from '../../../contracts/deployment/store-topology.js';
+import { isSet } from '../../../contracts/stated.js';
 import { changesOf } from '../../../contracts/data-calls.js';
 import { boundedSize, gibibytesFor, sizeText } from '../../../contracts/reserve.js';
 
@@ -31,6 +32,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The database has no replica to fail over to',
       standard: 'AWS Well-Architected REL11-BP02 (Fail over to healthy resources)',
@@ -40,7 +42,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       // The data of a follower is also on its source.
-      if (replicasOf(database) > 0 || primaryOf(database, architecture)) return;
+      if (sqlTopologyOf(database).successor !== 'none' || primaryOf(database, architecture)) return;
       if (!expectsRedundancy(architecture, database.component)) return;
       found(
         database.component,
@@ -54,6 +56,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'info',
+      losesData: true,
       reminder: true,
       title: 'A failover loses acknowledged writes',
       doc: 'A commit does not wait for an asynchronous replica. When that replica takes over, the commits that it lacks are lost: those of the lag after a crash, and all since the start of a partition or of a pause of the replication. Write `acks: 1` to accept that.',
@@ -62,9 +65,8 @@ export const sqlDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found, { architecture }) => {
-      if (replicasOf(database) === 0 || acksOf(database) !== 1 || engineOf(database).sharedStorage) return;
-      if (database.acks !== undefined || database.follows !== undefined || changesOf(database.id, architecture).length === 0) return;
-      if (hasAddedStandby(database)) return;
+      if (!losesWritesInFailover(sqlTopologyOf(database)) || isSet(database.component, 'acks')) return;
+      if (database.follows !== undefined || changesOf(database.id, architecture).length === 0) return;
       found(
         at(database, 'acks'),
         `${database.name} replicates asynchronously: a failover loses the commits that its replica lacks`,
@@ -78,6 +80,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
       asksFor: 'backup',
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'The database has no backup',
       standard: 'AWS Well-Architected REL09-BP01 (Identify and back up all data that needs to be backed up)',
@@ -108,16 +111,15 @@ export const sqlDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found, { architecture }) => {
-      const canWait = !engineOf(database).sharedStorage;
-      const acks = canWait ? acksOf(database) : 1;
-      if (acks === 'all' || (database.read_from === 'primary' && !hasPeers(database)) || replicasOf(database) === 0) return;
+      const topology = sqlTopologyOf(database);
+      if (topology.replicas === 0 || waitsForEveryReplica(topology) || (database.read_from === 'primary' && !hasPeers(database))) return;
       const promise = expectationsOf(architecture, database.id).find(({ metric, limit }) => metric === 'stale_reads' && limit === 0);
       if (database.consistency !== 'strong' && !promise) return;
       found(
         at(database, database.consistency === 'strong' ? 'consistency' : 'read_from'),
-        `${database.name} promises ${database.consistency === 'strong' ? 'strong consistency' : 'that no read is stale'} and reads from ${acks === 1 ? 'async' : 'semi_sync'} replicas, which show a commit ${formatQuantity(mean(distributionOf(database.lag)), 'duration')} later on average`,
+        `${database.name} promises ${database.consistency === 'strong' ? 'strong consistency' : 'that no read is stale'} and reads from ${topology.waitsFor === 'replicas' ? 'semi_sync' : 'async'} replicas, which show a commit ${formatQuantity(mean(distributionOf(database.lag)), 'duration')} later on average`,
         ...(hasPeers(database) ? [] : [setProperty(database.component, 'read_from', 'primary')]),
-        ...(canWait ? [setProperty(database.component, 'acks', 'all')] : []),
+        ...(topology.waitsFor === 'volume' ? [] : [setProperty(database.component, 'acks', 'all')]),
         ...(promise ? [see(promise.source, 'the expectation')] : []),
       );
     },
@@ -134,7 +136,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
       safe: false,
     },
     (database, found) => {
-      if (database.read_from === 'primary' || replicasOf(database) > 0) return;
+      if (database.read_from === 'primary' || sqlTopologyOf(database).replicas > 0) return;
       found(
         at(database, 'read_from'),
         `${database.name} reads from ${database.read_from} and has no replicas: the primary serves all reads`,
@@ -148,6 +150,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       solved: true,
       title: 'Writes to several leaders conflict',
       doc: 'With several leaders, two of them can change the same record before either has received the other’s change. Asynchronous replication then silently discards the earlier change; synchronous replication rejects the later transaction. Conflicts grow with the traffic and with the replication delay. Send all writes to one leader, or give each leader its own records.',
@@ -165,7 +168,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
       if (!hasPeers(database) || share < CONFLICTS) return;
       found(
         at(database, 'write_to'),
-        `${formatQuantity(share, 'percent')} of the writes to ${database.name} conflict with a change on another of its ${replicasOf(database) + 1} leaders: one of the two changes is undone`,
+        `${formatQuantity(share, 'percent')} of the writes to ${database.name} conflict with a change on another of its ${sqlTopologyOf(database).replicas + 1} leaders: one of the two changes is undone`,
         setProperty(database.component, 'write_to', 'primary'),
       );
     },
@@ -190,6 +193,7 @@ export const sqlDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'error',
+      losesData: true,
       title: 'Payments are stored without transactions',
       doc: 'Without atomic transactions, a payment can be taken from one account and never reach the other.',
       sources: [

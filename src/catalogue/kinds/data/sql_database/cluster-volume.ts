@@ -4,7 +4,6 @@ import { requestUnits } from '../../../contracts/capacity-units.js';
 import { machineDataOf, missRatioOf, ratioInMemory } from '../../../contracts/deployment/data-share.js';
 import { derive, known } from '../../../contracts/metrics/estimate.js';
 import { SCAN } from '../../../contracts/primitives/data-times.js';
-import type { Leader } from '../../../contracts/primitives/leader-replication.js';
 import { engineOf } from './engines/index.js';
 import { itemsPerCall } from '../../../contracts/call-graph.js';
 
@@ -13,12 +12,6 @@ type Database = View<'sql_database'>;
 /** The bytes that one shard can store. */
 export function roomOf(view: Database): number {
   return engineOf(view).sharedStorage?.size ?? view.storage;
-}
-
-/** The differences of instances that share a volume. The reader endpoint leads to the primary while no replica is available. */
-export function onClusterVolume(view: Database): Partial<Leader> {
-  if (!engineOf(view).sharedStorage) return {};
-  return { sharesVolume: true, acknowledgements: 0, readFrom: view.read_from === 'replicas' ? 'replicas_preferred' : view.read_from };
 }
 
 /** The I/O requests per second to a shared volume, for the bill. */

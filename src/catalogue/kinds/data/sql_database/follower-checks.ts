@@ -5,7 +5,7 @@ import { at, removeProperty, rule, see, setProperty, type Rule } from '../../../
 import { viewAt } from '../../../contracts/view.js';
 import { acknowledgementOf } from './followers.js';
 import { promotionDelay } from '../../../contracts/promotion-times.js';
-import { acksOf } from '../../../contracts/deployment/acks.js';
+import { isSynchronousFollower } from '../../../contracts/deployment/store-topology.js';
 
 const ON = 'sql_database';
 const REPLICAS = {
@@ -85,7 +85,7 @@ export const followerRules: readonly Rule[] = [
     },
     (database, found, { architecture }) => {
       const source = primaryOf(database, architecture);
-      if (!source || acksOf(database) === 1 || roundTripBetween(database, source, architecture) === 0) return;
+      if (!source || !isSynchronousFollower(database) || roundTripBetween(database, source, architecture) === 0) return;
       found(
         at(database, 'acks'),
         `each write to ${source.name} waits ${formatQuantity(mean(acknowledgementOf(database, source, architecture)), 'duration')} for ${database.name} in another region`,

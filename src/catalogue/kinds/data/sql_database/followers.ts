@@ -10,7 +10,7 @@ import { sequence, spawn } from '../../../contracts/primitives/steps.js';
 import { regionOf, withDistanceError } from '../../../contracts/primitives/network-distance.js';
 import { linkTransfers } from '../../../contracts/primitives/network-links.js';
 import { engineOf } from './engines/index.js';
-import { acksOf } from '../../../contracts/deployment/acks.js';
+import { isSynchronousFollower } from '../../../contracts/deployment/store-topology.js';
 
 type Database = View<'sql_database'>;
 
@@ -27,7 +27,7 @@ export function connectFollower(database: Database, net: NetworkBuilder): void {
     followers: [own],
     // A synchronous follower confirms a commit when it is on its disk, and shows it after its lag like any other.
     replication: 'async',
-    acknowledgements: acksOf(database) === 1 ? 0 : 1,
+    acknowledgements: isSynchronousFollower(database) ? 1 : 0,
     ...(patience < Infinity ? { patience } : {}),
     lag: replicationDelay(database, leader, net.architecture),
     failover: { detect: 0, promote: 0 },
@@ -43,12 +43,12 @@ export function replicatedSteps(leader: Database, bytes: number, net: NetworkBui
   const followers = followersOfStore(leader, net.architecture);
   const transfers = (follower: Database): Step[] => linkTransfers(leader.component, follower.component, bytes, net);
   const waits = followers
-    .filter((follower) => acksOf(follower) !== 1)
+    .filter(isSynchronousFollower)
     .map((follower): Step => sequence(...transfers(follower), acknowledgement(follower, leader, net.architecture)));
   const [wait] = waits;
   return sequence(
     waits.length > 1 ? { do: 'fork', branches: waits, need: waits.length } : (wait ?? null),
-    ...followers.map((follower) => spawn(sequence(...(acksOf(follower) === 1 ? transfers(follower) : []), write(follower)))),
+    ...followers.map((follower) => spawn(sequence(...(isSynchronousFollower(follower) ? [] : transfers(follower)), write(follower)))),
   );
 }
 

@@ -8,7 +8,7 @@ import { sessionsRole } from '../../../contracts/primitives/guard-roles.js';
 import type { Leader } from '../../../contracts/primitives/leader-replication.js';
 import { chooseOnce, holding } from '../../../contracts/primitives/steps.js';
 import { transactionsOn } from '../../../contracts/transactions.js';
-import { acksOf } from '../../../contracts/deployment/acks.js';
+import { isSynchronousFollower } from '../../../contracts/deployment/store-topology.js';
 
 type Database = View<'sql_database'>;
 
@@ -20,12 +20,10 @@ export function needsSessions(view: Database, leader: Leader, net: NetworkBuilde
   return (
     view.connections !== undefined &&
     (view.hot_rows !== undefined ||
-      leader.acknowledgements > 0 ||
-      leader.sharesVolume === true ||
-      leader.hasStandby === true ||
+      leader.topology.waitsFor !== 'primary' ||
       net.callees(view.id).length > 0 ||
       transactionsOn(net.architecture, view.id).length > 0 ||
-      followersOfStore(view, net.architecture).some((follower) => acksOf(follower) !== 1))
+      followersOfStore(view, net.architecture).some(isSynchronousFollower))
   );
 }
 

@@ -68,6 +68,7 @@ export const wideColumnDatabaseRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'Each row is stored on only one node',
       doc: 'With one replica, a node that fails takes its rows with it. With three, a majority still answers while one node is down.',

@@ -103,6 +103,7 @@ export const messageQueueRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'info',
+      losesData: true,
       reminder: true,
       title: 'An acknowledged message may be on only one broker',
       doc: 'With `acks: all` a publisher waits for all in-sync replicas. When the followers have fallen behind, that is the leader alone, and its failure loses acknowledged messages. `min_in_sync: 2` rejects writes instead.',
@@ -131,6 +132,7 @@ export const messageQueueRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       title: 'The minimum of in-sync replicas has no effect',
       doc: '`min_in_sync` applies only when publishers wait for all in-sync replicas (`acks: all`). With `acks: 1` the leader acknowledges alone, and its failure loses acknowledged messages, whatever `min_in_sync` says.',
       sources: [
@@ -157,6 +159,7 @@ export const messageQueueRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'Each message is stored on only one broker',
       doc: 'When a broker is lost, its partitions are lost with their messages, and publishers cannot write to them. Kafka’s documentation advises two or three replicas, so that a broker can restart without interruption.',
@@ -276,6 +279,7 @@ export const messageQueueRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       reminder: true,
       title: 'Messages expire while their consumer is down',
       doc: 'Messages older than the retention are deleted, read or not. In a scenario of this file a consumer is down for longer than that, and misses the oldest messages.',

@@ -33,6 +33,7 @@ export const backupRules: readonly Rule[] = [
     {
       on: 'backup',
       severity: 'error',
+      losesData: true,
       title: 'The backup interval exceeds the recovery point objective',
       doc: 'Changes since the last backup are lost with the original: a daily backup cannot meet a recovery point objective of one hour. The metric `rpo` adds the duration of the backup, and the fix leaves time for it. The objective of a disaster recovery plan is compared with its backups when the strategy is `backup_restore`; with a second region that is kept up to date, only the replication lag is lost.',
       standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',

@@ -147,6 +147,7 @@ export const disasterRecoveryRules: readonly Rule[] = [
     {
       on: 'disaster_recovery',
       severity: 'error',
+      losesData: true,
       title: 'The recovery region has no copy of the data',
       doc: 'Data that is only in the failed region is lost with it. Copy backups to the second region, or run a database there that follows the first one. A database of its own has none of the data, even when it holds the same dataset.',
       standard: 'AWS Well-Architected REL13-BP02 (Use defined recovery strategies to meet the recovery objectives)',

@@ -147,6 +147,7 @@ export const searchEngineRules: readonly Rule[] = [
     {
       on: ON,
       severity: 'warning',
+      losesData: true,
       title: 'The search engine is the system of record',
       doc: 'A search engine acknowledges writes before they are visible, has no transactions, and needs a new index when the text analysis changes. Store the data in a database and feed the index from it.',
       sources: [

@@ -3,8 +3,9 @@ import { engineOfComponent } from '../../../../catalogue/kinds/engine-registry.j
 import { metadata, protectedFromPruning, resources, variablesOf, type KubernetesObject } from '../objects.js';
 import { noteShards, spreadOut, storeSize, volumeSize, wantsTls, type Context, type OperatedStore, type Operator } from './store.js';
 import { classField } from '../storage-class.js';
-import { acksOf } from '../../../../catalogue/contracts/deployment/acks.js';
+import { resolvedAcksOf, sqlTopologyOf } from '../../../../catalogue/contracts/deployment/store-topology.js';
 import type { Values } from '../../../../catalogue/plan/deployed-design.js';
+import { isSet } from '../../../../catalogue/contracts/stated.js';
 import { keptBytes, keptNumber } from '../kept-fields.js';
 import { explaining } from '../../../../catalogue/plan-parts/note.js';
 
@@ -79,15 +80,25 @@ export function postgres(view: Database, context: Context): OperatedStore {
   };
 }
 
-function deployedValues({ connections = DEFAULT_CONNECTIONS }: Database): Values {
-  return { engine: 'postgres', acu: undefined, shards: 1, pooler: false, acid: true, write_to: 'primary', connections };
+function deployedValues(view: Database): Values {
+  const { connections = DEFAULT_CONNECTIONS } = view;
+  const { replicas, waitsFor, successor } = sqlTopologyOf(view);
+  // Without `acks`, the deployed design would have the standby of a managed service.
+  const isAsynchronous = replicas > 0 && builtAcks(view) === 1 && (waitsFor !== 'primary' || successor === 'peers');
+  const values = { engine: 'postgres', acu: undefined, shards: 1, pooler: false, acid: true, write_to: 'primary', connections };
+  return isAsynchronous ? { ...values, acks: 1 } : values;
+}
+
+/** The cluster has only the machines that the text counts, so no commit waits for an added standby. */
+function builtAcks(view: Database): number | 'all' {
+  return sqlTopologyOf(view).waitsFor === 'standby' ? 1 : resolvedAcksOf(view);
 }
 
 function settings(view: Database): object {
   const { component, connections, replication_factor: copies } = view;
-  const acks = acksOf(view);
+  const acks = builtAcks(view);
   // Commits go on without a lost standby, as they do in the simulation of a managed database.
-  const durability = view.acks === undefined && { dataDurability: 'preferred' };
+  const durability = !isSet(component, 'acks') && { dataDurability: 'preferred' };
   return {
     ...(connections !== undefined && { parameters: { max_connections: String(connections) } }),
     ...(copies > 1 && acks !== 1 && { synchronous: { method: 'any', number: (acks === 'all' ? copies : acks) - 1, ...durability } }),
@@ -108,6 +119,13 @@ function noteDifferences(view: Database, context: Context): void {
       explaining(
         ['storage', 'acks', 'managed'],
         'It is PostgreSQL here, with its own `storage` and `acks` in each pod. Its volume does not grow, so `storage` must hold all data. To use Aurora outside the cluster, write `managed: on`.',
+      ),
+    );
+  if (sqlTopologyOf(view).waitsFor === 'standby')
+    note(
+      explaining(
+        ['acks'],
+        'It has no standby beside its read replicas here, so a failover can lose commits. Write `acks: 2` to wait for a replica.',
       ),
     );
   noteShards(view.shards, context);

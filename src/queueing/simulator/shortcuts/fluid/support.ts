@@ -33,7 +33,7 @@ const PRIMITIVES = {
   stores: 'eviction entries ttl keys popularity consistency coalesced represents hitRatio',
   limiters: 'isPartition rate burst clients tokens',
   replicaSets:
-    'primaries followers replication lag leaders failover acknowledgements patience vote distantVoters flushInterval selection shardShares records popularity remoteCopy',
+    'primaries followers replication lag leaders failover acknowledgements patience vote distantVoters flushInterval hasStandby selection shardShares records popularity remoteCopy',
   logs: 'partitions keys skew competing pushes groups brokers replication minInSync acks copying failover retention capacity batch',
   scalers: 'station min max target requests lag delay cooldown tick',
   breakers: 'errors window minimum openFor halfOpen scope',
