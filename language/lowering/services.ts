@@ -1,4 +1,5 @@
 import {
+  asExisting,
   asService,
   hasEngineOfRegion,
   hasService,
@@ -17,8 +18,11 @@ import {
  */
 export function withServices(design: Architecture): Architecture {
   const { components } = design;
-  const isResolved = (each: Component): boolean => hasService(each) || isKind(each, 'sql_database');
-  if (!components.some((each) => isResolved(each) && (each.container !== null || statedOperatorOf(each) === 'provider'))) return design;
+  const isResolved = (each: Component): boolean =>
+    isKind(each, 'sql_database')
+      ? each.container !== null || each.parent !== null || each.properties.existing === true
+      : hasService(each) && (each.container !== null || statedOperatorOf(each) === 'provider');
+  if (!components.some(isResolved)) return design;
   const byId = new Map(components.map((each) => [each.id, each]));
   const around = (component: Component, link: 'container' | 'parent'): Component[] => {
     const chain: Component[] = [];
@@ -26,11 +30,10 @@ export function withServices(design: Architecture): Architecture {
     return chain;
   };
   const regionOf = (component: Component): Component | undefined => around(component, 'container').find((each) => isKind(each, 'region'));
+  const isExisting = (component: Component): boolean =>
+    around(component, 'parent').find(({ properties }) => properties.existing !== undefined)?.properties.existing === true;
   const isBuiltInCloud = (component: Component): boolean =>
-    providerOf(component) !== 'on_premises' &&
-    !component.assumesDefaults &&
-    regionOf(component) !== undefined &&
-    around(component, 'parent').find(({ properties }) => properties.existing !== undefined)?.properties.existing !== true;
+    providerOf(component) !== 'on_premises' && !component.assumesDefaults && regionOf(component) !== undefined && !isExisting(component);
   // A store and its written copy need the same engine, wherever each of them runs.
   const linked = new Set(components.flatMap(({ id, standby, properties: { follows } }) => (follows && !standby ? [id, follows] : [])));
   const onAws = (component: Component): Component => {
@@ -38,9 +41,12 @@ export function withServices(design: Architecture): Architecture {
     const service = asService(component);
     return hasEngineOfRegion(service) && linked.has(component.standby?.of ?? component.id) ? component : service;
   };
+  const asDatabase = (component: Component): Component => {
+    if (regionOf(component)?.properties.zones === 1) return inOneZone(component);
+    return isExisting(component) ? asExisting(component) : component;
+  };
   const resolve = (component: Component): Component => {
-    // A standby needs a second zone.
-    if (isKind(component, 'sql_database')) return regionOf(component)?.properties.zones === 1 ? inOneZone(component) : component;
+    if (isKind(component, 'sql_database')) return asDatabase(component);
     if (!hasService(component) || component.assumesDefaults) return component;
     const built = onAws(component);
     if (built !== component) return built;

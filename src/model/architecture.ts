@@ -87,6 +87,8 @@ export interface Component {
     readonly replaced: Fields;
     /** Set for a relational database in a region with one zone, where a service has no standby. */
     readonly isInOneZone?: true;
+    /** Set for a relational database that no export builds, so that no standby is added to its machines. */
+    readonly isExisting?: true;
   };
   /** The component in `runs_in`, when a provider operates it. It decides whether its guest can lose a machine. */
   readonly managedHost?: Component;

@@ -93,6 +93,12 @@ export const inOneZone = memoiseByObject((component: Component): Component => ({
   service: { replaced: {}, isInOneZone: true },
 }));
 
+/** A relational database with `existing: on`, or inside such a component. */
+export const asExisting = memoiseByObject((component: Component): Component => ({
+  ...component,
+  service: { replaced: {}, isExisting: true },
+}));
+
 /** The settings that only a balancer on the user's own machines has. */
 const OWN_BALANCER = [...MACHINES, 'failover'];
 

@@ -36,7 +36,7 @@ test('a write-back cache loses half of a flush interval', async () => {
 describe('a partition that separates a primary', () => {
   test.each([
     [`sql_database x { replicas: 1  ${FAILOVER} }`, 'x.primary from x.replica(1)', 11],
-    [`sql_database x { replicas: 2  read_from: replicas  ${FAILOVER} }`, 'x.primary from x', 11],
+    [`sql_database x { replicas: 2  read_from: replicas  acks: 1  ${FAILOVER} }`, 'x.primary from x', 11],
     [`sql_database x { replicas: 1  shards: 2  ${FAILOVER} }`, 'x.primary from x', 5.5],
     [`document_database x { write_concern: 1  ${FAILOVER} }`, 'x.primary from x', 11],
     ['cache x { replicas: 2  takeover: 10s }', 'x.replica(1) from x', 10],

@@ -29,6 +29,7 @@ test.each<[string, number | null]>([
   ['sql_database x { replicas: 1 }', 2],
   ['sql_database x { replicas: 1  read_from: replicas }', 3],
   ['sql_database x { replicas: 1  read_from: replicas  managed: off }', 2],
+  ['sql_database x { replicas: 1  read_from: replicas  existing: on }', 2],
   ['cache x { engine: memcached  replicas: 2 }', 1],
   ['search_engine x { nodes: 12 }', 15],
   ['message_queue x { engine: sqs }', null],

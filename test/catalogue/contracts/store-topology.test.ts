@@ -7,7 +7,7 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { deploymentOf } from '../../../src/catalogue/contracts/deployment/index.js';
 import { componentAt } from '../../../src/catalogue/contracts/view.js';
 import { checkArchitecture } from '../../../src/features/checks/index.js';
-import { exportArchitecture } from '../../../src/features/export/index.js';
+import { draftOf } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { sampled } from '../../support/sample.js';
 import { design, figure, simulated, value } from '../kinds/design.js';
@@ -46,11 +46,11 @@ const OTHERS = [
   ...stores('key_value_store', each('engine', 'redis', 'etcd'), ['replication_factor: 3']),
 ];
 
-function textOf({ kind, settings, place }: Store, fault = 'fail db.primary'): string {
+function textOf({ kind, settings, place }: Store): string {
   const inside = place === 'no region' ? '' : 'in: r';
   return `${PLACES[place]}  users u { rate: 20/s }  app_server api { ${inside}  replicas: 2  time: 1ms }  ${kind} db { ${inside}  ${settings} }
     flow f { share: 50%  u -> api { timeout: 1s } -> db: write }  flow g { share: 50%  u -> api -> db: read }
-    scenario s { duration: 100s  at 5s: ${fault} }`;
+    scenario s { duration: 100s  at 5s: fail db.primary }`;
 }
 
 /** True when a run loses writes, or cannot rule that out. */
@@ -72,7 +72,11 @@ function builtAs(resource: Resource | undefined): { machines: number; isDurable:
   if (resource?.is === 'broker' || resource?.is === 'search') return { machines: resource.nodes, isDurable: true };
   if (resource?.is !== 'database') return null;
   const { shards, replicas, multiAz, engine } = resource;
-  return { machines: shards.length * (1 + replicas + Number(multiAz)), isDurable: multiAz || engine.startsWith('aurora') };
+  // A single machine has no failover.
+  return {
+    machines: shards.length * (1 + replicas + Number(multiAz)),
+    isDurable: multiAz || replicas === 0 || engine.startsWith('aurora'),
+  };
 }
 
 function billedMachines(architecture: Architecture): number {
@@ -80,9 +84,12 @@ function billedMachines(architecture: Architecture): number {
   return machines! - roles.masters + roles.padding;
 }
 
+const named = (all: readonly Store[]): [string, Store][] =>
+  all.map((store) => [`${store.kind} { ${store.settings} } in ${store.place}`, store]);
+
 const CASES = [...sampled('relational topologies', RELATIONAL, 36), ...sampled('other topologies', OTHERS, 12)];
 
-test.each(CASES)('all parts agree on $kind { $settings } in $place', async (store) => {
+test.each(named(CASES))('all parts agree on %s', async (_, store) => {
   const architecture = await design(textOf(store));
   const loses = losesWrites(architecture);
   const acceptsLoss = store.kind === 'sql_database' && store.settings.includes('acks: 1');
@@ -97,18 +104,27 @@ test.each(CASES)('all parts agree on $kind { $settings } in $place', async (stor
   if (!store.settings.includes('managed: off')) expect(billedMachines(architecture), 'billed machines').toBe(built.machines);
   if (loses !== built.isDurable) return;
   // Only a statement of the text separates the design from its export, and the export names the difference.
-  expect(store.settings).toMatch(/acks|managed: off|^(?!.*read_from).*lag/);
-  expect(changes.filter(({ component }) => component.id === 'db').map(({ property }) => property)).toContain('acks');
+  if (built.machines > 1) expect(store.settings).toMatch(/acks|managed: off|^(?!.*read_from).*lag/);
+  const differences = changes.filter(({ component }) => component.id === 'db').map(({ property }) => property);
+  expect(differences).toContain(store.kind !== 'sql_database' ? 'engine' : built.machines > 1 ? 'acks' : 'replication_factor');
 });
 
-const WITHOUT_PRIMARY = [
+const POSTGRES = RELATIONAL.filter(({ settings }) => settings.includes('postgres'));
+
+test.each(named(sampled('topologies on Kubernetes', POSTGRES, 12)))('Kubernetes is judged as it runs %s', async (_, store) => {
+  const { deployment, exported } = draftOf(await design(textOf(store)), 'kubernetes');
+  const isSynchronous = exported.files.some(({ text }) => /^ +synchronous:/m.test(text));
+  expect(losesWrites(deployment!().architecture)).toBe(!isSynchronous);
+});
+
+const CLUSTERS = [
   ...stores('cache', each('engine', 'redis', 'memcached'), each('replication_factor', 1, 3), each('shards', 1, 2)),
-  ...stores('message_queue', ['engine: kafka'], each('replicas', 3, 4)),
-  ...stores('message_queue', ['engine: rabbitmq'], each('replicas', 1, 3)),
+  ...stores('message_queue', ['engine: kafka'], each('replicas', 3, 4), ['', ...each('zones', 1, 2)]),
+  ...stores('message_queue', ['engine: rabbitmq'], each('replicas', 1, 3), ['', 'zones: 2']),
   ...stores('search_engine', each('nodes', 1, 3, 4)),
 ];
 
-test.each(sampled('billed machines', WITHOUT_PRIMARY, 12))('the bill has the machines of $kind { $settings } in $place', async (store) => {
+test.each(named(sampled('billed machines', CLUSTERS, 12)))('the bill has the machines of %s', async (_, store) => {
   const inside = store.place === 'no region' ? '' : 'in: r';
   const architecture = await design(`${PLACES[store.place]}  ${store.kind} db { ${inside}  ${store.settings} }`);
   expect(billedMachines(architecture)).toBe(builtAs(resourcesIn(plan(architecture)).get('db'))?.machines);

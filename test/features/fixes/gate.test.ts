@@ -89,6 +89,37 @@ test('a second replica gets the health check that it needs', async () => {
   expect(applyEdits(text, fix!.replacements)).toMatch(/health_check: .*replicas: 2/s);
 });
 
+const writing = (store: string): string =>
+  `users u { rate: 5/s }  app_server api { replicas: 2  time: 5ms }  flow f { u -> api { timeout: 10s } -> db: write }\n${store}`;
+
+test('a loss of data is an objection as an info, under `arch-ignore`, and in a second store', async () => {
+  const solvedDesign = async (store: string) => {
+    const architecture = await design(writing(store));
+    return { architecture, results: solveArchitecture(architecture) };
+  };
+  const objected = async (before: string, after: string) =>
+    objectionsTo(await solvedDesign(after), await solvedDesign(before), []).map(({ code, severity }) => `${severity} ${code}`);
+  const database = (more: string): string => `sql_database db { replication_factor: 2  backup: on  ${more} }`;
+  for (const comment of ['', '// arch-ignore sql/async-failover: accepted\n']) {
+    expect(await objected(database(''), comment + database('zones: 1'))).toEqual(['info sql/async-failover']);
+    expect(await objected(comment + database('zones: 1'), comment + database('zones: 1  storage: 1TiB'))).toEqual([]);
+  }
+  expect(await objected(`${database('')}  message_queue a`, `${database('')}  message_queue a  message_queue b`)).toEqual([
+    'info queue/acks-all-of-one',
+  ]);
+});
+
+test.each([
+  ['managed: off  engine: mysql', /replication_factor: 2\s+acks: 2/],
+  // PostgreSQL would wait for its only replica without a limit.
+  ['managed: off', /replication_factor: 3\s+acks: 2/],
+  ['', /replication_factor: 2\s*}/],
+])('a first replica of a database with `%s` loses no commits', async (settings, expected) => {
+  const text = writing(`sql_database db { backup: on  ${settings} }`);
+  const fix = await gated(text, setting('db', 'replication_factor', '2'));
+  expect(applyEdits(text, fix!.replacements)).toMatch(expected);
+});
+
 test.each(['{ }', '{}', '{\n}'])('an option fits into the empty braces %j', async (braces) => {
   const text = API.replace('{ timeout: 10s }', braces);
   const fixed = await design(applyEdits(text, (await gated(text, onCall('api', { timeout: '5s' })))!.replacements));

@@ -30,7 +30,7 @@ export const deploymentOf = selectorByComponent((architecture, component): Deplo
     isKind(component, 'placed') && hosting !== 'serverless' && !sharesProcesses(component) && !isTopic(architecture, component);
   const zones = zonesOf(architecture, component);
   const outsideRegions = property(component, 'zone') === undefined ? Number(property(component, 'zones') ?? CLUSTER_ZONES) : 1;
-  const roles = hasMachines ? rolesOf(component, zones.length > 0 ? zones.length : outsideRegions) : NO_ROLES;
+  const roles = hasMachines ? rolesOf(component, builtZones(architecture, component, zones.length || outsideRegions)) : NO_ROLES;
   const hasNodes = property(component, 'nodes') !== undefined;
   const shards = hasNodes ? 1 : Math.max(1, Number(property(component, 'shards') ?? 1));
   const scaling = hasMachines ? scalingRangeOf(component) : null;
@@ -56,6 +56,13 @@ export const deploymentOf = selectorByComponent((architecture, component): Deplo
     },
   };
 });
+
+/** Managed brokers need two zones. In place of a single one, they take those of their region. */
+function builtZones(architecture: Architecture, component: Component, designed: number): number {
+  if (designed > 1 || !isKind(component, 'message_queue')) return designed;
+  const region = regionOf(architecture, component);
+  return region ? Math.max(2, viewOf<'region'>(region).zones) : CLUSTER_ZONES;
+}
 
 /** A queue inside a queue of the same engine runs on the brokers of that one. */
 function isTopic(architecture: Architecture, component: Component): boolean {

@@ -77,13 +77,14 @@ export function rolesOf(component: Component, zones: number): Roles {
 
 /**
  * A managed relational database fails over only to a standby in another zone, which serves no reads. When the primary serves all reads, one of the
- * replicas is that standby. Otherwise the service adds it to them. A database that follows another one has no read replicas.
+ * replicas is that standby. Otherwise the service adds it to them, unless the database exists already. A database that follows another one has no read replicas.
  */
 export function managedSqlRoles(view: View<'sql_database'>, hasSeveralZones: boolean, isFollower = view.follows !== undefined): Roles {
   const replicas = view.replication_factor - 1;
   // Each reader of a shared volume can take over.
   if (hasClusterVolume(view.component)) return { ...NO_ROLES, serving: 1, followers: replicas };
-  const standbys = replicas > 0 && hasSeveralZones ? 1 : 0;
+  const canHaveStandby = view.read_from === 'primary' || view.component.service?.isExisting !== true;
+  const standbys = replicas > 0 && hasSeveralZones && canHaveStandby ? 1 : 0;
   const unread = profileOf(view.component).hasLicensedReaders ? 0 : replicas - standbys;
   const followers = view.read_from === 'primary' ? unread : replicas;
   return { ...NO_ROLES, serving: 1, standbys, followers: isFollower ? 0 : followers };

@@ -190,8 +190,8 @@ function writeTo(leader: Leader, call: Called, net: NetworkBuilder, shard: numbe
 
   // A commit that waits for the repair of a follower counts as unavailable.
   const members = needsMembers(leader, primary, followers, leader.patience === Infinity ? leader.topology.acknowledgements : 0, net);
-  if (leader.topology.waitsFor === 'volume') return sequence(members, write, storedOnVolume(leader), commit);
   const elected = untilElected(leader, leader.vote?.losesWrites ? 'forwarding' : 'election', set, shard);
+  if (leader.topology.waitsFor === 'volume') return sequence(members, elected, write, storedOnVolume(leader), commit);
   return sequence(members, elected, write, acknowledged(leader, net, primary), commit, spawn(applyOnReplicas(leader, time, followers)));
 }
 

@@ -26,6 +26,9 @@ const RELIABILITY: ReadonlySet<string> = new Set(
 const DATA_LOSS: ReadonlySet<string> = new Set(RULES.filter(({ losesData }) => losesData).map(({ code }) => code));
 const OBJECTING = RULES.filter(({ code }) => RELIABILITY.has(code) || DATA_LOSS.has(code));
 
+/** The properties with which a second machine is of use. */
+const REPLICA_SETTINGS: ReadonlySet<string> = new Set(['health_check', 'acks']);
+
 const knownFindings = memoiseByObject<Architecture, { checked?: Checked }>(() => ({}));
 
 function checked({ architecture, results }: Design): Checked {
@@ -79,8 +82,8 @@ export function objectionsTo(edited: Design, written: Design, changes: readonly 
   // The rules for single machines wait until a design has some redundancy.
   const wasSingle = (finding: Finding): boolean => {
     const was = componentAt(written.architecture, finding.component ?? '');
-    const needsCheck = finding.fixes[0]?.changes.some((each) => 'property' in each && each.property === 'health_check');
-    return was !== null && countOf(was) <= 1 && addsRedundancy(finding) && !needsCheck;
+    const needsSetting = finding.fixes[0]?.changes.some((each) => 'property' in each && REPLICA_SETTINGS.has(each.property));
+    return was !== null && countOf(was) <= 1 && addsRedundancy(finding) && !needsSetting;
   };
   return added.filter((each) => !wasHidden(each) && !isInherited(each) && !isRepeated(each) && !wasSingle(each));
 }
