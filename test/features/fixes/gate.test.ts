@@ -112,8 +112,8 @@ test('a loss of data is an objection as an info, under `arch-ignore`, and in a s
 test.each([
   ['managed: off  engine: mysql', /replication_factor: 2\s+acks: 2/],
   // PostgreSQL would wait for its only replica without a limit.
-  ['managed: off', /replication_factor: 3\s+acks: 2/],
-  ['', /replication_factor: 2\s*}/],
+  ['managed: off', /acks: 2\s+replication_factor: 3/],
+  ['', /replication_factor: 2\s*\}/],
 ])('a first replica of a database with `%s` loses no commits', async (settings, expected) => {
   const text = writing(`sql_database db { backup: on  ${settings} }`);
   const fix = await gated(text, setting('db', 'replication_factor', '2'));
