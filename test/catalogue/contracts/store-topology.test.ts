@@ -1,11 +1,14 @@
 // The simulator, the rules, the bill and the exports describe the same machines of a store.
 import { expect, test } from 'vitest';
 import { simulateArchitecture, solveArchitecture } from '../../../src/analysis/index.js';
+import { partitions } from '../../../src/analysis/partition/index.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { resourcesIn, type Resource } from '../../../src/catalogue/aws-plan/deployed/resources.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { deploymentOf } from '../../../src/catalogue/contracts/deployment/index.js';
 import { componentAt } from '../../../src/catalogue/contracts/view.js';
+import { compiledOf } from '../../../src/analysis/compile.js';
+import { partitionRuns } from '../../../src/features/risks/scorecard/partitions.js';
 import { checkArchitecture } from '../../../src/features/checks/index.js';
 import { draftOf } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
@@ -94,6 +97,7 @@ test.each(named(CASES))('all parts agree on %s', async (_, store) => {
   const loses = losesWrites(architecture);
   const acceptsLoss = store.kind === 'sql_database' && store.settings.includes('acks: 1');
   expect(warnsOfLoss(architecture), 'a rule reports the loss').toBe(loses && !acceptsLoss);
+  expect(partitions(architecture)[0]?.allows.lostWrites, 'a partition can lose writes').toBe(loses);
 
   const planned = plan(architecture);
   const built = builtAs(resourcesIn(planned).get('db'));
@@ -140,6 +144,23 @@ test('a partition loses no write of a database with read replicas and a standby'
   // The separated primary takes 4 writes a second until the promotion after 60 s.
   const asynchronous = await simulated(READ_REPLICAS.replace('backup: on', 'acks: 1'), { scenario: 'split' });
   expect(value(asynchronous, 'components.db.lost_writes')).toBeGreaterThan(0.8 * 4 * 60);
+});
+
+test('the risks of a clinic that reads from replicas have no lost bookings', async () => {
+  const lossesOf = async (more: string) => {
+    const architecture = await design(READ_REPLICAS.replace('backup: on', `backup: on  ${more}`));
+    const baseline = { architecture, results: solveArchitecture(architecture), compiled: compiledOf(architecture) };
+    const runs = partitionRuns(baseline).map((run) =>
+      simulateArchitecture(run.architecture, { scenario: run.scenario, seed: 1, replications: 1 }),
+    );
+    return {
+      isLost: runs.some((run) => value(run, 'components.db.lost_writes') > 0),
+      isAllowed: partitions(architecture)[0]?.allows.lostWrites,
+      isReported: warnsOfLoss(architecture),
+    };
+  };
+  expect(await lossesOf('')).toEqual({ isLost: false, isAllowed: false, isReported: false });
+  expect(await lossesOf('managed: off')).toEqual({ isLost: true, isAllowed: true, isReported: true });
 });
 
 test('the standby takes over, and both read replicas go on serving', async () => {

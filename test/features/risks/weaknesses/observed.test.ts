@@ -164,14 +164,3 @@ test('weaknesses that one edit removes are one entry', async () => {
   expect(budgeted).toHaveLength(1);
   expect(budgeted[0]?.merged).not.toEqual([]);
 });
-
-test('a clinic that reads from replicas loses bookings only without the standby of its service', async () => {
-  const clinic = (more: string): string => `users patients { rate: 40/s }  app_server web { replicas: 2  threads: 4  time: 20ms }
-    sql_database db { engine: postgres  replication_factor: 3  read_from: replicas  backup: on  ${more} }
-    flow slots { share: 90%  patients -> web { timeout: 10s } -> db: read }
-    flow book { share: 10%  patients -> web { timeout: 10s } -> db: write }`;
-  const mechanisms = async (more: string): Promise<string[]> =>
-    (await found(clinic(more), /^(?:partition|fail) db\.primary/)).map(({ mechanism }) => mechanism);
-  expect(await mechanisms('')).not.toContain('data-loss');
-  expect(await mechanisms('managed: off')).toContain('data-loss');
-});
