@@ -90,7 +90,18 @@ function billedMachines(architecture: Architecture): number {
 const named = (all: readonly Store[]): [string, Store][] =>
   all.map((store) => [`${store.kind} { ${store.settings} } in ${store.place}`, store]);
 
-const CASES = [...sampled('relational topologies', RELATIONAL, 36), ...sampled('other topologies', OTHERS, 12)];
+/** These leave the standby to the service, and are in every run. */
+const isPlain = ({ settings }: Store): boolean => /^engine: postgres {2}replication_factor: \d(?: {2}read_from: replicas)?$/.test(settings);
+
+const CASES = [
+  ...RELATIONAL.filter(isPlain),
+  ...sampled(
+    'relational topologies',
+    RELATIONAL.filter((store) => !isPlain(store)),
+    30,
+  ),
+  ...sampled('other topologies', OTHERS, 12),
+];
 
 test.each(named(CASES))('all parts agree on %s', async (_, store) => {
   const architecture = await design(textOf(store));
