@@ -1,7 +1,9 @@
 import {
+  asExisting,
   asService,
   hasEngineOfRegion,
   hasService,
+  inOneZone,
   isKind,
   providerOf,
   statedOperatorOf,
@@ -16,7 +18,11 @@ import {
  */
 export function withServices(design: Architecture): Architecture {
   const { components } = design;
-  if (!components.some((each) => hasService(each) && (each.container !== null || statedOperatorOf(each) === 'provider'))) return design;
+  const isResolved = (each: Component): boolean =>
+    isKind(each, 'sql_database')
+      ? each.container !== null || each.parent !== null || each.properties.existing === true
+      : hasService(each) && (each.container !== null || statedOperatorOf(each) === 'provider');
+  if (!components.some(isResolved)) return design;
   const byId = new Map(components.map((each) => [each.id, each]));
   const around = (component: Component, link: 'container' | 'parent'): Component[] => {
     const chain: Component[] = [];
@@ -24,21 +30,23 @@ export function withServices(design: Architecture): Architecture {
     return chain;
   };
   const regionOf = (component: Component): Component | undefined => around(component, 'container').find((each) => isKind(each, 'region'));
+  const isExisting = (component: Component): boolean =>
+    around(component, 'parent').find(({ properties }) => properties.existing !== undefined)?.properties.existing === true;
   const isBuiltInCloud = (component: Component): boolean =>
-    providerOf(component) !== 'on_premises' &&
-    !component.assumesDefaults &&
-    regionOf(component) !== undefined &&
-    around(component, 'parent').find(({ properties }) => properties.existing !== undefined)?.properties.existing !== true;
+    providerOf(component) !== 'on_premises' && !component.assumesDefaults && regionOf(component) !== undefined && !isExisting(component);
   // A store and its written copy need the same engine, wherever each of them runs.
   const linked = new Set(components.flatMap(({ id, standby, properties: { follows } }) => (follows && !standby ? [id, follows] : [])));
   const onAws = (component: Component): Component => {
     if (providerOf(component) !== 'aws' || !isBuiltInCloud(component)) return component;
-    // A standby needs a second zone.
-    if (isKind(component, 'sql_database') && regionOf(component)?.properties.zones === 1) return component;
     const service = asService(component);
     return hasEngineOfRegion(service) && linked.has(component.standby?.of ?? component.id) ? component : service;
   };
+  const asDatabase = (component: Component): Component => {
+    if (regionOf(component)?.properties.zones === 1) return inOneZone(component);
+    return isExisting(component) ? asExisting(component) : component;
+  };
   const resolve = (component: Component): Component => {
+    if (isKind(component, 'sql_database')) return asDatabase(component);
     if (!hasService(component) || component.assumesDefaults) return component;
     const built = onAws(component);
     if (built !== component) return built;
