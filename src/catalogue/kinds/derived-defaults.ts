@@ -27,6 +27,7 @@ import { capacityOf } from './data/cache/capacity.js';
 import { documentLeader } from './data/document_database/behaviour.js';
 import { graphLeader } from './data/graph_database/behaviour.js';
 import { electionOf } from './data/key_value_store/elections.js';
+import { engineOf as keyValueEngineOf } from './data/key_value_store/engines/index.js';
 import { objectSizeOf } from './edge/cdn/object-size.js';
 import { timeOf } from './edge/load_balancer/settings.js';
 import { brokerRate } from './messaging/message_queue/bandwidth.js';
@@ -158,7 +159,7 @@ const DERIVED: readonly DerivedDefault[] = [
     'key_value_store',
     'partitions',
     'the table has as many as its capacity needs',
-    whenWritten(({ engine }) => engine === 'dynamodb'),
+    whenWritten((view) => keyValueEngineOf(view).partition !== null),
   ),
   derived('search_engine', 'shards', 'all its nodes have shards', nodesWithShards),
   derived('search_engine', 'master_eligible', 'its data nodes elect the master', (view) => mastersCause(view) !== null),
