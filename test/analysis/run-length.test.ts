@@ -115,6 +115,39 @@ describe('a scenario without a duration', () => {
   });
 });
 
+describe('an error ratio whose run ends during the outage', () => {
+  // The usual run has one minute of this outage in eleven, and the next one two in twelve.
+  const SLOW = CLINIC.replace('40/s', '5/s').replace('backup: on', 'failover: { detect: 5m, promote: 5m }');
+  const LATE = 'at 10m: fail db.primary\nexpect errors(slots) < 10%';
+
+  test.each(['', 'expect recovery_time(slots) < 15m'])('fails when the outage has broken its limit, beside `%s`', async (other) => {
+    const body = `${LATE}\n${other}`;
+    for (const results of [await run(body, SLOW), verdicts(await design(scenario(body, SLOW)), { scenario: 's' })]) {
+      expect(results.expectations[0]).toMatchObject({
+        passed: false,
+        value: expect.closeTo(2 / 12, 1),
+        period: { from: 0, until: 720 },
+        cause: { component: 'db' },
+      });
+      expect(coverageText(results.expectations[0], results)).toBe('mean over all requests until 12m');
+    }
+  });
+
+  test('holds for a duration that is written or asked for', async () => {
+    for (const results of [await run(`duration: 11m\n${LATE}`, SLOW), await run(LATE, SLOW, 650)])
+      expect([results.expectations[0].passed, results.run?.extendedFrom]).toEqual([true, undefined]);
+  });
+
+  test('holds at once when the errors of the outage are within its limit', async () => {
+    const results = await run('at 60s: throttle 5% of db\nexpect errors(slots) < 10%');
+    expect([results.expectations[0].passed, results.expectations[0].outage?.unfinished, results.run?.extendedFrom]).toEqual([
+      true,
+      true,
+      undefined,
+    ]);
+  });
+});
+
 describe('a run that is too short', () => {
   test('names the duration that decides it, whether it is written or asked for', async () => {
     for (const results of [await run(`duration: 2m\n${RECOVERS}`), await run(RECOVERS, CLINIC, 120)]) {
@@ -184,7 +217,6 @@ describe('the outage beside an availability', () => {
   test.each([
     [PRIMARY_LOST, 'slots', '50% (outage of at least 1m)'],
     ['at 60s: fail db for 60s', 'slots', '67% (outage of 1m)'],
-    ['at 9m: fail db.primary', 'slots', '90% (outage of at least 1m)'],
     ['at 60s: fail db for 60s', 'web', '67% (outage of 1m)'],
     ['at 60s: slow db by 1.1x', 'slots', '100%'],
   ])('of `%s` for %s is %s', async (event, subject, text) => {
@@ -192,6 +224,11 @@ describe('the outage beside an availability', () => {
     expect(measuredText(results.expectations[0])).toBe(text);
     expect(runText(results)).toContain(text);
     expect(expectationHint({ ...results, simulation: { type: 'full', seed: 1 } }, 0)?.label).toContain(text);
+  });
+
+  test('is a minute for a late failover too, whose run goes on until its end', async () => {
+    const results = await run('at 9m: fail db.primary\nexpect availability(slots) >= 60%');
+    expect([measuredText(results.expectations[0]), results.run?.simulatedSeconds]).toEqual(['91% (outage of 1m)', 660]);
   });
 
   test('covers only the period of its expectation', async () => {

@@ -38,13 +38,17 @@ const EARLIER = 0.2;
 export function withTestedCauses(run: Rerun, results: Results): Results {
   if (results.error !== undefined || !results.expectations.some(needsTests)) return results;
   if (!run.scenario || results.run?.extendedFrom === undefined) return withCausesIn(run, results, () => true);
-  // Each cause comes from a run as long as that of its verdict.
-  const longer = longerScenario(run.scenario, run.compiled, results.run.simulatedSeconds);
-  const others = withCausesIn(run, results, (each) => !isReactionTime(each));
-  return withCausesIn({ ...run, ...longer, options: { ...run.options, duration: longer.duration } }, others, isReactionTime);
+  // A verdict of the usual run gets its cause from a run of that length.
+  const { extendedFrom, simulatedSeconds } = results.run;
+  const longer = longerScenario(run.scenario, run.compiled, simulatedSeconds);
+  const isLater: IsJudged = (expectation, { period }) => isReactionTime(expectation) || (period?.until ?? 0) > extendedFrom;
+  const others = withCausesIn(run, results, (expectation, result) => !isLater(expectation, result));
+  return withCausesIn({ ...run, ...longer, options: { ...run.options, duration: longer.duration } }, others, isLater);
 }
 
-function withCausesIn(run: Rerun, results: Results, isJudged: (expectation: Expectation) => boolean): Results {
+type IsJudged = (expectation: Expectation, result: ExpectationResult) => boolean;
+
+function withCausesIn(run: Rerun, results: Results, isJudged: IsJudged): Results {
   const { compiled, scenario, experiment } = run;
   const { shortcut, events = 0, replications = 1 } = results.run ?? {};
   const options = { ...run.options, ...(shortcut && { shortcut }) };
@@ -53,7 +57,7 @@ function withCausesIn(run: Rerun, results: Results, isJudged: (expectation: Expe
   const tests = new CauseTests({ ...run, options }, shortcut ? { ...plan, events: events / replications } : plan, results);
   const expectations = results.expectations.map((result, index) => {
     const expectation = (scenario ?? compiled.architecture).expectations[index];
-    if (expectation && !isJudged(expectation)) return result;
+    if (expectation && !isJudged(expectation, result)) return result;
     const isWanted = expectation && needsTests(result) && needsWindow(expectation, compiled.network, experiment, plan.atDailyPeak);
     const cause = isWanted ? tests.causeOf(expectation, index, result) : undefined;
     // Blame is news only when it chooses among several faults.

@@ -1,4 +1,4 @@
-// A scenario without a `duration` runs again for longer while the end of its run leaves a verdict about a recovery open.
+// A scenario without a `duration` runs again for longer while the end of its run leaves a verdict about a recovery or an outage open.
 import { withFields } from '../../base/index.js';
 import { copyTable, type Scenario } from '../../model/index.js';
 import type { CompiledDesign } from '../../catalogue/contracts/compiled-design.js';
@@ -21,38 +21,59 @@ export function longerScenario(scenario: Scenario, compiled: CompiledDesign, dur
   return { ...experimentOf(longer, compiled), scenario: longer, duration };
 }
 
-/** The seconds of the run that follows one of `duration` seconds. Null when no verdict needs it. */
+/** True for a verdict that is open because its run has ended too early. */
+export function needsLongerRun(verdict: ExpectationResult | undefined): boolean {
+  return verdict?.passed === null && verdict.decidingDuration !== undefined;
+}
+
+/**
+ * The seconds of the run that follows one of `duration` seconds. Null when no verdict needs it. An availability gets its next run first,
+ * because the longer one of a recovery would dilute it.
+ */
 export function nextDuration(verdicts: readonly (ExpectationResult | undefined)[], duration: number): number | null {
-  const needed = Math.max(0, ...verdicts.map((each) => (each?.passed === null ? (each.decidingDuration ?? 0) : 0)));
+  const open = verdicts.filter(needsLongerRun);
+  const durationsOf = (some: typeof open): number[] => some.map((each) => each?.decidingDuration ?? 0);
+  const ofOutages = durationsOf(open.filter((each) => each?.outage));
+  const needed = ofOutages.length > 0 ? Math.min(...ofOutages) : Math.max(0, ...durationsOf(open));
   return needed > duration ? Math.min(needed, GROWTH * duration) : null;
 }
 
 /**
  * Yields longer and longer scenarios, and takes the results of each: null for a run that is not affordable. Returns the results of the
- * last run. Only the verdicts about recovery are its own, because calm minutes would dilute the others.
+ * last run, with its verdicts about recovery. Any other verdict is that of the first run that decides it, because calm minutes would dilute it.
  */
 export function* extensionOf(
   scenario: Scenario,
   compiled: CompiledDesign,
   usual: Results,
 ): Generator<LongerScenario, Results, Results | null> {
-  if (scenario.properties.duration !== undefined || !scenario.expectations.some(isReactionTime) || !usual.run) return usual;
+  if (scenario.properties.duration !== undefined || !usual.run) return usual;
   const from = usual.run.simulatedSeconds;
+  const isOfRecovery = scenario.expectations.map(isReactionTime);
   let last = usual;
-  for (let duration = nextDuration(usual.expectations, from); duration !== null; duration = nextDuration(last.expectations, duration)) {
-    const longer = yield longerScenario(scenario, compiled, duration);
+  let judged = usual.expectations.map((verdict) => ({ verdict, seconds: from }));
+  const after = (seconds: number): number | null =>
+    nextDuration(
+      judged.map(({ verdict }) => verdict),
+      seconds,
+    );
+  for (let duration = after(from); duration !== null; duration = after(duration)) {
+    const longer: Results | null = yield longerScenario(scenario, compiled, duration);
     if (!longer || longer.error !== undefined) break;
+    const seconds = duration;
+    judged = judged.map((own, index) =>
+      isOfRecovery[index] || needsLongerRun(own.verdict) ? { verdict: longer.expectations[index] ?? own.verdict, seconds } : own,
+    );
     last = longer;
   }
   const { run, expectations } = last;
   if (last === usual || !run) return usual;
-  const verdicts = usual.expectations.map((own, index) => {
-    const expectation = scenario.expectations[index];
-    if (expectation && isReactionTime(expectation)) return expectations[index] ?? own;
-    const period = { from: own.period?.from ?? 0, until: own.period?.until ?? from };
-    // The longer run has seen more of an outage that the usual one has cut off.
-    const outage = own.outage?.unfinished && expectations[index]?.outage;
-    return verdictWith(own, { period, ...(outage && { outage }) });
+  const verdicts = judged.map(({ verdict, seconds }, index) => {
+    if (isOfRecovery[index]) return verdict;
+    const period = { from: verdict.period?.from ?? 0, until: verdict.period?.until ?? seconds };
+    // The last run has seen more of an outage that an earlier one has cut off.
+    const outage = verdict.outage?.unfinished && expectations[index]?.outage;
+    return verdictWith(verdict, { period, ...(outage && { outage }) });
   });
   return withFields(last, { expectations: () => verdicts, periods: () => usual.periods, run: () => ({ ...run, extendedFrom: from }) });
 }

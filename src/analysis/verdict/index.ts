@@ -22,7 +22,7 @@ import { CANCELLED, fewestEvents, runsOf, VERDICT_EVENTS, type Budget, type Subj
 import { wantsSimulation, type SimulationMode } from './wanted.js';
 import { wantsRecords } from '../records/wanted.js';
 import { withReplacedMetrics } from '../../catalogue/contracts/metrics/places.js';
-import { extensionOf } from '../scenarios/extension.js';
+import { extensionOf, needsLongerRun } from '../scenarios/extension.js';
 import { isReactionTime } from '../../catalogue/contracts/scenarios/unfinished.js';
 import { overrulingMetrics, overrulingRunMetrics } from './overruled-metrics.js';
 
@@ -129,12 +129,16 @@ function ofDesign(architecture: Architecture, options: VerdictOptions & Pick<Sub
 
 function* ofScenario(subject: Subject, scenario: Scenario, budget: Budget): Generator<number, Results> {
   const questions = simulatedQuestions(scenario.expectations);
-  const extension = extensionOf(scenario, subject.compiled, yield* answered(subject, questions, budget));
-  const ofRecovery = questions.map((each) => ({ ...each, isWanted: isReactionTime(each.expectation) }));
+  const usual = yield* answered(subject, questions, budget);
+  const extension = extensionOf(scenario, subject.compiled, usual);
+  const later = questions.map((each) => ({
+    ...each,
+    isWanted: isReactionTime(each.expectation) || needsLongerRun(usual.expectations[each.index]),
+  }));
   let step = extension.next();
   while (!step.done) {
     yield budget.spent;
-    step = extension.next(yield* answered({ ...subject, ...step.value }, ofRecovery, budget));
+    step = extension.next(yield* answered({ ...subject, ...step.value }, later, budget));
   }
   return step.value;
 }

@@ -30,10 +30,11 @@ export function verdictsOfRun(measured: MeasuredRun): Results['expectations'] {
   const steadyState = lazy(() => solveOnce(network, run?.atDailyPeak ? atDailyPeak(network, experiment) : experiment));
   const checks = caveatChecksOf(measured, steadyState);
   const verdicts = (scenario ?? architecture).expectations.map((expectation): ExpectationResult => {
-    const estimate = estimateIn(measured, expectation, steadyState);
-    const outage = outageOf(estimate, expectation, measured);
+    const plain = estimateIn(measured, expectation, steadyState);
+    const outage = outageOf(plain, expectation, measured);
+    const estimate = outage ? { ...plain, outage } : plain;
     const verdict = judge(
-      outage ? { ...estimate, outage } : estimate,
+      estimate,
       checks.flatMap((check) => check(estimate, expectation) ?? []),
     );
     if (verdict.passed) return verdictWith(verdict, remarksOnPass(measured, estimate, expectation));

@@ -36,6 +36,7 @@ import { demandedInRun, demandedRates } from '../call-rates.js';
 import type { MeasuredRun } from './measured-run.js';
 import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 import { inapplicableMetricCaveat } from './inapplicable-metric.js';
+import { cutOutageCaveat } from './cut-outage.js';
 import { runLengthCaveat } from './run-length.js';
 
 export type CaveatCheck = (estimate: LimitEstimate, expectation: Expectation) => Caveat | null;
@@ -81,7 +82,7 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     (estimate, expectation) => frequentDeploymentsCaveat(estimate, expectation, measured),
     () => unbalancedCaveat(network, measurements),
     (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results) ?? unreadFaultCaveat(estimate, expectation, measured),
-    (estimate, expectation) => runLengthCaveat(estimate, expectation, measured),
+    (estimate, expectation) => runLengthCaveat(estimate, expectation, measured) ?? cutOutageCaveat(estimate, expectation, measured),
     (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),
   ];
 }

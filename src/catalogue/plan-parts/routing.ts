@@ -134,7 +134,7 @@ function noteUnmatched(fallback: Destination | undefined, declared: readonly Can
   const hasPaths = declared.some(({ destination }) => pathsOf(destination).length > 0);
   if (!fallback && hasPaths)
     note(
-      'Its functions get only the `route` of their flows, and other requests get 404. Leave out the method of a `route` to include HEAD and the CORS preflights of browsers.',
+      'Requests that no rule selects get 404, and reach no function. Leave out the method of a `route` to include HEAD and the CORS preflights of browsers.',
     );
   if (fallback && isFunction && hasPaths && pathsOf(fallback).length === 0)
     note(

@@ -40,8 +40,8 @@ export function isLatency({ metric = '' }: ExpectationResult): boolean {
 /** The time and the requests that a value covers, so that it is not taken for a peak: `mean of the whole run`. */
 export function coverageText(expectation: ExpectationResult, { run }: Results): string {
   const { window: written } = partsOf(expectation);
-  const isCut = run?.extendedFrom !== undefined && expectation.period?.until === run.extendedFrom && !written.includes('until');
-  const window = isCut ? `${written} until ${metricText(run.extendedFrom ?? null, 's')}`.trim() : written;
+  const until = run?.extendedFrom === undefined || written.includes('until') ? null : (expectation.period?.until ?? null);
+  const window = until === null ? written : `${written} until ${metricText(until, 's')}`.trim();
   const summary = SUMMARIES.find(([metrics]) => metrics.test(expectation.metric ?? ''))?.[1] ?? null;
   const whole = run?.warmupSeconds ? `after ${metricText(run.warmupSeconds, 's', 'fair')} of warm-up` : 'of the whole run';
   const isTimed = summary !== null && run !== null && (window !== '' || expectation.load === undefined);

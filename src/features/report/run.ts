@@ -110,7 +110,7 @@ export function shortProvenanceOf({ engine, run, seed, error, confirmation }: Re
 function simulatedText({ atDailyPeak, shortcut, replications, simulatedSeconds, extendedFrom }: NonNullable<Results['run']>): string {
   const method = shortcut && shortcutText(shortcut);
   const extension =
-    extendedFrom === undefined ? '' : ` (extended from ${metricText(extendedFrom, 's')} for the verdicts about recovery alone)`;
+    extendedFrom === undefined ? '' : ` (extended from ${metricText(extendedFrom, 's')} for the verdicts that were open then)`;
   return `Simulated${atDailyPeak ? ' at the daily peak' : ''}${method ? ` (${method})` : ''}: ${counted(replications, 'replication')} of ${metricText(simulatedSeconds, 's')}${extension}`;
 }
 

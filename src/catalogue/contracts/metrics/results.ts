@@ -80,8 +80,8 @@ export interface Results extends Variant {
      */
     readonly abortedAt?: number;
     /**
-     * The usual seconds of a scenario that has run longer to decide an expectation about recovery. The other verdicts cover only these
-     * seconds, as their `period` says.
+     * The usual seconds of a scenario that has run longer to decide an expectation about a recovery or an outage. The `period` of any other
+     * verdict has the seconds that it covers.
      */
     readonly extendedFrom?: number;
     /** Set when every daily curve stayed at its peak. Cost and stored data are solved for the daily mean then. */
@@ -323,7 +323,7 @@ export interface ExpectationResult extends Verdict {
   readonly shortcut?: Pick<ShortcutFacts, 'scale' | 'simulatedTime' | 'fluid'>;
   /** Set when a simulation that could decide the expectation needs more events than the budget of a verdict has. */
   readonly overBudget?: true;
-  /** The `duration` in seconds that decides an expectation about recovery, when the run has ended too early for it. */
+  /** The `duration` in seconds that decides an expectation about recovery, when the run has ended too early for it. For an availability, it is that of the next run. */
   readonly decidingDuration?: number;
   /** For `availability` and `errors` in a scenario: the outages of its flows in the judged time. Absent without any. An extended run gives the whole of the last one. */
   readonly outage?: {
