@@ -215,6 +215,8 @@ export interface CallStep {
    * that of the call that they repeat. The callee of an `assumed` one has no arrows, and makes the calls of the written callee.
    */
   readonly implied?: 'named' | 'repeated' | 'assumed';
+  /** Set for the call of a proxy that answers requests itself, because the environment leaves out these callees. */
+  readonly lostBackends?: readonly string[];
   /** Set in a deployed design, for a call that a CDN caches for each client of these users. */
   readonly cachedFor?: { readonly users: string; readonly clients: number };
   /** Set in a deployed design, for a public call of a CDN that the export does not cache. */

@@ -1,11 +1,22 @@
-import { mapCalls, type AbsentComponents, type CallStep, type Connection, type FlowStep } from '../../../src/model/index.js';
+import {
+  mapCalls,
+  type AbsentComponents,
+  type CallStep,
+  type Component,
+  type Connection,
+  type FlowStep,
+} from '../../../src/model/index.js';
+import { lostBackendsOf } from './backends.js';
 
 /** Removes components from call trees and from connections. */
 export class CallPruner {
   /** The proxies that choose between several components, with those components. Their callers cannot take over that choice. */
   readonly choices = new Map<string, readonly string[]>();
 
-  constructor(private readonly absent: AbsentComponents) {}
+  constructor(
+    private readonly absent: AbsentComponents,
+    private readonly proxies: ReadonlyMap<string, Component>,
+  ) {}
 
   /** The steps without the absent components. `caller` takes the steps. */
   steps(steps: readonly FlowStep[], caller: string): FlowStep[] {
@@ -40,6 +51,12 @@ export class CallPruner {
     return { ...call, options, written: (call.written ?? []).filter(({ name }) => !lost.includes(name)) };
   }
 
+  private withLostBackends(written: CallStep, pruned: CallStep): CallStep {
+    const proxy = this.proxies.get(written.to);
+    const lostBackends = proxy ? lostBackendsOf(proxy, written, pruned, this.absent) : [];
+    return lostBackends.length > 0 ? { ...pruned, lostBackends } : pruned;
+  }
+
   private call(call: CallStep, caller: string): FlowStep[] {
     const handler = (steps: readonly FlowStep[] | null): FlowStep[] | null => {
       const left = steps && this.steps(steps, caller);
@@ -48,7 +65,7 @@ export class CallPruner {
     const caught = call.onFailure?.length === 0 || (call.options.optional && call.mode === 'sync') ? [] : null;
     const [onMiss, onFailure] = [handler(call.onMiss), handler(call.onFailure) ?? caught];
     const absent = this.absent.get(call.to);
-    if (!absent) return [{ ...call, from: caller, then: this.steps(call.then, call.to), onMiss, onFailure }];
+    if (!absent) return [this.withLostBackends(call, { ...call, from: caller, then: this.steps(call.then, call.to), onMiss, onFailure })];
     if (absent.role === 'other') return [];
     const behind = this.steps(call.then, caller);
     if (absent.role === 'cache') {

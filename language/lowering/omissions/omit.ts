@@ -89,7 +89,8 @@ class Omitter {
 
   result(): Architecture {
     const { architecture, causes, context } = this;
-    const calls = new CallPruner(this.absentComponents());
+    const proxies = architecture.components.filter((each) => this.roleOf(each) === 'proxy');
+    const calls = new CallPruner(this.absentComponents(), new Map(proxies.map((each) => [each.id, each])));
     // Flows come first, because the other statements can name them.
     const flows = architecture.flows.flatMap((flow) => this.flow(flow, calls));
     for (const [proxy, targets] of calls.choices)

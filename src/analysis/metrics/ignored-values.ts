@@ -13,6 +13,10 @@ const GROUPS: readonly (readonly [RegExp, MetricGroup])[] = [
   [/^(?:cost|efficiency)$/, 'cost'],
 ];
 
+export function metricGroupOf(metric: string): MetricGroup {
+  return GROUPS.find(([names]) => names.test(metric))?.[1] ?? 'own';
+}
+
 /** The ignored values that would change the metric of an expectation. It does not hold when one of them would make the metric worse. */
 export function ignoredValueCaveat(
   expectation: Expectation,
@@ -20,7 +24,7 @@ export function ignoredValueCaveat(
   matters: (value: IgnoredValue) => boolean,
 ): Caveat | null {
   const { metric } = expectation;
-  const group = GROUPS.find(([names]) => names.test(metric))?.[1] ?? 'own';
+  const group = metricGroupOf(metric);
   // The latency of the consumers decides how long messages wait.
   const ofConsumers = metric === 'lag' || isMessageTime(metric) ? valuesBehind(expectation, 'latency', architecture, false) : [];
   const own = valuesBehind(expectation, group, architecture, true);
@@ -53,7 +57,7 @@ function valuesBehind(expectation: Expectation, group: MetricGroup, architecture
 }
 
 /** The components whose properties can change a metric. Null for all of them. */
-function componentsBehind(
+export function componentsBehind(
   { subject, subjectKind }: Expectation,
   group: MetricGroup,
   architecture: Architecture,

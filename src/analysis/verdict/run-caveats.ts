@@ -36,6 +36,8 @@ import { demandedInRun, demandedRates } from '../call-rates.js';
 import type { MeasuredRun } from './measured-run.js';
 import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/caveat.js';
 import { inapplicableMetricCaveat } from './inapplicable-metric.js';
+import { deadMachinesCaveat } from './dead-machines.js';
+import { lostBackendCaveat } from './lost-backends.js';
 import { runLengthCaveat } from './run-length.js';
 
 export type CaveatCheck = (estimate: LimitEstimate, expectation: Expectation) => Caveat | null;
@@ -61,6 +63,7 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     (estimate, expectation) => windowBurstCaveat(estimate, expectation, compiled, results, demanded),
     (estimate, expectation) => unbilledFilesCaveat(estimate, expectation, architecture, results, callRates),
     (_, expectation) => ignoredValueCaveat(expectation, architecture, (value) => !isIdleLimit(value, expectation, measured)),
+    (_, expectation) => lostBackendCaveat(expectation, measured),
     (_, expectation) => inapplicableMetricCaveat(expectation, architecture),
     (estimate, expectation) => exceededLimitCaveat(estimate, expectation, compiled, limits),
     (estimate, expectation) => (scenario ? null : fullStorageCaveat(estimate, expectation, architecture, results, callRates)),
@@ -81,6 +84,7 @@ export function caveatChecksOf(measured: MeasuredRun, steadyState: () => Measure
     (estimate, expectation) => frequentDeploymentsCaveat(estimate, expectation, measured),
     () => unbalancedCaveat(network, measurements),
     (estimate, expectation) => omittedFaultCaveat(estimate, expectation, results) ?? unreadFaultCaveat(estimate, expectation, measured),
+    (estimate, expectation) => deadMachinesCaveat(estimate, expectation, measured),
     (estimate, expectation) => runLengthCaveat(estimate, expectation, measured),
     (estimate, expectation) => assumptionCaveat(estimate, expectation, architecture, steady),
   ];
