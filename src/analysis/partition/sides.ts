@@ -68,13 +68,13 @@ function ofQuorum({ read, write }: Leaderless, size: number): Pick<Side, 'writes
 }
 
 function ofLeader(
-  { members, acknowledgements, reads, election, failover, stepsDown }: LeaderBased,
+  { members, acknowledgements, hasStandby, reads, election, failover, stepsDown }: LeaderBased,
   size: number,
 ): Pick<Side, 'writes' | 'reads'> {
   const leads = election === 'kept' ? ALWAYS : { from: 0, until: stepsDown ?? Infinity };
   return {
     // A leader that is kept stops waiting for the followers that it cannot reach.
-    writes: when(size > acknowledgements, leads) ?? when(election === 'kept', { from: failover, until: Infinity }),
+    writes: when(size > acknowledgements && !hasStandby, leads) ?? when(election === 'kept', { from: failover, until: Infinity }),
     reads: { any: ALWAYS, followers: when(size > 1), leader: when(true, leads), 'confirmed leader': when(size > members / 2, leads) }[
       reads
     ],

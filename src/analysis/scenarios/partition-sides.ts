@@ -9,6 +9,9 @@ import { membersOf } from './faults.js';
 /** Error of a sum of shares. */
 export const ROUNDING = 1e-12;
 
+/** The index of an added standby at the station of the followers. */
+export const STANDBY = -1;
+
 export interface Side {
   readonly target: Target;
   readonly members: readonly Component[];
@@ -28,7 +31,11 @@ export function sideOf(
   return {
     target,
     members,
-    has: (station, replica) => lost.some((each) => each.station === station && (each.replicas?.includes(replica) ?? true)),
+    has: (station, replica) =>
+      lost.some(
+        (each) =>
+          each.station === station && ((replica === STANDBY && each.withStandby === true) || (each.replicas?.includes(replica) ?? true)),
+      ),
   };
 }
 

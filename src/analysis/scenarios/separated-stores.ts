@@ -11,7 +11,7 @@ import { quorumOf, refusals } from '../../catalogue/kinds/data/wide_column_datab
 import { nodesByZone, shareWithout } from '../../catalogue/contracts/primitives/missing-replicas.js';
 import type { FaultEvent } from '../../model/index.js';
 import { distantVotersOf, type DataFault, type Disruption, type Effect, type ReplicaSet } from '../../queueing/network/index.js';
-import { callerShare, idleOn, replicasOn, type Side } from './partition-sides.js';
+import { callerShare, idleOn, replicasOn, STANDBY, type Side } from './partition-sides.js';
 import { cacheTopologyOf } from '../../catalogue/contracts/deployment/store-topology.js';
 
 export interface Separation {
@@ -67,7 +67,13 @@ function ofShard(set: ReplicaSet, index: number, shard: number, split: Split): S
   const after = failover.detect + failover.promote;
   const members = followers + 1 + sumBy(distantVotersOf(compiled.network, set, shard), ({ machines }) => machines);
   const isReplaced = (event.duration ?? Infinity) > after && (vote ? replicas.length > members / 2 : isAlone && replication === 'async');
-  if (!isReplaced) return { store, disruptions: [disruption(event, [{ effect: 'isolate', station, replicas }, ...pause])] };
+  if (!isReplaced) {
+    const withStandby = set.hasStandby && far.has(station, STANDBY);
+    return {
+      store,
+      disruptions: [disruption(event, [{ effect: 'isolate', station, replicas, ...(withStandby && { withStandby }) }, ...pause])],
+    };
+  }
   const promotion = { after, share: 1 / set.primaries.length, old: near, stepsDown: vote !== undefined };
   if (replication !== 'async') {
     // A leader that can commit nothing is as good as lost.

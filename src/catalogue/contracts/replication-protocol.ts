@@ -10,6 +10,8 @@ export interface LeaderBased {
   readonly members: number;
   /** Number of followers that store a write before it is acknowledged. */
   readonly acknowledgements: number;
+  /** True when a write also waits for a standby that is none of the members. A partition separates it from the leader. */
+  readonly hasStandby?: true;
   /** The machines that serve reads. A `confirmed leader` first makes sure that it still leads. */
   readonly reads: 'leader' | 'confirmed leader' | 'followers' | 'any';
   /**

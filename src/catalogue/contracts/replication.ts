@@ -67,5 +67,6 @@ export function leaderProtocol(leader: Leader): LeaderBased {
     return { ...protocol, members: 3, acknowledgements: 1, election: 'majority', stepsDown: leader.failover.detect };
   if (successor !== 'standby') return protocol;
   // As in a run, a primary that loses its standby goes on alone. Neither the standby nor a read replica becomes a second primary.
-  return { ...protocol, election: 'kept', failover: waitsFor === 'standby' ? 0 : leader.patience };
+  const kept: LeaderBased = { ...protocol, election: 'kept', failover: leader.patience };
+  return waitsFor === 'standby' ? { ...kept, hasStandby: true } : kept;
 }

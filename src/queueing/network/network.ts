@@ -240,7 +240,10 @@ export interface ReplicaSet {
   readonly followers: readonly (number | null)[];
   /** With `shared`, the members use one storage, or a standby has each commit: followers lag as with `async`, and a failover loses no commit. */
   readonly replication: 'sync' | 'async' | 'semi_sync' | 'shared';
-  /** True when a standby that is none of the followers takes over, so that all of them go on serving reads. */
+  /**
+   * True when commits wait for a standby that is none of the followers, and only it takes over. It has no station: an effect on all followers
+   * hits it too, and so does one `withStandby`.
+   */
   readonly hasStandby?: true;
   /** Seconds from a commit until it is visible on a follower or on another leader. */
   readonly lag: Distribution;
@@ -502,7 +505,7 @@ interface Deposal {
 
 export type Effect =
   /** Stops the replicas (by index from 0, all when null). Their requests in service and in the queue fail as unavailable. */
-  | { readonly effect: 'down'; readonly station: number; readonly replicas: readonly number[] | null }
+  | { readonly effect: 'down'; readonly station: number; readonly replicas: readonly number[] | null; readonly withStandby?: true }
   /** Multiplies the service times of a station, or of replicas (by index from 0). */
   | { readonly effect: 'slow'; readonly station: number; readonly replicas?: readonly number[]; readonly factor: number }
   /** Planned restart: the replicas (by index from 0) get no new requests, finish those that they have, and come back. */
@@ -514,7 +517,7 @@ export type Effect =
    * and new requests wait, or are rejected by a full queue. Callers notice only the delay. When replicas share a queue, a random selection
    * of services pauses, as many as these replicas have.
    */
-  | { readonly effect: 'pause'; readonly station: number; readonly replicas: readonly number[] | null }
+  | { readonly effect: 'pause'; readonly station: number; readonly replicas: readonly number[] | null; readonly withStandby?: true }
   /**
    * Stops replication to the followers. Their lag grows, and commits that need a follower wait. Afterwards the followers catch up at
    * `CATCH_UP` times the speed of the writes. With `isCut`, the followers cannot reach the primary at all.
@@ -563,7 +566,13 @@ export type Effect =
    */
   | { readonly effect: 'cut'; readonly from: number | null; readonly to: number; readonly only?: MachineCut }
   /** Followers (by index from 0) cannot reach their leader. They acknowledge no commit and give no vote. */
-  | { readonly effect: 'isolate'; readonly station: number; readonly replicas: readonly number[]; readonly deposes?: Deposal }
+  | {
+      readonly effect: 'isolate';
+      readonly station: number;
+      readonly replicas: readonly number[];
+      readonly withStandby?: true;
+      readonly deposes?: Deposal;
+    }
   /**
    * Answers a ratio of the calls to an owner (from another owner, or from all when null) with an immediate error. These calls never reach
    * the owner. Several effects at the same time hit independently. With `onlyWrites`, it hits the writes of all callers.

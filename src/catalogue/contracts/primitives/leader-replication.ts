@@ -292,7 +292,10 @@ function readFrom(leader: Leader, call: Called, net: NetworkBuilder, shard: numb
  */
 export function leaderFault(leader: Leader, event: FaultEvent, net: NetworkBuilder): readonly Disruption[] | null {
   const { part, index } = event.target;
-  if (part !== 'primary' && part !== 'shard' && part !== 'replica') return stationFault(leader.id, event, net);
+  if (part !== 'primary' && part !== 'shard' && part !== 'replica') {
+    const disruptions = stationFault(leader.id, event, net);
+    return leader.topology.waitsFor === 'standby' ? (disruptions?.map((each) => withLostStandbys(each, net)) ?? null) : disruptions;
+  }
   const shard = part === 'replica' ? 0 : (index ?? 1) - 1;
   const primary = net.lookup(leader.id, primaryRole(shard));
   const followers = net.lookup(leader.id, replicasRole(shard));
@@ -319,6 +322,16 @@ export function leaderFault(leader: Leader, event: FaultEvent, net: NetworkBuild
       stations.map((station) => ({ effect: 'down', station, replicas: null })),
     ),
   ];
+}
+
+/** An added standby runs in the zone after that of its primary, as the first follower does. */
+function withLostStandbys(loss: Disruption, net: NetworkBuilder): Disruption {
+  const effects = loss.effects.map((each) =>
+    each.effect === 'down' && net.stationAt(each.station).role === 'replicas' && each.replicas?.includes(0)
+      ? { ...each, withStandby: true as const }
+      : each,
+  );
+  return { ...loss, effects };
 }
 
 /** The metrics that all stores with a leader have. */

@@ -1,4 +1,4 @@
-import { distantVotersOf, type Disruption, type Network, type ReplicaSet } from '../../network/index.js';
+import { distantVotersOf, type Disruption, type Effect, type Network, type ReplicaSet } from '../../network/index.js';
 import { replicationPauses } from './backlogs.js';
 import { merged, type Interval } from './intervals.js';
 import { Leadership, type Vacancy } from './leadership.js';
@@ -22,6 +22,8 @@ export interface ShardCourse {
   readonly shard: number;
   readonly vacancies: readonly Vacancy[];
   readonly interruptions: readonly Interruption[];
+  /** Periods in which an added standby runs, and gets no commits. */
+  readonly standbyCuts: readonly Interval[];
 }
 
 /**
@@ -37,12 +39,16 @@ export function shardCourses(
   if (disruptions.length === 0) return [];
   return network.replicaSets.flatMap((replicaSet, set) => {
     if (replicaSet.remoteCopy) return [];
-    // A partition between its own machines leaves the distant ones to acknowledge commits.
-    const pauses = replicationPauses(replicaSet.distantVoters ? disruptions.filter((each) => !isolates(each)) : disruptions, set);
+    const { distantVoters, hasStandby } = replicaSet;
+    // A partition from the followers leaves the distant machines or the standby to acknowledge commits.
+    const pauses = replicationPauses(distantVoters || hasStandby ? disruptions.filter((each) => !isolates(each)) : disruptions, set);
     return replicaSet.primaries.map((primary, shard): ShardCourse => {
       const follower = replicaSet.followers[shard] ?? null;
       const { leaders } = replicaSet;
-      const absences = absencesOf(network, leaders === undefined ? follower : primary, disruptions, primary);
+      // Beside a standby, the followers neither acknowledge a commit nor take over.
+      const absences = hasStandby
+        ? [standbyAbsences(follower, disruptions, primary)]
+        : absencesOf(network, leaders === undefined ? follower : primary, disruptions, primary);
       const distant = distantVotersOf(network, replicaSet, shard).flatMap(({ station, link }) =>
         absencesOf(network, station, disruptions, primary).map((spans) => merged([...spans, ...replicationPauses(disruptions, link)])),
       );
@@ -61,6 +67,7 @@ export function shardCourses(
         shard,
         vacancies: leadership.vacancies,
         interruptions: interruptions(set, shard, replicaSet, leadership, members, pauses),
+        standbyCuts: hasStandby ? merged([...pauses, ...standbyAbsences(follower, disruptions.filter(isolates), primary)]) : [],
       };
     });
   });
@@ -95,8 +102,9 @@ function interruptions(
   ];
 }
 
-/** Number of followers whose acknowledgement a commit needs. */
-function acknowledgementsOf({ acknowledgements, replication }: ReplicaSet, followers: number): number {
+/** Number of other members whose acknowledgement a commit needs. */
+function acknowledgementsOf({ acknowledgements, replication, hasStandby }: ReplicaSet, followers: number): number {
+  if (hasStandby) return 1;
   return Math.min(followers, acknowledgements ?? { sync: followers, semi_sync: 1, async: 0, shared: 0 }[replication]);
 }
 
@@ -111,10 +119,7 @@ function outagesOf(primary: number, disruptions: readonly Disruption[]): Interva
     .sort((a, b) => a.at - b.at);
 }
 
-/**
- * Periods in which each replica of a station is down or paused. A pause that also stops the station of the leader does not count, because
- * then nobody measures the time.
- */
+/** Periods in which each replica of a station is down, paused or isolated. */
 function absencesOf(
   { stations }: Network,
   station: number | null,
@@ -123,13 +128,29 @@ function absencesOf(
 ): readonly Interval[][] {
   const count = station === null ? 0 : (stations[station]?.replicas ?? 0);
   const absences = Array.from({ length: count }, (): Interval[] => []);
-  for (const { at, duration, effects } of disruptions) {
-    const isFrozen = station !== leader && effects.some((effect) => effect.effect === 'pause' && effect.station === leader);
-    for (const effect of effects) {
-      if (effect.effect !== 'down' && effect.effect !== 'isolate' && (effect.effect !== 'pause' || isFrozen)) continue;
-      if (effect.station !== station) continue;
-      for (const replica of effect.replicas ?? absences.keys()) absences[replica]?.push({ at, end: at + (duration ?? Infinity) });
-    }
-  }
+  for (const { effect, span } of stopsOf(station, disruptions, leader))
+    for (const replica of effect.replicas ?? absences.keys()) absences[replica]?.push(span);
   return absences.map(merged);
+}
+
+/** The same for the standby beside a station of followers. */
+function standbyAbsences(followers: number | null, disruptions: readonly Disruption[], leader: number): Interval[] {
+  const stops = stopsOf(followers, disruptions, leader);
+  return merged(stops.flatMap(({ effect, span }) => (effect.replicas === null || effect.withStandby ? span : [])));
+}
+
+interface Stop {
+  readonly effect: Extract<Effect, { effect: 'down' | 'isolate' | 'pause' }>;
+  readonly span: Interval;
+}
+
+/** A pause that also stops the station of the leader does not count, because then nobody measures the time. */
+function stopsOf(station: number | null, disruptions: readonly Disruption[], leader: number): Stop[] {
+  return disruptions.flatMap(({ at, duration, effects }) => {
+    const isFrozen = station !== leader && effects.some((effect) => effect.effect === 'pause' && effect.station === leader);
+    return effects.flatMap((effect) => {
+      if (effect.effect !== 'down' && effect.effect !== 'isolate' && (effect.effect !== 'pause' || isFrozen)) return [];
+      return effect.station === station ? { effect, span: { at, end: at + (duration ?? Infinity) } } : [];
+    });
+  });
 }

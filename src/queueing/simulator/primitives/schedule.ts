@@ -357,8 +357,15 @@ class Planner {
   }
 
   /** Adds the outages of a shard's leaders, and the changes when a follower takes over. */
-  private addVacancies({ set, shard, vacancies }: ShardCourse): void {
-    const { owner = '', primaries = [], followers = [], flushInterval, hasStandby } = this.network.replicaSets[set] ?? {};
+  private addVacancies({ set, shard, vacancies, standbyCuts }: ShardCourse): void {
+    const {
+      owner = '',
+      primaries = [],
+      followers = [],
+      flushInterval,
+      hasStandby,
+      patience = Infinity,
+    } = this.network.replicaSets[set] ?? {};
     const [primary, follower] = [primaries[shard], followers[shard] ?? null];
     if (primary === undefined) return;
     const others = follower === null ? 0 : (this.network.stations[follower]?.replicas ?? 0);
@@ -369,7 +376,9 @@ class Planner {
       if (!elects) continue;
       this.add({ at: end, do: 'promoted', set, shard, seconds: end - at });
       if (!outage || outage.end <= end) continue;
-      this.failovers.push({ set, shard, at });
+      // The standby lacks the commits that have stopped waiting for it.
+      const cut = standbyCuts.find((each) => each.at + patience < at && at <= each.end);
+      this.failovers.push({ set, shard, at, ...(cut && { at: cut.at, separated: { unaware: at - cut.at, strandedFor: 0, stranded: 0 } }) });
       // The promoted follower no longer serves reads with the others until the old leader returns as a follower. A single follower serves
       // both.
       if (follower !== null && others > 1 && !hasStandby) this.outage(follower, [others - 1], end, outage.end);
