@@ -12,6 +12,7 @@ import { outagesOf, recoveryTime } from '../scenarios/recovery.js';
 import { viewAt } from '../../catalogue/contracts/view.js';
 import { losesRegion } from '../../catalogue/kinds/recovery/rebuilt-region.js';
 import { unfinishedTime, withoutBound, type FlowOutage } from '../../catalogue/contracts/scenarios/unfinished.js';
+import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 
 /** The metric of a flow that only a scenario has. */
 export const RECOVERY_TIME = 'recovery_time';
@@ -70,7 +71,8 @@ export function withRecoveries(
     const time = sendsNothing(flow, compiled, measurements)
       ? unfinishedTime(unknown('the flow has no request in the run'), Math.max(0, ...scenario.events.map(({ at }) => at)), 0)
       : withRange(recoveryTime(outages()[name]), [...others, ...later]);
-    return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(time, 's') });
+    const isMissed = time.value === 0 && omissionsFor(name, results).length > 0;
+    return Object.assign(table(), metrics, { [RECOVERY_TIME]: metricValue(isMissed ? unknown('the run lacks a fault') : time, 's') });
   };
   return withFields(results, {
     flows: () => withEntries(results.flows, withRecovery),

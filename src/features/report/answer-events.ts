@@ -1,6 +1,6 @@
 import type { VerdictCause } from '../../catalogue/contracts/scenarios/cause.js';
 import type { StoryEvent } from '../../catalogue/contracts/metrics/story.js';
-import { eventText } from './story.js';
+import { eventText, openRecoveryText } from './story.js';
 import type { TitledResults } from './titles.js';
 
 export interface ChartEvent {
@@ -29,7 +29,9 @@ export function mainEvents(subject: string, results: TitledResults, cause?: Verd
     .sort((a, b) => a.order - b.order)
     .map(({ event }) => ({
       at: event.at,
-      text: eventText('causes' in event ? { ...event, causes: event.causes.slice(0, 1) } : event, results) + shareText(event, results),
+      text:
+        openRecoveryText(event, results) ??
+        eventText('causes' in event ? { ...event, causes: event.causes.slice(0, 1) } : event, results) + shareText(event, results),
     }));
 }
 

@@ -3,6 +3,7 @@ import type { ExpectationResult } from '../../catalogue/contracts/metrics/result
 import { fitRangeText } from '../../catalogue/contracts/metrics/value-text.js';
 import { confirmationOf } from '../../catalogue/contracts/scenarios/confirmation.js';
 import {
+  hasOutcome,
   measuredText,
   solvedText,
   verdictForm,
@@ -81,8 +82,7 @@ function labelOf(result: ExpectationResult): string {
   // No run decides these, so their hints have no link, and room for the reason.
   const open = result.holdsIfUp || result.lacksFault || result.decidingDuration ? `? ${verdictSentence(result)}` : null;
   if (open !== null && open.length <= LONGEST_LABEL) return open.replaceAll('`', '');
-  if (result.passed === null)
-    return result.assumed && (result.value !== null || result.unbounded) ? `? ${outcomeText(result)}, assumed` : '? not known';
+  if (result.passed === null) return result.assumed && hasOutcome(result) ? `? ${outcomeText(result)}, assumed` : '? not known';
   const value = `${sign} ${measuredText(result)}`;
   const isConditional = verdictForm(result) === 'holds if';
   const needsForm = sign === '≈' || isConditional || verdictQuestion(result) !== null;
@@ -93,7 +93,7 @@ function labelOf(result: ExpectationResult): string {
 
 /** The value and the sentence: `241ms, holds`. An open verdict has a value only when it is assumed. */
 function valuedSentence(result: ExpectationResult): string {
-  const hasValue = result.passed !== null || (result.assumed && (result.value !== null || result.unbounded));
+  const hasValue = result.passed !== null || (result.assumed && hasOutcome(result));
   return `${hasValue ? `${measuredText(result)}, ` : ''}${verdictSentence(result)}`;
 }
 
@@ -127,8 +127,8 @@ function originSentences(result: ExpectationResult, simulation: SimulationState)
       return `${run} has decided this.`;
     case 'unconfirmed':
       if (result.overBudget && simulation.type === 'background')
-        return `${result.engine === 'solver' ? `${solved} ` : ''}${result.engine === 'simulator' && result.value !== null ? `The value so far is ${outcomeText(result)}. ` : ''}The run is too large for the background. Simulate offers the full run.`;
-      if (result.passed === null && result.engine === 'simulator' && result.value !== null && result.ci)
+        return `${result.engine === 'solver' ? `${solved} ` : ''}${result.engine === 'simulator' && result.value !== null && hasOutcome(result) ? `The value so far is ${outcomeText(result)}. ` : ''}The run is too large for the background. Simulate offers the full run.`;
+      if (result.passed === null && result.engine === 'simulator' && result.value !== null && hasOutcome(result) && result.ci)
         return `${run} has measured ${outcomeText(result)} (${fitRangeText(result.ci, result.unit)} with 95 % confidence)${needsLongerRun(result) ? `, which does not decide this. ${longerRunAdvice(result)}` : '.'}`;
       return result.passed === null ? `${run} could not decide this.` : `${solved} ${run} has neither confirmed nor overruled it.`;
   }

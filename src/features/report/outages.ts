@@ -2,7 +2,7 @@ import { formatQuantity, type Period } from '../../model/index.js';
 import type { Fault, Results } from '../../catalogue/contracts/metrics/results.js';
 import type { Section } from './sections.js';
 import { nameText, type TitledResults } from './titles.js';
-import { omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
+import { mayLastLonger, omissionsFor } from '../../catalogue/contracts/scenarios/omissions.js';
 
 const timeText = (seconds: number): string => formatQuantity(seconds, 'duration');
 
@@ -19,7 +19,8 @@ export function outageCauseText(outage: Period, results: Results): string {
 }
 
 /** The end of an outage: `it recovered at 2m`. */
-export function recoveryText({ until }: Pick<Period, 'until'>): string {
+export function recoveryText(flow: string, { until }: Pick<Period, 'until'>, results: Results): string {
+  if (mayLastLonger(flow, { until }, results)) return 'its recovery is not known';
   return until === null ? 'it did not recover before the end of the run' : `it recovered at ${timeText(until)}`;
 }
 
@@ -32,6 +33,7 @@ export function outageSection(results: TitledResults): Section {
       const { from, until } = outage;
       const cause = outageCauseText(outage, results);
       if (until === null) return [name, cause, { text: 'not before the end of the run', tone: 'bad' }, ''];
+      if (mayLastLonger(flow, outage, results)) return [name, cause, 'not known', `at least ${timeText(until - from)}`];
       return [name, cause, `at ${timeText(until)}`, timeText(until - from)];
     });
   });

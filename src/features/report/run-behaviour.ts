@@ -12,6 +12,7 @@ import { outageCauseText } from './outages.js';
 import { refutedMetricNotes } from './refuted-metrics.js';
 import { obstacleText } from './story.js';
 import { componentName, nameText, sentenceText, type TitledResults } from './titles.js';
+import { mayLastLonger } from '../../catalogue/contracts/scenarios/omissions.js';
 
 /** Outages, lost and wrong data, and the durations of jobs. */
 export function behaviourSentences(results: TitledResults): string[] {
@@ -49,12 +50,15 @@ function endedOutages(results: TitledResults): string[] {
       outages.flatMap((outage) => (outage.until === null ? [] : { flow, outage, seconds: outage.until - outage.from })),
     )
     .sort((a, b) => b.seconds - a.seconds);
-  const groups = [
-    ...groupBy(ended, ({ outage, seconds }) => `${formatQuantity(seconds, 'duration')} after ${outageCauseText(outage, results)}`),
-  ];
-  const others = groups.slice(MOST_OUTAGES).flatMap(([, all]) => all).length;
+  const predicate = ({ flow, outage, seconds }: (typeof ended)[number], flows: number): string => {
+    const [recovers, isDown] = flows > 1 ? ['recover', 'are down'] : ['recovers', 'is down'];
+    const verb = mayLastLonger(flow, outage, results) ? `${isDown} for at least` : recovers;
+    return `${verb} ${formatQuantity(seconds, 'duration')} after ${outageCauseText(outage, results)}`;
+  };
+  const groups = [...groupBy(ended, (each) => predicate(each, 1)).values()];
+  const others = groups.slice(MOST_OUTAGES).flat().length;
   return [
-    ...groups.slice(0, MOST_OUTAGES).map(([text, all]) => `${flowList(all, results)} ${all.length > 1 ? 'recover' : 'recovers'} ${text}.`),
+    ...groups.slice(0, MOST_OUTAGES).flatMap((all) => (all[0] ? `${flowList(all, results)} ${predicate(all[0], all.length)}.` : [])),
     ...(others > 0 ? [`The run has ${counted(others, 'shorter outage')}.`] : []),
   ];
 }

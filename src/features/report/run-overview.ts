@@ -5,6 +5,7 @@ import { idleText, isShown, shortValue } from './metric-text.js';
 import type { Section } from './sections.js';
 import { plain } from './text.js';
 import { componentName, nameText, type TitledResults } from './titles.js';
+import { shownMetrics } from '../../catalogue/contracts/scenarios/omissions.js';
 
 const COLUMNS = ['throughput', 'saturation', 'p99', 'errors', 'cost'] as const;
 const FLOW_COLUMNS: readonly string[] = ['throughput', 'p99', 'errors'];
@@ -20,10 +21,10 @@ type Subject = readonly [id: string, metrics: Metrics];
 /** The table for a `width`. Long names lose their middle. */
 export function overviewSection(results: TitledResults, width: number): Section {
   const flows = mainSubjects(flowsOf(results), MOST_FLOWS, results).map(([id, metrics]) =>
-    rowOf(`flow ${nameText(results.titles?.flows, id)}`, metrics, FLOW_COLUMNS),
+    rowOf(`flow ${nameText(results.titles?.flows, id)}`, shownMetrics(id, metrics, results), FLOW_COLUMNS),
   );
   const components = mainSubjects(componentsOf(results), MOST_COMPONENTS, results).map(([id, metrics]) =>
-    rowOf(componentName(results, id), metrics),
+    rowOf(componentName(results, id), shownMetrics(id, metrics, results)),
   );
   const rows = [...flows, ...components, ...(components.length > 0 && isShown(results.whole.cost) ? [rowOf('total', results.whole)] : [])];
   const columns = COLUMNS.flatMap((head, at) => {

@@ -18,6 +18,7 @@ import { storySections } from './story.js';
 import { systemSections, systemSummaryOf } from './systems.js';
 import { componentName, nameText, type TitledResults } from './titles.js';
 import { leftOutSection } from './verdict-sections.js';
+import { shownMetrics } from '../../catalogue/contracts/scenarios/omissions.js';
 
 /** The columns of the tables of flows and components, in this order. */
 const FLOW_COLUMNS = ['throughput', 'mean', 'p50', 'p95', 'p99', 'errors', 'availability', 'apdex'];
@@ -40,11 +41,14 @@ const SHARED_METRICS = new Set([
 /** The main tables after the expectations. With `hasCost`, the components have a cost column and a total. */
 export function mainSections(results: TitledResults, hasCost = false): Section[] {
   const { titles } = results;
-  const flows = Object.entries(results.flows).flatMap(([id, metrics]) => {
+  const flows = Object.entries(results.flows).flatMap(([id, own]) => {
+    const metrics = shownMetrics(id, own, results);
     const [name, all] = [nameText(titles?.flows, id), latenciesWithTimeouts(metrics)];
     return [[name, metrics] as const, ...(all ? [[`${name}, with timeouts`, all] as const] : [])];
   });
-  const components = Object.entries(results.components).map(([id, { metrics }]) => [componentName(results, id), metrics] as const);
+  const components = Object.entries(results.components).map(
+    ([id, { metrics }]) => [componentName(results, id), shownMetrics(id, metrics, results)] as const,
+  );
   return [
     leftOutSection(results),
     faultSection(results),

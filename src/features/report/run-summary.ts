@@ -111,7 +111,7 @@ function losses(results: Results): Remark[] {
         // A loss that the expectations allow is no failure.
         tone: allHold && (hasRecovered || hasLimit) ? 'neutral' : 'bad',
         subject: { group: 'flows', id: flow },
-        text: `${flow} lost up to ${formatQuantity(worst, 'percent')} of its requests from ${startedAt} on${after}; ${recoveryText(end)}.`,
+        text: `${flow} lost up to ${formatQuantity(worst, 'percent')} of its requests from ${startedAt} on${after}; ${recoveryText(flow, end, results)}.`,
         component: cause?.component ?? null,
       },
     ];
@@ -135,7 +135,7 @@ function stall(flow: string, outage: Period, results: Results, allHold: boolean)
   return {
     tone: allHold && outage.until !== null ? 'neutral' : 'bad',
     subject: { group: 'flows', id: flow },
-    text: `${flow} was disrupted after ${prefix}\`${cause?.text ?? 'a fault'}\` at ${formatQuantity(outage.from, 'duration')}; ${recoveryText(outage)}.`,
+    text: `${flow} was disrupted after ${prefix}\`${cause?.text ?? 'a fault'}\` at ${formatQuantity(outage.from, 'duration')}; ${recoveryText(flow, outage, results)}.`,
     component: cause?.component ?? null,
   };
 }

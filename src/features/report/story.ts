@@ -6,6 +6,7 @@ import { diagnosisSentence } from '../../catalogue/contracts/scenarios/diagnosis
 import type { Section } from './sections.js';
 import { nameText, type TitledResults } from './titles.js';
 import type { CrashCause } from '../../queueing/network/index.js';
+import { mayLastLonger } from '../../catalogue/contracts/scenarios/omissions.js';
 
 export interface StoryLine {
   /** The time since the start of the run, and since the first fault of the story. */
@@ -49,10 +50,18 @@ export function storyLines({ faults: [first = -1], events }: Story, results: Tit
   return events.map((event) => ({
     at: timeText(event.at),
     after: event.at > start ? `+${timeText(event.at - start)}` : '',
-    text: eventText(event, results) + drainText(event, events),
-    tone: event.type === 'flow_recovered' ? 'good' : event.type === 'flow_not_recovered' ? 'bad' : 'neutral',
+    text: openRecoveryText(event, results) ?? eventText(event, results) + drainText(event, events),
+    tone: openRecoveryText(event, results) === null ? (TONES[event.type] ?? 'neutral') : 'neutral',
     spread: spreadText(event, start, results),
   }));
+}
+
+const TONES: Partial<Record<StoryEvent['type'], StoryLine['tone']>> = { flow_recovered: 'good', flow_not_recovered: 'bad' };
+
+/** The end of an outage that a missing fault could prolong. Null for other events. */
+export function openRecoveryText(event: StoryEvent, results: TitledResults): string | null {
+  if (event.type !== 'flow_recovered' || !mayLastLonger(event.flow, { until: event.at }, results)) return null;
+  return `${nameText(results.titles?.flows, event.flow)} is down at least until now: the run lacks a fault`;
 }
 
 /** The time in which a backlog or a lag has drained. Empty for other events. */

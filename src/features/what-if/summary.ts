@@ -5,7 +5,7 @@ import { formatQuantity, isKind, quantityLiteral, type Architecture } from '../.
 import type { ExpectationResult, MetricValue, Results } from '../../catalogue/contracts/metrics/results.js';
 import { accuracyText, measured, outcomeText } from '../report/metric-text.js';
 import type { Amount, BillItem, MeasuredObjective, Summary } from './values.js';
-import { verdictQuestion, verdictRemarks } from '../../catalogue/contracts/verdict-wording/index.js';
+import { hasOutcome, verdictQuestion, verdictRemarks } from '../../catalogue/contracts/verdict-wording/index.js';
 
 export function summaryOf(architecture: Architecture, results: Results): Summary {
   const rates = architecture.components.flatMap((each) =>
@@ -23,7 +23,7 @@ export function summaryOf(architecture: Architecture, results: Results): Summary
 export function measuredObjectives(architecture: Architecture, results: Pick<Results, 'expectations'>): MeasuredObjective[] {
   return objectivesOf(architecture, results).map((objective, index) => {
     const result = results.expectations[index];
-    const hasValue = result !== undefined && (result.value !== null || result.unbounded === true);
+    const hasValue = result !== undefined && hasOutcome(result);
     return {
       ...objective,
       value: hasValue ? outcomeText(result) : null,

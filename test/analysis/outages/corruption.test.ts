@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { outageSection } from '../../../src/features/report/outages.js';
+import { resultsText } from '../../../src/features/report/run-text.js';
 import { value } from '../../catalogue/kinds/design.js';
 import { expectNear, run } from './run.js';
 
@@ -41,4 +43,33 @@ test.each([
   const { expectations } = await run(alone(store), 60, 'at 10s: corrupt db', 'expect recovery_time(f) < 30s', 'expect errors(f) < 1%');
   const open = { passed: null, reason: expect.stringContaining('the time to restore db is not known') as string };
   expect(expectations).toMatchObject([open, open]);
+});
+
+const UNSIZED = alone('sql_database db { backup: on }');
+const EXPECTED = ['expect recovery_time(f) < 1h', 'expect availability(f) > 50%'];
+
+test.each(['corrupt db', 'deploy db'])('no value without the outage of `%s` is shown', async (fault) => {
+  const results = await run(UNSIZED, 60, `at 10s: ${fault}`, ...EXPECTED);
+  expect(results.flows.f.recovery_time.value).toBeNull();
+  const [answer, details] = [false, true].map((each) => resultsText(results, { problems: [], details: each }));
+  expect(answer).toMatch(/recovery_time\(f\) < 1h +– +not known/);
+  expect(answer).toMatch(/availability\(f\) > 50% +– +not known/);
+  expect(answer).toMatch(/^Metrics\n +throughput +saturation +p99 +cost$/m);
+  expect(details).toMatch(/^Flows\n +throughput .* p99$/m);
+});
+
+test('a flow recovers only from the faults before a corruption whose end is not known', async () => {
+  const faults = ['at 10s: fail db for 5s', 'at 40s: fail db for 10s', 'at 45s: corrupt db'];
+  const results = await run(UNSIZED, 100, ...faults, ...EXPECTED, 'expect errors(f) < 1%');
+  expect(results.expectations.map(({ passed }) => passed)).toEqual([null, null, false]);
+  const [answer, details] = [false, true].map((each) => resultsText(results, { problems: [], details: each }));
+  expect(answer.match(/f (?:recovers|is down for at least) .*/g)).toEqual([
+    expect.stringMatching(/^f is down for at least 1\ds after fail db at 40s/),
+    expect.stringMatching(/^f recovers [56](?:\.\d)?s after fail db at 10s/),
+  ]);
+  // The two failures take 15 of 100 s.
+  expect(answer).toMatch(/errors\(f\) < 1% +15%/);
+  expect(answer).toMatch(/^ +flow f .* at least 15%$/m);
+  expect(details.match(/has recovered/g)).toHaveLength(1);
+  expect(outageSection(results).rows.map((row) => row[2])).toEqual([expect.stringMatching(/^at 1/), 'not known']);
 });

@@ -4,5 +4,5 @@ export { defaultName, defaultsText } from './default-names.js';
 export { omissionAdvice, OMISSIONS, omissionText } from './omissions.js';
 export { ifUpText, shortcutText, solvedText, verdictRemarks } from './remarks.js';
 export { qualifiedSentence, verdictForm, verdictQualifier, verdictQuestion, verdictSentence } from './sentence.js';
-export { expectationSentence, measuredText, metricNameText, outageText, outcomeText } from './value.js';
+export { expectationSentence, hasOutcome, measuredText, metricNameText, outageText, outcomeText } from './value.js';
 export { failureMessage, verdictStatement, verdictWording, whyText, withFullStop } from './wording.js';

@@ -161,7 +161,7 @@ export function solvedText(result: ExpectationResult): string | null {
   if (!result.solved) return null;
   const { passed, ...solved } = result.solved;
   if (passed === null) return null;
-  const value = solved.value === null ? 'verdict' : outcomeText(verdictWith(verdictWithout(result, 'unbounded'), solved));
+  const value = solved.value === null ? 'verdict' : outcomeText(verdictWith(verdictWithout(result, 'unbounded', 'lacksFault'), solved));
   if (result.passed === null) return `does not confirm the solved ${value}`;
   return `${passed === result.passed ? 'confirms' : 'overrules'} the solved ${value}`;
 }

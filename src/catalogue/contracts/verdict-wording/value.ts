@@ -6,10 +6,11 @@ import { infiniteText, knownDigits, metricText, roundedText } from '../metrics/v
 
 /**
  * The measured value of an expectation. It has its known digits, and more when they are needed to show on which side of the limit it is.
- * When no digits do and the limit itself would have the other outcome, it is `just below 250ms`.
+ * When no digits do and the limit itself would have the other outcome, it is `just below 250ms`. A value that `lacksFault` is not shown.
  */
 export function outcomeText(result: ExpectationResult): string {
   const { text, metric, value, unbounded, answered, limit, unit, passed } = result;
+  if (result.lacksFault) return metricText(null, unit);
   if (unbounded) return answered === null ? 'no answer' : infiniteText(metric);
   if (value === null || value === limit) return metricText(value, unit);
   const distinct = distinctText(value, result);
@@ -18,14 +19,19 @@ export function outcomeText(result: ExpectationResult): string {
   return `${contradicts ? `just ${value > limit ? 'above' : 'below'} ` : ''}${metricText(limit, unit)}`;
 }
 
+/** True when a view has a value to show for an expectation. */
+export function hasOutcome({ value, unbounded, lacksFault }: ExpectationResult): boolean {
+  return !lacksFault && (value !== null || unbounded === true);
+}
+
 /** The value with the outage behind it: `50% (outage of 1m)`. */
 export function measuredText(result: ExpectationResult): string {
   return outcomeText(result) + outageSuffix(result);
 }
 
 /** `outage of 1m`. Null for a verdict without one. */
-export function outageText({ outage }: ExpectationResult): string | null {
-  return outage ? `outage of ${outage.unfinished ? 'at least ' : ''}${formatQuantity(outage.seconds, 'duration')}` : null;
+export function outageText({ outage, lacksFault }: ExpectationResult): string | null {
+  return outage ? `outage of ${outage.unfinished || lacksFault ? 'at least ' : ''}${formatQuantity(outage.seconds, 'duration')}` : null;
 }
 
 function outageSuffix(result: ExpectationResult): string {
@@ -57,6 +63,7 @@ export function metricNameText({ text }: Pick<ExpectationResult, 'text'>): strin
 function comparisonText(result: ExpectationResult): string {
   const { limit, unit, passed, reason } = result;
   const metric = metricNameText(result);
+  if (result.lacksFault) return `${metric} is not known`;
   const value = result.unbounded ? Infinity : result.value;
   // Bounds of the solver can decide an expectation without a value.
   if (value === null) return `${metric} is ${passed === null || reason === null ? 'not known' : reason}`;

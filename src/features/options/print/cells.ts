@@ -6,6 +6,7 @@ import { counted, groupBy, shortList } from '../../../base/index.js';
 import type { MetricValue, Unit } from '../../../catalogue/contracts/metrics/results.js';
 import { likelyText } from '../../../catalogue/contracts/metrics/value-text.js';
 import {
+  hasOutcome,
   OMISSIONS,
   omissionText,
   qualifiedSentence,
@@ -139,14 +140,14 @@ function likelyLines({ likely, unit }: Figure): string[] {
 }
 
 function verdictWords({ result }: VerdictCell): CellWords {
-  const { passed, value, unbounded } = result;
+  const { passed } = result;
   // The cell has the range, and the reader of a document needs no advice on exports or on the language.
   const remarks =
     passed === null ? [...openRemarks(result), ...verdictRemarks(result, ['scope'])] : verdictWording(result, ['scope', 'faults']).details;
   const condition = qualifiedSentence(result);
   const omissions = OMISSIONS.flatMap((omission) => omissionText(result, omission) ?? []);
   const words: CellWords = {
-    text: `${mark(result)} ${value === null && !unbounded ? (passed ? 'holds' : verdictForm(result)) : outcomeText(result)}`,
+    text: `${mark(result)} ${hasOutcome(result) ? outcomeText(result) : passed ? 'holds' : verdictForm(result)}`,
     details: likelyLines(result),
     tone: toneOf(result),
     remarks: [...omissions, ...remarks].map(unquoted),

@@ -1,7 +1,7 @@
 import { withVariant } from '../../../model/index.js';
 import type { ExpectationResult, Results } from '../../../catalogue/contracts/metrics/results.js';
 import { escapeXml } from '../../../base/index.js';
-import { measuredText, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
+import { hasOutcome, measuredText, verdictWording } from '../../../catalogue/contracts/verdict-wording/index.js';
 
 /**
  * Expectations as JUnit XML for CI servers: a suite for each run and a case for each expectation. An expectation without a result is skipped,
@@ -65,7 +65,7 @@ function statusOf({ passed, assumed }: ExpectationResult, { run, error }: Result
 function caseOf(expectation: ExpectationResult, status: Status): Case {
   const { form, sentence, details } = verdictWording(expectation, ['reason', 'condition', 'scope', 'range']);
   if (status === 'success') return { ...expectation, status, message: '', output: sentence === form ? details : [sentence, ...details] };
-  const hasValue = status === 'failure' && (expectation.value !== null || expectation.unbounded === true);
+  const hasValue = status === 'failure' && hasOutcome(expectation);
   const was = `was ${measuredText(expectation)}`;
   const message = hasValue ? `${was}, ${sentence}` : sentence;
   return { ...expectation, status, message: sentence === 'fails' ? was : message, output: details };

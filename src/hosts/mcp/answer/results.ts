@@ -10,6 +10,7 @@ import type { MetricRow, Output } from '../schemas.js';
 import { assumptions } from './assumptions.js';
 import { fullnessOf } from '../../../catalogue/contracts/metrics/fullness.js';
 import { rows, section, type Section } from './budget.js';
+import { shownMetrics } from '../../../catalogue/contracts/scenarios/omissions.js';
 
 type ExpectationRow = Output<'check'>['expectations'][number];
 
@@ -43,19 +44,22 @@ export function resultSections(
   const components = busiestFirst(architecture, results).filter(({ id }) => isShown(id));
   const flows = Object.entries(results.flows).filter(([name]) => isShown(name));
   const measured = components.flatMap(({ id }) => {
-    const row = metricRow(id, results.components[id]?.metrics ?? {}, only ? null : COMPONENT_METRICS);
+    const row = metricRow(id, shownMetrics(id, results.components[id]?.metrics ?? {}, results), only ? null : COMPONENT_METRICS);
     const endpoints = Object.entries((only && results.components[id]?.endpoints) ?? {});
     return Object.keys(row).length > 1 ? [row, ...endpoints.map(([name, metrics]) => metricRow(`${id}.${name}`, metrics, null))] : [];
   });
   return {
     expectations: section(3, failuresFirst(results.expectations), expectationRow),
-    flows: section(2, flows, ([name, metrics]) => metricRow(name, metrics, only ? null : FLOW_METRICS)),
+    flows: section(2, flows, ([name, metrics]) => metricRow(name, shownMetrics(name, metrics, results), only ? null : FLOW_METRICS)),
     components: rows(2, measured),
     ...(systems.length > 0 && {
       systems: section(
         2,
         systems.filter(([id]) => isShown(id)),
-        ([id, { owner, metrics }]) => ({ ...metricRow(id, metrics, only ? null : SYSTEM_METRICS), ...(owner !== null && { owner }) }),
+        ([id, { owner, metrics }]) => ({
+          ...metricRow(id, shownMetrics(id, metrics, results), only ? null : SYSTEM_METRICS),
+          ...(owner !== null && { owner }),
+        }),
       ),
     }),
     assumed: rows(3, assumptions(architecture, results, components, only !== undefined)),

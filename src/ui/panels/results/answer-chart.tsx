@@ -10,6 +10,7 @@ import { Bars } from './bars.js';
 import { faultsOnlyOf, resampled } from './charts.js';
 import { LineChart, type Series } from './line-chart.js';
 import { cursor } from './state.js';
+import { hasOutcome } from '../../../catalogue/contracts/verdict-wording/index.js';
 
 interface AnswerChartProps {
   readonly expectation: ExpectationResult;
@@ -30,7 +31,7 @@ export function AnswerChart({ expectation, results, base, fixed, isPlayed = fals
   const { value, limit, unit, period } = expectation;
   const chart = answerChart(expectation, results);
   if (!chart || !results.timeline) {
-    if (value === null) return null;
+    if (value === null || !hasOutcome(expectation)) return null;
     const mended = after?.expectations.find(({ text }) => text === expectation.text);
     const bars = [
       { name: 'value', value, base: null, text: outcomeText(expectation), fails: expectation.passed === false },
