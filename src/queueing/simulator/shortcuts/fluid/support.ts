@@ -69,11 +69,11 @@ const STEPS: Partial<Record<Step['do'], string>> = {
 const LOADS = { open: 'type rate arrivals shape scv times', closed: 'type count think' };
 
 const EFFECTS: Partial<Record<Effect['effect'], string>> = {
-  down: 'station replicas',
+  down: 'station replicas withStandby',
   slow: 'station replicas factor',
   away: 'station replicas',
   renew: 'station',
-  pause: 'station replicas',
+  pause: 'station replicas withStandby',
   flush: 'store share node',
   real_time: 'store',
   refill: 'store lookups seconds',
