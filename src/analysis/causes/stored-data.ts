@@ -3,6 +3,7 @@ import { ageOf } from '../../catalogue/kinds/recovery/data-copies.js';
 import { copiesOf, recoverySteps, secondsOf } from '../../catalogue/kinds/recovery/planned-recovery.js';
 import { isKind, countName, property } from '../../model/index.js';
 import { datasetOf } from '../../catalogue/contracts/declarations.js';
+import { backupsOf } from '../../catalogue/contracts/design-index.js';
 import type { Results } from '../../catalogue/contracts/metrics/results.js';
 import { datasetSize } from '../../catalogue/contracts/metrics/storage-use.js';
 import { COPY } from '../../catalogue/contracts/primitives/leader-replication.js';
@@ -53,7 +54,7 @@ export function recoveryTimeCause(component: string, results: Results, seen: Obs
 
 /** The copy of the data whose age is the recovery point of a store, a backup or a recovery plan. */
 export function recoveryPointCause(id: string, results: Results, { compiled: { architecture } }: Observation): VerdictCause | undefined {
-  const { value = null, unbounded } = results.components[id]?.metrics.rpo ?? {};
+  const { value = null, unbounded, atLeast } = results.components[id]?.metrics.rpo ?? {};
   const cause = { type: 'recovery_point', component: id } as const;
   // A store that is lost with its region has the copy of its plan.
   const planId = results.strategies?.find(({ stores }) => stores?.some(({ store }) => store === id))?.plan ?? id;
@@ -71,6 +72,8 @@ export function recoveryPointCause(id: string, results: Results, { compiled: { a
     return copy.is === 'nothing' ? { ...ofStore, copy: 'none_in_region' } : undefined;
   }
   const store = componentAt(architecture, id);
+  if (value === null && atLeast !== undefined && backupsOf(architecture, id).some(({ every }) => every === atLeast))
+    return { ...cause, copy: 'backup', store: id, every: atLeast, seconds: atLeast };
   if (!store || value === 0 || (value === null && !unbounded)) return undefined;
   if (value === null) return { ...cause, copy: 'none' };
   if (countName(store) !== 'replicas' && !isKind(store, 'cache') && countOf(store) === 1)

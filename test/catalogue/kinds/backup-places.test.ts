@@ -40,6 +40,7 @@ test('a store without a replica has at least the recovery point of its backup', 
     `${regions('every: 6h')}  users u { rate: 1/s }  u -> db  expect rpo(db) < 1h  expect rpo(db) < 1d`,
   );
   expect(expectations).toMatchObject([{ passed: false }, { passed: null, reason: expect.stringContaining('`rpo(nightly)`') as string }]);
+  expect(expectations[0]?.cause).toMatchObject({ component: 'db', copy: 'backup', every: 6 * 3600 });
   expect(JSON.stringify(expectations)).not.toContain('no backup');
 });
 

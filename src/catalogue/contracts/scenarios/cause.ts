@@ -330,7 +330,7 @@ type Mechanism =
           readonly seconds: number;
           /** Seconds between two backups. */
           readonly every: number;
-          /** The store whose backup a recovery plan uses. Absent without a plan. */
+          /** The store whose backup is used. Absent for the recovery point of a `backup` itself. */
           readonly store?: string;
         }
     ))
