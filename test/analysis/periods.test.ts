@@ -26,7 +26,7 @@ describe('an expectation for a part of a scenario', () => {
       { passed: true, value: near(0.5) },
       { passed: false, value: near(2 / 3) },
     ]);
-    expect(expectationSentence(expectations[2]!)).toMatch(/^errors\(f\) after 20s until 40s is [\d.]+%, above 1% \(outage of 10s\)$/);
+    expect(expectationSentence(expectations[2]!)).toMatch(/^errors\(f\) after 20s until 40s is [\d.]+% \(outage of 10s\), above 1%$/);
   });
 
   test('has the failures of a fault at its start, and not those of a fault at its end', async () => {

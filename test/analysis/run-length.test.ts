@@ -233,6 +233,6 @@ describe('the outage beside an availability', () => {
 
   test('covers only the period of its expectation', async () => {
     const [verdict] = (await run('at 60s: fail db for 60s\nexpect errors(slots) < 1% after 90s until 150s')).expectations;
-    expect(expectationSentence(verdict)).toMatch(/, above 1% \(outage of 30s\)$/);
+    expect(expectationSentence(verdict)).toMatch(/% \(outage of 30s\), above 1%$/);
   });
 });

@@ -117,7 +117,7 @@ test('the command has the quick answers of all long scenarios before its first f
   expect(early.map((each) => each.results.scenario)).toEqual(['s', 'later']);
   expect(results.quick).toBeUndefined();
   expect(quickAnswerText(early[0].results)).toMatch(
-    /^Quick answer for s, estimated from rates.*:\n {2}✓ .* 80%: 90%, holds.*\n {2}✗ .*\n {2}f.*\nThe full run takes about \d+ seconds\./,
+    /^Quick answer for s, estimated from rates.*:\n {2}✓ .* 80%: 90% \(outage of 10s\), holds.*\n {2}✗ .*\n {2}f.*\nThe full run takes about \d+ seconds\./,
   );
 });
 

@@ -109,7 +109,7 @@ describe('in an editor that reports its visible designs', () => {
     expect(hints[12]).toBe('✓ 100%');
     expect(Object.keys(server.failures(uri))).toEqual(['4', '8']);
     expect(server.failures(uri)[8]).toMatch(
-      /^availability\(default\) is [\d.]+%, below 99% \(simulated in dead\): from 10s to 30s, 100% of the requests fail at a after the fault "fail a"$/,
+      /^availability\(default\) is [\d.]+% \(outage of 20s\), below 99% \(simulated in dead\): from 10s to 30s, 100% of the requests fail at a after the fault "fail a"$/,
     );
     expect(await server.hover(uri, 3, 9)).toMatch(/has measured [\d.]+%, and confirms the solved 50%/);
     expect(await status()).toBe('1 of 2 expectations fails · 1 of 2 scenarios fails');

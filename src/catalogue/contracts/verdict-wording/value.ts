@@ -52,7 +52,7 @@ function distinctText(value: number, { limit, unit, digits: measured, accuracy =
 
 /** The value of an expectation beside its limit: `p99(order) is 1.43s, above 1s`. */
 export function expectationSentence(result: ExpectationResult): string {
-  return `${comparisonText(result)}${outageSuffix(result)}${result.load === 'peak' ? ', at the peak load' : ''}`;
+  return `${comparisonText(result)}${result.load === 'peak' ? ', at the peak load' : ''}`;
 }
 
 /** An expectation without its limit: `p99(order) after 1m`. */
@@ -70,7 +70,8 @@ function comparisonText(result: ExpectationResult): string {
   const [shown, bound] = [outcomeText(result), formatQuantity(limit, DIMENSION_OF[unit])];
   if (value === Infinity && shown !== infiniteText())
     return `${metric} is above ${bound} (${shown}${result.metric === 'recovery_time' ? ' by the end of the run' : ''})`;
-  if (value === limit) return `${metric} is exactly ${bound}`;
+  if (value === limit) return `${metric} is exactly ${bound}${outageSuffix(result)}`;
   const side = value > limit ? 'above' : 'below';
-  return distinctText(value, result) === null ? `${metric} is just ${side} ${bound}` : `${metric} is ${shown}, ${side} ${bound}`;
+  if (distinctText(value, result) === null) return `${metric} is just ${side} ${bound}${outageSuffix(result)}`;
+  return `${metric} is ${measuredText(result)}, ${side} ${bound}`;
 }
