@@ -30,9 +30,9 @@ export interface JsonFormats {
     }[];
   };
   /** With `--all`, the output is that of `simulate --all`. The metrics of flows and components are solved, unless their `accuracy` is `simulated`. */
-  readonly solve: Versioned & Constants & Results & Coverage;
+  readonly solve: Versioned & Coverage & Constants & Results;
   /** One run has the fields of `solve`. With `--all`, the output has these fields. */
-  readonly simulate: Versioned & AllRunsJson & Coverage;
+  readonly simulate: Versioned & Coverage & AllRunsJson;
   readonly report: Scorecard;
   readonly explain: PublicExplanation & {
     /** One item for each failing expectation. The items of a scenario have the same edits. */
