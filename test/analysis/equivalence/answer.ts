@@ -29,7 +29,7 @@ export interface Rewritten {
   readonly own?: readonly string[];
   /** The text of the added calls. A finding that points at one is its own. */
   readonly addedCalls?: readonly string[];
-  /** The properties that are now written. A rule may tell that one has no effect or does not apply, or that the export does not use it. */
+  /** The properties that are now written. A rule may tell that one has no effect, does not apply or replaces a derived value, or that the export does not use it. */
   readonly stated?: readonly string[];
 }
 
@@ -102,7 +102,8 @@ function findingsOf({ findings, text }: Answer, { copies, own = [], addedCalls =
   for (const { code, severity, component = '', message, source } of findings) {
     const isOwn =
       [component, ...message.split(/\W+/)].some((word) => own.includes(word)) ||
-      (/ has no effect| does not apply to | on AWS: /.test(message) && stated.some((name) => new RegExp(`\`${name}\\b`).test(message))) ||
+      (/ has no effect| does not apply to | on AWS: | equals the default, but /.test(message) &&
+        stated.some((name) => new RegExp(`\`${name}\\b`).test(message))) ||
       addedCalls.some((call) => lines[source.start.line]?.includes(call));
     const key = `${severity} ${code} of ${copies?.get(component) ?? component}`;
     found.set(key, found.get(key) ?? (isOwn ? null : message));

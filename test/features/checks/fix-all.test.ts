@@ -123,7 +123,7 @@ test('`check --fix-all` adds a statement before a line that it removes', async (
 test('no replica takes over the replicated writes of a lost one', async () => {
   const reserveWith = async (reads: number): Promise<string | undefined> => {
     const { findings } = await look(`region r "eu-west-1"  users w { rate: 70/s }  users v { rate: ${reads}/s }
-      document_database d { in: r  replicas: 2  concurrency: 1  time: 10ms  read_preference: secondary }
+      document_database d { in: r  engine: mongodb  replicas: 2  concurrency: 1  time: 10ms  read_preference: secondary }
       flow a { w -> d: write }  flow b { v -> d: read }`);
     return findings.find(({ code }) => code === 'reliability/no-reserve')?.message;
   };
