@@ -236,3 +236,13 @@ describe('the outage beside an availability', () => {
     expect(expectationSentence(verdict)).toMatch(/% \(outage of 30s\), above 1%$/);
   });
 });
+
+test('a fault during the last batch of a consumer leaves its recovery open', async () => {
+  const text = `users u { rate: 100/s }  message_queue topic { engine: kafka }  worker sink { time: 100us  batch: 500 }
+    time_series_database db { engine: clickhouse }
+    flow f { u -> topic: publish  topic ~> sink  sink -> db: write { batch: 100000, linger: 30s } }`;
+  const body = 'at 75s: restart sink\nexpect recovery_time(f) < 23s';
+  const [short] = (await run(body, text, 90)).expectations;
+  expect(short.passed).toBeNull();
+  expect((await run(body, text, short.decidingDuration)).expectations[0].passed).toBe(false);
+});

@@ -101,7 +101,7 @@ function biasedRuns(measurements: Measurements): Measurements[] {
 }
 
 /** Seconds in which the consumers of a flow fill a batch. After an outage they do so in step, which the fluid model does not have. */
-function batchTime(flow: number, { network }: Compiled, { buffers = [] }: Measurements): number {
+export function batchTime(flow: number, { network }: Compiled, { buffers = [] }: Measurements): number {
   const readers = deliveriesOf(network.flows[flow]?.body);
   const waits = (network.buffers ?? []).map(({ consumers }, index) =>
     readers.some(({ log, group }) => log === consumers?.log && group === consumers.group) ? (buffers[index]?.wait.value ?? 0) : 0,

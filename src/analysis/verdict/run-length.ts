@@ -5,7 +5,7 @@ import type { Caveat, LimitEstimate } from '../../catalogue/contracts/scenarios/
 import { holds, metricOf } from '../../catalogue/contracts/scenarios/expectations.js';
 import { sourceRates } from '../../queueing/network/index.js';
 import { sumBy } from '../../base/index.js';
-import { RECOVERY_TIME } from '../metrics/recoveries.js';
+import { batchTime, RECOVERY_TIME } from '../metrics/recoveries.js';
 import { decides } from '../metrics/shortcut-errors.js';
 import { disruptionsOf } from '../scenarios/experiment.js';
 import { calmSeconds, secondsToConfirm } from '../scenarios/recovery.js';
@@ -29,7 +29,9 @@ export function runLengthCaveat(estimate: LimitEstimate, expectation: Expectatio
   const rate = flowRateOf(expectation, measured);
   // No affordable run waits for the first request of a very rare flow.
   if (found.value === null && !found.unbounded && rate * secondsToConfirm(rate) < 1) return null;
-  const seen = { end, unseen: unseenTimes(scenario.events, end, compiled), rate };
+  // A fault shows in the lag of consumers only when their next batch is due.
+  const flow = compiled.architecture.flows.findLastIndex(({ name }) => name === expectation.subject);
+  const seen = { end, unseen: unseenTimes(scenario.events, end, batchTime(flow, compiled, measured.measurements), compiled), rate };
   return unfinishedCaveat(expectation, found, seen) ?? coarseCaveat(estimate, timeline?.step ?? 0);
 }
 
@@ -70,11 +72,11 @@ function coarseCaveat({ meets, value, limit }: LimitEstimate, step: number): Cav
 }
 
 /** A fault that ends with the run has lasted as written. Each batch of a release starts on its own, and the run of a schedule has its own end. */
-function unseenTimes(events: readonly FaultEvent[], end: number, compiled: MeasuredRun['compiled']): number[] {
+function unseenTimes(events: readonly FaultEvent[], end: number, delay: number, compiled: MeasuredRun['compiled']): number[] {
   return events.flatMap((event) => {
     const effects = event.fault === 'deploy' || event.fault === 'run' ? disruptionsOf(event, compiled) : [];
     const parts = [event, ...(typeof effects === 'string' ? [] : effects)];
-    const starts = parts.map(({ at }) => at);
+    const starts = parts.map(({ at }) => at + delay);
     const last = Math.max(...(event.fault === 'run' ? parts : [event]).map(({ at, duration }) => at + (duration ?? 0)));
     return [...starts.filter((at) => at > end - calmSeconds(end)), ...(last > end ? [last] : [])];
   });
