@@ -133,14 +133,20 @@ describe('the panel', () => {
     await draw(page, SHOP_GRAPH);
     await withSheet(page);
     await heard(page);
-    const before = await shownBox(page, 'Shop API');
+    // The bounding box of a card can differ by half of its stroke between two paints. Its origin has no stroke.
+    const origin = (): Promise<{ x: number; y: number }> =>
+      node(page, 'Shop API').evaluate((card) => {
+        const matrix = (card as SVGGElement).getScreenCTM();
+        return { x: matrix?.e ?? NaN, y: matrix?.f ?? NaN };
+      });
+    const before = await origin();
     // A drag that starts on a card moves that card.
     await page.mouse.move(4, 400);
     await page.mouse.down();
     await page.mouse.move(104, 450, { steps: 4 });
     await page.mouse.up();
-    const after = await shownBox(page, 'Shop API');
-    // Chromium stores rectangles in 32-bit floats; at these sizes the precision is about 0.00002 px.
+    const after = await origin();
+    // Chromium stores transforms in 32-bit floats; at these sizes the precision is about 0.00002 px.
     expect(after.x - before.x).toBeCloseTo(100, 3);
     expect(after.y - before.y).toBeCloseTo(50, 3);
     expect(await heard(page)).toEqual([]);
