@@ -68,7 +68,7 @@ describe('a scenario without a duration', () => {
     expect(beside.expectations.map(({ passed }) => passed)).toEqual([false, false, true]);
     expect(beside.expectations[0]).toMatchObject({ period: { from: 0, until: 120 }, why: alone.expectations[0].why });
     expect(measuredText(beside.expectations[0])).toBe('50% (outage of 1m)');
-    expect(coverageText(beside.expectations[0], beside)).toBe('mean over all requests until 2m');
+    expect(coverageText(beside.expectations[0], beside)).toBe('all requests until 2m');
     expect(runText(beside)).toContain('3 replications of 4m (extended from 2m');
   });
 
@@ -129,7 +129,7 @@ describe('an error ratio whose run ends during the outage', () => {
         period: { from: 0, until: 720 },
         cause: { component: 'db' },
       });
-      expect(coverageText(results.expectations[0], results)).toBe('mean over all requests until 12m');
+      expect(coverageText(results.expectations[0], results)).toBe('all requests until 12m');
     }
   });
 

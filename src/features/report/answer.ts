@@ -26,7 +26,7 @@ export function partsOf({ text }: ExpectationResult): Readonly<Record<'name' | '
 const LATENCIES = /^(?:mean|p\d+)$/;
 /** The way in which a metric sums up a time. */
 const SUMMARIES: readonly (readonly [metrics: RegExp, words: string])[] = [
-  [/^(?:errors|availability|rejected|refused|timed_out|unavailable)$/, 'mean over all requests'],
+  [/^(?:errors|availability|rejected|refused|timed_out|unavailable)$/, 'all requests'],
   [/^(?:throughput|utilisation|saturation|queue_length|in_flight|instances|lag|lag_time)$/, 'mean'],
   [LATENCIES, 'over the requests'],
   [/^delivery_p\d+$/, 'over the messages'],

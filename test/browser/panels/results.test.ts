@@ -187,7 +187,7 @@ describe('the answer', () => {
       await offer(page, { state: 'searching' });
       await page.getByText('Edits and opens team.arch').waitFor();
       expect(await page.locator('.reading').innerText()).toMatch(
-        /^\d+(\.\d)?%\s+availability.+>= 99%\s+fails\s+outage of at least 50s · mean over all requests of the whole run$/,
+        /^\d+(\.\d)?%\s+availability.+>= 99%\s+fails\s+outage of at least 50s · all requests of the whole run$/,
       );
       expect(await page.locator('.cause').innerText()).toMatch(
         /orders is overloaded.*seats is overloaded|seats is overloaded.*orders is overloaded/,
