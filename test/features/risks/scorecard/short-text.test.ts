@@ -26,6 +26,24 @@ function wholeText(card: Scorecard, title: string, remarks: readonly string[] = 
   return [...sectionLines(card), ...fixLines(fixed, rows, sectionLines(card))];
 }
 
+test('an edit that fixes two rows is printed and priced once', () => {
+  const card = cardOf({ 'machine/service_0': [null, 'ok'], 'machine/service_1': ['ok', null] });
+  const rows = firstFixRows(card).slice(0, 2);
+  const [first, second] = rows.map(({ number }) => number);
+  const start = { line: 0, character: 0 };
+  const fixesWith = (texts: string[]): string[] => {
+    const risks = card.risks.map((row) => {
+      const newText = texts[rows.findIndex((each) => each.row === row)];
+      const fix = { ...remedyOf(testedFix({ title: newText })), price: 70, replacements: [{ range: { start, end: start }, newText }] };
+      return { ...row, fix: { ...fix, outcome: 'less downtime', isTested: true as const } };
+    });
+    return fixLines({ ...card, risks }, rows, []).slice(0, 2);
+  };
+  const priced = `Fix ${first}: One (less downtime; +$70/mo).`;
+  expect(fixesWith(['One', 'One'])).toEqual([priced, `Fix ${second}: The same edit as fix ${first} (less downtime).`]);
+  expect(fixesWith(['One', 'Other'])).toEqual([priced, `Fix ${second}: Other (less downtime; +$70/mo).`]);
+});
+
 describe('a design with many problems', () => {
   const cellsOf = (at: number): CellOutcome[] => FLOWS.map((_, flow) => (flow === at % 12 ? (at < 16 ? null : 5 + at) : 'ok'));
   const rows = Object.fromEntries(['machine', 'hang'].flatMap((type) => SERVERS.map((name, at) => [`${type}/${name}`, cellsOf(at)])));

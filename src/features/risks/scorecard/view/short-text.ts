@@ -1,6 +1,6 @@
 // The default text of a report, which fits one screen. Its start is printed while the trials run, so no later result changes a line.
 import { expectationCountText } from '../../../../analysis/judge/index.js';
-import { counted, groupBy, listed, sumBy } from '../../../../base/index.js';
+import { counted, groupBy, isDeepEqual, listed, sumBy } from '../../../../base/index.js';
 import { withVariant } from '../../../../model/index.js';
 import { priceText } from '../../../fixes/record/price-text.js';
 import { fixEffectLabel } from '../../../fixes/record/wording.js';
@@ -11,7 +11,7 @@ import type { TextFormat } from '../../../report/text.js';
 import type { Scorecard } from '../card.js';
 import { fixTargetOf } from '../fix-targets.js';
 import { codeNames, sentencesOf } from '../rows/cell-words.js';
-import { isFullStorage, type RankedRisk } from '../rows/ranked-risk.js';
+import { isFullStorage, type RankedRisk, type RowFix } from '../rows/ranked-risk.js';
 import { gapNotes } from '../wording.js';
 import { headlineSpans, tableHeading } from './blocks.js';
 import { reportView } from './index.js';
@@ -205,19 +205,30 @@ export function firstFixRows(card: Scorecard): NumberedRisk[] {
   return chosen.slice(0, Math.max(FIXED_ROWS, turns[0]?.length ?? 0)).sort((a, b) => a.number - b.number);
 }
 
-/** The forms of a fix, the longest first. Each keeps its label, its price and the notice of its remarks. */
-function fixForms({ fix }: RankedRisk, number: number): string[] {
+function makeSameEdit(one: RowFix | null, other: RowFix): boolean {
+  return other.replacements.length > 0 && isDeepEqual(one?.replacements, other.replacements);
+}
+
+/**
+ * The forms of a fix, the longest first. Each keeps its label, its price and the notice of its remarks. An edit that an `earlier` row has
+ * too is paid once, so it names that row and has no price.
+ */
+function fixForms({ number, row: { fix } }: NumberedRisk, earlier: readonly NumberedRisk[]): string[] {
   if (!fix?.isTested) return [];
+  const same = earlier.find(({ row }) => makeSameEdit(row.fix, fix));
+  const [edit, price] = same ? [`The same edit as fix ${same.number}`, []] : [fix.title, [priceText(fix)]];
   const label = fixEffectLabel(fix.effect);
   const hint = fix.remarks.length > 0 ? [`--fix ${number} has ${counted(fix.remarks.length, 'caution')}`] : [];
   const forms = [
-    [fix.outcome, priceText(fix), ...fix.remarks],
-    [fix.outcome, priceText(fix), ...hint],
-    [...(label === null ? [] : [label]), priceText(fix), ...hint],
+    [fix.outcome, ...price, ...fix.remarks],
+    [fix.outcome, ...price, ...hint],
+    [...(label === null ? [] : [label]), ...price, ...hint],
   ];
   // The cautions of a partial fix or a trade-off decide about it.
   const isWhole = fix.effect === 'cures' || fix.effect === 'may-cure' || hint.length === 0;
-  return forms.slice(0, isWhole ? undefined : 1).map((facts) => `Fix ${number}: ${fix.title} (${facts.join('; ')}).`);
+  return forms
+    .slice(0, isWhole ? undefined : 1)
+    .map((facts) => `Fix ${number}: ${edit}${facts.length > 0 ? ` (${facts.join('; ')})` : ''}.`);
 }
 
 /** The fixes of `rows`, in the part of the screen that the lines `before` leave. */
@@ -225,7 +236,8 @@ export function fixLines(card: Scorecard, rows: readonly NumberedRisk[], before:
   if (rows.length === 0) return [];
   const isSpaced = before.includes('');
   const room = SCREEN.lines - before.length - Number(isSpaced);
-  const all = rows.map(({ number, row }) => ({ number, forms: fixForms(card.risks[number - 1] ?? row, number), form: 0 }));
+  const fixed = rows.map((each) => ({ ...each, row: card.risks[each.number - 1] ?? each.row }));
+  const all = fixed.map((each, at) => ({ number: each.number, forms: fixForms(each, fixed.slice(0, at)), form: 0 }));
   const blocks = (): Block[] => {
     const unfixed = all.filter(({ forms }) => forms.length === 0);
     const hidden = all.filter(({ forms, form }) => forms.length > 0 && form === forms.length);
