@@ -79,11 +79,24 @@ function wordsOf(cause: ConsequenceCause, design: Architecture): Words {
     case 'overlapping runs':
       return { title: `The runs of ${code(cause.component)} overlap on AWS`, advice: null };
     case 'cost':
-      return {
-        title: `The export adds ${formatQuantity(cause.added, 'price', 3)} that ${design.expectations.some(isTotalCost) ? 'the budget does not cover' : 'no budget covers'}`,
-        advice: `Write \`expect cost() < $${cause.budget}/mo\`. If its row then says "not known", state the fact that the row names.`,
-      };
+      return costWords(cause, design);
   }
+}
+
+/** A budget that is high enough leaves this obstacle only while a price or a size is unknown. */
+function costWords({ added, budget }: Extract<ConsequenceCause, { type: 'cost' }>, design: Architecture): Words {
+  const start = `The export adds ${formatQuantity(added, 'price', 3)}`;
+  const written = design.expectations.filter(isTotalCost);
+  const sufficient = written.find(({ limit }) => limit >= budget);
+  if (sufficient)
+    return {
+      title: `${start}, and it is not known whether the budget holds`,
+      advice: `State the fact that the row of ${code(sufficient.text)} names.`,
+    };
+  return {
+    title: `${start} that ${written.length > 0 ? 'the budget does not cover' : 'no budget covers'}`,
+    advice: `Write \`expect cost() < $${budget}/mo\`. If its row then says "not known", state the fact that the row names.`,
+  };
 }
 
 function entryWords({ to, flows }: CallCause, architecture: Architecture): Words {

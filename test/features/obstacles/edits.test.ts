@@ -128,6 +128,14 @@ test('a budget that only the deployment exceeds is one obstacle, and a higher on
   expect(edits).toMatchObject([{ needsDecision: true, text: expect.stringMatching(/expect cost\(\) < \$2\d0\/mo$/) }]);
 });
 
+test('a budget without a verdict is not called too low', async () => {
+  const { title, advice } = await first(
+    `${SITE}external_service bank\nflow pay { u -> lb -> api -> bank { timeout: 5s } }\nexpect cost() < $9000/mo`,
+  );
+  expect(title).toMatch(/^The export adds \$\d+\/mo, and it is not known whether the budget holds$/);
+  expect(advice).toBe('State the fact that the row of `cost() < $9000/mo` names.');
+});
+
 test('a budget names the prices that it leaves out', async () => {
   const { edits } = await first(`${SITE}external_service bank\nflow pay { u -> lb -> api -> bank { timeout: 5s } }\n`);
   expect(edits).toMatchObject([{ needsDecision: true, fix: { conditions: ['the budget does not cover the fees of bank'] } }]);
