@@ -48,8 +48,11 @@ export function turningClausesOf(guess: TurningGuess, architecture: Architecture
     };
   }
   if (!isPropertyValue(guess, architecture)) {
-    const name = side === 'limit' && figure.unit === '1' ? 'the limit' : (FIGURE_NAMES[figure.unit] ?? 'the number');
-    const assumed = `the guessed \`${property}\` of ${component} gives ${present}`;
+    // The guess is only a part of such a time, so the threshold must not read as its value.
+    const isTotal = side === 'demand' && figure.unit === 's';
+    const usual = side === 'limit' && figure.unit === '1' ? 'the limit' : (FIGURE_NAMES[figure.unit] ?? 'the number');
+    const name = isTotal ? 'the total time' : usual;
+    const assumed = `the guessed \`${property}\` of ${component} gives ${isTotal ? 'a total of ' : ''}${present}`;
     return { needed: property === 'threads' ? `${component} has ${bound} consumers` : `${name} is ${bound}`, assumed, present: assumed };
   }
   const assumed = `${present} is assumed`;

@@ -191,6 +191,18 @@ describe('a guess', () => {
     expect(risks.find(({ id }) => id === 'machine/jobs')).toMatchObject({ section, statement: expect.stringMatching(text) });
   });
 
+  // Eight consumers serve 30 messages a second up to 267ms each, of which the worker itself takes 200ms.
+  test('about the time of a callee calls its threshold a total', async () => {
+    const { risks } = await cardOf(
+      `users u { rate: 30/s }  message_queue q { engine: sqs }  worker jobs { replicas: 5  cores: 2  time: 200ms }  object_storage pdfs
+      flow f { u -> q: publish ~> jobs -> pdfs: write }`,
+      { table: tableOf(['f'], { 'machine/jobs': [{ outcome: 'late' }] }) },
+    );
+    expect(risks.find(({ id }) => id === 'machine/jobs')?.statement).toMatch(
+      /unless the total time is at most 260ms; the guessed `time` of pdfs gives a total of 3\d\dms/,
+    );
+  });
+
   test.each([
     ['', ['Does `q` have more than one machine? The table assumes so. A single one has no failover for `f`.'], 'down 15s?'],
     ['replicas: 3', [], 'down 15s'],
