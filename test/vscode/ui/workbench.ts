@@ -136,7 +136,8 @@ export class Workbench {
         const store = database.transaction('ItemTable').objectStore('ItemTable');
         const editors = String(await done(store.get('memento/workbench.parts.editor'))).replaceAll('\\', '');
         database.close();
-        if (words.every((word) => editors.includes(word))) return true;
+        // No test reloads a maximised group, so such a state is older than the window's.
+        if (words.every((word) => editors.includes(word)) && !editors.includes('"maximized":true')) return true;
       }
       return false;
     }, wanted);
