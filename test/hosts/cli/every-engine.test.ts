@@ -130,12 +130,15 @@ const FOR_GROUPS: Readonly<Record<string, (specimens: Specimens) => Promise<void
   ),
 };
 
+/** These have no machine to lose, and only forward requests. Their hang is that of the components behind them. */
+const WITHOUT_TRIAL = ['alb_load_balancer', 'nlb_load_balancer', 'my_dns', 'my_waf'];
+
 /** The cost of a search grows faster than its design, so these verbs get small designs. */
 const SEARCHES: Readonly<Record<string, (specimens: Specimens) => Promise<void>>> = {
   report: async (specimens) => {
     const { budget, gaps, search } = await folderWith(textOf(specimens, `${specimens.size / 2}/s`), 2e7).run('report a.arch');
     expect({ gaps, leftOut: budget.leftOut }).toEqual({ gaps: [], leftOut: [] });
-    for (const id of specimens.keys()) expect(search.tried).toContainEqual(expect.stringContaining(id));
+    for (const id of specimens.keys()) expect(search.tried.join().includes(id), id).toBe(!WITHOUT_TRIAL.includes(id));
   },
   explain: async (specimens) => {
     // Some clients would wait for the end of the fault.
