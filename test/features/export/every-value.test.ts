@@ -12,9 +12,9 @@ const { catalogue } = await example('first.arch');
 
 const shown = (architecture: Architecture, target: ExportTarget): string => {
   const { files, notes } = exportArchitecture(architecture, target);
-  // The times of manual steps can only stand in the runbook.
-  const runbook = JSON.stringify(files).match(/The design plans a recovery of [^\\]*/g);
-  return JSON.stringify([files.filter(({ path }) => path !== 'README.md'), notes, runbook]);
+  // Manual steps and their times can only stand in the README.
+  const steps = JSON.stringify(files).match(/(?:The design plans a recovery of|- Migrate) [^\\]*/g);
+  return JSON.stringify([files.filter(({ path }) => path !== 'README.md'), notes, steps]);
 };
 
 const TIMES = [3, 1 / 3, 40];

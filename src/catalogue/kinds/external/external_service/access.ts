@@ -44,4 +44,4 @@ export function seemsAwsApi({ name, url, credentials, iam_actions: actions }: Se
 
 /** The note of a target without roles of AWS. */
 export const OWN_AWS_LOGIN =
-  '`iam_actions` are exported only to AWS. Give its callers a login of AWS, such as `AWS_ACCESS_KEY_ID` in their `secrets`.';
+  '`iam_actions` and `iam_resources` are exported only to AWS. Give its callers a login of AWS, such as `AWS_ACCESS_KEY_ID` in their `secrets`.';
