@@ -12,7 +12,7 @@ import { sampled } from '../support/sample.js';
 
 const REFUSED = { chat: 'virginia.zone(1) is not played', notifications: 'no process measures that metric' };
 
-test.each(sampled('rehearsed templates', TEMPLATES, 3, ({ name }) => name))(
+test.each(sampled('rehearsed templates', TEMPLATES, 1, ({ name }) => name))(
   'the template $name has a rehearsal that can pass or fail, or is refused with the reason',
   { timeout: 300_000 },
   async (template) => {

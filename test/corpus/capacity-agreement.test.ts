@@ -41,7 +41,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'pairs-3/index-expires-at-edge': ['overload'],
 };
 
-test.each(sampled('capacity uses', corpusDesigns(), 10, ({ name }) => name))(
+test.each(sampled('capacity uses', corpusDesigns(), 4, ({ name }) => name))(
   'the uses of $name agree with a simulation',
   async ({ name, text }) => {
     const { uses, isOverloaded } = comparedWithSimulation(await design(text));

@@ -36,7 +36,7 @@ const PAGES = [
   'concepts/guesses.md',
   'concepts/how-a-text-is-read.md',
   'reference/capacity.md',
-  ...sampled('guides', pagesIn('guides').filter(hasSteps), 4),
+  ...sampled('guides', pagesIn('guides').filter(hasSteps), 2),
   ...pagesIn('kinds'),
 ];
 

@@ -46,7 +46,7 @@ describe.each(SMALL_EXAMPLES)('%s', (name) => {
   });
 });
 
-describe.each(sampled('simulated examples', SMALL_EXAMPLES, 6))('%s', (name) => {
+describe.each(sampled('simulated examples', SMALL_EXAMPLES, 3))('%s', (name) => {
   const read = (): ReturnType<typeof design> => design(exampleText(name));
 
   test('meets its expectations in every scenario, except those that fail on purpose', async () => {

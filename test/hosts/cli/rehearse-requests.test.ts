@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { build } from '../../support/built.js';
 import { workspace } from './run.js';
+import { sampled } from '../../support/sample.js';
 
 const SERVER = `const mode = process.argv[2];
 let count = 0;
@@ -60,15 +61,19 @@ const SLOW = { timeout: 120_000 };
 
 beforeAll(() => build(), 300_000);
 
-test.each(['proxy.arch', 'direct.arch'])('a sample with a login reaches the replicas of %s', SLOW, async (file) => {
-  const { exit, json } = await rehearse(`${file} --requests http/a.http --json`);
-  expect(json).toMatchObject({
-    failedProbe: null,
-    measured: { flows: { buy: { errors: { value: 0 } } } },
-    notes: expect.arrayContaining([expect.stringMatching(/^Set-up requests.*: login\.$/)]),
-  });
-  expect(exit).toBe(0);
-});
+test.each(sampled('rehearsed logins', ['proxy.arch', 'direct.arch'], 1))(
+  'a sample with a login reaches the replicas of %s',
+  SLOW,
+  async (file) => {
+    const { exit, json } = await rehearse(`${file} --requests http/a.http --json`);
+    expect(json).toMatchObject({
+      failedProbe: null,
+      measured: { flows: { buy: { errors: { value: 0 } } } },
+      notes: expect.arrayContaining([expect.stringMatching(/^Set-up requests.*: login\.$/)]),
+    });
+    expect(exit).toBe(0);
+  },
+);
 
 test('a redirect to the login stops the rehearsal, and the log has no secret', SLOW, async () => {
   const { exit, out, err } = await rehearse('proxy.arch --requests http/wrong.http');

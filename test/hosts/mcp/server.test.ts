@@ -14,6 +14,7 @@ import { RETRY_STORM } from '../../features/risks/weaknesses/designs.js';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { applied, connect, PATIENT, type Session } from './client.js';
+import { isExhaustive } from '../../support/sample.js';
 
 /** An M/M/1 queue at 80%: the mean is 1 / (100 − 80) s, and p99 is ln(100) times that. */
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: 10ms }\nu -> a\nexpect mean(default) < 40ms\n';
@@ -125,7 +126,7 @@ describe('check', () => {
     const tokens = new Tiktoken(ranks);
     const application = readFileSync(path.join(ROOT, 'examples/web_application.arch'), 'utf8');
     const lists = ['findings', 'components', 'assumed'] as const;
-    for (const text of [estate(60), application, application.replaceAll('replicas', 'instances')]) {
+    for (const text of [...(isExhaustive ? [estate(60)] : []), application, application.replaceAll('replicas', 'instances')]) {
       const answer = await mcp.call('check', { text });
       expect(tokens.encode(JSON.stringify(answer)).length).toBeLessThan(2000);
       for (const list of lists) if (answer.omitted?.[list]) expect(answer[list], list).not.toEqual([]);

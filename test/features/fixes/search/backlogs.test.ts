@@ -11,6 +11,7 @@ import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { withText } from '../../optimize/designs.js';
 import { reported } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
+import { isExhaustive } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -81,10 +82,11 @@ flow reap {
 }
 scenario s { duration: 10m  at 1m: slow github by 10x for 2m  expect lag(builds) < 130 }`;
 
-test('the chance failure of a rare flow rejects no fix', async () => {
-  const { fixes } = await recordOf(RUNNERS, 2e6);
-  expect(fixes[0]?.title).toMatch(/^Set `concurrency_limit: \d+` on scale_up$/);
-});
+if (isExhaustive)
+  test('the chance failure of a rare flow rejects no fix', async () => {
+    const { fixes } = await recordOf(RUNNERS, 2e6);
+    expect(fixes[0]?.title).toMatch(/^Set `concurrency_limit: \d+` on scale_up$/);
+  });
 
 test('a message that waits for the visibility timeout gets a backoff', async () => {
   const { fixes } = await recordOf(

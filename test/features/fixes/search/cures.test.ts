@@ -9,6 +9,7 @@ import { fixSentence } from '../../../../src/features/risks/scorecard/view/index
 import { findings, simulated } from '../../../catalogue/kinds/design.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 import { reported } from './reported.js';
+import { isExhaustive, sampled } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -50,13 +51,14 @@ test('a timeout that is too long for a small pool gets a bulkhead, and room for 
   expect(fixSummaryOf(fixes[0])).not.toContain('overloaded');
 });
 
-test('retries that only outlast an outage say so, and follow a cure', async () => {
-  const { fixes } = await problemOf(`users u { rate: 10/s }  app_server api { replicas: 2 }  app_server tips { replicas: 2  queue: 200 }
+if (isExhaustive)
+  test('retries that only outlast an outage say so, and follow a cure', async () => {
+    const { fixes } = await problemOf(`users u { rate: 10/s }  app_server api { replicas: 2 }  app_server tips { replicas: 2  queue: 200 }
     flow f { u -> api -> tips { timeout: 1s } }  scenario s { duration: 1m  at 10s: pause tips for 2s  expect errors(f) < 0.5% }`);
-  const effects = fixes.map(({ effect }) => effect);
-  expect(effects[0]).toBe('cures');
-  expect(effects).toEqual(effects.toSorted());
-});
+    const effects = fixes.map(({ effect }) => effect);
+    expect(effects[0]).toBe('cures');
+    expect(effects).toEqual(effects.toSorted());
+  });
 
 test('a lost primary gets a standby before reads from replicas', async () => {
   const { fixes } =
@@ -81,14 +83,15 @@ test('a surge that lasts gets autoscaling before spare machines', async () => {
   expect(fixes.map(({ title }) => title).slice(0, 2)).toEqual([expect.stringContaining('scaling'), expect.stringContaining('replicas')]);
 });
 
-test('a pool that only a long run shows to be too small has the verdict of solve, and the size of its rule', async () => {
-  const text = `users u { rate: 400/s }  app_server app { cores: 4  connection_pool: 6  threads: 1000  time: 1ms }
+if (isExhaustive)
+  test('a pool that only a long run shows to be too small has the verdict of solve, and the size of its rule', async () => {
+    const text = `users u { rate: 400/s }  app_server app { cores: 4  connection_pool: 6  threads: 1000  time: 1ms }
     sql_database db { concurrency: 128  time: 5ms  connections: 2000 }
     flow f { u -> app  repeat 3 { app -> db { timeout: 30s } }  75% { app -> db { timeout: 30s } } }  expect errors(f) < 1%`;
-  const [first] = (await problemOf(text, null, true)).fixes;
-  const rule = (await findings(text)).find(({ code }) => code === 'load/overload')!.fixes[0];
-  expect(first).toMatchObject({ effect: 'cures', changes: rule.changes });
-});
+    const [first] = (await problemOf(text, null, true)).fixes;
+    const rule = (await findings(text)).find(({ code }) => code === 'load/overload')!.fixes[0];
+    expect(first).toMatchObject({ effect: 'cures', changes: rule.changes });
+  });
 
 test('a row whose scenario still fails with its fix says so', async () => {
   const { risks } =
@@ -106,21 +109,28 @@ test('a row without a fix has the advice of its search, and promises no other', 
   expect(fixSentence(risks[0])).not.toContain('explain');
 });
 
-test.each([
-  [
-    'a balancer of layer 4',
-    `users people { rate: 4/s }  users apps { rate: 30/s }
+test.each(
+  sampled(
+    'reports with safe fixes',
+    [
+      [
+        'a balancer of layer 4',
+        `users people { rate: 4/s }  users apps { rate: 30/s }
     region eu "eu-west-1" { load_balancer lb { engine: nlb }  app_server auth { replicas: 2  time: { login: 100ms, refresh: 10ms } } }
     flow login { people -> lb { timeout: 10s } -> auth: login }  flow refresh { apps -> lb { timeout: 10s } -> auth: refresh }
     expect p95(refresh) < 1s`,
-  ],
-  [
-    'a balancer without a health check',
-    `users u { rate: 60/s }  load_balancer lb { engine: generic  redundancy: active_active }  app_server api { replicas: 4  time: 40ms }
+      ],
+      [
+        'a balancer without a health check',
+        `users u { rate: 60/s }  load_balancer lb { engine: generic  redundancy: active_active }  app_server api { replicas: 4  time: 40ms }
     flow f { u -> lb { timeout: 10s } -> api }  expect availability(f) >= 99.9%
     scenario s { duration: 2m  at 10s: fail api.replica(1)  expect availability(f) >= 99% }`,
-  ],
-])('no fix in the report of %s adds an error or a retry storm', async (_, text) => {
+      ],
+    ],
+    1,
+    ([name]) => name,
+  ),
+)('no fix in the report of %s adds an error or a retry storm', async (_, text) => {
   const report = await reported(text);
   const fixes = [
     ...report.risks.flatMap(({ fix }) => (fix?.isTested ? fix : [])),
@@ -142,74 +152,81 @@ test('the report mends a single balancer as its rule does', async () => {
   expect((await reported(text)).risks.find(({ id }) => id === 'machine/lb')?.fix?.title).toBe(rule.title);
 });
 
-test.each([
-  [
-    'a key that expires under load gets a lock',
-    `users a { rate: 4/s }  users b { rate: 10/s }  app_server web { replicas: 2  cores: 4  workers: 4  threads: 5  time: 20ms }
+test.each(
+  sampled(
+    'settings before purchases',
+    [
+      [
+        'a key that expires under load gets a lock',
+        `users a { rate: 4/s }  users b { rate: 10/s }  app_server web { replicas: 2  cores: 4  workers: 4  threads: 5  time: 20ms }
     cache c { keys: 1  popularity: uniform  ttl: 1m }  sql_database db { cores: 2  time: { row: read 5ms, sum: read constant(4s) } }
     flow total { a -> web -> c: read on miss -> db: sum }  flow page { b -> web -> db: row }  expect p95(page) < 500ms`,
-    null,
-    'Set `stampede: lock` on c',
-  ],
-  [
-    'a target that takes twice the time gets half the weight',
-    `users u { rate: 84/s }  load_balancer lb { engine: haproxy  redundancy: active_passive  targets: [fast, slow] }
+        null,
+        'Set `stampede: lock` on c',
+      ],
+      [
+        'a target that takes twice the time gets half the weight',
+        `users u { rate: 84/s }  load_balancer lb { engine: haproxy  redundancy: active_passive  targets: [fast, slow] }
     app_server fast { replicas: 2  cores: 2  time: 50ms }  app_server slow { replicas: 2  cores: 2  time: 100ms }
     flow f { u -> lb { timeout: 60s }  lb -> fast  lb -> slow }  expect p99(f) < 2s`,
-    null,
-    'Set `algorithm: weighted_round_robin, weights: [10, 10, 5, 5]` on lb',
-  ],
-  [
-    'jobs that fail in an outage return later',
-    `users u { rate: 8/s }  app_server api { replicas: 2  time: 10ms }  worker w { cores: 4  workers: 4  time: 200ms }
+        null,
+        'Set `algorithm: weighted_round_robin, weights: [10, 10, 5, 5]` on lb',
+      ],
+      [
+        'jobs that fail in an outage return later',
+        `users u { rate: 8/s }  app_server api { replicas: 2  time: 10ms }  worker w { cores: 4  workers: 4  time: 200ms }
     message_queue events { engine: redis  backoff: 2s  max_receives: 21 }  message_queue mails { runs_in: events }  sql_database db
     flow ingest { share: 50%  u -> api -> events: publish  events ~> w -> db: write }
     flow mail { share: 50%  u -> api -> mails: publish  mails ~> w }
     scenario s { duration: 5m  at 30s: fail db for 3m  expect delivery_p95(mails) < 5s }`,
-    's',
-    'Set `backoff: 30s` on events',
-  ],
-  [
-    'a query that overloads its store gets an index',
-    `users u { rate: 1/s }  app_server app  sql_database db { cores: 2  time: { query: 100ms, scan: 12s }  indexes: { query: off } }
+        's',
+        'Set `backoff: 30s` on events',
+      ],
+      [
+        'a query that overloads its store gets an index',
+        `users u { rate: 1/s }  app_server app  sql_database db { cores: 2  time: { query: 100ms, scan: 12s }  indexes: { query: off } }
     flow f { u -> app -> db: query }  expect p95(f) < 1s`,
-    null,
-    'Add an index for `query` on db',
-  ],
-  [
-    'retries without a pause get one',
-    `users u { rate: 10/s }  app_server app { event_loop: on }  external_service api { time: 500ms  availability: 100% }
+        null,
+        'Add an index for `query` on db',
+      ],
+      [
+        'retries without a pause get one',
+        `users u { rate: 10/s }  app_server app { event_loop: on }  external_service api { time: 500ms  availability: 100% }
     flow f { u -> app -> api { retries: 5 } }  scenario s { duration: 30s  at 10s: fail api for 1s  expect errors(f) < 1% }`,
-    's',
-    'Set `backoff: 1s` on app -> api',
-  ],
-  [
-    'a run is spread to three quarters of a quota',
-    `schedule weekly { every: 7d  count: 180 }  app_server app { threads: 10 }
+        's',
+        'Set `backoff: 1s` on app -> api',
+      ],
+      [
+        'a run is spread to three quarters of a quota',
+        `schedule weekly { every: 7d  count: 180 }  app_server app { threads: 10 }
     external_service mail { time: 200ms  availability: 100%  rate_limit: 2/s  burst: 10 }
     flow f { weekly -> app -> mail }  scenario s { duration: 3m  at 10s: run weekly  expect errors(f) < 5% }`,
-    's',
-    'Set `jitter: 2m` on weekly',
-  ],
-  [
-    'a table that throttles a surge changes to capacity on demand',
-    `users u { rate: 2/s }  app_server app { time: 10ms }  key_value_store kv { engine: dynamodb  read_capacity: 5/s  write_capacity: 5/s }
+        's',
+        'Set `jitter: 2m` on weekly',
+      ],
+      [
+        'a table that throttles a surge changes to capacity on demand',
+        `users u { rate: 2/s }  app_server app { time: 10ms }  key_value_store kv { engine: dynamodb  read_capacity: 5/s  write_capacity: 5/s }
     flow f { u -> app  app -> kv: read  app -> kv: write }
     scenario s { duration: 4m  at 10s: surge u to 30/s for 3m  expect errors(f) < 1% }`,
-    's',
-    'Change kv to capacity on demand',
-  ],
-  [
-    'a worker gets the threads that fit its memory',
-    `users u { rate: 3/s }  schedule batch { every: 1h  count: 300 }  message_queue q { engine: sqs  visibility_timeout: 60s }
+        's',
+        'Change kv to capacity on demand',
+      ],
+      [
+        'a worker gets the threads that fit its memory',
+        `users u { rate: 3/s }  schedule batch { every: 1h  count: 300 }  message_queue q { engine: sqs  visibility_timeout: 60s }
     worker w { cores: 2  threads: 32  time: 20ms  memory: 2000MB  idle_memory: 400MB  memory_per_request: 64MB }
     external_service api { time: constant(2s)  availability: 100% }
     flow live { u -> q: publish  q ~> w -> api }  flow bulk { batch -> q: publish  q ~> w -> api }
     scenario s { duration: 5m  at 1m: run batch  expect delivery_p95(q) < 60s }`,
-    's',
-    'Set `threads: 22` on w',
-  ],
-])('a setting comes before a purchase: %s', async (_, text, scenario, title) => {
+        's',
+        'Set `threads: 22` on w',
+      ],
+    ],
+    2,
+    ([name]) => name,
+  ),
+)('a setting comes before a purchase: %s', async (_, text, scenario, title) => {
   const [first] = (await problemOf(text, scenario, true)).fixes;
   expect(first).toMatchObject({ title, effect: 'cures' });
   expect(first.price).toBeLessThan(5);

@@ -10,6 +10,7 @@ import { design } from '../../../catalogue/kinds/design.js';
 import { runs } from '../../../support/campaign.js';
 import { measureScorecard } from '../../../browser/panels/measured-scorecard.js';
 import { shareRuns } from '../../../support/shared-runs.js';
+import { isExhaustive } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -159,5 +160,5 @@ test('no two statements of the scorecard and the recovery comparison contradict 
     expect(card.notes.filter((note) => note.startsWith('Not defined'))).toEqual([]);
   });
   const complete: Choices = { ...PLAIN, backedUp: ['db', 'files'], sized: ['db', 'files'], objectives: ['p99(save) < 3s'] };
-  await fc.assert(agree, { seed: 3, numRuns: runs(4, 100), endOnFailure: true, examples: [[PLAIN], [complete]] });
+  await fc.assert(agree, { seed: 3, numRuns: runs(isExhaustive ? 4 : 2, 100), endOnFailure: true, examples: [[PLAIN], [complete]] });
 });

@@ -8,9 +8,9 @@ import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { isCampaign } from '../../support/campaign.js';
 import { needs, POSIX } from '../../support/platform.js';
-import { isExhaustive } from '../../support/sample.js';
 
 // The commands of examples/shards run on a small design with the names of the shop.
+// In CI, `cli/variants.test.ts` merges the shards of a simulation in one process.
 
 const shop = (rate: string, load: number): string => `users shoppers { rate: ${rate} }
 app_server api { replicas: 2  time: 5ms }
@@ -103,22 +103,20 @@ interface Workflow {
   >;
 }
 
-// In CI, `cli/variants.test.ts` merges the shards of a simulation in one process.
-if (isExhaustive)
-  test('the CI matrix gives the bytes and the exit code of one machine, from shards in different folders', () => {
-    const { jobs } = parse(example('github-matrix.yml')) as Workflow;
-    const [simulate = '', merge = ''] = [jobs.shard, jobs.merge].map(({ steps }) => steps.find(({ name }) => name !== undefined)?.run);
-    const shards = jobs.shard.strategy.matrix.shard;
-    const files = { 'shop.arch': shop(isCampaign ? '20/s' : '2/s', 1) };
-    const parts: Record<string, string> = {};
-    for (const shard of shards) {
-      const { cwd, sh } = machine(files);
-      const { exit } = sh(simulate, { SHARD: String(shard), SHARDS: String(shards.length) });
-      expect(exit).toBe(0);
-      parts[`part-${shard}.json`] = readFileSync(path.join(cwd, `part-${shard}.json`), 'utf8');
-    }
-    // The machine of the merge does not have the design.
-    const merged = machine(parts).sh(`${merge} --format json`);
-    expect(merged.exit).toBe(2);
-    expect(merged).toEqual(machine(files).sh(`${unsharded(simulate)} --strict --format json`));
-  });
+test('the CI matrix gives the bytes and the exit code of one machine, from shards in different folders', () => {
+  const { jobs } = parse(example('github-matrix.yml')) as Workflow;
+  const [simulate = '', merge = ''] = [jobs.shard, jobs.merge].map(({ steps }) => steps.find(({ name }) => name !== undefined)?.run);
+  const shards = jobs.shard.strategy.matrix.shard;
+  const files = { 'shop.arch': shop(isCampaign ? '20/s' : '2/s', 1) };
+  const parts: Record<string, string> = {};
+  for (const shard of shards) {
+    const { cwd, sh } = machine(files);
+    const { exit } = sh(simulate, { SHARD: String(shard), SHARDS: String(shards.length) });
+    expect(exit).toBe(0);
+    parts[`part-${shard}.json`] = readFileSync(path.join(cwd, `part-${shard}.json`), 'utf8');
+  }
+  // The machine of the merge does not have the design.
+  const merged = machine(parts).sh(`${merge} --format json`);
+  expect(merged.exit).toBe(2);
+  expect(merged).toEqual(machine(files).sh(`${unsharded(simulate)} --strict --format json`));
+});
