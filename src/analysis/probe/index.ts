@@ -11,6 +11,7 @@ export {
 } from './regressions.js';
 export { deploymentKey, deploymentTrials } from './error-budget/deployment-trials.js';
 export { flowBudgets, type BudgetRisk, type FlowBudget } from './error-budget/flow-budget.js';
+export { isLinkedFlow } from './guesses/connected-parts.js';
 export { guessesDeclaredFor } from './guesses/declared.js';
 export type { FigureGuess } from './guesses/guess.js';
 export { measuredDefaultGuesses } from './guesses/measured-defaults.js';

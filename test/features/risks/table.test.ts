@@ -69,6 +69,18 @@ test('the list has one row for each role, dependency and flow', async () => {
   expect((await summary(STARTUP)).table?.rows.map(({ id }) => id)).toEqual(expect.arrayContaining(['flush/memo', 'restart/web/flags']));
 });
 
+test.each([
+  ['an unconnected flow', 'other -> reports', []],
+  ['a flow to the same database', 'other -> reports -> db', ['hang/web', 'hang/reports']],
+])('the hang of an entry beside %s', async (_, flow, entries) => {
+  const { architecture, results } = solve(
+    await design(`users u { rate: 5/s }  users other { rate: 1/s }  app_server web  app_server reports  sql_database db
+      flow page { u -> web -> db }  flow report { ${flow} }`),
+  );
+  const hangs = triggersOf({ architecture, results }, 'summary').flatMap(({ row }) => (row?.type === 'hang' ? row.id : []));
+  expect(hangs).toEqual([...entries, 'hang/db']);
+});
+
 test('a flow surges alone until it fills its first resource', async () => {
   const row = await rowOf(SHARED, 'surge/broadcast');
   expect(row?.fills).toMatchObject({ component: 'db', factor: near((2 - 0.18) / 0.4, 0) });

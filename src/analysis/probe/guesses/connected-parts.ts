@@ -71,6 +71,12 @@ export function connectedParts(whole: JudgedDesign): ConnectedPart[] {
   return remaining.length === 0 ? parts : [...parts, restOf(whole, remaining)];
 }
 
+/** False for a flow that nothing links to a component. */
+export function isLinkedFlow(flow: string, component: string, design: Architecture): boolean {
+  const [own, other] = [flowStateKey(flow), component].map((key) => groupsOf(design).get(key));
+  return own === undefined || other === undefined || own === other;
+}
+
 function isWorthDividing({ flows, components }: Architecture, isKept: (key: string) => boolean): boolean {
   return flows.some(({ name }) => !isKept(flowStateKey(name))) || components.filter(({ id }) => !isKept(id)).length > MAX_IDLE_COMPONENTS;
 }

@@ -14,7 +14,7 @@ import { furtherTriggersOf } from './further-triggers.js';
 import { rebuildOf } from './read-replicas.js';
 import { surgesOf } from './surges.js';
 import { FAULT_SECONDS, faultOf, outlasting, triggerOf, type Design, type Trigger } from './triggers.js';
-import { legitimateFlows } from '../../../analysis/probe/index.js';
+import { isLinkedFlow, legitimateFlows } from '../../../analysis/probe/index.js';
 import type { ReportExtent } from './extent.js';
 
 /** A permanent loss. That of an external service, or of a region without a standby, has no row. */
@@ -101,7 +101,7 @@ function hangOf(component: Component, { architecture, results }: Design): Trigge
   return [{ ...triggerOf('outage', faultOf('pause', component, seconds)), row: rowOf('hang', id) }];
 }
 
-/** False for the entry of all flows, whose hang only stops them. Retries or crashes can make that outage last. */
+/** False for the entry of all linked flows, whose hang only stops them. Retries or crashes can make that outage last. */
 function isDependency(component: Component, architecture: Architecture): boolean {
   const forwards = (each: Component | null): boolean => each !== null && FORWARDERS.some((kind) => isKind(each, kind));
   const calls = (callsByCallee(architecture).get(component.id) ?? []).map(({ call }) => call);
@@ -109,7 +109,9 @@ function isDependency(component: Component, architecture: Architecture): boolean
   const isEntry =
     calls.length > 0 &&
     calls.every(({ from }) => viewAt(architecture, from, 'users') !== null || forwards(componentAt(architecture, from))) &&
-    legitimateFlows(architecture).every((flow) => dependentShareOf(flow, component.id) === 1);
+    legitimateFlows(architecture).every(
+      (flow) => dependentShareOf(flow, component.id) === 1 || !isLinkedFlow(flow.name, component.id, architecture),
+    );
   const canCrash = Boolean(compiledOf(architecture).network.processes?.length);
   return !isEntry || retriedCallsTo(component.id, architecture).length > 0 || canCrash;
 }
