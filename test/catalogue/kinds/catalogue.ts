@@ -419,6 +419,7 @@ const NAMED: Readonly<Record<string, string>> = {
   rollout: 'scenario release { duration: 10m  at 10s: deploy x }',
   startup_memory: 'scenario release { duration: 10m  at 10s: restart x }',
   maximum_concurrency: 'message_queue trigger { in: here  engine: sqs } flow triggered { u -> s  s ~> trigger: publish  trigger ~> x }',
+  payload_format: 'function handler { in: here } flow handled { u -> x -> handler }',
   instrument: WATCHERS,
   series: WATCHERS,
   log_rate: WATCHERS,

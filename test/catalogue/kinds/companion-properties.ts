@@ -56,6 +56,7 @@ export const COMPANION_PROPERTIES: Readonly<Record<string, readonly string[]>> =
   'cache.warm_up': ['hit_ratio: 80%'],
   'cdn.publish_bandwidth': ['mode: push'],
   'function.handler': ['runtime: "python3.13"'],
+  'function.layers': ['runtime: "python3.13"', 'handler: "a.main"'],
   'external_service.iam_resources': ['iam_actions: ["ses:SendEmail"]'],
   'function.provisioned': ['keep_warm: 1s'],
   'message_queue.engine': ['consumers: { w: 4 }'],

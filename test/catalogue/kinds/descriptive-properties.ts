@@ -10,6 +10,7 @@ const EXPORTED = 'it configures the export';
 const PROBED = 'only a load balancer in front of it, or Kubernetes, requests the path';
 const FETCHES = 'a consumer fetches its messages, which is said where it is written';
 const BUDGETED = 'the error budget counts it';
+const OF_IMAGE = 'it states a fact of the image, which ends a warning of the export';
 const WORDS = 'people read it';
 const FIXED = 'its number of machines follows from other properties, which is said where it is written';
 const SOCKETS = 'only a call with long-lived connections reaches it';
@@ -33,6 +34,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
   load_balancer: { instance: MANAGED, cores: MANAGED, scaling: FIXED, max_request_size: COMPARED },
   waf: { instance: MANAGED, cores: MANAGED },
   app_server: {
+    built_in_tls: OF_IMAGE,
     health_path: PROBED,
     readiness: JUDGED,
     deployments: BUDGETED,
@@ -41,6 +43,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
     pods_per_node: COMPARED,
   },
   web_server: {
+    built_in_tls: OF_IMAGE,
     health_path: PROBED,
     readiness: JUDGED,
     deployments: BUDGETED,
@@ -50,6 +53,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
     stateless: 'only a run in which a replica fails shows it',
   },
   function: {
+    built_in_tls: OF_IMAGE,
     replicas: MANAGED,
     concurrency: 'an instance serves one request at a time',
     scaling: 'instances come with requests',
@@ -61,6 +65,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
   },
   schedule: { at: 'a run begins with an interval, whatever the time of day, and where it is not exported that is said' },
   worker: {
+    built_in_tls: OF_IMAGE,
     health_path: PROBED,
     routing: FETCHES,
     event_loop: FETCHES,
@@ -72,6 +77,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
     idempotent: JUDGED,
   },
   stream_processor: {
+    built_in_tls: OF_IMAGE,
     health_path: PROBED,
     routing: FETCHES,
     event_loop: FETCHES,
@@ -105,7 +111,7 @@ export const DESCRIPTIVE_PROPERTIES: Described = {
     rebuild_bandwidth: 'how often a volume is lost is said by its provider, with its copies',
   },
   file_storage: { instance: MANAGED, cores: MANAGED, immutable: JUDGED },
-  object_storage: { instance: MANAGED, cores: MANAGED, public_read: JUDGED },
+  object_storage: { instance: MANAGED, cores: MANAGED },
   message_queue: { scaling: FIXED, ordered: JUDGED, priority: 'it orders several queues of one worker' },
   search_engine: { scaling: FIXED, analyzer: WORDS, system_of_record: JUDGED, max_shards_per_node: COMPARED },
   hadoop_cluster: { scaling: FIXED, time: 'its jobs say what they work' },
@@ -142,7 +148,6 @@ const WITHOUT_FINDING: Readonly<Record<string, string>> = {
   port: EXPORTED,
   env: EXPORTED,
   secrets: EXPORTED,
-  built_in_tls: EXPORTED,
   writable: EXPORTED,
   health_path: EXPORTED,
   handler: EXPORTED,
@@ -154,6 +159,7 @@ const WITHOUT_FINDING: Readonly<Record<string, string>> = {
   iam_resources: EXPORTED,
   mount_path: EXPORTED,
   file_owner: EXPORTED,
+  'object_storage.public_read': EXPORTED,
   'identity_provider.protocol': EXPORTED,
   'identity_provider.mfa': JUDGED,
   'identity_provider.sign_up': EXPORTED,

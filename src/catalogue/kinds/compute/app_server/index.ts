@@ -18,7 +18,7 @@ export const appServerKind = defineKind('app_server', {
   ignoredProperties: ignoredAppServerProperties,
   rules: [...appServerRules, ...workerRules, ...machineRules, ...scalingRules, onlySpot],
   limitRecords: [OPEN_FILES, PODS_ON_NODE],
-  descriptive: ['authentication', 'readiness', 'deployments', 'pods_per_node', 'health_path'],
+  descriptive: ['authentication', 'readiness', 'deployments', 'pods_per_node', 'health_path', 'built_in_tls'],
   clouds: { aws: { plan: appServerOnAws, bill: serviceBill } },
   sizing: (view, architecture) => serviceSizing(view, architecture, { cpus: view.cpu_share, memory: view.memory }),
   partition: none('stores no data'),

@@ -17,7 +17,7 @@ export const webServerKind = defineKind('web_server', {
   ignoredProperties: ignoredWebServerProperties,
   rules: webServerRules,
   limitRecords: [OPEN_FILES, nginxBodySize(({ properties }) => engineOf(properties) === nginx)],
-  descriptive: ['authentication', 'readiness', 'deployments', 'stateless', 'tls', 'max_request_size', 'health_path'],
+  descriptive: ['authentication', 'readiness', 'deployments', 'stateless', 'tls', 'max_request_size', 'health_path', 'built_in_tls'],
   clouds: { aws: { plan: webServerOnAws, bill: serviceBill } },
   sizing: (view, architecture) => serviceSizing(view, architecture, {}),
   partition: webServerReplication,
