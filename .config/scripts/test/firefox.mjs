@@ -55,6 +55,7 @@ export async function launchFirefox() {
   const env = { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' };
   const args = ['--remote-allow-system-access'];
   const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, firefoxUserPrefs: PREFERENCES, env, args });
+  emulateColourScheme(browser);
   await stopWatchingWorkers(browser);
   return browser;
 }
@@ -65,14 +66,35 @@ export async function launchFirefox() {
  */
 async function stopWatchingWorkers(browser) {
   if (Number.parseInt(browser.version(), 10) < WATCHES_WORKERS_SINCE) return;
-  // Playwright has no public way to send a command of WebDriver BiDi.
-  const session = browser._connection.toImpl(browser)._browserSession;
-  const { contexts } = await session.send('browsingContext.getTree', { 'moz:scope': 'chrome' });
   const actor = 'chrome://remote/content/shared/js-process-actors/WebDriverWorkerListenerActor.sys.mjs';
-  const { exceptionDetails } = await session.send('script.evaluate', {
-    expression: `ChromeUtils.importESModule('${actor}').unregisterWebDriverWorkerListenerActor()`,
-    target: { context: contexts[0].context },
-    awaitPromise: false,
-  });
-  if (exceptionDetails) throw new Error(`Firefox still watches its workers: ${exceptionDetails.text}`);
+  await evaluateInFirefox(browser, `ChromeUtils.importESModule('${actor}').unregisterWebDriverWorkerListenerActor()`);
+}
+
+/** The values of the preference that overrides `prefers-color-scheme`. */
+const COLOUR_SCHEMES = { dark: 0, light: 1, system: 2 };
+
+/** Playwright sends a command for the colour scheme to each new context, and Firefox 153 lacks it. A preference sets it for all pages. */
+function emulateColourScheme(browser) {
+  const connection = sessionOf(browser).connection;
+  const sessions = Object.getPrototypeOf(sessionOf(browser));
+  const { send } = sessions;
+  sessions.send = function (method, parameters) {
+    if (this.connection !== connection || method !== 'emulation.setMediaFeaturesOverride') return send.call(this, method, parameters);
+    const scheme = COLOUR_SCHEMES[parameters.features['prefers-color-scheme'] ?? 'system'];
+    return evaluateInFirefox(browser, `Services.prefs.setIntPref('layout.css.prefers-color-scheme.content-override', ${scheme})`);
+  };
+}
+
+/** Playwright has no public way to send a command of WebDriver BiDi. */
+function sessionOf(browser) {
+  return browser._connection.toImpl(browser)._browserSession;
+}
+
+/** Evaluates an expression with the privileges of the browser itself. */
+async function evaluateInFirefox(browser, expression) {
+  const session = sessionOf(browser);
+  const { contexts } = await session.send('browsingContext.getTree', { 'moz:scope': 'chrome' });
+  const target = { context: contexts[0].context };
+  const { exceptionDetails } = await session.send('script.evaluate', { expression, target, awaitPromise: false });
+  if (exceptionDetails) throw new Error(`Firefox rejects ${expression}: ${exceptionDetails.text}`);
 }
