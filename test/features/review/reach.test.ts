@@ -6,6 +6,7 @@ import { counting } from '../../support/store.js';
 import { RETRY_STORM } from '../risks/weaknesses/designs.js';
 import { design, edited } from './designs.js';
 
+/** The search lets an entry hang only if its callers retry. */
 const ORDERS = `region eu "eu-west-1" { zones: 3 }
 users buyers { rate: 10/s }
 app_server api { in: eu  replicas: 3  time: 15ms }
@@ -13,10 +14,10 @@ sql_database db { in: eu  replicas: 1 }
 message_queue events { in: eu  engine: sqs }
 worker mailer { in: eu  time: 50ms }
 worker ledger { in: eu  time: 20ms }
-flow buy { buyers -> api  api -> db: write  api -> events: publish  events ~> mailer  events ~> ledger }
+flow buy { buyers -> api { retries: 1 }  api -> db: write  api -> events: publish  events ~> mailer  events ~> ledger }
 users staff { rate: 1/s }
 app_server wiki { in: eu  time: 5ms }
-flow edit { staff -> wiki }
+flow edit { staff -> wiki { retries: 1 } }
 `;
 
 /** The components that the search lets hang. */

@@ -119,7 +119,7 @@ test('a schedule runs in the trials of its components', async () => {
 
 test('a rare flow is not measured where the fault can reach it', async () => {
   const text = `users u { rate: 5/s }  users staff { rate: 1/h }  message_queue q { engine: sqs }  worker w  app_server api { replicas: 2 }
-    flow page { u -> api }  flow note { staff -> q: publish ~> w }`;
+    flow page { u -> api { retries: 1 } }  flow note { staff -> q: publish ~> w }`;
   expect(await cellOf(text, 'hang/w', 'note')).toMatchObject({ outcome: 'not-measured' });
   expect(await cellOf(text, 'hang/api', 'note')).toMatchObject({ outcome: 'ok' });
   // The failover meets three requests, and the whole run has twenty.
