@@ -20,7 +20,7 @@ function rowsOf(text: string): string[] {
 async function readmeOf(architecture: Architecture, target: 'terraform' | 'cdk') {
   const { files, consequences = [] } = await exportDesign({ architecture: { ...architecture, scenarios: [] } }, { target, previous: null });
   const { text } = files.find(({ path }) => path === 'README.md')!;
-  const [screen = ''] = /^# .*\n\nGenerated .*\n\n## First deployment\n\n(?:\d\. .*\n)+\n## As deployed\n\n(?: *- .*\n)+/.exec(text) ?? [];
+  const [screen = ''] = /^# .*\n\nGenerated .*\n\n## First deployment\n\n(?:\d+\. .*\n)+\n## As deployed\n\n(?: *- .*\n)+/.exec(text) ?? [];
   return { screen: screen.trimEnd(), rest: text.slice(screen.length), text, consequences };
 }
 
