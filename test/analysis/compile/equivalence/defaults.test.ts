@@ -4,7 +4,7 @@ import { compileDesign } from '../../../../src/analysis/compile/compile.js';
 import { withConditions } from '../../../../src/analysis/probe/guesses/conditions.js';
 import { solveArchitecture } from '../../../../src/analysis/judge/solve.js';
 import { experimentOf } from '../../../../src/analysis/measure/scenarios/experiment.js';
-import type { RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
+import type { MetricValues, RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../../../src/catalogue/contracts/view.js';
 import { resolvedFactsOf } from '../../../../src/catalogue/kinds/resolved-facts.js';
 import { checkUnsolved } from '../../../../src/features/checks/index.js';
@@ -43,16 +43,16 @@ function withWritten({ kind, text }: Case, assignments: readonly Assignment[]): 
 }
 
 /** The solved metrics, by the text with which an expectation names them. */
-function metricsOf({ components, flows, whole }: RunResults): Map<string, { readonly value: number | null; readonly unit: string }> {
+function metricsOf({ components, flows, whole }: RunResults): Map<string, Pick<MetricValues[string], 'value' | 'unit' | 'method'>> {
   const tables = [
     ...Object.entries(components).map(([id, { metrics }]) => [id, metrics] as const),
     ...Object.entries({ ...flows, '': whole }),
   ];
   return new Map(
     tables.flatMap(([subject, metrics]) =>
-      Object.entries(metrics).map(([name, { value, unit, unbounded }]) => [
+      Object.entries(metrics).map(([name, { value, unit, unbounded, method }]) => [
         `${name}(${subject})`,
-        { value: unbounded ? Infinity : value, unit },
+        { value: unbounded ? Infinity : value, unit, method },
       ]),
     ),
   );
@@ -67,10 +67,19 @@ function areClose(one: unknown, other: unknown): boolean {
 }
 
 /** The input of the simulator, and the solved metrics with the bill. */
-function outcomeOf(architecture: Architecture): unknown {
+function outcomeOf(architecture: Architecture, leftOut: readonly string[] = []): unknown {
   const compiled = compileDesign(architecture);
   const experiments = architecture.scenarios.map((scenario) => experimentOf(scenario, compiled).experiment);
-  return [compiled.network, experiments, Object.fromEntries(metricsOf(plainResults(architecture)))];
+  const metrics = [...metricsOf(plainResults(architecture))].filter(([metric]) => !leftOut.includes(metric));
+  return [compiled.network, experiments, Object.fromEntries(metrics.map(([metric, { value, unit }]) => [metric, { value, unit }]))];
+}
+
+/** True when the property only gives values to metrics that had none, and that named it as the reason. */
+function isAwaited(property: string, omitted: Architecture, written: Architecture): boolean {
+  const open = [...metricsOf(plainResults(omitted))].flatMap(([metric, { value, method }]) =>
+    value === null && method?.includes(`\`${property}\``) ? metric : [],
+  );
+  return areClose(outcomeOf(omitted, open), outcomeOf(written, open));
 }
 
 /** True for a finding that the property replaces a derived value, or the times of a `workload`. */
@@ -122,7 +131,8 @@ async function silentDefaults(subject: Case): Promise<string[]> {
     }
     if (areClose(outcome, outcomeOf(written))) return [];
     const [[name, value] = ['', '']] = group;
-    if (group.length === 1) return (await isAsked(name, subject.text, text)) ? [] : [`${name}: ${value}`];
+    if (group.length === 1)
+      return isAwaited(name, omitted, written) || (await isAsked(name, subject.text, text)) ? [] : [`${name}: ${value}`];
     const half = Math.ceil(group.length / 2);
     return silentInEach([group.slice(0, half), group.slice(half)]);
   };
