@@ -356,7 +356,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
   test('fits a phone, also in the dark', async () => {
     await page.setViewportSize({ width: 360, height: 720 });
     await page.emulateMedia({ colorScheme: 'dark' });
-    await expect.poll(() => page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches)).toBe(true);
+    await expect.poll(() => page.evaluate(() => window.matchMedia('(prefers-color-scheme: dark)').matches)).toBe(true);
     await page.getByRole('button', { name: 'Text', exact: true }).press('Enter');
     await page.locator('.hint').first().waitFor();
     expect(await violations()).toEqual([]);
