@@ -147,10 +147,12 @@ function computeMeasure({
   const outcome: StepOutcome = isDoubted ? { ...ended, accuracy: 'rough' } : ended;
   const latencyMethod = times.isUnbounded ? `${method}: latency grows without end` : method;
   const { latency, apdex } = latencyEstimates(times.summary, { quality, queues: times.queues }, latencyMethod);
+  const ratioAccuracy = (ratio: number): AccuracyGrade =>
+    isDoubted ? 'rough' : betterAccuracy(outcome.accuracy, worseAccuracy('fair', accuracyOf(outcome.error / ratio)));
   const fullLatency =
     times.isUnbounded && (outcome.unserved > 0 || (isOverloaded && outcome.ok > 0))
       ? withUnboundedWaits(latency, 1 - times.summary.mass / (outcome.ok + outcome.unserved), latencyMethod)
-      : latencyWithTimeouts(latency, times, quality, outcome);
+      : latencyWithTimeouts(latency, times, quality, outcome, ratioAccuracy);
   const hasCalls = rate > 0;
   // When the overload is certain, so are an Apdex of 0 and an infinite number of requests in flight.
   const isSurelyUnbounded = times.isUnbounded && !isRough && ended.accuracy !== 'rough';
@@ -163,8 +165,6 @@ function computeMeasure({
     outcome.accuracy === 'rough' ? Math.min(errorOfLabel('fair'), 1 - outcome.ok) : 0,
   );
   const answerAccuracy = isDoubted || outcome.ok === 0 ? outcome.accuracy : betterAccuracy(outcome.accuracy, accuracyOf(error));
-  const ratioAccuracy = (ratio: number): AccuracyGrade =>
-    isDoubted ? 'rough' : betterAccuracy(outcome.accuracy, worseAccuracy('fair', accuracyOf(outcome.error / ratio)));
   const failures = ratioAccuracy(1 - outcome.ok);
   return {
     arrivalRate: solvedEstimate(rate, rateAccuracy, 'traffic equations'),
@@ -211,12 +211,15 @@ function computeMeasure({
 
 function latencyWithTimeouts(
   answered: LatencyMeasure,
-  { endings, queues }: LatencyResult,
-  quality: LatencyError,
+  { endings, queues, summary }: LatencyResult,
+  ofAnswers: LatencyError,
   { failed }: StepOutcome,
+  ratioAccuracy: (ratio: number) => AccuracyGrade,
 ): LatencyMeasure {
   const timedOut = failed[REQUEST_FAILURE_CAUSES.indexOf('timeout')] ?? 0;
   if (!endings || timedOut < MIN_VISIBLE_TIMEOUTS) return answered;
+  // Without answers, their times have no error. The latency is then only as certain as the ratio of the timeouts.
+  const quality = summary.mass === 0 ? withErrorOfLabel(ofAnswers, ratioAccuracy(timedOut)) : ofAnswers;
   const { latency } = latencyEstimates(summaryWithTimeouts(endings, timedOut), { quality, queues }, '');
   return withTimeouts(answered, (name) => latency[name]);
 }
