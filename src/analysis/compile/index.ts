@@ -25,7 +25,7 @@ export { ignoredValuesAt } from './no-effect/ignored-options.js';
 export { againstSharedState } from './protections/between-requests.js';
 export { PROTECTION_TRADE_OFFS, describedCallText, type RecordProtection } from './protections/protection.js';
 export { againstRepetition, againstRivalPolls } from './protections/single-writes.js';
-export { pushRouteOf } from './pushes/route.js';
+export { pushingServersOf, pushRouteOf } from './pushes/route.js';
 export { writesWithoutInvalidation } from './records/cache-reads.js';
 export { sharedStatesOf, type SharedState } from './records/proofs/shared-states.js';
 export { openingReadOf } from './records/state/forms.js';

@@ -1,6 +1,6 @@
-import { socketLimitOf, socketsOf, pushRouteOf } from '../../analysis/compile/index.js';
-import { listed } from '../../base/index.js';
-import { advised, formatQuantity, type Architecture, type CallStep } from '../../model/index.js';
+import { socketLimitOf, socketsOf, pushingServersOf, pushRouteOf } from '../../analysis/compile/index.js';
+import { lazy, listed } from '../../base/index.js';
+import { advised, formatQuantity, type CallStep } from '../../model/index.js';
 import { roundRateUp } from '../../catalogue/contracts/primitives/rate-limit.js';
 import { atProperty, setProperty, designRule, type Rule } from '../../catalogue/contracts/rule.js';
 import { capacityFor, unitsFor } from '../../catalogue/contracts/reserve.js';
@@ -89,12 +89,13 @@ export const longLivedConnectionRules: readonly Rule[] = [
       sources: [{ text: 'The Arch language: pushes to users', url: 'reference/language.md#pushes-to-users' }],
     },
     (found, { architecture }) => {
+      const servers = lazy(() => pushingServersOf(architecture));
       for (const { call } of pushesIn(architecture)) {
         const { connections } = pushRouteOf(call, architecture);
         if (connections === 0)
           found(
             call.source,
-            advised(`${call.from} pushes to ${call.to}, who hold no long-lived connection to it`, pushAdvice(call, architecture)),
+            advised(`${call.from} pushes to ${call.to}, who hold no long-lived connection to it`, pushAdvice(call, servers().get(call.to))),
           );
         else if (fanOutOf(call) > connections)
           found(
@@ -106,10 +107,8 @@ export const longLivedConnectionRules: readonly Rule[] = [
   ),
 ];
 
-function pushAdvice(push: CallStep, architecture: Architecture): string {
-  const { from, to } = push;
-  const server = architecture.components.findLast(({ id }) => pushRouteOf({ ...push, from: id }, architecture).connections > 0);
+function pushAdvice({ from, to }: CallStep, server: string | undefined): string {
   return server
-    ? `push from the component that has their connections: \`${from} -> ${server.id} ~> ${to}: push\``
+    ? `push from the component that has their connections: \`${from} -> ${server} ~> ${to}: push\``
     : `write \`{ protocol: "websocket" }\` on a call of ${to}`;
 }

@@ -32,6 +32,17 @@ export function pushRouteOf({ from, to }: CallStep, architecture: Architecture):
   };
 }
 
+/** By holder of long-lived connections, the last component of the design that can push over them. */
+export function pushingServersOf(architecture: Architecture): ReadonlyMap<string, string> {
+  const servers = new Map<string, string>();
+  for (const { id } of architecture.components)
+    for (const { call } of callsByCallee(architecture).get(id) ?? []) {
+      const held = heldConnectionsOf(call, architecture);
+      if (held && held.count > 0) servers.set(held.holder.id, id);
+    }
+  return servers;
+}
+
 /** The pushes through a component, per second. */
 export interface PushTraffic {
   readonly messages: number;
