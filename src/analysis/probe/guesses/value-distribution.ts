@@ -42,6 +42,15 @@ export function valueTowards(guess: FigureGuess, end: number, share: number): nu
   return nearestWritableValue(guess, fromLogScale(guess, (1 - share) * logScaled(guess, guess.typical) + share * logScaled(guess, end)), 2);
 }
 
+/** The largest size up to `bytes` that a design writes with its usual digits. */
+export function writableSizeAtMost(bytes: number): number {
+  for (let size = bytes; ; size *= 0.9995) {
+    const read = parseQuantity(quantityLiteral(size, 'size'));
+    if ('error' in read) return bytes;
+    if (read.value <= bytes) return read.value;
+  }
+}
+
 /** The nearest value that a design can write with some significant digits. */
 export function nearestWritableValue({ unit, isWhole }: FigureGuess, value: number, digits: number): number {
   const read = parseQuantity(quantityLiteral(value, DIMENSION_OF[unit], digits));

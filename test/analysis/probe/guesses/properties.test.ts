@@ -55,6 +55,14 @@ test.each(sampled('property guesses', SOLVED, 12))('%s moves a metric, and its a
   if (Number.isFinite(guess.assumed)) expect(metricsOf(await design(confirmed))).toEqual(before);
 });
 
+test('writing the assumed memory of a hosted store keeps its machine', async () => {
+  const text = PROPERTY_DESIGNS.redis.replace('r { provider: on_premises', 'r "us-east-1" {');
+  const architecture = await design(text);
+  const guess = propertyGuesses(architecture).find(({ property }) => property === 'storage');
+  const confirmed = await design(await repaired(text, () => guess.answers(null)[0]));
+  expect(solveArchitecture(confirmed).whole.cost.value).toBe(solveArchitecture(architecture).whole.cost.value);
+});
+
 describe('a guess is left out', () => {
   const around = (store, options = '') => `users u { rate: 5/s }  ${store}  flow f { u -> x: write ${options} }`;
 

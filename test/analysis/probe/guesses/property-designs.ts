@@ -25,7 +25,10 @@ export const PROPERTY_DESIGNS: Readonly<Record<string, string>> = {
   documents: behind('document_database x { engine: mongodb  holds: d  shards: 4  read_preference: secondary }'),
   graph: behind('graph_database x { engine: neo4j  holds: d  replication_factor: 3  read_from: any }'),
   etcd: behind('key_value_store x { holds: d  consistency: eventual }'),
-  redis: behind('key_value_store x { engine: redis  holds: d }'),
+  // The dataset fits into the assumed memory, and not into a quarter of it.
+  redis: `users u { rate: 50/s }  dataset d { objects: 1M  record_size: 1KB  growth: 1GB/d }
+    region r { provider: on_premises  app_server a { time: 1ms }  key_value_store x { engine: redis  holds: d } }
+    flow f { u -> a  a -> x: read  a -> x: write }`,
   table: behind('key_value_store x { engine: dynamodb  partitions: 4 }'),
   columns: behind('wide_column_database x { engine: cassandra  holds: d  consistency: one }'),
   series: followed('time_series_database', 'timescaledb'),

@@ -14,6 +14,7 @@ import { operatingModelOf } from '../../../../catalogue/contracts/deployment/ope
 import { withProperty } from '../../../../catalogue/contracts/fitted-values.js';
 import type { PropertyGuessKey } from '../../../../catalogue/contracts/generated/guesses.js';
 import { declaredFigure } from '../declared.js';
+import { writableSizeAtMost } from '../value-distribution.js';
 import { sqlTopologyOf } from '../../../../catalogue/contracts/deployment/store-topology.js';
 import { replicationPeersOf } from '../../../../catalogue/contracts/followers.js';
 import { regionOf } from '../../../../catalogue/contracts/primitives/network-distance.js';
@@ -232,7 +233,12 @@ export const PROPERTY_USES: Readonly<Record<PropertyGuessKey, PropertyUse>> = {
   'key_value_store.fsync': { when: getsCall(isChangingCall) },
   'key_value_store.lag': LAG,
   'key_value_store.key_skew': KEY_SKEW,
-  'key_value_store.storage': { ...MEMORY, when: allOf(has('holds'), omits('instance')), usual: memoryLimitOf },
+  'key_value_store.storage': {
+    ...MEMORY,
+    when: allOf(has('holds'), omits('instance')),
+    // An answer that is rounded up would need the next larger machine.
+    usual: (store) => writableSizeAtMost(memoryLimitOf(store)),
+  },
   'time_series_database.cardinality': ALWAYS,
   'time_series_database.retention': { reaches: reachesDataVolumes },
   'time_series_database.lag': FOLLOWER_LAG,
