@@ -83,18 +83,15 @@ function wordsOf(cause: ConsequenceCause, design: Architecture): Words {
   }
 }
 
-/** A budget that is high enough leaves this obstacle only while a price or a size is unknown. */
-function costWords({ added, budget }: Extract<ConsequenceCause, { type: 'cost' }>, design: Architecture): Words {
+function costWords({ added, budget, undecided }: Extract<ConsequenceCause, { type: 'cost' }>, design: Architecture): Words {
   const start = `The export adds ${formatQuantity(added, 'price', 3)}`;
-  const written = design.expectations.filter(isTotalCost);
-  const sufficient = written.find(({ limit }) => limit >= budget);
-  if (sufficient)
+  if (undecided !== undefined)
     return {
       title: `${start}, and it is not known whether the budget holds`,
-      advice: `State the fact that the row of ${code(sufficient.text)} names.`,
+      advice: `State the fact that the row of ${code(undecided)} names.`,
     };
   return {
-    title: `${start} that ${written.length > 0 ? 'the budget does not cover' : 'no budget covers'}`,
+    title: `${start} that ${design.expectations.some(isTotalCost) ? 'the budget does not cover' : 'no budget covers'}`,
     advice: `Write \`expect cost() < $${budget}/mo\`. If its row then says "not known", state the fact that the row names.`,
   };
 }

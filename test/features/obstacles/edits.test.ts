@@ -129,12 +129,14 @@ test('a budget that only the deployment exceeds is one obstacle, and a higher on
   expect(edits).toMatchObject([{ needsDecision: true, text: expect.stringMatching(/expect cost\(\) < \$2\d0\/mo$/) }]);
 });
 
-test('a budget without a verdict is not called too low', async () => {
-  const { title, advice } = await first(
-    `${SITE}external_service bank\nflow pay { u -> lb -> api -> bank { timeout: 5s } }\nexpect cost() < $9000/mo`,
-  );
-  expect(title).toMatch(/^The export adds \$\d+\/mo, and it is not known whether the budget holds$/);
-  expect(advice).toBe('State the fact that the row of `cost() < $9000/mo` names.');
+test('a budget without a verdict is not called too low, also just above the known bill', async () => {
+  const text = `${SITE}external_service bank\nflow pay { u -> lb -> api -> bank { timeout: 5s } }\n`;
+  const bill = Number(/ is at least \$(\d+)\/mo/.exec((await first(text)).reason)![1]);
+  for (const budget of [`cost() < $${bill + 2}/mo`, 'cost() < $9000/mo']) {
+    const { title, advice } = await first(`${text}expect ${budget}`);
+    expect(title).toMatch(/^The export adds \$\d+\/mo, and it is not known whether the budget holds$/);
+    expect(advice).toBe(`State the fact that the row of \`${budget}\` names.`);
+  }
 });
 
 test('a budget names the prices that it leaves out', async () => {

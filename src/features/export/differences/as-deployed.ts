@@ -318,11 +318,12 @@ function addedCost(pair: Pair, verdicts: readonly ExpectationResult[]): Conseque
   const message = `The export adds ${dollars(is - was)} for ${listed([...added.items, ...(dearer.length > 0 ? [`other resources of ${shortList(dearer)}`] : [])])}. The bill${plan.system === undefined ? '' : ' of the whole design'}${unbuilt.length > 0 ? ` without ${shortList(unbuilt)}` : ''} is ${bound}${dollars(is)} instead of ${dollars(was)}${lacksPrice === null ? '' : `; ${lacksPrice}`}.${unbuilt.length > 0 ? ` With ${unbuilt.length > 1 ? 'them' : 'it'}, the design costs ${dollars(known(before))}.` : ''}`;
   // The budget must also hold as designed, where the bill has the components that the export leaves out.
   const budget = budgetAbove(Math.max(is, known(before)));
+  const undecided = verdicts.find((each) => isTotalCost(each) && each.passed === null)?.text;
   return [
     {
       about: 'cost',
       harm: 'cost',
-      cause: { type: 'cost', added: is - was, budget },
+      cause: { type: 'cost', added: is - was, budget, ...(undecided !== undefined && { undecided }) },
       message:
         isOpen && !verdicts.some(isTotalCost)
           ? `${message} To accept that, state a budget in the design: \`expect cost() < $${budget}/mo\`.`

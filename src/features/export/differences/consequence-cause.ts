@@ -39,5 +39,5 @@ export type ConsequenceCause =
   | { readonly type: 'lost requests'; readonly flow: string }
   | { readonly type: 'overload'; readonly component: string; readonly saturation: number }
   | { readonly type: 'manual promotion' | 'overlapping runs'; readonly component: string }
-  /** In US dollars per month. `budget` is a round limit above the deployed bill. */
-  | { readonly type: 'cost'; readonly added: number; readonly budget: number };
+  /** In US dollars per month. `budget` is a round limit above the deployed bill. `undecided` is a written budget without a verdict. */
+  | { readonly type: 'cost'; readonly added: number; readonly budget: number; readonly undecided?: string };
