@@ -31,17 +31,20 @@ test('an edit that fixes two rows is printed and priced once', () => {
   const rows = firstFixRows(card).slice(0, 2);
   const [first, second] = rows.map(({ number }) => number);
   const start = { line: 0, character: 0 };
-  const fixesWith = (texts: string[]): string[] => {
+  const fixesWith = (texts: string[], before: string[] = []): string[] => {
     const risks = card.risks.map((row) => {
       const newText = texts[rows.findIndex((each) => each.row === row)];
       const fix = { ...remedyOf(testedFix({ title: newText })), price: 70, replacements: [{ range: { start, end: start }, newText }] };
       return { ...row, fix: { ...fix, outcome: 'less downtime', isTested: true as const } };
     });
-    return fixLines({ ...card, risks }, rows, []).slice(0, 2);
+    return fixLines({ ...card, risks }, rows, before).slice(0, 2);
   };
   const priced = `Fix ${first}: One (less downtime; +$70/mo).`;
   expect(fixesWith(['One', 'One'])).toEqual([priced, `Fix ${second}: The same edit as fix ${first} (less downtime).`]);
   expect(fixesWith(['One', 'Other'])).toEqual([priced, `Fix ${second}: Other (less downtime; +$70/mo).`]);
+  const long = 'A long title. '.repeat(20);
+  const full = Array<string>(38).fill('line');
+  expect(fixesWith([long, long], full)).toEqual([expect.stringMatching(`^--fix prints the fix of rows ${first}\\D+${second}\\.$`)]);
 });
 
 describe('a design with many problems', () => {

@@ -11,7 +11,7 @@ import type { TextFormat } from '../../../report/text.js';
 import type { Scorecard } from '../card.js';
 import { fixTargetOf } from '../fix-targets.js';
 import { codeNames, sentencesOf } from '../rows/cell-words.js';
-import { isFullStorage, type RankedRisk, type RowFix } from '../rows/ranked-risk.js';
+import { isFullStorage, type RankedRisk } from '../rows/ranked-risk.js';
 import { gapNotes } from '../wording.js';
 import { headlineSpans, tableHeading } from './blocks.js';
 import { reportView } from './index.js';
@@ -205,17 +205,18 @@ export function firstFixRows(card: Scorecard): NumberedRisk[] {
   return chosen.slice(0, Math.max(FIXED_ROWS, turns[0]?.length ?? 0)).sort((a, b) => a.number - b.number);
 }
 
-function makeSameEdit(one: RowFix | null, other: RowFix): boolean {
-  return other.replacements.length > 0 && isDeepEqual(one?.replacements, other.replacements);
+/** The first of the `earlier` rows whose fix makes the same edit. */
+function rowWithSameEdit({ row: { fix } }: NumberedRisk, earlier: readonly NumberedRisk[]): NumberedRisk | undefined {
+  if (!fix || fix.replacements.length === 0) return undefined;
+  return earlier.find(({ row }) => row.fix?.isTested && isDeepEqual(row.fix.replacements, fix.replacements));
 }
 
 /**
- * The forms of a fix, the longest first. Each keeps its label, its price and the notice of its remarks. An edit that an `earlier` row has
+ * The forms of a fix, the longest first. Each keeps its label, its price and the notice of its remarks. An edit that the row `same` has
  * too is paid once, so it names that row and has no price.
  */
-function fixForms({ number, row: { fix } }: NumberedRisk, earlier: readonly NumberedRisk[]): string[] {
+function fixForms({ number, row: { fix } }: NumberedRisk, same: NumberedRisk | undefined): string[] {
   if (!fix?.isTested) return [];
-  const same = earlier.find(({ row }) => makeSameEdit(row.fix, fix));
   const [edit, price] = same ? [`The same edit as fix ${same.number}`, []] : [fix.title, [priceText(fix)]];
   const label = fixEffectLabel(fix.effect);
   const hint = fix.remarks.length > 0 ? [`--fix ${number} has ${counted(fix.remarks.length, 'caution')}`] : [];
@@ -237,7 +238,10 @@ export function fixLines(card: Scorecard, rows: readonly NumberedRisk[], before:
   const isSpaced = before.includes('');
   const room = SCREEN.lines - before.length - Number(isSpaced);
   const fixed = rows.map((each) => ({ ...each, row: card.risks[each.number - 1] ?? each.row }));
-  const all = fixed.map((each, at) => ({ number: each.number, forms: fixForms(each, fixed.slice(0, at)), form: 0 }));
+  const all = fixed.map((each, at) => {
+    const same = rowWithSameEdit(each, fixed.slice(0, at));
+    return { number: each.number, same: same?.number, forms: fixForms(each, same), form: 0 };
+  });
   const blocks = (): Block[] => {
     const unfixed = all.filter(({ forms }) => forms.length === 0);
     const hidden = all.filter(({ forms, form }) => forms.length > 0 && form === forms.length);
@@ -255,6 +259,8 @@ export function fixLines(card: Scorecard, rows: readonly NumberedRisk[], before:
     const next = shown.find(({ forms, form }) => form < forms.length - 1) ?? shown[0];
     if (!next) break;
     next.form++;
+    // A fix that names a hidden one would show neither its edit nor its price.
+    if (next.form === next.forms.length) for (const each of all) if (each.same === next.number) each.form = each.forms.length;
   }
   return [...(isSpaced ? [''] : []), ...linesOfGroups([blocks()], format)];
 }
