@@ -25,7 +25,7 @@ load_balancer entry {
   health_check: { interval: 10s, failures: 3 }
 }
 
-app_server api { in: main  replicas: 6  time: 4ms  cores: 8 }
+app_server api { in: main  replicas: 6  time: 4ms  cores: 8  contention: 0% }
 
 dataset articles { objects: 500k  object_size: 8KiB  popularity: zipf(0.9) }
 
