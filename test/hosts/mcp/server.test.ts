@@ -122,7 +122,7 @@ describe('check', () => {
     );
   });
 
-  test('answers about 60 components in less than 2,000 tokens, and counts what it leaves out', async () => {
+  test('answers about a large design in less than 2,000 tokens, and counts what it leaves out', async () => {
     const tokens = new Tiktoken(ranks);
     const application = readFileSync(path.join(ROOT, 'examples/web_application.arch'), 'utf8');
     const lists = ['findings', 'components', 'assumed'] as const;

@@ -7,7 +7,6 @@ import { verdictKey } from '../../../../src/analysis/judge/verdict/verdict-key.j
 import type { ExpectationResult, RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { regressionsOf } from '../../../../src/analysis/probe/regressions.js';
 import { design } from '../../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 /** M/M/1 at 50 %: the mean is 20 ms, and p99 is ln 100 / 50 s = 92.1 ms. */
 const QUEUE = 'users u { rate: 50/s }\napp_server s { time: exponential(10ms) }\nflow f { u -> s }\n';
@@ -94,12 +93,11 @@ describe('a simulation', () => {
     expect(verdict.value).toBe(simulateArchitecture(await design(text), { scenario: null, seed: 1 }).expectations[0]?.value);
   });
 
-  if (isExhaustive)
-    test('fails a retry storm that only some replications reach', async () => {
-      const text = QUEUE.replace('50/s', '85/s').replace('u -> s', 'u -> s { timeout: 600ms  retries: 3 }');
-      const [verdict] = (await judged(`${text}expect errors(f) < 1%`)).expectations;
-      expect(verdict).toMatchObject({ passed: false, engine: 'simulator' });
-    });
+  test('fails a retry storm that only some replications reach', async () => {
+    const text = QUEUE.replace('50/s', '85/s').replace('u -> s', 'u -> s { timeout: 600ms  retries: 3 }');
+    const [verdict] = (await judged(`${text}expect errors(f) < 1%`)).expectations;
+    expect(verdict).toMatchObject({ passed: false, engine: 'simulator' });
+  });
 
   test('keeps an exact verdict that is too near to its limit for a run', async () => {
     const [verdict] = (await judged(`${QUEUE}expect mean(f) < 20.001ms`, { events: 5e5 })).expectations;

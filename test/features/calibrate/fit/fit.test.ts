@@ -6,7 +6,6 @@ import { changesOf, withDesignText } from '../../../../src/features/edits/design
 import { design } from '../../../catalogue/kinds/design.js';
 import { runs } from '../../../support/campaign.js';
 import { fitTo, STUDIES, trial } from './simulated.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const one = (api: string, users = 'rate: 10/s'): string => `users u { ${users} }\napp_server api { ${api} }\nflow f { u -> api }`;
 
@@ -267,13 +266,12 @@ describe('the edits of a fit', () => {
   });
 });
 
-if (isExhaustive)
-  test('the true values of simulated designs lie within the stated intervals', async () => {
-    const count = runs(2, 100);
-    const misses: string[] = [];
-    for (let seed = 1; seed <= count; seed++) {
-      const found = await trial(STUDIES[seed % STUDIES.length]!, seed);
-      if (found.misses.length > 0) misses.push(`seed ${seed}: ${found.misses.join('; ')}`);
-    }
-    expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(count / 10);
-  }, 900_000);
+test('the true values of simulated designs lie within the stated intervals', async () => {
+  const count = runs(2, 100);
+  const misses: string[] = [];
+  for (let seed = 1; seed <= count; seed++) {
+    const found = await trial(STUDIES[seed % STUDIES.length]!, seed);
+    if (found.misses.length > 0) misses.push(`seed ${seed}: ${found.misses.join('; ')}`);
+  }
+  expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(count / 10);
+}, 900_000);
