@@ -22,6 +22,8 @@ const [MOST_TRIALS, FEWEST_TRIALS, CHARACTERS] = [200, 24, 2_000_000];
 const SEARCHED = { steady: 1 / 2, scenario: 3 / 4, alternatives: 1 / 4 };
 /** Factor on the ratio for each failing expectation of a scenario, each harmed flow, and each overload that the edits add or leave. */
 const PENALTY = 1.3;
+/** Factor within which two solutions have the same overload. */
+const SAME_OVERLOAD = 1.01;
 
 /** A design after some edits. */
 export interface TriedEdits {
@@ -36,6 +38,8 @@ export interface TriedEdits {
   readonly run?: RunResults;
   /** The components whose load exceeds their capacity. */
   readonly overloaded: readonly string[];
+  /** The sum of the saturations of all overloaded resources. */
+  readonly overload: number;
 }
 
 export class ExpectationGoal implements FixSearchGoal<TriedEdits> {
@@ -96,11 +100,11 @@ export class ExpectationGoal implements FixSearchGoal<TriedEdits> {
     return this.failed.scenario !== null && this.events.isHalfUsed;
   }
 
-  /** A smaller size overloads nothing and fails no further expectation. */
-  isHarmless({ overloaded, edited }: TriedEdits): boolean {
+  /** A smaller size adds no overload, raises none, and fails no further expectation. */
+  isHarmless({ overloaded, overload, edited }: TriedEdits): boolean {
     const before = this.written.results.expectations;
     const stays = edited.results.expectations.every(({ passed }, index) => passed === true || before[index]?.passed !== true);
-    return stays && overloaded.every((id) => this.unedited.overloaded.includes(id));
+    return stays && overload <= SAME_OVERLOAD * this.unedited.overload && overloaded.every((id) => this.unedited.overloaded.includes(id));
   }
 
   /** Leaves only the events for alternatives to the first fix. */
@@ -210,10 +214,11 @@ export class ExpectationGoal implements FixSearchGoal<TriedEdits> {
 
   private trialOf(options: readonly CandidateEdit[], edited: EditedDesign, result: ExpectationResult): TriedEdits {
     const over = overloadsIn(edited.architecture, edited.results);
-    const excess = result.unbounded ? over.reduce((sum, need) => sum + Math.min(saturationOf(need), 100), 1) : 1;
+    const overload = over.reduce((sum, need) => sum + Math.min(saturationOf(need), 100), 0);
+    const excess = result.unbounded ? 1 + overload : 1;
     const own = this.ratioAt(this.index, result.value) * excess;
     const overloaded = [...new Set(over.map(({ component }) => component))].filter((id) => !this.unrelated.includes(id));
-    return { options, edited, result, ratio: edited.overloads.length > 0 ? Math.max(own, PENALTY) : own, overloaded };
+    return { options, edited, result, ratio: edited.overloads.length > 0 ? Math.max(own, PENALTY) : own, overloaded, overload };
   }
 }
 

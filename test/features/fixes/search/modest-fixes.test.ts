@@ -19,6 +19,15 @@ test('the fix of an overload adds no standby elsewhere', async () => {
   expect(await explained(text, null)).toBe('Set `replicas: 18` on a');
 });
 
+test('the fix of a budget takes nothing from an overloaded consumer', async () => {
+  const text = `users u { rate: 20/s }  flow f { u -> api -> q ~> w }  expect cost() < $100/mo
+    region r "us-east-1" { app_server api { replicas: 2  cores: 8  time: 1ms }  message_queue q { engine: sqs }
+    worker w { replicas: 4  cores: 4  threads: 4  time: 900ms } }`;
+  const title = await explained(text, null);
+  expect(title).toContain('on api');
+  expect(title).not.toContain('on w');
+});
+
 test('little headroom has a failing replay and a tested fix', async () => {
   const text = 'users u { rate: 5/s }  users v { rate: 5/s }  app_server a { time: 80ms }  flow f { u -> a }  flow g { v -> a }';
   const { fix, replay } = (await reported(text)).risks.find(({ id }) => id === 'aspect/scalability')!;
