@@ -176,13 +176,12 @@ const VARIED = SUBJECTS.flatMap((subject, index) => [
   }),
 ]);
 
-describe('no written default changes a result in silence', () => {
-  test.each(PLAIN)('$title', async (subject) => {
-    expect(await silentDefaults(subject)).toEqual([]);
-  });
+const VALID: Case[] = [];
+for (const subject of sampled('surroundings of defaults', VARIED, 30, ({ title }) => title))
+  if (await isValid(subject)) VALID.push(subject);
 
-  test.for(sampled('surroundings of defaults', VARIED, 30, ({ title }) => title))('$title', async (subject, { skip }) => {
-    if (!(await isValid(subject))) skip();
+describe('no written default changes a result in silence', () => {
+  test.each([...PLAIN, ...VALID])('$title', async (subject) => {
     expect(await silentDefaults(subject)).toEqual([]);
   });
 });
