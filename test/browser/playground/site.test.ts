@@ -489,7 +489,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.setViewportSize(size);
   });
 
-  test('finds the risks, replays a cell, and applies the fix of its row', { timeout: 120_000 }, async () => {
+  test('finds the risks, replays a cell, and applies the fix of its row', async () => {
     const size = page.viewportSize() ?? expect.fail();
     await page.setViewportSize({ width: 1200, height: 760 });
     await visit(await linkOf('users u { rate: 10/s } app_server only { replicas: 1  time: 5ms } flow f { u -> only }'));
@@ -497,7 +497,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await rowHead(list(), 'Find risks').click();
     const lasting = list().getByRole('button', { name: /^down: machine lost, only/ });
     await lasting.press('Enter');
-    await list().getByRole('button', { name: 'with the fix' }).waitFor({ timeout: 90_000 });
+    await list().getByRole('button', { name: 'with the fix' }).waitFor();
     await list().getByRole('button', { name: 'Apply' }).press('Enter');
     await expect.poll(linkedText).toMatch(/replicas: [2-9]/);
     await lasting.waitFor({ state: 'detached' });
