@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
+import { chooseAction } from './action-menu.js';
 import type { Workbench } from './workbench.js';
 
 /** Edits one design with the keyboard, its quick fixes and its completion. */
@@ -71,8 +72,7 @@ export class Author {
     const rows = this.code.page.locator('.action-widget .monaco-list-row.action');
     const row = await this.#listed(rows.filter({ hasText: title }), 'ControlOrMeta+.');
     const titles = await rows.allInnerTexts();
-    await row.hover({ force: true });
-    await row.click({ force: true });
+    await chooseAction(row);
     await this.saved((text) => text !== before);
     return titles;
   }

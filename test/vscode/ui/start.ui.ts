@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { endTree, invocation, OWN_GROUP } from '../../../.config/scripts/processes.mjs';
 import { root } from '../../../.config/scripts/say.mjs';
 import { TEST_SETTINGS } from '../../../.config/scripts/vscode/test-profile.mjs';
+import { chooseAction } from './action-menu.js';
 import { Workbench } from './workbench.js';
 import { isExhaustive } from '../../support/sample.js';
 
@@ -88,8 +89,7 @@ test('a quick fix that costs money applies at once, tells its price, and is undo
   await expect
     .poll(async () => (await size.isVisible()) || void (await code.page.keyboard.press('ControlOrMeta+.')), { interval: 1500 })
     .toBe(true);
-  await size.hover({ force: true });
-  await size.click({ force: true });
+  await chooseAction(size);
   await code.page.locator('.notification-toast', { hasText: 'Price: +$' }).waitFor();
   await line(/replicas:\s[5-9]/).waitFor();
   expect(await code.page.locator('.monaco-dialog-box').count()).toBe(0);
