@@ -50,18 +50,21 @@ test('the findings of the rules give a valid log, with fixes, suppressions and a
   const designs = CASES.map(([, , wrong]) => wrong);
   const copyable = sampled('SARIF of one file', [...new Set(designs.filter(canBeCopied))], 30);
   const texts = await Promise.all(copyable.map((text, index) => renamed(text, `_${index}`)));
+  // One file with all cases takes minutes to check.
+  const groups = Map.groupBy(texts, (_, index) => `all-${Math.floor(index / 30)}.arch`);
   // Cases that cannot share a file with others get their own.
   const others = sampled('SARIF of many files', [...new Set(designs.filter((text) => !canBeCopied(text)))], 5);
   const files = Object.fromEntries(others.map((wrong, index) => [`ordner/ü#${index}%.arch`, wrong]));
   const { spandrel } = workspace({
     ...files,
-    'all.arch': texts.join('\n'),
+    ...Object.fromEntries([...groups].map(([name, group]) => [name, group.join('\n')])),
     'ignored.arch': '// arch-ignore cache/no-ttl: it "never" changes\ncache c\n// arch-ignore cache/no-ttl: nothing\ncache d { ttl: 5m }\n',
     'broken.arch': 'cache c { ttl: 250mz }\n',
     'empty.arch': '',
   });
   await spandrel('check ignored.arch --baseline b.json --update-baseline');
-  const asked = ['ignored.arch', 'broken.arch', 'empty.arch', 'all.arch ignored.arch --baseline b.json', Object.keys(files).join(' ')];
+  const withBaseline = `${[...groups.keys()].join(' ')} ignored.arch --baseline b.json`;
+  const asked = ['ignored.arch', 'broken.arch', 'empty.arch', withBaseline, Object.keys(files).join(' ')];
   for (const what of asked) {
     const { json } = await spandrel(`check ${what} --format sarif`);
     expect(wrongWith(json), what).toEqual([]);
