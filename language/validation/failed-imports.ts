@@ -13,7 +13,9 @@ export function findingsOfFailedImports(
 ): Finding[] | null {
   if (ofSyntax.length === 0 && ofImports.length === 0) return null;
   const texts = new Map(documents.map(({ uri, textDocument }) => [uri.toString(), textDocument]));
-  const isInImport = ({ source: { file, start } }: Finding): boolean => {
+  const isInImport = ({ code, source: { file, start } }: Finding): boolean => {
+    // Reading one line would index all lines of that file.
+    if (code === 'too-large') return false;
     const row = texts.get(file)?.getText({ start: { line: start.line, character: 0 }, end: { line: start.line + 1, character: 0 } }) ?? '';
     return IMPORT.test(row.replace(/(?:^|\s)\/\/.*/, ''));
   };

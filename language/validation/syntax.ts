@@ -102,7 +102,8 @@ export function checkSyntax(document: LangiumDocument<Document>, names: Declarat
   }
 
   const text = document.textDocument.getText();
-  const rows = problems.length > 0 ? text.split('\n') : [];
+  // A file above the limit has millions of lines, and none of them explains its error.
+  const rows = problems.some(({ code }) => code !== 'too-large') ? text.split('\n') : [];
   const lines = new Set<number>();
   const abandoned = abandonedLines(document);
   const places = problems.flatMap(({ source, found }) => [source.start, ...(found && found.line === source.start.line ? [found] : [])]);
