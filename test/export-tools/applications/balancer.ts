@@ -10,7 +10,7 @@ import { announced } from './sandbox.js';
 export interface TargetHealth {
   readonly component: string;
   readonly healthPath: string;
-  /** `rejected` is an answer with a wrong status. `silent` is no answer so far. */
+  /** `rejected` is an answer with a wrong status. `silent` is no answer so far to the latest check. */
   readonly state: 'healthy' | 'rejected' | 'silent';
   readonly status: string;
 }
@@ -87,7 +87,8 @@ async function healthOf(groups: readonly TargetGroup[], socket: string): Promise
       const row = rows.find(([backend, server]) => backend === `group${index}` && server === component)!;
       const [state, check, status] = ['status', 'check_status', 'check_code'].map((column) => row[head.indexOf(column)]);
       if (state === 'UP' && check.endsWith('L7OK')) return { component, healthPath, state: 'healthy', status };
-      return { component, healthPath, state: check.endsWith('L7STS') ? 'rejected' : 'silent', status };
+      // During a check, HAProxy shows the result of the last one with a star, and has already reset its status to 0.
+      return { component, healthPath, state: check === 'L7STS' ? 'rejected' : 'silent', status };
     }),
   );
 }
