@@ -25,7 +25,8 @@ async function taken(name: string, marked: string, title: RegExp, kind: vscode.C
   else {
     // The command prices the fix, and applies a free one without a question.
     assert.ok(action?.command, `${String(title)} has an edit or a command.`);
-    await vscode.commands.executeCommand(action.command.command, ...((action.command.arguments ?? []) as unknown[]));
+    // VS Code drops the arguments of a command when it renews the list of actions, so the command must work without them.
+    await vscode.commands.executeCommand(action.command.command);
   }
   return document.getText();
 }

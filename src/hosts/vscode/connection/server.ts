@@ -15,6 +15,7 @@ import {
   type ProgressParams,
 } from '../../../protocol/designs.js';
 import { isReminder } from '../../../protocol/reminders.js';
+import { ActionCommands } from './action-commands.js';
 import { ClosedNotes } from './closed-notes.js';
 import { LAYOUT_SCRIPT } from '../../../ui/markdown/thread-messages.js';
 import { platform, type PlatformClient } from '../platform.js';
@@ -64,6 +65,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
   const progress = new vscode.EventEmitter<ProgressParams>();
   const started = new vscode.EventEmitter<void>();
   const notes = new ClosedNotes();
+  const actionCommands = new ActionCommands(vscode.commands);
   const exitTimes: number[] = [];
   let client: Promise<PlatformClient> | undefined;
   let disposed = false;
@@ -93,6 +95,11 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
           const problems = diagnostics.filter((each) => !isReminder(each));
           notes.publish(uri, problems, next);
           reminded.fire({ uri: uri.toString(), reminders: diagnostics.filter(isReminder) });
+        },
+        provideCodeActions: async (document, range, context, token, next) => {
+          const actions = await next(document, range, context, token);
+          actionCommands.bind(actions ?? []);
+          return actions;
         },
         provideInlayHints: (document, range, token, next) => (inlayHintsAreOn(document) ? next(document, range, token) : []),
       },
@@ -215,6 +222,7 @@ export function createServer(extension: vscode.Uri, output: vscode.LogOutputChan
       verdictsChanged.dispose();
       reminded.dispose();
       notes.dispose();
+      actionCommands.dispose();
       removed.dispose();
       progress.dispose();
       started.dispose();
