@@ -149,6 +149,15 @@ test('the tag filter highlights components', async () => {
   await code.clickText('sql_database');
   await press('End');
   await code.page.keyboard.insertText(' { tags: { team: "money" } }');
+  // An open menu keeps its items, and the edit takes some time to reach the diagram.
+  const offersTags = async (): Promise<boolean> => {
+    await choose(code.panel, 'Filter…');
+    await code.panel.locator('[role^=menuitem]', { hasText: 'Kind' }).waitFor();
+    const isOffered = await code.panel.locator('[role^=menuitem]', { hasText: 'Tag' }).isVisible();
+    await press('Escape');
+    return isOffered;
+  };
+  await expect.poll(offersTags).toBe(true);
   await filter(code.panel, 'Tag', 'team: money');
   await expect.poll(named).toEqual(['db']);
   await filter(code.panel, 'Tag', 'All tags');
