@@ -3,6 +3,8 @@ import type { DiagramGraph } from '../../features/diagram/graph/graph.js';
 
 /** Seconds that the language server or an import may work without an answer. */
 export const BUSY_SECONDS = 20;
+/** Seconds until the first answer of the language server. Its script loads in that time, which is long on a slow or busy device. */
+export const START_SECONDS = 120;
 /** Findings that the editor shows for one file. */
 export const MAX_FINDINGS = 1000;
 /** Characters of a hover. */
@@ -28,20 +30,24 @@ function textLength(value: unknown): number {
 }
 
 /**
- * Calls `expired` after `BUSY_SECONDS` without a call of `reset`. It counts timer ticks and reads no clock, so the time in which the
- * browser suspends the page does not count.
+ * Calls `expired` after `BUSY_SECONDS` without a call of `reset`, or after `first` seconds before its first call. It counts timer ticks and
+ * reads no clock, so the time in which the browser suspends the page does not count.
  */
-export function watchdog(expired: () => void, tick: () => void = () => undefined): { reset(): void; stop(): void } {
-  let seconds = 0;
+export function watchdog(
+  expired: () => void,
+  tick: () => void = () => undefined,
+  first: number = BUSY_SECONDS,
+): { reset(): void; stop(): void } {
+  let left = first;
   const timer = setInterval(() => {
-    if (++seconds <= BUSY_SECONDS) tick();
+    if (left-- > 0) tick();
     else {
       clearInterval(timer);
       expired();
     }
   }, 1000);
   return {
-    reset: () => void (seconds = 0),
+    reset: () => void (left = BUSY_SECONDS),
     stop: () => {
       clearInterval(timer);
     },

@@ -1,7 +1,7 @@
 import type { Transport } from '@codemirror/lsp-client';
 import type { Port } from '../../ui/workbench/index.js';
 import { FOLDER } from './data.js';
-import { BUSY_SECONDS, watchdog } from './limits.js';
+import { BUSY_SECONDS, START_SECONDS, watchdog } from './limits.js';
 
 /** A message of JSON-RPC. The requests of the editor have numbers as ids, and all others have texts. */
 interface Message {
@@ -43,8 +43,10 @@ export class Server implements Port {
       this.stop();
       this.events.stopped(reason);
     };
+    let silence = `The analysis did not start within ${START_SECONDS} seconds, and was stopped.`;
     this.#worker = new Worker(script);
     this.#worker.addEventListener('message', ({ data }: MessageEvent<Message>) => {
+      silence = `The analysis of this design did not answer for ${BUSY_SECONDS} seconds, and was stopped.`;
       this.#receive(data);
     });
     this.#worker.addEventListener('error', ({ message }: Partial<ErrorEvent>) => {
@@ -52,12 +54,13 @@ export class Server implements Port {
     });
     this.#watchdog = watchdog(
       () => {
-        stop(`The analysis of this design did not answer for ${BUSY_SECONDS} seconds, and was stopped.`);
+        stop(silence);
       },
       // A server answers an unknown request with an error, which is enough.
       () => {
         this.postMessage({ jsonrpc: '2.0', id: 'ping', method: '$/ping' });
       },
+      START_SECONDS,
     );
   }
 
