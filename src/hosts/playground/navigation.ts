@@ -32,6 +32,8 @@ const STORE_DELAY = 400;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** Counts the changes of the address. An asynchronous step that a later change has overtaken has no effect. */
 let changes = 0;
+/** The change whose address is being read. Until then, the current entry does not belong to the open design. */
+let unread: number | null = null;
 /** The name of the open design while it is an unchanged example. */
 let openExample: string | null = null;
 /** The id of the open design. It stays the same through all edits. */
@@ -84,7 +86,7 @@ async function write(): Promise<void> {
   clearTimeout(timer);
   keepDesign();
   const open = session.value;
-  if (!open || page.value.section === 'error') return;
+  if (!open || page.value.section === 'error' || unread === changes) return;
   const design = open.design();
   history.replaceState({ id: openId, ...keptOf(design) }, '');
   if (openExample !== null || page.value.section !== 'design') return;
@@ -176,9 +178,11 @@ export async function followAddress(): Promise<void> {
   clearTimeout(timer);
   keepDesign();
   const change = ++changes;
+  unread = change;
   const entry = stored();
   const found = readingPage(location.hash) ?? entry ?? exampleAt(location.hash) ?? (await linkedAt(location.hash));
   if (change !== changes) return;
+  unread = null;
   if (!('design' in found)) {
     const shown: Page = 'section' in found ? found : { section: 'error', error: found.error };
     const behind = entry ?? (session.value ? undefined : exampleNamed(START_EXAMPLE));

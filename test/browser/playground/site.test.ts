@@ -473,6 +473,13 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe(before);
   });
 
+  test('opens a link when the window loses the focus while the link is read', async () => {
+    await page.evaluate(() => window.addEventListener('popstate', () => window.dispatchEvent(new Event('blur')), { once: true }));
+    await visit(await linkOf('app_server pasted'));
+    await page.locator('.cm-line', { hasText: 'app_server pasted' }).waitFor();
+    await expect.poll(linkedText).toBe('app_server pasted');
+  });
+
   test('repairs a failed scenario from its results', async () => {
     const size = page.viewportSize() ?? expect.fail();
     await page.setViewportSize({ width: 1200, height: 760 });
