@@ -1,7 +1,7 @@
 import type { Architecture, Expectation } from '../../model/index.js';
 import type { BudgetPlan, RegionPlan } from '../aws-resources/plan.js';
 
-/** True for an expectation on the total monthly cost. A budget monitors it, not a CloudWatch alarm. */
+/** True for an upper limit on the total monthly cost. AWS Budgets monitors it, not a CloudWatch alarm. */
 export function isBudget({ metric, subjectKind, comparison }: Pick<Expectation, 'metric' | 'subjectKind' | 'comparison'>): boolean {
   return metric === 'cost' && subjectKind === 'architecture' && (comparison === '<' || comparison === '<=');
 }

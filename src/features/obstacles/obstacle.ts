@@ -1,5 +1,6 @@
 // The one owner of the question what keeps a design from running on AWS. It reads the typed causes of the consequences that fail `--strict`.
 import { groupBy } from '../../base/index.js';
+import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import type { NoteCause } from '../../catalogue/plan-parts/note-cause.js';
 import type { Architecture } from '../../model/index.js';
 import type { ConsequenceCause } from '../export/differences/consequence-cause.js';
@@ -74,7 +75,7 @@ export function exportObstaclesOf(design: Architecture, ...exports: readonly Dif
   const all = [...new Map(exports.flatMap(stoppingOf).map((each) => [each.message, each])).values()];
   const rootOf = (consequence: Consequence): Consequence => {
     const { cause } = consequence;
-    const origin = cause && all.find((other) => other.cause && followsFrom(cause, other.cause));
+    const origin = cause && all.find((other) => other.cause && followsFrom(cause, other.cause, design));
     return origin ? rootOf(origin) : consequence;
   };
   const rank = ({ causes: [cause] }: ExportObstacle): number => (cause ? JUDGED.indexOf(cause.type) : -1);
@@ -87,8 +88,11 @@ export function exportObstaclesOf(design: Architecture, ...exports: readonly Dif
 }
 
 /** True when the edit for `origin` also removes `result`. The relation has no cycle. */
-function followsFrom(result: ConsequenceCause, origin: ConsequenceCause): boolean {
-  if (result.type === 'verdict') return origin.type === 'cost' && result.deployed.unit === 'USD/mo' && isBudget(result);
+function followsFrom(result: ConsequenceCause, origin: ConsequenceCause, design: Architecture): boolean {
+  if (result.type === 'verdict') {
+    const expectation = result.scenario === null ? design.expectations[result.index] : undefined;
+    return origin.type === 'cost' && expectation !== undefined && isBudget(expectation);
+  }
   if (result.type === 'protection') return origin.type === 'left out' && result.components.every((id) => id === origin.component);
   if (result.type === 'left out') {
     const { component, notes } = result;
@@ -100,10 +104,6 @@ function followsFrom(result: ConsequenceCause, origin: ConsequenceCause): boolea
   return lacks === undefined
     ? cause !== undefined && ['listener rule', 'route', 'origin', 'event'].includes(result.lack)
     : lacks === result.to;
-}
-
-function isBudget({ scenario, deployed }: Extract<ConsequenceCause, { type: 'verdict' }>): boolean {
-  return scenario === null && deployed.subject === null;
 }
 
 function idOf({ cause, message }: Consequence): string {

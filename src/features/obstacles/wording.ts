@@ -1,6 +1,6 @@
 // The title, the reason and the advice of an obstacle.
-import { isTotalCost } from '../../analysis/probe/index.js';
 import { shortList } from '../../base/index.js';
+import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import type { Lack } from '../../catalogue/aws-plan/tracing/proof.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { formatQuantity, type Architecture } from '../../model/index.js';
@@ -91,7 +91,7 @@ function costWords({ added, budget, undecided }: Extract<ConsequenceCause, { typ
       advice: `State the fact that the row of ${code(undecided)} names.`,
     };
   return {
-    title: `${start} that ${design.expectations.some(isTotalCost) ? 'the budget does not cover' : 'no budget covers'}`,
+    title: `${start} that ${design.expectations.some(isBudget) ? 'the budget does not cover' : 'no budget covers'}`,
     advice: `Write \`expect cost() < $${budget}/mo\`. If its row then says "not known", state the fact that the row names.`,
   };
 }

@@ -1,7 +1,8 @@
 import { solveArchitecture } from '../../analysis/judge/index.js';
 import type { Architecture } from '../../model/index.js';
+import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
-import { isBudget, ratioOf } from './search/conditions.js';
+import { ratioOf } from './search/conditions.js';
 
 /**
  * The flow of the expectation that fails most in the written design, or else of the one nearest to its limit in the proposal. For an

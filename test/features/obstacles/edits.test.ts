@@ -129,6 +129,13 @@ test('a budget that only the deployment exceeds is one obstacle, and a higher on
   expect(edits).toMatchObject([{ needsDecision: true, text: expect.stringMatching(/expect cost\(\) < \$2\d0\/mo$/) }]);
 });
 
+test('a lower limit on the cost accepts no added cost, and the edit adds a budget beside it', async () => {
+  const { all, title, edits } = await first(`${SITE}expect cost() > $1/mo`);
+  expect(all.map(({ id }) => id)).toEqual(['cost']);
+  expect(title).toMatch(/that no budget covers$/);
+  expect(edits).toMatchObject([{ text: expect.stringMatching(/expect cost\(\) > \$1\/mo\s+expect cost\(\) < \$2\d0\/mo/) }]);
+});
+
 test('a budget without a verdict is not called too low, also just above the known bill', async () => {
   const text = `${SITE}external_service bank\nflow pay { u -> lb -> api -> bank { timeout: 5s } }\n`;
   const bill = Number(/ is at least \$(\d+)\/mo/.exec((await first(text)).reason)![1]);

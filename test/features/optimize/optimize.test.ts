@@ -328,6 +328,13 @@ describe('obstacles', () => {
     ]);
   });
 
+  test('a lower limit on the cost is no budget, and the cheaper design still meets it', async () => {
+    const limit = Math.floor(value(await solved(service('replicas: 8')), 'whole.cost'));
+    const { answer, text } = await optimized(service('replicas: 12', `expect cost() > $${limit}/mo`));
+    expect(obstaclesOf(answer)).toBe('');
+    expect(text).toContain('replicas: 8');
+  });
+
   test('headroom is not bought beyond a budget that holds', async () => {
     const limit = Math.ceil(value(await solved(service('replicas: 3')), 'whole.cost'));
     const { answer } = await optimized(service('replicas: 3', `expect cost() <= $${limit}/mo`));

@@ -3,6 +3,7 @@ import { isTotalCost } from '../../../analysis/probe/index.js';
 import { wantsSimulation, expectationValueText, judge, rejudge } from '../../../analysis/judge/index.js';
 import { isDeepEqual, listed, shortList, sumBy } from '../../../base/index.js';
 import type { Harm } from '../../../catalogue/plan-parts/note.js';
+import { isBudget } from '../../../catalogue/aws-plan/budget.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
@@ -313,19 +314,21 @@ function addedCost(pair: Pair, verdicts: readonly ExpectationResult[]): Conseque
   const dearer = design.components.flatMap(({ id }) => (known(after, id) - known(before, id) >= 1 ? `\`${id}\`` : []));
   const [was, is] = [known(before) - unbuiltCost(pair), known(after) + added.usd - unbuiltCost(pair)];
   if (is <= was) return [];
-  const isOpen = is - was > Math.max(SMALL.usd, SMALL.share * was) && !verdicts.some((each) => isTotalCost(each) && each.passed === true);
+  const written = [design, ...design.scenarios].flatMap(({ expectations }) => expectations.filter(isBudget));
+  const budgets = verdicts.filter(({ text }) => written.some((each) => each.text === text));
+  const isOpen = is - was > Math.max(SMALL.usd, SMALL.share * was) && !budgets.some(({ passed }) => passed === true);
   const bound = after.whole.cost?.value === null || lacksPrice !== null ? 'at least ' : '';
   const message = `The export adds ${dollars(is - was)} for ${listed([...added.items, ...(dearer.length > 0 ? [`other resources of ${shortList(dearer)}`] : [])])}. The bill${plan.system === undefined ? '' : ' of the whole design'}${unbuilt.length > 0 ? ` without ${shortList(unbuilt)}` : ''} is ${bound}${dollars(is)} instead of ${dollars(was)}${lacksPrice === null ? '' : `; ${lacksPrice}`}.${unbuilt.length > 0 ? ` With ${unbuilt.length > 1 ? 'them' : 'it'}, the design costs ${dollars(known(before))}.` : ''}`;
   // The budget must also hold as designed, where the bill has the components that the export leaves out.
   const budget = budgetAbove(Math.max(is, known(before)));
-  const undecided = verdicts.find((each) => isTotalCost(each) && each.passed === null)?.text;
+  const undecided = budgets.find(({ passed }) => passed === null)?.text;
   return [
     {
       about: 'cost',
       harm: 'cost',
       cause: { type: 'cost', added: is - was, budget, ...(undecided !== undefined && { undecided }) },
       message:
-        isOpen && !verdicts.some(isTotalCost)
+        isOpen && budgets.length === 0
           ? `${message} To accept that, state a budget in the design: \`expect cost() < $${budget}/mo\`.`
           : message,
       isBlocking: isOpen,

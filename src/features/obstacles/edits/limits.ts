@@ -2,6 +2,7 @@
 import { assumptionsOf, isAssumedPrice } from '../../../analysis/measure/index.js';
 import { isTotalCost } from '../../../analysis/probe/index.js';
 import { listed } from '../../../base/index.js';
+import { isBudget } from '../../../catalogue/aws-plan/budget.js';
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { DIMENSION_OF } from '../../../catalogue/contracts/metrics/units.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
@@ -49,7 +50,7 @@ function twoDigits(value: number, round: (value: number) => number): number {
 
 /** A budget above the deployed bill. It has no verdict while a price is missing or assumed, so the edit states those too. */
 export function budgetEdits(budget: number, site: ObstacleSite): ObstacleCandidate[] {
-  const written = site.architecture.expectations.find(isTotalCost);
+  const written = site.architecture.expectations.find(isBudget);
   const text = `expect cost() < $${budget}/mo`;
   const limit = !written
     ? [{ title: `Add \`${text}\``, changes: [{ change: 'add', after: null, text }] } satisfies ObstacleCandidate]
@@ -112,7 +113,7 @@ export function verdictEdits(cause: Extract<ConsequenceCause, { type: 'verdict' 
   const expectation = expectationOfCause(cause, architecture);
   if (!expectation || expectation.isImplied) return [];
   const { passed, value } = cause.deployed;
-  if (isTotalCost(expectation) && passed === null) {
+  if (isBudget(expectation) && passed === null) {
     const isEnough = value === null || value < expectation.limit;
     return budgetEdits(isEnough ? expectation.limit : twoDigits(1.1 * value, Math.ceil), site);
   }

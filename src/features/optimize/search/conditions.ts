@@ -1,6 +1,7 @@
 import { expectationSentence } from '../../../analysis/judge/index.js';
 import { isDeepEqual } from '../../../base/index.js';
 import type { Architecture, Expectation, Finding } from '../../../model/index.js';
+import { isBudget } from '../../../catalogue/aws-plan/budget.js';
 import type { ExpectationResult, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { infiniteText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { expectedMetricOf } from '../../../catalogue/contracts/scenarios/expectations.js';
@@ -61,11 +62,6 @@ export function valueText(
   return unbounded ? infiniteText(metric) : value === null ? 'unknown' : metricText(value, unit, accuracy);
 }
 
-/** A budget is no reason for more machines. The search lowers the cost in any case. */
-export function isBudget({ metric, subjectKind }: Expectation): boolean {
-  return metric === 'cost' && subjectKind === 'architecture';
-}
-
 /** Ratio to its limit up to which a value without a verdict is worth a simulation. */
 const LIKELY = 0.8;
 
@@ -76,7 +72,7 @@ export function isLikely(expectation: Expectation, { passed, value, dependsOnFit
 export function expectationConditions(expectations: readonly Expectation[], results: RunResults, load: Load): Condition[] {
   return expectations.flatMap((expectation, index): Condition[] => {
     const result = results.expectations[index];
-    // More load costs more money.
+    // The search lowers the cost in any case, so a budget is no condition. More load costs more money.
     if (!result || isBudget(expectation) || (load.type === 'headroom' && result.unit === 'USD/mo')) return [];
     // The solver has a completion time only when it grows without end, so the loss of that value is no harm.
     if (isCompletionMetric(expectation.metric) && result.needsSimulation) return [];
