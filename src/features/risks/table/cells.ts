@@ -162,7 +162,7 @@ function overloadedCell(flow: Flow, cell: FaultCell | null, { component, failing
   const own = harmfulCell(flow, impact, { seconds: null }, limit, seen);
   const { scenario } = cell && isHarmfulCell(cell) && cell.seconds === null ? cell : own;
   const { share = 0 } = own;
-  return { ...own, share: Math.max(share, failingShare), ...(share * WHOLLY > failingShare && { isOverloaded: true }), scenario };
+  return { ...own, share: Math.max(share, failingShare), ...(share * WHOLLY >= failingShare && { isOverloaded: true }), scenario };
 }
 
 /** A run of a schedule starts with the faults. `isStopped` is true when a run after the reaction to a loss fails too. */

@@ -78,7 +78,7 @@ export interface HarmfulCell {
   readonly isAtMost?: true;
   /** For `down`: the share of the requests that fail or get no answer. For a lasting outage, that at the end of the run. */
   readonly share?: number;
-  /** Set when an overload fails more than its excess. That share varies with time. */
+  /** Set when an overload fails more than its excess, or has failed no request by the end of the run. That share varies with time. */
   readonly isOverloaded?: true;
   /** For `slow` and `late`: the longest delay. */
   readonly delay?: number;

@@ -56,6 +56,20 @@ test('a link has no machines, and a failover starts a storm', async () => {
   expect((await design(`${USERS} ${LINKED}\n${replay!.text}`)).scenarios).toHaveLength(1);
 });
 
+test('an overload that has failed no request by the end of its trial is not called 0% fail', async () => {
+  const text = `region eu "eu-west-1"  users fans { rate: 100/s }  load_balancer lb { in: eu  engine: alb }
+    app_server api { in: eu  replicas: 2  cores: 2  time: 20ms  connection_pool: 10  threads: 20 }
+    cache c { in: eu  hit_ratio: 90%  replicas: 1 }  sql_database db { in: eu  time: 25ms  replicas: 1  cores: 2 }
+    flow browse { fans -> lb -> api -> db: read }  flow pay { fans -> lb -> api -> db: write }  flow home { fans -> lb -> api -> c }`;
+  const { table, risks } = await scorecard(solve(await design(text)), { extent: 'summary' });
+  const { cells } = table!.rows.find(({ id }) => id === 'zone/eu/1')!;
+  expect(cells[0]).toMatchObject({ flow: 'browse', share: 0, isOverloaded: true });
+  expect(risks.find(({ id }) => id === 'zone/eu/1')).toMatchObject({
+    statement: 'An outage of zone 1 of `eu` stops `home`, and overloads `browse` and `pay`',
+    basis: expect.stringMatching(/^`browse` is overloaded, and it does not recover\./),
+  });
+});
+
 test('a load limit of 1.25 is a risk of an outage, and one of 2 has no row', async () => {
   const rowWith = async (time: string) => (await measured(`app_server a { time: ${time} }  flow f { u -> a }`)).get('aspect/scalability');
   expect(await rowWith('80ms')).toMatchObject({ section: 'faultless', title: 'Little headroom at `a`', basis: null });

@@ -34,6 +34,7 @@ export function cellSentence(cell: FaultCell): string {
     seconds === null
       ? 'does not recover'
       : `recovers ${cell.isAtLeast ? 'after more than' : cell.isAtMost ? 'within' : 'in'} ${durationText(seconds)}`;
+  if (outcome === 'down' && share === 0) return `${flow} is overloaded, and it ${end}`;
   if (outcome === 'down') return `${shareText(share)} of the requests of ${flow} fail or get no answer, and it ${end}`;
   const late = delay === undefined ? 'late' : `up to ${durationText(delay)} late`;
   return `The ${outcome === 'slow' ? 'answers' : 'messages'} of ${flow} are ${late}, and it ${end}`;
@@ -42,10 +43,10 @@ export function cellSentence(cell: FaultCell): string {
 /** `` stops `a` and `b`, and delays `c` ``. It is empty without cells. */
 export function effectText(cells: readonly HarmfulCell[]): string {
   const verbOf = (cell: HarmfulCell): string => {
-    if (cell.outcome === 'down') return isTotal(cell) ? 'stops' : 'fails part of';
+    if (cell.outcome === 'down') return isTotal(cell) ? 'stops' : cell.share === 0 ? 'overloads' : 'fails part of';
     return cell.outcome === 'slow' ? 'slows' : 'delays';
   };
-  const parts = ['stops', 'fails part of', 'slows', 'delays'].flatMap((verb) => {
+  const parts = ['stops', 'fails part of', 'overloads', 'slows', 'delays'].flatMap((verb) => {
     const flows = [...new Set(cells.filter((cell) => verbOf(cell) === verb).map(({ flow }) => flow))];
     return flows.length > 0 ? `${verb} ${codeNames(flows)}` : [];
   });
