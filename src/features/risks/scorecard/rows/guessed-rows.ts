@@ -16,6 +16,7 @@ import { isKind, property, type Architecture, type Component } from '../../../..
 import { isHarmfulCell, type FaultRow } from '../../table/fault-table.js';
 import { hasAssumedRedundancy } from '../assumed.js';
 import type { Scorecard } from '../card.js';
+import { assumedLoadMark, assumedOverloadQuestion } from './assumed-rows.js';
 import { codeNames, effectText, faultName, isTotal } from './cell-words.js';
 import { placeOf, riskRow, type RankedRisk } from './ranked-risk.js';
 
@@ -45,18 +46,23 @@ export function guessFields(trial: FaultRow, card: Assumptions, context: RuleCon
   const { type, subject, fault, id } = trial;
   const loss = LOSS_SCOPES.find((each) => each === type);
   const component = context.component(subject);
+  const hasSpread = trial.cells.some((cell) => isHarmfulCell(cell) && cell.spreads);
   if (!loss || !component) {
     const weakness = card.weaknesses?.find(({ trials }) => trials.includes(id));
     const full = type === 'surge' ? trial.fills?.component : weakness?.component;
     const guess = type === 'hang' || full === undefined ? null : loadGuessOf(full, weakness?.cause?.removal, context);
-    return guess === null ? {} : { guess };
+    if (guess !== null) return { guess };
+    return type === 'flush' || type === 'surge' || hasSpread ? assumedLoadMark(full ?? subject, context.architecture) : {};
   }
   const placed = context.architecture.components.filter((each) => isKind(each, 'placed'));
   const lost = loss === 'zone' ? placed.filter((each) => regionOf(context.architecture, each)?.id === subject) : [component];
   const weak = lost.filter((each) => lossDiagnosisOf(context, each, loss) !== null);
-  const questions = weak.map((each) =>
-    isAssumedSingle(card, each) ? balancerQuestion(each, trial, card) : overloadQuestion(each, loss, trial, context),
-  );
+  const overloaded = weak.filter((each) => lossDiagnosisOf(context, each, loss)?.cause === 'overload');
+  const questions = weak.map((each) => {
+    if (isAssumedSingle(card, each)) return balancerQuestion(each, trial, card);
+    if (!overloaded.includes(each)) return null;
+    return overloadQuestion(each, loss, trial, context) ?? assumedOverloadQuestion(each.id, trial, context.architecture);
+  });
   const [first] = questions;
   if (first && !questions.includes(null)) return first;
   const blind = lost.flatMap((each) => context.callers(each.id)).find((each) => assumes(card, each, 'health_check'));
@@ -66,7 +72,10 @@ export function guessFields(trial: FaultRow, card: Assumptions, context: RuleCon
   if (blind && lasts && isPartial) return { guess: `The design gives \`${blind.id}\` no health check` };
   if (loss === 'machine' && assumesMachines(card, component)) return { guess: 'The design does not state the number of machines' };
   const isOpen = hasAssumedRedundancy({ component: subject, fault }, context.architecture);
-  return isOpen ? { guess: 'The design assumes the machines, or leaves out their health checks' } : {};
+  if (isOpen) return { guess: 'The design assumes the machines, or leaves out their health checks' };
+  // An outage that lasts although enough machines remain comes from the load, as in a retry storm.
+  const needsLoad = overloaded.length > 0 || hasSpread || (lasts && weak.length === 0);
+  return needsLoad ? assumedLoadMark(overloaded[0]?.id ?? subject, context.architecture) : {};
 }
 
 function balancerQuestion(balancer: Component, trial: FaultRow, card: Assumptions): GuessFields {
@@ -117,7 +126,8 @@ export function withJointQuestions(rows: readonly RankedRisk[]): RankedRisk[] {
   return rows.map((row) => {
     if (!row.question) return row;
     const [first = '', second] = (byQuestion.get(row.question.text) ?? []).map(({ statement = '' }) => statement);
-    const also = second?.startsWith('If not, ') && first.startsWith('If not, ') ? `; ${second.slice('If not, '.length)}` : '';
+    const start = ['If not, ', 'If so, '].find((each) => first.startsWith(each));
+    const also = start && second?.startsWith(start) ? `; ${second.slice(start.length)}` : '';
     return { ...row, statement: `${row.question.text} ${first}${also}` };
   });
 }

@@ -8,6 +8,7 @@ import { contextOf } from '../../../checks/context.js';
 import type { Anomaly } from '../../../report/anomalies.js';
 import type { Weakness } from '../../weaknesses/weakness.js';
 import type { FaultLosses, FirstStep, Scorecard } from '../card.js';
+import { assumedPassRows, withAssumedFailures } from './assumed-rows.js';
 import { budgetRows } from './budget-rows.js';
 import { copyRows } from './copy-rows.js';
 import { anomalyRows, lostWorkRows, lostWriteRows } from './data-rows.js';
@@ -67,7 +68,7 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
   const tried = new Set(card.table?.rows.map(({ fault }) => fault));
   const losses = groupBy(faults, ({ fault }) => tried.has(fault));
   const lostWrites = lostWriteRows(losses.get(true) ?? [], card, design);
-  const listed = [
+  const own = [
     ...copyRows(findings, context),
     ...failing,
     ...lateRows(sources.scheduled, design),
@@ -89,6 +90,8 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
     ...openVerdictRows(card),
     ...redundancyQuestions(card, design),
   ];
+  const asking = withAssumedFailures(own, design);
+  const listed = [...asking, ...assumedPassRows(card.table, asking, design)];
   const added = [
     ...lostWriteRows([...(losses.get(false) ?? []), ...cuts], card, design),
     ...anomalyRows(card.anomalies, faults, design),
@@ -105,8 +108,10 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
   const brief = new Set(card.table?.rows.flatMap((trial) => (isExpected(trial, explained.has(trial.id)) ? trial.id : [])));
   const isRepeated = (row: RankedRisk): boolean =>
     !!row.question && !!row.statement && rows.find((each) => each.statement === row.statement) !== row;
-  const own = groupBy(rows, (row) => brief.has(row.id) || isRepeated(row));
-  const ordered = [own.get(false) ?? [], own.get(true) ?? [], added].flatMap((some) => bySection(some.filter((row) => !isAdvice(row))));
+  const byBrevity = groupBy(rows, (row) => brief.has(row.id) || isRepeated(row));
+  const ordered = [byBrevity.get(false) ?? [], byBrevity.get(true) ?? [], added].flatMap((some) =>
+    bySection(some.filter((row) => !isAdvice(row))),
+  );
   const risks = merged([...ordered, ...[...listed, ...added].filter(isAdvice)]);
   return { risks, firstSteps: firstStepsOf(risks) };
 }

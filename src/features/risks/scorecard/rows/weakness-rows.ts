@@ -7,6 +7,7 @@ import type { HarmType } from '../../causes/confirmed-cause.js';
 import type { Weakness } from '../../weaknesses/weakness.js';
 import { confirmedCauseText } from '../../causes/sentences.js';
 import { MECHANISM_LABELS } from '../../weaknesses/wording.js';
+import { assumedLoadMark } from './assumed-rows.js';
 import { durationText } from './cell-words.js';
 import { isDisposable, isFewCases } from './data-rows.js';
 import { loadGuessOf } from './guessed-rows.js';
@@ -21,6 +22,8 @@ const CLASSES: Readonly<Partial<Record<HarmType, Pick<RankedRisk, 'class' | 'har
 };
 /** In production, somebody must end these harms. */
 const NEEDS_OPERATOR: ReadonlySet<HarmType> = new Set(['lasts', 'poison-message', 'full-disk', 'bad-release']);
+/** These harms need a certain load, such as one that fills a pool. */
+const NEEDS_LOAD: ReadonlySet<HarmType> = new Set(['spreads', 'takes-over', 'lasts', 'outlasts', 'release', 'rebalances']);
 const LASTING = 'lasting outage';
 
 /** `asked` has the ids of the trials that are questions, which then stand for their weaknesses. */
@@ -32,11 +35,19 @@ export function weaknessRows(weaknesses: readonly Weakness[], asked: ReadonlySet
     .sort((a, b) => Number(b.harm === LASTING) - Number(a.harm === LASTING));
   const shared = groupBy(rows, (row) => (row.section === 'spreads' ? row.component : row));
   return [...shared.values()].flatMap(([first, ...others]) => {
-    if (!first || others.length === 0) return first ?? [];
+    if (!first) return [];
     const all = [first, ...others];
     const joined = (field: 'covers' | 'flows' | 'trials'): string[] => [...new Set(all.flatMap((row) => row[field] ?? []))];
-    const statement = all.map((row) => row.statement).join(' ');
-    return { ...first, statement, covers: joined('covers'), flows: joined('flows'), trials: joined('trials') };
+    const guess = all.find((row) => row.guess !== undefined)?.guess;
+    const statement = [...all.map((row) => row.statement), ...(guess === undefined ? [] : [`${guess}.`])].join(' ');
+    return {
+      ...first,
+      ...(guess !== undefined && { guess }),
+      statement,
+      covers: joined('covers'),
+      flows: joined('flows'),
+      trials: joined('trials'),
+    };
   });
 }
 
@@ -74,6 +85,7 @@ function rowOf(weakness: Weakness, isAsked: boolean, context: RuleContext): Rank
     ...(CLASSES[harm] ?? (trigger.faults.length === 0 ? { class: 'failing' } : { section: 'spreads' })),
     ...((isDetail || (anomaly && isFewCases(anomaly))) && { section: 'advice' }),
     trials,
+    ...(guess === null && NEEDS_LOAD.has(harm) && assumedLoadMark(component, context.architecture)),
     statement: guess === null ? statementWithCause(weakness) : `${statementWithCause(weakness)} ${guess}.`,
     cause: `${text} ${why}`.trim(),
     component,

@@ -43,7 +43,12 @@ function startOf(text: string, length: number): string {
 function numbered(lines: readonly ViewLine[]): Block {
   const lengthOf = ({ question, section: id, scenarios }: RankedRisk): number =>
     question || id === 'spreads' ? LENGTHS.long : scenarios.length > 0 ? LENGTHS.scenario : LENGTHS.usual;
-  return { type: 'numbered', items: lines.map(({ number, text, row }) => ({ number, lines: [coded(startOf(text, lengthOf(row)))] })) };
+  // A shortened spread keeps its last sentence when that names a guess.
+  const textOf = ({ text, row }: ViewLine): string => {
+    const mark = row.section === 'spreads' && row.guess !== undefined ? ` ${row.guess}.` : '';
+    return `${startOf(text.replace(mark, ''), lengthOf(row) - mark.length)}${mark}`;
+  };
+  return { type: 'numbered', items: lines.map((line) => ({ number: line.number, lines: [coded(textOf(line))] })) };
 }
 
 function rowsText(some: readonly Pick<NumberedRisk, 'number'>[]): string {
@@ -134,7 +139,7 @@ function partOf({ id, title: heading, table, lines, notes: own }: ViewSection): 
 function closingOf(card: Scorecard, { headline, sections }: ReportView): Block[] {
   const { expectations, table } = card;
   const verdicts = expectations.length > 0 ? `${expectationCountText(expectations)}. ` : '';
-  const trials = table ? `all ${counted(table.rows.length, 'trial')}, ` : '';
+  const trials = table ? `${table.rows.length > 1 ? 'all ' : ''}${counted(table.rows.length, 'trial')}, ` : '';
   return [
     // The line of the assumptions needs the whole width.
     ...(sections.find(({ id }) => id === 'questions')?.notes ?? []).map((text) => paragraph(text)),

@@ -15,6 +15,15 @@ export function yearsOf({ errorBudget, risks }: Scorecard): FlowBudget[] {
   return errorBudget.filter((each) => hasYearlyObjective(each) && !asked.has(riskId({ type: 'steady', subject: each.flow })));
 }
 
+/** True when the verdict of the objective is open because of a value or a limit that is marked `assumed`. */
+function isAssumed({ objective }: FlowBudget, { expectations }: Scorecard): boolean {
+  return expectations.some(({ text, caveats }) => text === objective?.text && caveats?.includes('assumption'));
+}
+
+export function isCertainlyMissed(budget: FlowBudget, card: Scorecard): boolean {
+  return isMissed(budget) && !isAssumed(budget, card);
+}
+
 export function yearTexts(card: Scorecard): string[] {
   return yearsOf(card).flatMap((budget) => {
     const { flow, objective, risks, secondsPerYear } = budget;
@@ -27,9 +36,10 @@ export function yearTexts(card: Scorecard): string[] {
       return own.length > 0 ? `${timesText(own, 0)} to ${timesText(own, 1)} ${noun}` : [];
     });
     const allowed = `${objectiveText(objective)} allows ${minutesText(objective.allowedSeconds)}`;
-    const verdict = isOverspent(budget) ? `${isMissed(budget) ? 'misses' : 'may miss'} its objective, and ` : '';
+    const verdict = isOverspent(budget) ? `${isCertainlyMissed(budget, card) ? 'misses' : 'may miss'} its objective, and ` : '';
     return [
       `\`${flow}\` ${verdict}is down ${yearlyRangeText(budget)}; ${allowed}.`,
+      isAssumed(budget, card) ? ' That rests on assumptions.' : '',
       risks[0] && isOverspent(budget) ? ` The largest risk is ${riskName(risks[0], `\`${risks[0].subject}\``)}.` : '',
       rates.length > 0 ? ` Assumed a year: ${listed(rates)}.` : '',
       card.risks.some((row) => row.section === 'faultless' && isFullStorage(row)) ? ' Full storage is not counted.' : '',
