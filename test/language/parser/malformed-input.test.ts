@@ -1,7 +1,7 @@
 import { URI } from 'langium';
 import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { format } from '../../../language/index.js';
 import { MAX_DEPTH, MAX_LENGTH } from '../../../language/parser/limits.js';
 import { MAX_FINDINGS } from '../../../language/validation/report.js';
@@ -40,15 +40,16 @@ describe('a file that is not an architecture', () => {
     const bytes = Buffer.from(Array.from({ length: 100_000 }, (_, index) => ((index * 7919 + (index >> 3) * 31) % 255) + 1));
     await loadsSafely(bytes.toString('latin1'));
   });
-  test('a file of 50 MB is rejected at once, with one finding', async () => {
+  test('a file of 50 MB is rejected before the lexer reads it, with one finding', async () => {
     const text = 'cache c { ttl: 5m }\n'.repeat(2_621_440);
-    const before = process.cpuUsage();
+    const tokenize = vi.spyOn(services.parser.Lexer, 'tokenize');
+    onTestFinished(() => tokenize.mockRestore());
     const { findings, architecture } = await read(text);
-    const { user, system } = process.cpuUsage(before);
     expect(architecture).toBeNull();
     expect(findings.map(({ code }) => code)).toEqual(['too-large']);
     expect(findings[0]?.message).toBe('The file has 50.0 MiB; the limit is 5 MiB. Split the file and import the parts');
-    expect((user + system) / 1000).toBeLessThan(2000);
+    expect(tokenize.mock.calls.map(([input]) => input.length)).toContain(0);
+    expect(tokenize.mock.calls.filter(([input]) => input.startsWith('cache c'))).toHaveLength(0);
     expect(text.length).toBeGreaterThan(MAX_LENGTH);
   });
   test('a file that was rejected is loaded when it is small again', async () => {
