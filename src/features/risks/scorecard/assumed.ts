@@ -2,12 +2,18 @@
 import { countName, isKind, type Architecture, type Component } from '../../../model/index.js';
 import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import { assumptionsOf, assumptionsText } from '../../../analysis/measure/index.js';
+import { LOSS_SCOPES, lossDiagnosisOf } from '../../../analysis/probe/index.js';
+import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
+import { assumptionsBehind, assumptionsOf, assumptionsText } from '../../../analysis/measure/index.js';
+import { contextOf } from '../../checks/context.js';
 import { verdictOf } from '../../report/verdict.js';
 import type { Aspect, FaultTrial, ScoreLine } from './card.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { machineCountOf } from '../../../catalogue/contracts/deployment/scaling.js';
 import { rejudgeTrial } from '../../../analysis/judge/index.js';
+import { scopeOf } from './faults.js';
+import { structuralAssumptionsOf } from './structural-assumptions.js';
+import { failuresIn, survives } from './wording.js';
 
 /** The aspects whose poor grades follow from the structure, whatever the load is. */
 const STRUCTURAL: ReadonlySet<Aspect> = new Set(['consistency', 'fault tolerance', 'security']);
@@ -24,10 +30,33 @@ export function unlessAssumed(line: ScoreLine, architecture: Architecture): Scor
   };
 }
 
-export function withoutAssumedVerdicts(trial: FaultTrial, architecture: Architecture): FaultTrial {
+export function withoutAssumedVerdicts(trial: FaultTrial, architecture: Architecture, solved: RunResults): FaultTrial {
   if (assumptionsOf(architecture).length === 0) return trial;
-  const effect = hasAssumedRedundancy(trial, architecture) ? 'opens' : 'opens-pass';
+  const effect = hasAssumedRedundancy(trial, architecture) || failsOnAssumptions(trial, architecture, solved) ? 'opens' : 'opens-pass';
   return { ...trial, objectives: trial.objectives.map((each) => rejudgeTrial(each, { effect })) };
+}
+
+/** True when each reason for the outage after the loss of a machine or a zone rests on an assumption. */
+function failsOnAssumptions(trial: FaultTrial, architecture: Architecture, results: RunResults): boolean {
+  const loss = LOSS_SCOPES.find((each) => each === scopeOf(architecture, trial));
+  if (!loss || survives(trial) !== false) return false;
+  const solved = contextOf(architecture, results);
+  const { stopped } = failuresIn(trial);
+  const reasons = lostComponentsOf(trial.component, loss, architecture).flatMap((component) => {
+    const diagnosis = lossDiagnosisOf(solved, component, loss);
+    // A zone has many components, and only those with a diagnosis are reasons.
+    if (!diagnosis && loss === 'zone') return [];
+    const isOverload = diagnosis?.cause === 'overload';
+    return [isOverload ? assumptionsBehind(architecture, component.id) : structuralAssumptionsOf([component], stopped, architecture)];
+  });
+  return reasons.length > 0 && reasons.every(({ length }) => length > 0);
+}
+
+/** The components that can lose a machine in a fault. For a zone, `subject` is its region. */
+export function lostComponentsOf(subject: string, loss: (typeof LOSS_SCOPES)[number], architecture: Architecture): Component[] {
+  return architecture.components.filter((each) =>
+    loss === 'zone' ? isKind(each, 'placed') && regionOf(architecture, each)?.id === subject : each.id === subject,
+  );
 }
 
 /** True when the design does not state the machines that remain after a fault, or whether a balancer notices the lost ones. */

@@ -10,7 +10,7 @@ import {
 import { Budget } from '../../../base/budget.js';
 import { skippedSentences } from '../../../base/skipped-candidates.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
-import { assumedStructureField, runGapOf, notesWithoutMissingMetrics } from '../../../analysis/measure/index.js';
+import { assumedStructureField, assumptionsOf, runGapOf, notesWithoutMissingMetrics } from '../../../analysis/measure/index.js';
 import { compiledOf } from '../../../analysis/compile/index.js';
 import { solveAtPeak } from '../../../analysis/judge/index.js';
 import { isDailyShape, dailyPeak, loadShapesOf } from '../../../queueing/network/index.js';
@@ -172,7 +172,7 @@ function cardOf(
   const anomalies = worstAnomalies([run, ...listed.map((each) => each.run)].flatMap(anomaliesOf));
   const details = {
     scenarios: measured.scenarios,
-    faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture)),
+    faults: failed.map((fault) => withoutAssumedVerdicts(rowOf(fault, architecture), architecture, written)),
     stores: storesOf(architecture, run, [...failed, ...cuts]),
     anomalies: worstAnomalies([run, ...trials.map((each) => each.run), ...partitioned].flatMap(anomaliesOf)),
     partitions: partitionOutcomes(architecture, run, partitioned),
@@ -213,7 +213,7 @@ function cardOf(
     ...documentationOf(architecture),
   };
   const rated = { ...card, lines: card.lines.map((each) => withScenarios(each, card, architecture)), ...(table && { table }) };
-  const searched = found ? withWeaknesses(rated, found) : rated;
+  const searched = found ? withWeaknesses(rated, found, assumptionsOf(architecture).length > 0) : rated;
   const rows = riskRows(searched, {
     architecture,
     solved: written,

@@ -22,10 +22,11 @@ function withCountsOf(card: Pick<Scorecard, 'anomalies'>, weakness: Weakness): W
   return { ...weakness, anomaly: { ...own, count, chances, rate }, text: text.replace(anomalyText(own), () => anomalyText(same)) };
 }
 
-/** Adds the weaknesses of the trials. An aspect with a weakness is not good. */
+/** Adds the weaknesses of the trials. An aspect with a weakness is not good. One that `isAssumed` leaves unrated stays so. */
 export function withWeaknesses<Card extends Pick<Scorecard, 'anomalies' | 'lines' | 'scenarios'>>(
   card: Card,
   found: WeaknessReport,
+  isAssumed = false,
 ): Card & WeaknessReport {
   const report = { ...found, weaknesses: found.weaknesses.map((each) => withCountsOf(card, each)) };
   const all = report.weaknesses;
@@ -33,7 +34,7 @@ export function withWeaknesses<Card extends Pick<Scorecard, 'anomalies' | 'lines
     const { grade, headline, sentence } = line.verdict;
     if (line.aspect === 'availability') return line;
     const worst = all.find(({ mechanism }) => (ASPECTS[mechanism] ?? 'fault tolerance') === line.aspect);
-    const isWithheld = grade === 'unrated' && card.scenarios.some(({ passed }) => passed !== true);
+    const isWithheld = grade === 'unrated' && !isAssumed && card.scenarios.some(({ passed }) => passed !== true);
     // A counted case answers the question that the scorecard has left open.
     if (grade === 'unrated' && worst?.anomaly) return { ...line, verdict: verdictOf('warning', 'wrong data', worst.text) };
     if (!worst || (grade !== 'good' && !isWithheld)) return line;

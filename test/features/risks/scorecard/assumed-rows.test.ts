@@ -1,11 +1,15 @@
 // A harm or a pass that rests on a value marked `assumed` is no fact.
 import { describe, expect, test } from 'vitest';
 import { solve } from '../../../../src/api/solve.js';
+import { withoutAssumedVerdicts } from '../../../../src/features/risks/scorecard/assumed.js';
+import { survives } from '../../../../src/features/risks/scorecard/wording.js';
+import { withWeaknesses } from '../../../../src/features/risks/scorecard/with-weaknesses.js';
+import { verdictOf } from '../../../../src/features/report/verdict.js';
 import type { Scorecard } from '../../../../src/features/risks/scorecard/card.js';
 import { reportView } from '../../../../src/features/risks/scorecard/view/index.js';
 import { sectionLines } from '../../../../src/features/risks/scorecard/view/short-text.js';
 import { design } from '../../../catalogue/kinds/design.js';
-import { weakness } from '../../../support/constructed.js';
+import { faultTrial, weakness } from '../../../support/constructed.js';
 import { budget, rankedCard, risk, tableOf, type CellOutcome } from './ranked-card.js';
 
 const QUESTION = 'Do the assumptions hold (`rate` of u)?';
@@ -62,6 +66,77 @@ test('the harm that needs a load has a mark, and that of a failover or a hang ha
   });
 });
 
+describe('an assumed structure', () => {
+  const USERS = 'users u { rate: 10/s }';
+  const CACHED = 'app_server api { replicas: 2 }  cache c { hit_ratio: % 95% }  sql_database db { replication_factor: 2 }';
+  /** The design, with `%` before the value, then the trial, its cell and the assumption. */
+  const CASES: [string, string, CellOutcome, string][] = [
+    ['region r "us-east-1"  app_server api { in: r  replicas: % 1 }  flow f { u -> api }', 'zone/r/1', null, '`replicas` of api'],
+    [
+      'app_server api { replicas: 2 }  app_server old { replicas: 1 }  flow f { u -> api\n % api -> old }',
+      'machine/old',
+      null,
+      'the call api -> old',
+    ],
+    [
+      'sql_database db { replication_factor: 2  failover: % { detect: 5m } }  flow f { u -> db: read }',
+      'machine/db',
+      330,
+      '`failover` of db',
+    ],
+    [`${CACHED}  flow f { u -> api -> c: read on miss -> db: read }`, 'machine/db', { seconds: 60, share: 0.05 }, '`hit_ratio` of c'],
+  ];
+  const rowWith = async (word: string, text: string, id: string, fields: Partial<Scorecard>) =>
+    rowOf(rankedCard(await design(`${USERS}  ${text.replace(' % ', ` ${word} `)}`), fields), id)!;
+
+  test.each(CASES)('marks its trial: %s', async (text, id, cell, name) => {
+    const fields = { table: tableOf(['f'], { [id]: [cell] }) };
+    expect((await rowWith('assumed', text, id, fields)).guess).toBe(`That rests on assumptions (${name})`);
+    expect((await rowWith('', text, id, fields)).guess).toBeUndefined();
+  });
+
+  const losing = { ...faultTrial('db.primary', true), losses: [{ component: 'db', lostWrites: { value: 38 } as never }] };
+  const provider = { ...risk('provider', 'pay', 5256), frequency: 'stated' } as const;
+  test.each<[string, string, Partial<Scorecard>, string]>([
+    [
+      'sql_database db { replication_factor: 2  acks: % 1 }  flow f { u -> db: write }',
+      'data/lost_writes/db',
+      { faults: [losing] },
+      'data',
+    ],
+    ['external_service pay { availability: % 99% }  flow f { u -> pay }', 'provider/pay', { errorBudget: [budget([provider])] }, 'faults'],
+    [
+      'dataset d { size: 50GB  growth: % 200MB/d }  sql_database db { holds: d  storage: 100GB }  flow f { u -> db: read }',
+      'full-storage/db',
+      {},
+      'faultless',
+    ],
+  ])('makes its harm a question: %s', async (text, id, fields, section) => {
+    expect(await rowWith('assumed', text, id, fields)).toMatchObject({
+      section: 'questions',
+      statement: expect.not.stringContaining('stated'),
+    });
+    expect((await rowWith('', text, id, fields)).section).toBe(section);
+  });
+});
+
+test.each([
+  ['an overload at an assumed rate', service('assumed 150/s'), null],
+  ['an overload at a stated rate', service('150/s'), false],
+  ['the only machine at an assumed rate', service('assumed 10/s').replace('replicas: 2', 'replicas: 1'), false],
+])('the grade of a failed trial agrees with its row: %s', async (_, text, survived) => {
+  const architecture = await design(text);
+  const trial = { ...faultTrial('api.replica(1)', false), component: 'api' };
+  expect(survives(withoutAssumedVerdicts(trial, architecture, solve(architecture).results))).toBe(survived);
+});
+
+test('a weakness gives no grade to an aspect that assumptions leave unrated', () => {
+  const lines = [{ aspect: 'scalability', verdict: verdictOf('unrated', 'not known', ''), figures: [], heldBackBy: [] } as const];
+  const card = { anomalies: [], lines, scenarios: [{ name: 'busy', passed: null, expectations: [], file: '', line: 1 }] };
+  const found = { weaknesses: [weakness({ mechanism: 'peak-overload', harm: 'overload' })] } as never;
+  expect([true, false].map((isAssumed) => withWeaknesses(card, found, isAssumed).lines[0].verdict.grade)).toEqual(['unrated', 'warning']);
+});
+
 test('a shortened spread still names its assumption', async () => {
   const text = `${'The pool of `api` is full for a long time, and all of its flows wait. '.repeat(5)}That is all.`;
   const spread = weakness({ id: 'spread/api/pay', mechanism: 'spread', harm: 'spreads', component: 'api', trials: ['hang/api'], text });
@@ -76,7 +151,7 @@ test('errors without a fault are a question at an assumed rate, and a failure at
   const assumed = await cardOf(service('assumed 400/s'), {}, { errorBudget });
   expect(rowOf(assumed, 'steady/f')).toMatchObject({
     section: 'questions',
-    statement: `${QUESTION} If so, the following happens without a fault. 50% of the requests get no answer.`,
+    statement: `${QUESTION} They lead to this result. 50% of the requests get no answer.`,
   });
   expect(reportView(assumed).headline.grade).toBe('unrated');
   expect(reportView(await cardOf(service('400/s'), {}, { errorBudget })).headline.text).toBe(

@@ -49,6 +49,7 @@ function rowOf({ budget, worst, parts }: FlowRisk, same: readonly FlowRisk[], ar
   const breaksObjective =
     type === 'provider' && worst.frequency === 'stated' && objective !== null && yearlyBadSecondsOf(parts) > objective.allowedSeconds;
   const component = worst.component ?? componentAt(architecture, subject)?.id ?? null;
+  const isAssumed = componentAt(architecture, subject)?.written.some(({ name, assumed }) => assumed && name === 'availability');
   const ownReplay = type === 'steady' ? FAULTLESS_REPLAY : addedReplay(worst.replay);
   return riskRow({
     id: riskId(worst),
@@ -59,7 +60,9 @@ function rowOf({ budget, worst, parts }: FlowRisk, same: readonly FlowRisk[], ar
     ...(isOutageOfRelease && {
       statement: `${riskTitle(worst, 1)} fails the requests of \`${budget.flow}\` for ${durationText(secondsEach)} in all`,
     }),
-    ...(breaksObjective && { statement: `The stated availability of \`${subject}\` alone breaks \`${objective.text}\`` }),
+    ...(breaksObjective && {
+      statement: `The ${isAssumed ? 'assumed' : 'stated'} availability of \`${subject}\` alone breaks \`${objective.text}\``,
+    }),
     title: riskTitle(worst, parts.length),
     harm: isCounted ? `${minutesText(yearlyBadSecondsOf(parts))} a year` : uncountedHarm(worst),
     basis: basisOf(worst, parts),

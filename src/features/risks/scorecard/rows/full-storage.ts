@@ -1,10 +1,12 @@
 // The rows of stores that fill up. No run is long enough to show that, so they come from the rules and the formulas.
+import { assumptionsBehind } from '../../../../analysis/measure/index.js';
 import { storageFillTimeOf } from '../../../../catalogue/contracts/metrics/storage-use.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
 import { isSet } from '../../../../catalogue/contracts/stated-values.js';
 import { componentAt } from '../../../../catalogue/contracts/view.js';
 import { formatQuantity, SECONDS_PER_YEAR, type Architecture, type Component, type Finding } from '../../../../model/index.js';
 import { ruleOfFinding } from '../../../checks/rule-lookup.js';
+import { askedOn } from './assumed-rows.js';
 import { fullStorageId, placeOf, riskRow, type RankedRisk } from './ranked-risk.js';
 
 const DAY = 86_400;
@@ -33,9 +35,9 @@ export function fillingDiskRows({ architecture, results }: RuleContext): RankedR
     const metrics = results?.components[id]?.metrics;
     const { value: left = null, restsOn } = storageFillTimeOf(metrics) ?? {};
     const growth = metrics?.storage_growth?.value;
-    if (left === null || left < DAY || left > SECONDS_PER_YEAR || !growth || restsOn === 'assumptions') return [];
+    if (left === null || left < DAY || left > SECONDS_PER_YEAR || !growth) return [];
     const cause = `its data grows by ${formatQuantity(growth * DAY, 'size', 2)} a day`;
-    return riskRow({
+    const row = riskRow({
       id: fullStorageId(id),
       class: 'outage',
       section: 'faultless',
@@ -47,5 +49,6 @@ export function fillingDiskRows({ architecture, results }: RuleContext): RankedR
       component: id,
       ...placeOf(architecture, id),
     });
+    return restsOn === 'assumptions' ? askedOn(assumptionsBehind(architecture, id), row) : row;
   });
 }

@@ -1,4 +1,5 @@
 // The guesses on which the harm of a trial rests. They come from the assumed structure and the list of resources, without a further run.
+import { assumptionsBehind } from '../../../../analysis/measure/index.js';
 import { hasOneMachine, LOSS_SCOPES, lossDiagnosisOf, questionAboutFact } from '../../../../analysis/probe/index.js';
 import { capitalise, groupBy, listed } from '../../../../base/index.js';
 import { figureOf, times } from '../../../../catalogue/contracts/capacity/calculation.js';
@@ -7,16 +8,16 @@ import { isTimeOrDataSize, turningGuessesOf } from '../../../../catalogue/contra
 import { turningClausesOf } from '../../../../catalogue/contracts/capacity/turning-text.js';
 import { compiledOf } from '../../../../analysis/compile/index.js';
 import { memberPropertyOf } from '../../../../catalogue/contracts/deployment/roles.js';
-import { regionOf } from '../../../../catalogue/contracts/primitives/network-distance.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
 import type { CauseRemoval } from '../../../../catalogue/contracts/scenarios/fault-cause.js';
 import { isSet } from '../../../../catalogue/contracts/stated-values.js';
 import { componentAt } from '../../../../catalogue/contracts/view.js';
 import { isKind, property, type Architecture, type Component } from '../../../../model/index.js';
 import { isHarmfulCell, type FaultRow } from '../../table/fault-table.js';
-import { hasAssumedRedundancy } from '../assumed.js';
+import { hasAssumedRedundancy, lostComponentsOf } from '../assumed.js';
 import type { Scorecard } from '../card.js';
-import { assumedLoadMark, assumedOverloadQuestion } from './assumed-rows.js';
+import { structuralAssumptionsOf } from '../structural-assumptions.js';
+import { assumedMark, assumedOverloadQuestion } from './assumed-rows.js';
 import { codeNames, effectText, faultName, isTotal } from './cell-words.js';
 import { placeOf, riskRow, type RankedRisk } from './ranked-risk.js';
 
@@ -46,16 +47,14 @@ export function guessFields(trial: FaultRow, card: Assumptions, context: RuleCon
   const { type, subject, fault, id } = trial;
   const loss = LOSS_SCOPES.find((each) => each === type);
   const component = context.component(subject);
-  const hasSpread = trial.cells.some((cell) => isHarmfulCell(cell) && cell.spreads);
   if (!loss || !component) {
     const weakness = card.weaknesses?.find(({ trials }) => trials.includes(id));
     const full = type === 'surge' ? trial.fills?.component : weakness?.component;
     const guess = type === 'hang' || full === undefined ? null : loadGuessOf(full, weakness?.cause?.removal, context);
     if (guess !== null) return { guess };
-    return type === 'flush' || type === 'surge' || hasSpread ? assumedLoadMark(full ?? subject, context.architecture) : {};
+    return markOf(trial, component ? [component] : [], type === 'flush' || type === 'surge', context.architecture);
   }
-  const placed = context.architecture.components.filter((each) => isKind(each, 'placed'));
-  const lost = loss === 'zone' ? placed.filter((each) => regionOf(context.architecture, each)?.id === subject) : [component];
+  const lost = lostComponentsOf(subject, loss, context.architecture);
   const weak = lost.filter((each) => lossDiagnosisOf(context, each, loss) !== null);
   const overloaded = weak.filter((each) => lossDiagnosisOf(context, each, loss)?.cause === 'overload');
   const questions = weak.map((each) => {
@@ -71,11 +70,18 @@ export function guessFields(trial: FaultRow, card: Assumptions, context: RuleCon
   const isPartial = trial.cells.some((cell) => isHarmfulCell(cell) && cell.outcome === 'down' && !isTotal(cell));
   if (blind && lasts && isPartial) return { guess: `The design gives \`${blind.id}\` no health check` };
   if (loss === 'machine' && assumesMachines(card, component)) return { guess: 'The design does not state the number of machines' };
-  const isOpen = hasAssumedRedundancy({ component: subject, fault }, context.architecture);
-  if (isOpen) return { guess: 'The design assumes the machines, or leaves out their health checks' };
   // An outage that lasts although enough machines remain comes from the load, as in a retry storm.
-  const needsLoad = overloaded.length > 0 || hasSpread || (lasts && weak.length === 0);
-  return needsLoad ? assumedLoadMark(overloaded[0]?.id ?? subject, context.architecture) : {};
+  const mark = markOf(trial, weak.length > 0 ? weak : lost, overloaded.length > 0 || (lasts && weak.length === 0), context.architecture);
+  const isOpen = mark.guess === undefined && hasAssumedRedundancy({ component: subject, fault }, context.architecture);
+  return isOpen ? { guess: 'The design assumes the machines, or leaves out their health checks' } : mark;
+}
+
+/** Names the marked assumptions of a harm. Only the whole outage of a flow that needs one of the `faulty` components can ignore the load. */
+function markOf({ subject, cells }: FaultRow, faulty: readonly Component[], needsLoad: boolean, design: Architecture): GuessFields {
+  const harmed = cells.filter(isHarmfulCell);
+  if (needsLoad || harmed.some((cell) => cell.spreads === true || !isTotal(cell))) return assumedMark(assumptionsBehind(design, subject));
+  const flows = harmed.map(({ flow }) => flow);
+  return assumedMark(structuralAssumptionsOf(faulty, flows, design));
 }
 
 function balancerQuestion(balancer: Component, trial: FaultRow, card: Assumptions): GuessFields {

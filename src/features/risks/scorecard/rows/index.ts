@@ -8,7 +8,7 @@ import { contextOf } from '../../../checks/context.js';
 import type { Anomaly } from '../../../report/anomalies.js';
 import type { Weakness } from '../../weaknesses/weakness.js';
 import type { FaultLosses, FirstStep, Scorecard } from '../card.js';
-import { assumedPassRows, withAssumedFailures } from './assumed-rows.js';
+import { assumedPassRows, withAssumedHarms } from './assumed-rows.js';
 import { budgetRows } from './budget-rows.js';
 import { copyRows } from './copy-rows.js';
 import { anomalyRows, lostWorkRows, lostWriteRows } from './data-rows.js';
@@ -90,9 +90,9 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
     ...openVerdictRows(card),
     ...redundancyQuestions(card, design),
   ];
-  const asking = withAssumedFailures(own, design);
+  const asking = withAssumedHarms(own, design);
   const listed = [...asking, ...assumedPassRows(card.table, asking, design)];
-  const added = [
+  const further = [
     ...lostWriteRows([...(losses.get(false) ?? []), ...cuts], card, design),
     ...anomalyRows(card.anomalies, faults, design),
     ...weaknessRows(
@@ -101,6 +101,7 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
       context,
     ),
   ];
+  const added = withAssumedHarms(further, design);
   const isAdvice = ({ section }: RankedRisk): boolean => section === 'advice';
   // The short text has no line for most hangs and surges, and one for a question, so the other numbers follow those that it prints.
   const rows = withGuessedLoads(listed, failing);

@@ -1,5 +1,6 @@
 // The rows of the weaknesses. The harm that spreads from a shared component, or that outlasts its fault there, has one row.
 import { sentencesOf } from '../rows/cell-words.js';
+import { assumptionsBehind } from '../../../../analysis/measure/index.js';
 import { groupBy } from '../../../../base/index.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
 import { outageSeconds } from '../../../../catalogue/contracts/scenarios/impact.js';
@@ -7,7 +8,7 @@ import type { HarmType } from '../../causes/confirmed-cause.js';
 import type { Weakness } from '../../weaknesses/weakness.js';
 import { confirmedCauseText } from '../../causes/sentences.js';
 import { MECHANISM_LABELS } from '../../weaknesses/wording.js';
-import { assumedLoadMark } from './assumed-rows.js';
+import { assumedMark } from './assumed-rows.js';
 import { durationText } from './cell-words.js';
 import { isDisposable, isFewCases } from './data-rows.js';
 import { loadGuessOf } from './guessed-rows.js';
@@ -85,7 +86,7 @@ function rowOf(weakness: Weakness, isAsked: boolean, context: RuleContext): Rank
     ...(CLASSES[harm] ?? (trigger.faults.length === 0 ? { class: 'failing' } : { section: 'spreads' })),
     ...((isDetail || (anomaly && isFewCases(anomaly))) && { section: 'advice' }),
     trials,
-    ...(guess === null && NEEDS_LOAD.has(harm) && assumedLoadMark(component, context.architecture)),
+    ...(guess === null && NEEDS_LOAD.has(harm) && assumedMark(assumptionsBehind(context.architecture, component))),
     statement: guess === null ? statementWithCause(weakness) : `${statementWithCause(weakness)} ${guess}.`,
     cause: `${text} ${why}`.trim(),
     component,
