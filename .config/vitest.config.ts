@@ -2,6 +2,7 @@ import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { testFiles } from './scripts/test/test-files.mjs';
+import { TEST_TAGS } from './scripts/test/test-tags.js';
 import { TEST_WORKERS } from './scripts/test/test-workers.js';
 
 /** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
@@ -30,6 +31,7 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
     sequence: { sequencer: CostlyFirst },
+    ...TEST_TAGS,
     ...TEST_WORKERS,
   },
 });

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { testFiles } from './scripts/test/test-files.mjs';
+import { TEST_TAGS } from './scripts/test/test-tags.js';
 
 // Tests of a served VS Code in a browser. Two run in parallel, each with its own server, because they mostly wait.
 export default defineConfig({
@@ -13,5 +14,6 @@ export default defineConfig({
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
+    ...TEST_TAGS,
   },
 });

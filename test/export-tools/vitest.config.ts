@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { TEST_TAGS } from '../../.config/scripts/test/test-tags.js';
 import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
 
 /** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
@@ -13,6 +14,7 @@ export default defineConfig({
     maxWorkers: 1,
     fileParallelism: false,
     maxConcurrency: 2,
+    ...TEST_TAGS,
     ...TEST_WORKERS,
     reporters: ['default', 'json', './.config/scripts/test/test-times.mjs'],
     outputFile: { json: 'out/test/exports.json' },
