@@ -30,6 +30,8 @@ export default defineConfig({
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
+    // A missing snapshot fails, also outside of CI. Only `--update` writes one.
+    update: 'none',
     sequence: { sequencer: CostlyFirst },
     ...TEST_TAGS,
     ...TEST_WORKERS,
