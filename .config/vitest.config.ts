@@ -1,29 +1,27 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { testFiles } from './scripts/test/test-files.mjs';
+import { includedFiles, startsPrograms } from './scripts/test/test-files.mjs';
 import { TEST_TAGS } from './scripts/test/test-tags.js';
 import { TEST_WORKERS } from './scripts/test/test-workers.js';
 
-/** The test files that start many programs. A start copies the page tables of the worker, which has five times the memory after some minutes. */
-const SPAWNING = /\/(?:review\/(?:base|ci|diff|editor|jobs)|export\/merge|shards\/shards|cli\/(?:interrupted-writes|completion))\./;
+/** The files of these folders take longest. One that starts last leaves the other worker idle. */
+const OF_ALL_DESIGNS = /\/test\/(?:corpus|recorded)\//;
 
-/** The files that take a minute or more. One that starts last leaves the other worker idle. */
-const LONGEST =
-  /\/(?:corpus\/gate-\d|benchmarks|every-engine|one-answer|compatibility\/results|counted-work|every-property|fix-all|examples-deployed)\./;
-
-const rankOf = ({ moduleId }: TestSpecification): number => 2 * Number(SPAWNING.test(moduleId)) + Number(LONGEST.test(moduleId));
+/** A start of a program copies the page tables of the worker, which has five times the memory after some minutes. So those files run first. */
+const rankOf = ({ moduleId }: TestSpecification): number => 2 * Number(startsPrograms(moduleId)) + Number(OF_ALL_DESIGNS.test(moduleId));
 
 class CostlyFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((a, b) => rankOf(b) - rankOf(a));
+    const ranked = (await super.sort(files)).map((file) => ({ file, rank: rankOf(file) }));
+    return ranked.toSorted((a, b) => b.rank - a.rank).map(({ file }) => file);
   }
 }
 
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '..'),
   test: {
-    include: testFiles(process.env.SPANDREL_STEP ? [process.env.SPANDREL_STEP] : ['pages', 'unit', 'browser'], process.env.SPANDREL_TIER),
+    include: includedFiles(['unit', 'browser']),
     setupFiles: ['test/support/pages.ts'],
     // These limits only stop hanging tests: a busy machine takes ten times as long as an idle one.
     testTimeout: 600_000,

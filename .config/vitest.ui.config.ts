@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { testFiles } from './scripts/test/test-files.mjs';
+import { includedFiles } from './scripts/test/test-files.mjs';
 import { TEST_TAGS } from './scripts/test/test-tags.js';
 
 // Tests of a served VS Code in a browser. Two run in parallel, each with its own server, because they mostly wait.
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '..'),
   test: {
-    include: testFiles(['ui'], process.env.SPANDREL_TIER),
+    include: includedFiles(['ui']),
     globalSetup: ['test/vscode/ui/packaged.ts'],
     // These limits only stop hanging tests: a busy machine takes ten times as long as an idle one.
     testTimeout: 300_000,

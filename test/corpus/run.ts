@@ -1,7 +1,7 @@
 // `npm run corpus`. README.md has the options.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import { nearest } from '../../src/base/nearest.js';
 import { seededSample } from '../support/sample.js';
 import { runCommand, storingRunner } from './command.js';
@@ -12,14 +12,12 @@ import { knownMisses } from './known-misses.js';
 import { firstFixSuite, PROMISES } from './promises.js';
 import { questionedDesigns, questionSuite } from './questions.js';
 import { runSuites } from './runner.js';
-import { filesChangedSince, suitesOfFiles } from './suites-by-change.js';
 import { answerSuites } from './suites.js';
 import { requireValidAnswers } from './valid-answers.js';
 
 const program = new Command('npm run corpus --')
   .argument('[files...]', 'designs outside the corpus, for all cases of the generators')
   .option('--suites <names>', 'only these suites, separated by commas')
-  .addOption(new Option('--since <revision>', 'only the suites for the files changed since this Git revision').conflicts('suites'))
   .option('--sets <names>', 'only these folders of designs')
   .option('--designs <names>', 'only these designs, each as SET/NAME')
   .option('--sample <count>', 'only this many designs, chosen by a hash of their names')
@@ -34,24 +32,10 @@ const program = new Command('npm run corpus --')
 const options =
   program.opts<
     Partial<
-      Record<'suites' | 'since' | 'sets' | 'designs' | 'sample' | 'results' | 'cases', string> &
+      Record<'suites' | 'sets' | 'designs' | 'sample' | 'results' | 'cases', string> &
         Record<'unlisted' | 'details' | 'allCases' | 'print' | 'solved', true>
     >
   >();
-
-function suitesSince(revision: string): string[] {
-  try {
-    return suitesOfFiles(filesChangedSince(revision));
-  } catch (error) {
-    return program.error(`--since cannot compare with ${revision}: ${(error as Error).message}`);
-  }
-}
-
-if (options.since !== undefined) {
-  options.suites = suitesSince(options.since).join(',');
-  console.log(options.suites === '' ? `No change since ${options.since} calls for a suite.` : `Suites: ${options.suites}`);
-  if (options.suites === '') process.exit(0);
-}
 
 function chosen<T>(option: 'suites' | 'sets' | 'designs', all: readonly T[], nameOf: (each: T) => string): readonly T[] {
   const names = options[option]?.split(',');

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { includedFiles } from '../../.config/scripts/test/test-files.mjs';
 import { TEST_TAGS } from '../../.config/scripts/test/test-tags.js';
 import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
 
@@ -7,7 +8,7 @@ import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '../..'),
   test: {
-    include: ['test/export-tools/*.test.ts'],
+    include: includedFiles(['exports']),
     // The limits only stop a hanging test: a busy machine takes ten times as long as an idle one.
     testTimeout: 900_000,
     hookTimeout: 1_800_000,

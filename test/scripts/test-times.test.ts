@@ -1,29 +1,25 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
-import { root, run } from '../../.config/scripts/say.mjs';
-import { writeProfile } from '../../.config/scripts/test/test-times.mjs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { root } from '../../.config/scripts/say.mjs';
+import FileTimes, { writeProfile } from '../../.config/scripts/test/test-times.mjs';
 import { workspace } from '../hosts/cli/run.js';
 
-test('the time of a file includes its import and its set-up', async () => {
-  const { cwd } = workspace({
-    'a.test.mjs': `const wait = () => new Promise((resolve) => setTimeout(resolve, 210));
-      await wait(); beforeAll(wait); test('runs', () => {});`,
-  });
-  const vitest = path.join(root, 'node_modules/vitest/vitest.mjs');
-  const reporter = path.join(root, '.config/scripts/test/test-times.mjs');
-  const env = { ...process.env, SPANDREL_TIMES: path.join(cwd, 'times.json') };
-  await run(process.execPath, [vitest, 'run', '--globals', `--reporter=${reporter}`], { cwd, env });
-  const [[file, seconds]] = Object.entries(JSON.parse(readFileSync(env.SPANDREL_TIMES, 'utf8')));
-  expect(file).toMatch(/\/a\.test\.mjs$/);
-  expect(seconds).toBeGreaterThan(0.4);
+test('the time of a file includes its import', () => {
+  const times = path.join(workspace({}).cwd, 'times.json');
+  vi.stubEnv('SPANDREL_TIMES', times);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const module = { moduleId: path.join(root, 'test/a.test.ts'), diagnostic: () => ({ collectDuration: 250, duration: 1000 }) };
+  new FileTimes().onTestRunEnd([module]);
+  expect(JSON.parse(readFileSync(times, 'utf8'))).toEqual({ 'test/a.test.ts': 1.25 });
 });
 
-test('the summary names the five slowest files of all steps, and the profile has every file', () => {
+test('the summary names the ten slowest files of all steps, and the profile has every file', () => {
   const profile = path.join(workspace({}).cwd, 'times.txt');
-  const steps = [{ name: 'lint' }, { name: 'unit', times: { a: 1, b: 30, c: 4, d: 5 } }, { name: 'ui', times: { e: 200, f: 2 } }];
+  const times = { a: 1, b: 30, c: 4, d: 5, g: 6, h: 7, i: 8, j: 9, k: 10 };
+  const steps = [{ name: 'lint' }, { name: 'unit', times }, { name: 'ui', times: { e: 200, f: 2 } }];
   const [, ...named] = writeProfile(steps, profile);
-  expect(named.map((line) => line.at(-1))).toEqual(['e', 'b', 'd', 'c', 'f']);
+  expect(named.map((line) => line.at(-1)).join('')).toBe('ebkjihgdcf');
   // A run without test files keeps the last profile.
   expect(writeProfile([{ name: 'lint' }], profile)).toEqual([]);
   expect(readFileSync(profile, 'utf8').split('\n')).toEqual([...named, '    1.0 s  unit     a', '']);

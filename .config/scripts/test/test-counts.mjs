@@ -1,11 +1,13 @@
 // The counts of `npm test`: `passed` and `failed` are numbers, and `skipped` has the missing requirement of each skipped test.
+import { isTierOfCi } from './test-files.mjs';
 
 /** Counts Vitest's JSON report. A test that was skipped without naming its need (test/support/platform.ts) counts as failed. */
-export function countVitest({ testResults }) {
-  const others = testResults.flatMap((file) => file.assertionResults).filter(({ status }) => status !== 'passed');
+export function countVitest({ testResults }, tier) {
+  const isLeftOut = ({ status, tags }) => status === 'skipped' && isTierOfCi(tier) && tags.includes('release');
+  const tests = testResults.flatMap((file) => file.assertionResults).filter((each) => !isLeftOut(each));
+  const others = tests.filter(({ status }) => status !== 'passed');
   const skipped = others.flatMap(({ status, meta }) => (status === 'skipped' && meta?.needs ? [meta.needs] : []));
-  const total = testResults.reduce((sum, file) => sum + file.assertionResults.length, 0);
-  return { passed: total - others.length, failed: others.length - skipped.length, skipped };
+  return { passed: tests.length - others.length, failed: others.length - skipped.length, skipped };
 }
 
 /** `3 passed, 0 failed`, with `, 2 skipped` when there are any. */

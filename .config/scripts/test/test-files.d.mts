@@ -1,1 +1,3 @@
-export function testFiles(steps: readonly string[], tier: string | undefined): string[];
+export function includedFiles(steps: readonly string[]): string[];
+export function startsPrograms(file: string): boolean;
+export function isTierOfCi(tier: string | undefined): boolean;

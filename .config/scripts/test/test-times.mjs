@@ -1,16 +1,15 @@
 // The profile of a run: the seconds of each test file, by the clock.
 import fs from 'node:fs';
-import path from 'node:path';
-import { root } from '../say.mjs';
+import { pathFromRoot } from './test-files.mjs';
 
-const NAMED = 5;
+const NAMED = 10;
 
 /** A reporter of Vitest. Its JSON report leaves out imports and `beforeAll`, in which many files do most of their work. */
 export default class FileTimes {
   onTestRunEnd(modules) {
     const times = modules.map((module) => {
       const { collectDuration, duration } = module.diagnostic();
-      return [path.relative(root, module.moduleId).replaceAll(path.sep, '/'), (collectDuration + duration) / 1000];
+      return [pathFromRoot(module.moduleId), (collectDuration + duration) / 1000];
     });
     if (process.env.SPANDREL_TIMES) fs.writeFileSync(process.env.SPANDREL_TIMES, JSON.stringify(Object.fromEntries(times)));
   }
@@ -24,5 +23,5 @@ export function writeProfile(steps, profile) {
     .map(({ name, file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${name.padEnd(8)} ${file}`);
   if (lines.length === 0) return [];
   fs.writeFileSync(profile, `${lines.join('\n')}\n`);
-  return [`Slowest test files (${path.relative(root, profile)} has all):`, ...lines.slice(0, NAMED)];
+  return [`Slowest test files (${pathFromRoot(profile)} has all):`, ...lines.slice(0, NAMED)];
 }
