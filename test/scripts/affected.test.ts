@@ -68,7 +68,7 @@ test('two changes select each test and suite once', () => {
   ]);
 });
 
-test('the graph of this checkout has every test file, and follows an import that waits for its use', async () => {
+test('the graph of this checkout has every test file, and follows an import that waits for its use', { tags: 'release' }, async () => {
   const graph = await readImportGraph();
   expect(allTestFiles().filter((file) => !graph.has(file))).toEqual([]);
   const importers = withImporters(graph, ['src/api/optimize.ts']);
