@@ -4,5 +4,5 @@ import { isTierOfCi } from './test-files.mjs';
 /** Options of Vitest for the tag `release`. The two tiers of CI leave out the tests that have it. */
 export const TEST_TAGS = {
   tags: [{ name: 'release', description: 'A long test, which CI leaves out' }],
-  tagsFilter: isTierOfCi(process.env.SPANDREL_TIER) ? ['!release'] : undefined,
+  ...(isTierOfCi(process.env.SPANDREL_TIER) && { tagsFilter: ['!release'] }),
 } satisfies TestUserConfig;
