@@ -4,7 +4,6 @@ import { resultsOfRun } from '../../../src/analysis/probe/simulation/simulate.js
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import { FLUID_SHORTCUT, simulateNetwork } from '../../../src/queueing/simulator/index.js';
 import { design } from '../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../support/sample.js';
 
 async function estimated(text: string): Promise<readonly ExpectationResult[]> {
   const settings = { scenario: 'z', seed: 1, replications: 3, explains: false };
@@ -32,15 +31,14 @@ test('a request counts in the window in which it ends', async () => {
   expect(after.value).toBeLessThan(0.02);
 });
 
-if (isExhaustive)
-  test('the wait of a message counts in the window in which a consumer takes it', async () => {
-    const [worst, before] = await estimated(`users u { rate: 1000/s }  message_queue q { engine: sqs }
+test('the wait of a message counts in the window in which a consumer takes it', { tags: 'release' }, async () => {
+  const [worst, before] = await estimated(`users u { rate: 1000/s }  message_queue q { engine: sqs }
     worker w { replicas: 20  cores: 1  threads: 1  time: constant(10ms) }  flow f { u -> q: publish ~> w }
     scenario z { duration: 10m  at 2m: surge u to 4000/s for 1m
       expect lag_time(q) < 20s in any 20s  expect lag_time(q) < 20s in any 20s until 140s }`);
-    // At twice the capacity, a message that starts t seconds into the surge has waited t / 2. The wait peaks at 60 s, and then falls by a
-    // second each second. The worst 20 s have 13.3 s before that peak.
-    expect(Math.abs(worst.value! / (60 - 10 / 3) - 1)).toBeLessThan(0.08);
-    expect(Math.abs(before.value! / 5 - 1)).toBeLessThan(0.15);
-    expect([worst.passed, before.passed]).toEqual([false, true]);
-  });
+  // At twice the capacity, a message that starts t seconds into the surge has waited t / 2. The wait peaks at 60 s, and then falls by a
+  // second each second. The worst 20 s have 13.3 s before that peak.
+  expect(Math.abs(worst.value! / (60 - 10 / 3) - 1)).toBeLessThan(0.08);
+  expect(Math.abs(before.value! / 5 - 1)).toBeLessThan(0.15);
+  expect([worst.passed, before.passed]).toEqual([false, true]);
+});

@@ -12,7 +12,6 @@ import { expectationHint } from '../../../../src/features/report/expectation-hin
 import { runText } from '../../../../src/features/report/run.js';
 import { joinedResults, sharesOfShard } from '../../../../src/features/shards/simulation.js';
 import { design, simulated } from '../../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 /** The default failover of this database takes a minute. */
 const CLINIC = `users patients { rate: 40/s }
@@ -84,26 +83,25 @@ describe('a scenario without a duration', () => {
     expect(joinedResults(architecture, settings, parts)).toEqual(simulateArchitecture(architecture, settings));
   });
 
-  if (isExhaustive)
-    test('takes shortcuts for a longer run that is too large, also in a quick answer', async () => {
-      const text = `users u { rate: 100000/s } app_server api { replicas: 200  time: 1ms } flow f { u -> api { timeout: 1s } }`;
-      const architecture = await design(scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text));
-      const settings = { scenario: 's', seed: 1, explains: false };
-      const prepared = prepareRun(architecture, settings)!;
-      const quick = quickAnswer(prepared, fullRunSize(prepared), { onProgress: () => undefined });
-      const declined = simulateArchitecture(
-        await design(
-          scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text.replace('100000/s', '20000000/s').replace('200 ', '40000 ')),
-        ),
-        settings,
-      );
-      for (const results of [quick, verdicts(architecture, { scenario: 's', explains: false })]) {
-        expect(results?.expectations[0]).toMatchObject({ passed: false, unbounded: true });
-        expect(results?.run).toMatchObject({ extendedFrom: 120, shortcut: expect.anything() });
-      }
-      // Two scaled systems disagree here, so the seconds of their outage fail nothing.
-      expect([declined.run?.extendedFrom, declined.expectations[0].passed]).toEqual([120, null]);
-    });
+  test('takes shortcuts for a longer run that is too large, also in a quick answer', { tags: 'release' }, async () => {
+    const text = `users u { rate: 100000/s } app_server api { replicas: 200  time: 1ms } flow f { u -> api { timeout: 1s } }`;
+    const architecture = await design(scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text));
+    const settings = { scenario: 's', seed: 1, explains: false };
+    const prepared = prepareRun(architecture, settings)!;
+    const quick = quickAnswer(prepared, fullRunSize(prepared), { onProgress: () => undefined });
+    const declined = simulateArchitecture(
+      await design(
+        scenario('at 60s: fail api\nexpect recovery_time(f) < 2m', text.replace('100000/s', '20000000/s').replace('200 ', '40000 ')),
+      ),
+      settings,
+    );
+    for (const results of [quick, verdicts(architecture, { scenario: 's', explains: false })]) {
+      expect(results?.expectations[0]).toMatchObject({ passed: false, unbounded: true });
+      expect(results?.run).toMatchObject({ extendedFrom: 120, shortcut: expect.anything() });
+    }
+    // Two scaled systems disagree here, so the seconds of their outage fail nothing.
+    expect([declined.run?.extendedFrom, declined.expectations[0].passed]).toEqual([120, null]);
+  });
 
   test('stays open when the budget lacks the longer run', async () => {
     const architecture = await design(scenario(RECOVERS));

@@ -16,7 +16,6 @@ import {
 import { variedScenario } from '../../../accuracy/shortcuts/varied-scenario.js';
 import { design } from '../../../features/export/design.js';
 import { omissionReachOf } from '../../../../src/queueing/network/omission-reach.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const prepared = async (text: string) => prepareRun(await design(text), { scenario: 's', seed: 1 }) ?? expect.fail();
 
@@ -211,20 +210,19 @@ test('the loss of a zone with Kafka has the values of the full run', async () =>
   expect(fluid.components.q.metrics.duplicates.value).toBeNull();
 });
 
-if (isExhaustive)
-  test('it is decided at 80,000 requests a second', async () => {
-    const [holds, fails] = await verdicts(
-      kafka(4, 80_000, 'duration: 10m  at 2m: fail r.zone(1) for 5m  expect errors(f) < 1%  expect errors(f) < 0.2%'),
-    );
-    expect([holds.passed, fails.passed, verdictRemarks(holds, ['scope']).join()]).toEqual([
-      true,
-      false,
-      'estimated from rates, without simulating each request',
-    ]);
-    // A third of the requests fail for 7.5 s.
-    expect(holds.ci?.[0]).toBeLessThan(2.5 / 600);
-    expect(holds.ci?.[1]).toBeGreaterThan(2.5 / 600);
-  });
+test('it is decided at 80,000 requests a second', { tags: 'release' }, async () => {
+  const [holds, fails] = await verdicts(
+    kafka(4, 80_000, 'duration: 10m  at 2m: fail r.zone(1) for 5m  expect errors(f) < 1%  expect errors(f) < 0.2%'),
+  );
+  expect([holds.passed, fails.passed, verdictRemarks(holds, ['scope']).join()]).toEqual([
+    true,
+    false,
+    'estimated from rates, without simulating each request',
+  ]);
+  // A third of the requests fail for 7.5 s.
+  expect(holds.ci?.[0]).toBeLessThan(2.5 / 600);
+  expect(holds.ci?.[1]).toBeGreaterThan(2.5 / 600);
+});
 
 describe('a part that the model lacks', () => {
   const bank = (api: string, objects = '100') => `dataset accounts { objects: ${objects}  record_size: 1KB }  users u { rate: 20k/s }

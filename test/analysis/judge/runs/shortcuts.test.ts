@@ -10,7 +10,6 @@ import { joinedResults } from '../../../../src/features/shards/simulation.js';
 import { design } from '../../../features/export/design.js';
 import { nodeStore } from '../../../../src/platform/store/node-store.js';
 import { withStore } from '../../../support/store.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const system = (scenario: string, { database = '', call = '' } = {}) =>
   design(`users u { rate: 100k/s }
@@ -62,14 +61,13 @@ test('a part of the requests does not prove that none is lost, unless none can b
 });
 
 // Shortcuts come first only when the full run has 20 million events.
-if (isExhaustive)
-  test('the full run decides what shortcuts leave open', async () => {
-    const small = design(`users u { rate: 1000/s } app_server api { replicas: 4  time: 1ms } flow f { u -> api }
+test('the full run decides what shortcuts leave open', { tags: 'release' }, async () => {
+  const small = design(`users u { rate: 1000/s } app_server api { replicas: 4  time: 1ms } flow f { u -> api }
     scenario s { duration: 50m  at 10m: fail api for 5m  expect availability(f) > 89.85% }`);
-    const [verdict] = await judged(small);
-    expect(verdict.passed).toBe(true);
-    expect(verdict.shortcut).toBeUndefined();
-  });
+  const [verdict] = await judged(small);
+  expect(verdict.passed).toBe(true);
+  expect(verdict.shortcut).toBeUndefined();
+});
 
 test('a scaled system rejects no requests that the real queue holds', async () => {
   const limited =
@@ -88,16 +86,15 @@ test('the short reason of a run beyond the budget names the obstacle to an estim
 });
 
 // Every tier has a smaller retry collapse in test/accuracy/shortcuts.
-if (isExhaustive)
-  test('a retry collapse has no verdict from a scaled system', async () => {
-    // The fluid model has no packet loss.
-    const storm = system('duration: 3m  at 1m: lose 1% of u -> api for 1s  at 2m: surge u to 3x for 10s  expect availability(put) > 1%', {
-      call: '{ timeout: 200ms, retries: 3 }',
-    });
-    const [verdict] = await judged(storm, { events: 12e6 });
-    expect(verdict).toMatchObject({ passed: null, value: null, overBudget: true });
-    expect(verdict.reason).toContain('no faster estimate is possible, because the calls to api are near a retry collapse');
+test('a retry collapse has no verdict from a scaled system', { tags: 'release' }, async () => {
+  // The fluid model has no packet loss.
+  const storm = system('duration: 3m  at 1m: lose 1% of u -> api for 1s  at 2m: surge u to 3x for 10s  expect availability(put) > 1%', {
+    call: '{ timeout: 200ms, retries: 3 }',
   });
+  const [verdict] = await judged(storm, { events: 12e6 });
+  expect(verdict).toMatchObject({ passed: null, value: null, overBudget: true });
+  expect(verdict.reason).toContain('no faster estimate is possible, because the calls to api are near a retry collapse');
+});
 
 test('simulate takes shortcuts only beyond its limit, with the same results from threads and shards', async () => {
   const architecture = await system(DAY);

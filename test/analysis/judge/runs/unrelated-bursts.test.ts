@@ -7,7 +7,6 @@ import { withSimulatedRemarks } from '../../../../src/analysis/probe/guesses/sim
 import { suggest } from '../../../../src/api/suggest.js';
 import { verdicts } from '../../../../src/api/verdicts.js';
 import { design, simulated } from '../../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const DASHBOARDS = `users analysts { rate: 10/s }  load_balancer ingress  app_server web { replicas: 2  workers: 8 }
   sql_database metadata  cache results { ttl: 1h }  message_queue broker { engine: redis }  worker celery { replicas: 2  workers: 4 }
@@ -75,19 +74,18 @@ describe('a run', () => {
   });
 });
 
-if (isExhaustive)
-  test('flows that do not wait for hourly reports get verdicts, and the question about the hit ratio', async () => {
-    const architecture = await design(`${DASHBOARDS}  expect p95(chart) < 8s  expect p99(sqllab) < 2s`);
-    const judged = verdicts(architecture, { explains: false, seed: 1 });
-    expect(judged.confirmation?.duration).toBeLessThan(3 * 3600);
-    const [chart, sqllab] = withSimulatedRemarks(architecture, judged, { seed: 1 }).expectations;
-    expect([chart?.passed, sqllab?.passed]).toEqual([true, true]);
-    const [condition] = chart?.conditions ?? [];
-    expect(condition?.question).toBe('What share of the reads does results answer?');
-    // 9/s × 2 s fill the 16 workers at a hit ratio of 1/9.
-    expect(condition?.bound?.value).toBeGreaterThan(1 / 9);
-    expect(condition?.bound?.value).toBeLessThan(condition?.bound?.assumed ?? 0);
-  });
+test('flows that do not wait for hourly reports get verdicts, and the question about the hit ratio', { tags: 'release' }, async () => {
+  const architecture = await design(`${DASHBOARDS}  expect p95(chart) < 8s  expect p99(sqllab) < 2s`);
+  const judged = verdicts(architecture, { explains: false, seed: 1 });
+  expect(judged.confirmation?.duration).toBeLessThan(3 * 3600);
+  const [chart, sqllab] = withSimulatedRemarks(architecture, judged, { seed: 1 }).expectations;
+  expect([chart?.passed, sqllab?.passed]).toEqual([true, true]);
+  const [condition] = chart?.conditions ?? [];
+  expect(condition?.question).toBe('What share of the reads does results answer?');
+  // 9/s × 2 s fill the 16 workers at a hit ratio of 1/9.
+  expect(condition?.bound?.value).toBeGreaterThan(1 / 9);
+  expect(condition?.bound?.value).toBeLessThan(condition?.bound?.assumed ?? 0);
+});
 
 test('three hourly writes leave the verdicts about a gateway decided', async () => {
   const text = `${functions(3)}  expect errors(gateway) < 1%  expect p95(gateway) < 2s  expect availability(learn) >= 99.5%`;

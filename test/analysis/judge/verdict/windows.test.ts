@@ -3,7 +3,6 @@ import { expectationSentence } from '../../../../src/analysis/judge/verdict-word
 import { verdictsOf } from '../../../../src/analysis/judge/verdicts.js';
 import type { ExpectationResult } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { design } from '../../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 async function judged(text: string, scenario: string | null = null): Promise<readonly ExpectationResult[]> {
   return verdictsOf(await design(text), { scenario, simulate: 'undecided' }).expectations;
@@ -23,22 +22,21 @@ describe('in a scenario', () => {
   const inScenario = (body: string, users = ''): Promise<readonly ExpectationResult[]> =>
     judged(`${shop(users)}scenario s {\n${body}\n}`, 's');
 
-  if (isExhaustive)
-    test('an outage of 6s is 2% of five minutes, and 10% of its minute', async () => {
-      const verdicts = await inScenario(`duration: 5m  at 100s: fail x for 6s
+  test('an outage of 6s is 2% of five minutes, and 10% of its minute', { tags: 'release' }, async () => {
+    const verdicts = await inScenario(`duration: 5m  at 100s: fail x for 6s
       expect errors(f) < 5%
       expect errors(f) < 5% in any 1m
       expect availability(f) > 85% in any 1m
       expect errors(f) < 5% in any 1m after 2m
       expect throughput(f) > 45/s in any 20s`);
-      expect(outcomes(verdicts)).toEqual([true, false, true, true, false]);
-      const [, worst, , , slowest] = verdicts;
-      expectNear(worst, 0.1);
-      expectNear(slowest, (50 * 14) / 20);
-      expect(worst?.window?.from).toBeLessThanOrEqual(100);
-      expect(worst?.window?.until).toBeGreaterThanOrEqual(106);
-      expect(expectationSentence(worst!)).toMatch(/^errors\(f\) in any 1m is [\d.]+% \(worst from .+ to .+\), above 5%$/);
-    });
+    expect(outcomes(verdicts)).toEqual([true, false, true, true, false]);
+    const [, worst, , , slowest] = verdicts;
+    expectNear(worst, 0.1);
+    expectNear(slowest, (50 * 14) / 20);
+    expect(worst?.window?.from).toBeLessThanOrEqual(100);
+    expect(worst?.window?.until).toBeGreaterThanOrEqual(106);
+    expect(expectationSentence(worst!)).toMatch(/^errors\(f\) in any 1m is [\d.]+% \(worst from .+ to .+\), above 5%$/);
+  });
 
   test('a share counts requests, and not seconds', async () => {
     // 10s at 200/s fail, and 50s at 50/s succeed.

@@ -7,7 +7,6 @@ import { verdicts } from '../../../../src/api/verdicts.js';
 import type { ExpectationResult } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { unrelatedTeams } from '../../compile/equivalence/bystanders.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 /** The database serves 100 reads a second, so more than 95 % of the 2,000 lookups must hit. */
 const fragile = (team: number | string): string => `users members${team} { rate: 2000/s }
@@ -48,26 +47,25 @@ describe('thirty unconnected teams', () => {
     );
   });
 
-  if (isExhaustive)
-    test('change no condition of a scenario', async () => {
-      const text = `users members { rate: 100/s }
+  test('change no condition of a scenario', { tags: 'release' }, async () => {
+    const text = `users members { rate: 100/s }
       app_server app { replicas: 4  time: 15ms }
       external_service payments { time: 300ms  availability: 99.99% }
       flow browse { share: 80%  members -> app }
       flow pay { members -> app  app -> payments { timeout: 30s } }
       scenario s { duration: 2m  at 20s: slow payments to 5s for 1m  expect p99(browse) < 1s }\n`;
-      const conditionsOf = async (whole: string): Promise<ExpectationResult['conditions']> => {
-        const architecture = await design(whole);
-        const judged = verdicts(architecture, { scenario: 's', explains: false, seed: 1 });
-        return withSimulatedRemarks(architecture, judged, { seed: 1 }).expectations[0].conditions;
-      };
-      const factsOf = (conditions: ExpectationResult['conditions']): unknown => conditions?.map(({ property, basis }) => [property, basis]);
-      const [alone, beside] = [await conditionsOf(text), await conditionsOf(text + (await teams(text, 0)))];
-      expect(factsOf(beside)).toEqual(factsOf(alone));
-      // 20 calls a second for 5 s hold 100 threads of 4 replicas, with a deviation of 10.
-      expect(beside?.[0].bound?.value).toBeGreaterThan(100 / 4);
-      expect(beside?.[0].bound?.value).toBeLessThan(130 / 4);
-    });
+    const conditionsOf = async (whole: string): Promise<ExpectationResult['conditions']> => {
+      const architecture = await design(whole);
+      const judged = verdicts(architecture, { scenario: 's', explains: false, seed: 1 });
+      return withSimulatedRemarks(architecture, judged, { seed: 1 }).expectations[0].conditions;
+    };
+    const factsOf = (conditions: ExpectationResult['conditions']): unknown => conditions?.map(({ property, basis }) => [property, basis]);
+    const [alone, beside] = [await conditionsOf(text), await conditionsOf(text + (await teams(text, 0)))];
+    expect(factsOf(beside)).toEqual(factsOf(alone));
+    // 20 calls a second for 5 s hold 100 threads of 4 replicas, with a deviation of 10.
+    expect(beside?.[0].bound?.value).toBeGreaterThan(100 / 4);
+    expect(beside?.[0].bound?.value).toBeLessThan(130 / 4);
+  });
 });
 
 describe('the part of a verdict', () => {
