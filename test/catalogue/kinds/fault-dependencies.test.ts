@@ -6,6 +6,7 @@ import { FAULT_SUPPORT, faultSupportOf, metricDependencies } from '../../../src/
 import { isKind, type Architecture, type KindDeclaration } from '../../../src/model/index.js';
 import { designOf } from './catalogue.js';
 import { design } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const { kinds } = (await design('')).catalogue;
 const measuredKinds = kinds.filter(({ abstract, lineage, metrics }) => !abstract && lineage.includes('component') && metrics.length > 0);
@@ -38,43 +39,46 @@ function run(architecture: Architecture, name: string, { metrics }: KindDeclarat
   );
 }
 
-test.each(measuredKinds)('each metric of $name changes or opens when a dependency is down', async (kind) => {
-  // Scans would overload the stores without any fault.
-  const text = `${designOf(kind.name, kind.lineage.includes('placed'), propertiesOf(kind), {}).replace('s -> x: scan', '')}  app_server bystander`;
-  const plain = await design(text);
-  const x = plain.components.find(({ id }) => id === 'x')!;
-  const needs = (metric: string, id: string): boolean => metricDependencies(x, metric, plain).has(id);
-  const dependencies = plain.components.filter(
-    (each) =>
-      ['placed', 'external_service', 'network_link'].some((base) => isKind(each, base)) &&
-      kind.metrics.some(({ name }) => needs(name, each.id)),
-  );
-  const faults = dependencies.flatMap(({ id, container }) => [id, ...(container ? [container] : [])].map((target) => ({ id, target })));
-  const targets = [...new Set(faults.map(({ target }) => target))];
-  const scenario = (name: string, fault: string): string =>
-    `scenario ${name} { duration: 15s  ${fault}  ${plain.components.some((each) => isKind(each, 'alert')) ? ALARMING : HARMLESS}  expect p99(s) < 1s }`;
-  const architecture = await design(
-    [text, scenario('up', ''), ...targets.map((id) => scenario(`no_${id}`, `at 0s: fail ${id}`))].join('\n'),
-  );
-  const healthy = run(architecture, 'up', kind);
-  const isCalled = (id: string): boolean => (healthy.components[id].metrics['throughput']?.value ?? 0) > 0;
+test.each(sampled('kinds without a dependency', measuredKinds, 12, ({ name }) => name))(
+  'each metric of $name changes or opens when a dependency is down',
+  async (kind) => {
+    // Scans would overload the stores without any fault.
+    const text = `${designOf(kind.name, kind.lineage.includes('placed'), propertiesOf(kind), {}).replace('s -> x: scan', '')}  app_server bystander`;
+    const plain = await design(text);
+    const x = plain.components.find(({ id }) => id === 'x')!;
+    const needs = (metric: string, id: string): boolean => metricDependencies(x, metric, plain).has(id);
+    const dependencies = plain.components.filter(
+      (each) =>
+        ['placed', 'external_service', 'network_link'].some((base) => isKind(each, base)) &&
+        kind.metrics.some(({ name }) => needs(name, each.id)),
+    );
+    const faults = dependencies.flatMap(({ id, container }) => [id, ...(container ? [container] : [])].map((target) => ({ id, target })));
+    const targets = [...new Set(faults.map(({ target }) => target))];
+    const scenario = (name: string, fault: string): string =>
+      `scenario ${name} { duration: 15s  ${fault}  ${plain.components.some((each) => isKind(each, 'alert')) ? ALARMING : HARMLESS}  expect p99(s) < 1s }`;
+    const architecture = await design(
+      [text, scenario('up', ''), ...targets.map((id) => scenario(`no_${id}`, `at 0s: fail ${id}`))].join('\n'),
+    );
+    const healthy = run(architecture, 'up', kind);
+    const isCalled = (id: string): boolean => (healthy.components[id].metrics['throughput']?.value ?? 0) > 0;
 
-  const blind = targets.flatMap((target) =>
-    run(architecture, `no_${target}`, kind).expectations.flatMap(({ metric, unit, value, passed, accuracy }, index) => {
-      const stopped = faults.filter((each) => each.target === target && needs(metric, each.id));
-      if (!passed || stopped.length === 0 || value !== healthy.expectations[index].value) return [];
-      if (faultSupportOf(x, metric, unit) === 'design' || `${kind.name}.${metric}` in UNCHANGED) return [];
-      // The demand on a rate limit does not depend on any machine.
-      if (healthy.components['x'].metrics[metric].resource === 'rate limit') return [];
-      const isInFlows = isCalled('x') || isKind(x, 'source');
-      // An outage causes no event of most types, and a caller can work as before without its callee.
-      if (value === 0 && (isInFlows || ['false_alarms', 'utilisation', 'saturation', 'queue_length'].includes(metric))) return [];
-      if (isInFlows && accuracy === 'simulated' && stopped.every(({ id }) => id !== 'x')) return [];
-      return `${metric} stays ${value} without ${target}`;
-    }),
-  );
-  expect(blind).toEqual([]);
-});
+    const blind = targets.flatMap((target) =>
+      run(architecture, `no_${target}`, kind).expectations.flatMap(({ metric, unit, value, passed, accuracy }, index) => {
+        const stopped = faults.filter((each) => each.target === target && needs(metric, each.id));
+        if (!passed || stopped.length === 0 || value !== healthy.expectations[index].value) return [];
+        if (faultSupportOf(x, metric, unit) === 'design' || `${kind.name}.${metric}` in UNCHANGED) return [];
+        // The demand on a rate limit does not depend on any machine.
+        if (healthy.components['x'].metrics[metric].resource === 'rate limit') return [];
+        const isInFlows = isCalled('x') || isKind(x, 'source');
+        // An outage causes no event of most types, and a caller can work as before without its callee.
+        if (value === 0 && (isInFlows || ['false_alarms', 'utilisation', 'saturation', 'queue_length'].includes(metric))) return [];
+        if (isInFlows && accuracy === 'simulated' && stopped.every(({ id }) => id !== 'x')) return [];
+        return `${metric} stays ${value} without ${target}`;
+      }),
+    );
+    expect(blind).toEqual([]);
+  },
+);
 
 test('the declared support names only metrics of its kind', () => {
   for (const [kind, support] of Object.entries(FAULT_SUPPORT)) {

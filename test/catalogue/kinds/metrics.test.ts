@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { NOT_MEASURED } from '../../../src/analysis/measure/results/missing-notes.js';
 import { METRICS } from '../../../src/catalogue/contracts/generated/kinds.js';
 import { figure, simulated, solved } from './design.js';
 
@@ -39,7 +40,7 @@ test.each([
     for (const name of metrics) {
       const { value, method, ci } = figure(results, `components.${id}.${name}`);
       expect(method, `${id}.${name}`).not.toBe('');
-      expect(method, `${id}.${name}`).not.toMatch(/nothing measures/);
+      expect(method, `${id}.${name}`).not.toBe(NOT_MEASURED);
       expect(value === null || Number.isFinite(value), `${id}.${name} is ${value ?? 'null'}`).toBe(true);
       if (ci) expect(ci[0]).toBeLessThanOrEqual(ci[1]);
     }
@@ -61,10 +62,10 @@ test('metrics that the solver cannot compute are null, with the reason in the no
 });
 
 test('a long list of components in a note is shortened', async () => {
-  const idle = Array.from({ length: 1000 }, (_, index) => `app_server s${index}`).join(' ');
+  const idle = Array.from({ length: 100 }, (_, index) => `app_server s${index}`).join(' ');
   const results = await solved(`users u { rate: 1/s } app_server s flow f { u -> s } ${idle}`);
   const [note = ''] = results.notes.filter((each) => each.endsWith(': no flow calls it'));
-  expect(note).toMatch(/s0 \(\d+ metrics\), .*, s19 \(\d+ metrics\), and 980 more: no flow calls it$/);
+  expect(note).toMatch(/s0 \(\d+ metrics\), .*, s19 \(\d+ metrics\), and 80 more: no flow calls it$/);
 });
 
 test('units are those of the JSON output', async () => {

@@ -33,12 +33,11 @@ test('an unknown rate sets no limit', () => {
 });
 
 test('each size of a family has a rate, and a larger size has no lower one', () => {
-  for (const type of aws.machineTypes())
+  for (const [name, family] of Map.groupBy(aws.machineTypes(), (type) => type.split('.')[0]))
     for (const rate of ['network', 'disk', 'iops'] as const) {
-      const family = aws.machineTypes().filter((each) => each.split('.')[0] === type.split('.')[0]);
       const rates = family.map((each) => aws.bandwidths(each)[rate]);
-      expect(aws.bandwidths(type)[rate], type).toBeGreaterThan(0);
-      expect(rates, type).toEqual([...rates].sort((a, b) => a - b || 0));
+      expect(Math.min(...rates), name).toBeGreaterThan(0);
+      expect(rates, name).toEqual([...rates].sort((a, b) => a - b || 0));
     }
 });
 

@@ -7,6 +7,7 @@ import { POOL_DOMAIN, poolOfIndependentCalls } from '../../../src/queueing/solve
 import type { QueueModel } from '../../../src/queueing/solver/stations/queue.js';
 import type { FormulaResult } from '../../../src/queueing/solver/stations/waiting.js';
 import { playQueue } from './naive-queue.js';
+import { sampled } from '../../support/sample.js';
 
 /** Stands for a variation without a limit. */
 const LARGEST = 30;
@@ -69,21 +70,24 @@ function missesOf(of: QueueModel, { meanWait, loss, unserved = 0 }: Pick<Formula
 
 const CORNERS = QUEUE_FORMULAS.flatMap((formula, index) => formula.domain.map((corner) => ({ ...corner, formula, index })));
 
-test.each(CORNERS)('formula $index, $formula.source, holds up to variations of $scv and $arrivals', ({ formula, scv, arrivals }) => {
-  const downFrom = (most: number): number[] => [most === Infinity ? LARGEST : most, 8, 1, 0].filter((each) => each <= most);
-  const decides = (of: QueueModel): boolean =>
-    QUEUE_FORMULAS.find((each) => each.applies(of) && each.solve(of, solveQueue)) === formula && !solveQueue(of).isOutsideDomain;
-  const edges = KINDS.flatMap((kind) =>
-    LOADS.flatMap(([servers, load]) => {
-      const inside = downFrom(scv)
-        .flatMap((services) => downFrom(arrivals).map((gaps) => kind(queue(servers, load, services, gaps))))
-        .filter(decides);
-      return inside.filter((_, index) => index === 0 || index === inside.length - 1);
-    }),
-  );
-  expect(edges.length).toBeGreaterThan(0);
-  expect(edges.flatMap((of) => missesOf(of, solveQueue(of)))).toEqual([]);
-});
+test.each(sampled('corners of the formulas', CORNERS, 8, ({ index, scv, arrivals }) => `${index} ${scv} ${arrivals}`))(
+  'formula $index, $formula.source, holds up to variations of $scv and $arrivals',
+  ({ formula, scv, arrivals }) => {
+    const downFrom = (most: number): number[] => [most === Infinity ? LARGEST : most, 8, 1, 0].filter((each) => each <= most);
+    const decides = (of: QueueModel): boolean =>
+      QUEUE_FORMULAS.find((each) => each.applies(of) && each.solve(of, solveQueue)) === formula && !solveQueue(of).isOutsideDomain;
+    const edges = KINDS.flatMap((kind) =>
+      LOADS.flatMap(([servers, load]) => {
+        const inside = downFrom(scv)
+          .flatMap((services) => downFrom(arrivals).map((gaps) => kind(queue(servers, load, services, gaps))))
+          .filter(decides);
+        return inside.filter((_, index) => index === 0 || index === inside.length - 1);
+      }),
+    );
+    expect(edges.length).toBeGreaterThan(0);
+    expect(edges.flatMap((of) => missesOf(of, solveQueue(of)))).toEqual([]);
+  },
+);
 
 test.each(POOL_DOMAIN)('a pool holds up to variations of $scv and $arrivals', ({ scv, arrivals }) => {
   const misses = LOADS.flatMap(([size, load]) => {

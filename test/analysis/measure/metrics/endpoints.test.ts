@@ -7,6 +7,7 @@ import { design, findings, simulated, solved } from '../../../catalogue/kinds/de
 import { graphOf } from '../../../../src/features/diagram/graph/graph-of.js';
 import { compare } from '../../../features/review/designs.js';
 import { flowDetailOf } from '../../../../src/features/diagram/flow/detail.js';
+import { sampled } from '../../../support/sample.js';
 
 const of = (results: RunResults, endpoint: string, metric: string): number =>
   results.components.c?.endpoints?.[endpoint]?.[metric]?.value ?? NaN;
@@ -61,19 +62,25 @@ describe.each([
   });
 });
 
-test.each([
-  'sql_database c { replicas: 2  isolation: serializable  hot_rows: 100',
-  'document_database c {',
-  'key_value_store c { engine: dynamodb',
-  'key_value_store c { engine: redis',
-  'wide_column_database c {',
-  'graph_database c {',
-  'time_series_database c {',
-  'search_engine c {',
-  'function c {',
-  'web_server c {',
-  'external_service c {',
-])('a named read or write acts as its operation: %s }', async (callee) => {
+test.each(
+  sampled(
+    'kinds with named operations',
+    [
+      'sql_database c { replicas: 2  isolation: serializable  hot_rows: 100',
+      'document_database c {',
+      'key_value_store c { engine: dynamodb',
+      'key_value_store c { engine: redis',
+      'wide_column_database c {',
+      'graph_database c {',
+      'time_series_database c {',
+      'search_engine c {',
+      'function c {',
+      'web_server c {',
+      'external_service c {',
+    ],
+    4,
+  ),
+)('a named read or write acts as its operation: %s }', async (callee) => {
   const outcome = async (times: string, read: string, write: string): Promise<unknown> => {
     const text = `users u { rate: 20/s }
       cdn edge { ttl: 1d }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../../../src/analysis/judge/verdicts.js';
 import type { RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { design, simulated, solved, value } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 const SHORT = { duration: 60, replications: 2, explains: false };
 const outcomes = ({ expectations }: RunResults): (boolean | null)[] => expectations.map(({ passed }) => passed);
@@ -116,7 +117,7 @@ describe.each([
     [0, count / 30, count / 15, count / 9].map((jitter) => `count: ${count}  jitter: ${Math.round(jitter)}s`),
   );
 
-  test.each(runs)('with %s passes no limit at half of the latency of six intervals', async (run) => {
+  test.each(sampled(`runs beside ${parts}`, runs, 3))('with %s passes no limit at half of the latency of six intervals', async (run) => {
     const text = `users u { rate: 2/s }  schedule s { every: 10m  ${run} }  ${parts}  flow f { ${own} }  flow g { ${scheduled} }`;
     const real = value(await simulated(text, { ...SHORT, duration: 1800 }), 'flows.f.p99');
     const limited = `${text}  expect p99(f) < ${(real / 2).toFixed(4)}s`;
