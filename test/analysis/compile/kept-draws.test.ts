@@ -4,6 +4,7 @@ import { resultsOfMeasurements } from '../../../src/analysis/judge/results-of.js
 import { prepareRun } from '../../../src/analysis/measure/scenarios/prepared-run.js';
 import { FLUID_SHORTCUT, simulateNetwork, type SimulationOptions } from '../../../src/queueing/simulator/index.js';
 import { design, figure, solved, value } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 async function run(text: string, options: Partial<SimulationOptions> = {}) {
   const scenario = /scenario (\w+)/.exec(text)?.[1] ?? null;
@@ -91,24 +92,30 @@ describe.each([
   ['the fluid model', { shortcut: FLUID_SHORTCUT }, 4000],
   ['a scaled run', { shortcut: { scale: 4, sampleEvents: 1e9 } }, 1600],
   ['a sampled run', { shortcut: { scale: 1, sampleEvents: 20_000 } }, 1000],
-])('%s', (_, options, rate) => {
-  test.each([
-    ['branch', '10% { api -> x { timeout: 1s } }', outage('x'), 0.1],
-    ['shard', 'api -> db: write', `sql_database db { shards: 4  time: 100us }  ${outage('db.shard(1)')}`, 0.25],
-    [
-      'key',
-      'api -> c: read on miss -> x',
-      `cache c { keys: 10k  popularity: uniform  capacity: 8MB  entry_size: 1000B  entry_overhead: 0B }  ${outage('x')}`,
-      0.2,
-    ],
-  ])('retries need the same %s', async (__, steps, more, errors) => {
+])('%s', (method, options, rate) => {
+  test.each(
+    sampled(
+      `retries in ${method}`,
+      [
+        ['branch', '10% { api -> x { timeout: 1s } }', outage('x'), 0.1],
+        ['shard', 'api -> db: write', `sql_database db { shards: 4  time: 100us }  ${outage('db.shard(1)')}`, 0.25],
+        [
+          'key',
+          'api -> c: read on miss -> x',
+          `cache c { keys: 10k  popularity: uniform  capacity: 8MB  entry_size: 1000B  entry_overhead: 0B }  ${outage('x')}`,
+          0.2,
+        ],
+      ],
+      2,
+    ),
+  )('retries need the same %s', async (_, steps, more, errors) => {
     const results = await run(shop(`${RETRIED}  ${steps}`, more, rate), options);
     expect(results.shortcut?.omitted).toBeUndefined();
     near(value(results, 'flows.f.errors'), errors);
     near(value(results, 'components.api.utilisation'), (rate * (1 + 2 * errors) * 0.001) / 20);
   });
 
-  test.each(['kafka  partitions: 4', 'sqs  max_receives: 100', 'rabbitmq'])(
+  test.each(sampled(`queues in ${method}`, ['kafka  partitions: 4', 'sqs  max_receives: 100', 'rabbitmq'], 1))(
     'a message of %s waits for the provider of its branch',
     async (engine) => {
       const text = `users scanners { rate: 20/s }

@@ -6,6 +6,7 @@ import { defaultsIn } from '../../../src/catalogue/kinds/default-values.js';
 import { design, findings, ms, simulated, solved, value } from '../../catalogue/kinds/design.js';
 import { loadLimitOf } from '../../../src/analysis/probe/load/load-limit.js';
 import { measuredDefaultGuesses } from '../../../src/analysis/probe/guesses/measured-defaults.js';
+import { sampled } from '../../support/sample.js';
 
 const MIX = '70% { u -> c: read }  30% { u -> c: write }';
 const called = (component: string, rate = '600/s', rest = '', calls = 'u -> c'): string =>
@@ -37,24 +38,30 @@ describe('a measured utilisation', () => {
     expect(await utilisationOf(server(`${size}  ${BUSY}`, rate))).toBeCloseTo(expected, 6);
   });
 
-  test.each([
-    ['web_server', 'replicas: 3  cores: 2', 'replicas: 3  cores: 2'],
-    ['load_balancer', 'engine: haproxy  replicas: 2  cores: 2  redundancy: active_active', 'replicas: 2  cores: 2'],
-    ['api_gateway', 'managed: off  replicas: 2  cores: 2', 'replicas: 2  cores: 2'],
-    ['waf', 'managed: off  replicas: 2  cores: 2', 'replicas: 2  cores: 2'],
-    ['sql_database', 'cores: 16', 'replicas: 0  cores: 16'],
-    ['sql_database', 'cores: 4  replicas: 2  read_from: replicas  shards: 2', 'replicas: 2  cores: 4  shards: 2'],
-    ['document_database', 'cores: 4', 'replicas: 2  cores: 4'],
-    ['graph_database', 'cores: 4', 'replicas: 0  cores: 4'],
-    ['wide_column_database', 'replicas: 6  cores: 4', 'replicas: 6  cores: 4'],
-    ['key_value_store', 'engine: etcd  cores: 2', 'replicas: 3  cores: 2'],
-    ['key_value_store', 'engine: redis  replicas: 2', 'replicas: 2'],
-    ['time_series_database', 'cores: 4', 'replicas: 1  cores: 4'],
-    ['cache', 'shards: 3', 'replicas: 1  shards: 3'],
-    ['cache', 'engine: memcached  cores: 2', 'replicas: 1  cores: 2'],
-    ['search_engine', 'nodes: 3  shards: 6  cores: 4', 'nodes: 3  shards: 6  cores: 4'],
-    ['message_queue', 'replicas: 3  partitions: 12  cores: 2', 'replicas: 3  cores: 2'],
-  ])('is that of %s { %s }, and doubles with the load', async (kind, size, measuredSize) => {
+  test.each(
+    sampled(
+      'measured kinds',
+      [
+        ['web_server', 'replicas: 3  cores: 2', 'replicas: 3  cores: 2'],
+        ['load_balancer', 'engine: haproxy  replicas: 2  cores: 2  redundancy: active_active', 'replicas: 2  cores: 2'],
+        ['api_gateway', 'managed: off  replicas: 2  cores: 2', 'replicas: 2  cores: 2'],
+        ['waf', 'managed: off  replicas: 2  cores: 2', 'replicas: 2  cores: 2'],
+        ['sql_database', 'cores: 16', 'replicas: 0  cores: 16'],
+        ['sql_database', 'cores: 4  replicas: 2  read_from: replicas  shards: 2', 'replicas: 2  cores: 4  shards: 2'],
+        ['document_database', 'cores: 4', 'replicas: 2  cores: 4'],
+        ['graph_database', 'cores: 4', 'replicas: 0  cores: 4'],
+        ['wide_column_database', 'replicas: 6  cores: 4', 'replicas: 6  cores: 4'],
+        ['key_value_store', 'engine: etcd  cores: 2', 'replicas: 3  cores: 2'],
+        ['key_value_store', 'engine: redis  replicas: 2', 'replicas: 2'],
+        ['time_series_database', 'cores: 4', 'replicas: 1  cores: 4'],
+        ['cache', 'shards: 3', 'replicas: 1  shards: 3'],
+        ['cache', 'engine: memcached  cores: 2', 'replicas: 1  cores: 2'],
+        ['search_engine', 'nodes: 3  shards: 6  cores: 4', 'nodes: 3  shards: 6  cores: 4'],
+        ['message_queue', 'replicas: 3  partitions: 12  cores: 2', 'replicas: 3  cores: 2'],
+      ],
+      8,
+    ),
+  )('is that of %s { %s }, and doubles with the load', async (kind, size, measuredSize) => {
     const component = `${kind} c { ${size}  measured: { busy: 35%  rate: 600/s  ${measuredSize} } }`;
     expect(await utilisationOf(called(component, '600/s', '', MIX))).toBeCloseTo(0.35, 3);
     expect(await utilisationOf(called(component, '1200/s', '', MIX))).toBeCloseTo(0.7, 3);

@@ -26,7 +26,7 @@ describe('generated designs', () => {
     const seen = new Set<string>();
     const terms = shortcut ? ['waitingAtStart', 'processed', 'waiting'] : [...ACCOUNT_TERMS];
     const all = await queueDesigns(1, runs(count), minutes);
-    const sample = sampled('balanced designs', all, Math.ceil(count / 4));
+    const sample = sampled('balanced designs', all, Math.ceil(count / 10));
     for (const text of new Set([...sample, ...all])) {
       // Designs beyond the sample run only until each term has occurred.
       if (!sample.includes(text) && terms.every((term) => seen.has(term))) break;

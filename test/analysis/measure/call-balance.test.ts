@@ -10,6 +10,7 @@ import { solve } from '../../../src/queueing/solver/index.js';
 import { randomDesignWithAdditions } from '../../accuracy/engines/added-features.js';
 import { behaviourOf } from '../../../src/catalogue/kinds/registry.js';
 import { design } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const runOf = async (text: string, scenario: string | null = null) => prepareRun(await design(text), { scenario, seed: 1 })!;
 type Run = Awaited<ReturnType<typeof runOf>>;
@@ -39,7 +40,8 @@ const around = (component: string, rate = 20): string => `
 
 describe('the calls into a component add up to its arrivals', () => {
   test('in random designs', async () => {
-    for (let seed = 0; seed < 10; seed++) await expectBalanceInBothEngines(randomDesignWithAdditions(seed));
+    for (const seed of sampled('balanced calls', [...Array(10).keys()], 2))
+      await expectBalanceInBothEngines(randomDesignWithAdditions(seed));
   });
 
   test('for each kind that can be called, behind retries and before a fallback', async () => {

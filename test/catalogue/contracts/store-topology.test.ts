@@ -99,9 +99,9 @@ const CASES = [
   ...sampled(
     'relational topologies',
     RELATIONAL.filter((store) => !isPlain(store)),
-    30,
+    8,
   ),
-  ...sampled('other topologies', OTHERS, 12),
+  ...sampled('other topologies', OTHERS, 5),
 ];
 
 test.each(named(CASES))('all parts agree on %s', async (_, store) => {

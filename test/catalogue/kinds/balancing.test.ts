@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { figure, findings, ms, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const ALGORITHMS = ['round_robin', 'least_connections', 'power_of_two', 'least_response_time'];
 
@@ -12,12 +13,18 @@ const DESIGN = (algorithm: string, more: string): string => `
 
 describe('a balancer counts requests until they are answered', () => {
   // A separate event simulation of four M/M/1 queues at 85 % with the shortest list of unanswered requests. Without the calls: 23.6 ms.
-  test.each([
-    [1, 25],
-    [50, 35],
-    [200, 44],
-    [1000, 56],
-  ])('calls of %d ms', async (call, inside) => {
+  test.each(
+    sampled(
+      'calls behind least connections',
+      [
+        [1, 25],
+        [50, 35],
+        [200, 44],
+        [1000, 56],
+      ],
+      2,
+    ),
+  )('calls of %d ms', async (call, inside) => {
     const text = DESIGN('least_connections', `app_server slow { concurrency: 100000  time: ${call}ms } flow f { u -> lb -> api -> slow }`);
     // The mean time of the calls is subtracted as measured.
     const insideOf = (results: RunResults): number => value(results, 'flows.f.mean') - value(results, 'components.slow.mean');

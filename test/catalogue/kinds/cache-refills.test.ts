@@ -134,7 +134,7 @@ describe('permissions of 90 KB for each user, of which a request reads half', ()
     );
   });
 
-  test('get more capacity as a fix', async () => {
+  test('get more capacity as a fix', { tags: 'release' }, async () => {
     const { problems } = await suggest(
       { uri: 'file:///a.arch', text: inbox(2) },
       { read: () => undefined, list: () => [] },

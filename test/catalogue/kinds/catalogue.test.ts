@@ -37,7 +37,7 @@ describe.each(concrete.map((kind) => [kind.name, kind] as const))('%s', (name, k
     const silent: string[] = [];
     const unsaid: string[] = [];
     const onlyExported: string[] = [];
-    const varied = sampled(`properties of ${name}`, variedProperties(kind), 8, (each) => each.name);
+    const varied = sampled(`properties of ${name}`, variedProperties(kind), 3, (each) => each.name);
     const leftOut = variedProperties(kind).flatMap((each) => (varied.includes(each) ? [] : each.name));
     for (const property of varied) {
       const designs: Architecture[] = [];

@@ -3,6 +3,7 @@ import { resultsOfRun } from '../../../src/analysis/probe/simulation/simulate.js
 import { prepareRun } from '../../../src/analysis/measure/scenarios/prepared-run.js';
 import { FLUID_SHORTCUT, simulateNetwork } from '../../../src/queueing/simulator/index.js';
 import { design } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 describe.each(['full', 'fluid'] as const)('in a %s run', (shortcut) => {
   async function measured(cdn: string, lines: string, origin = 'replicas: 2'): Promise<number> {
@@ -23,18 +24,24 @@ describe.each(['full', 'fluid'] as const)('in a %s run', (shortcut) => {
     expect(Math.abs(ratio - Math.exp(-1))).toBeLessThan(0.025);
   });
 
-  test.each([
-    ['objects: 20  ttl: 60s', '', 1],
-    ['objects: 20  ttl: 60s  stale_while_revalidate: 1s', '', 1],
-    ['objects: 20  ttl: 60s  stale_if_error: 0s', '', 0],
-    ['objects: 20  ttl: 30s  stale_if_error: 30s', '', 0],
-    ['objects: 20  ttl: 0s', '', 0],
-    ['objects: 20  ttl: 60s', 'at 90s: flush edge', 0],
-    [`${EVEN}  ttl: 60s  object_size: 1MB  capacity: 300MB`, '', 0.3],
-    [`${EVEN}  ttl: 60s`, 'at 10s: flush edge', 1 - Math.exp(-0.5)],
-    // A cycle takes 160 s, and objects that were fetched in its last 30 s are left on average.
-    [`${EVEN}  ttl: 60s  stale_if_error: 60s`, '', 30 / 160],
-  ])('a CDN with `%s` in the second minute without its origin %s', async (cdn, fault, availability) => {
+  test.each(
+    sampled(
+      `CDNs in a ${shortcut} run`,
+      [
+        ['objects: 20  ttl: 60s', '', 1],
+        ['objects: 20  ttl: 60s  stale_while_revalidate: 1s', '', 1],
+        ['objects: 20  ttl: 60s  stale_if_error: 0s', '', 0],
+        ['objects: 20  ttl: 30s  stale_if_error: 30s', '', 0],
+        ['objects: 20  ttl: 0s', '', 0],
+        ['objects: 20  ttl: 60s', 'at 90s: flush edge', 0],
+        [`${EVEN}  ttl: 60s  object_size: 1MB  capacity: 300MB`, '', 0.3],
+        [`${EVEN}  ttl: 60s`, 'at 10s: flush edge', 1 - Math.exp(-0.5)],
+        // A cycle takes 160 s, and objects that were fetched in its last 30 s are left on average.
+        [`${EVEN}  ttl: 60s  stale_if_error: 60s`, '', 30 / 160],
+      ],
+      4,
+    ),
+  )('a CDN with `%s` in the second minute without its origin %s', async (cdn, fault, availability) => {
     const value = await measured(cdn, `duration: 3m  at 1m: fail origin  ${fault}  expect availability(look) > 99% after 2m`);
     expect(Math.abs(value - availability)).toBeLessThan(0.01);
   });

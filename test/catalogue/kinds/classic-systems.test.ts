@@ -42,13 +42,13 @@ describe.each(EXPERIMENTS)('%s', (name) => {
 describe.each(sampled('classic systems', EXPERIMENTS, 1, ([name]) => name))('%s', (name, written, tried, metric, told) => {
   const text = exampleText(`${name}.arch`);
 
-  test('survives its fault', async () => {
+  test('survives its fault', { tags: 'release' }, async () => {
     const verdicts = await scenarioVerdicts(text);
     expect(verdicts.map((each) => each.metric)).toContain(metric);
     expect(verdicts.filter(({ passed }) => passed !== true)).toEqual([]);
   });
 
-  test('fails after the experiment of its comment, and only in the scenario', async () => {
+  test('fails after the experiment of its comment, and only in the scenario', { tags: 'release' }, async () => {
     expect(tried || written).toContain(/^\/\/ Try: `(.+?)`/m.exec(text)?.[1]);
     const parts = text.split(written);
     expect(parts).toHaveLength(2);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compileDesign } from '../../../src/analysis/compile/compile.js';
 import { design, figure, ms, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const AROUND = 'dataset d { objects: 1M  record_size: 1KiB  growth: 1GiB/d } users u { rate: 100/s }';
 
@@ -287,11 +288,17 @@ describe('random machine failures (`mtbf`)', () => {
   const LED = (kind: string, more: string): string =>
     `users u { rate: 0.2/s } ${kind} x { mtbf: 5h  mttr: 10m ${more} } flow f { u -> x: write }`;
 
-  test.each([
-    ['sql_database', 'replicas: 2  failover: { detect: 10s, promote: 15s }', 25, false],
-    ['document_database', 'replicas: 2  failover: { detect: 40s, promote: 20s }', 60, true],
-    ['key_value_store', 'replicas: 3  election_timeout: 60s  fsync: constant(1ms)', 80, true],
-  ])('%s: a leader that fails every 5 hours is unavailable for the failover time', async (kind, store, failover, votes) => {
+  test.each(
+    sampled(
+      'leaders that fail',
+      [
+        ['sql_database', 'replicas: 2  failover: { detect: 10s, promote: 15s }', 25, false],
+        ['document_database', 'replicas: 2  failover: { detect: 40s, promote: 20s }', 60, true],
+        ['key_value_store', 'replicas: 3  election_timeout: 60s  fsync: constant(1ms)', 80, true],
+      ],
+      1,
+    ),
+  )('%s: a leader that fails every 5 hours is unavailable for the failover time', async (kind, store, failover, votes) => {
     // Sometimes the old leader is repaired first: 600 s × (1 − e^(−failover / 600 s)) on average. 160 failures in 800 hours vary by 8 %.
     const gap = 600 * (1 - Math.exp(-failover / 600));
     const run = await simulated(LED(kind, store), { duration: 720_000, warmup: 0, replications: 4 });

@@ -49,7 +49,7 @@ describe.each(SMALL_EXAMPLES)('%s', (name) => {
 describe.each(sampled('simulated examples', SMALL_EXAMPLES, 3))('%s', (name) => {
   const read = (): ReturnType<typeof design> => design(exampleText(name));
 
-  test('meets its expectations in every scenario, except those that fail on purpose', async () => {
+  test('meets its expectations in every scenario, except those that fail on purpose', { tags: 'release' }, async () => {
     const architecture = await read();
     for (const scenario of architecture.scenarios) {
       const results = await resultsOf(name, scenario.name);
@@ -61,7 +61,7 @@ describe.each(sampled('simulated examples', SMALL_EXAMPLES, 3))('%s', (name) => 
     }
   });
 
-  test('has the same metrics in the solver and the simulator', async () => {
+  test('has the same metrics in the solver and the simulator', { tags: 'release' }, async () => {
     const architecture = await read();
     const theory = await resultsOf(name, null);
     // Long enough for more than a thousand requests of the rarest flow, whose number varies by its square root.
@@ -87,7 +87,7 @@ describe.each(sampled('simulated examples', SMALL_EXAMPLES, 3))('%s', (name) => 
 describe('all examples together', async () => {
   const all = await Promise.all(ALL_EXAMPLES.map(async (name) => ({ name, architecture: await design(exampleText(name)) })));
 
-  test('give every metric of every kind a value', async () => {
+  test('give every metric of every kind a value', { tags: 'release' }, async () => {
     const { kinds } = await standardCatalogue(LIBRARY);
     // A shared metric counts once, for the kind that declares it. Prometheus, for example, has no callers and no value for it.
     const metrics = kinds
@@ -150,11 +150,15 @@ describe('all examples together', async () => {
     }
   });
 
-  test.each(['social_network.arch', 'web_application.arch'])('can be exported to Terraform and CDK and drawn: %s', (name) => {
-    const architecture = all.find((each) => each.name === name)?.architecture;
-    if (!architecture) throw new Error(`There is no ${name}`);
-    for (const target of ['terraform', 'cdk'] as const) expect(exportArchitecture(architecture, target).files.length).toBeGreaterThan(10);
-    const graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
-    expect(graph.nodes.length).toBeGreaterThanOrEqual(55);
-  });
+  test.each(['social_network.arch', 'web_application.arch'])(
+    'can be exported to Terraform and CDK and drawn: %s',
+    { tags: 'release' },
+    (name) => {
+      const architecture = all.find((each) => each.name === name)?.architecture;
+      if (!architecture) throw new Error(`There is no ${name}`);
+      for (const target of ['terraform', 'cdk'] as const) expect(exportArchitecture(architecture, target).files.length).toBeGreaterThan(10);
+      const graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
+      expect(graph.nodes.length).toBeGreaterThanOrEqual(55);
+    },
+  );
 });

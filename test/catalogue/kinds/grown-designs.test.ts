@@ -45,7 +45,7 @@ describe('an inbox whose permissions outgrow their cache', () => {
     expect(results.expectations[0]?.passed).toBe(true);
   });
 
-  test('fails with twice the users, because the refills fill the link', async () => {
+  test('fails with twice the users, because the refills fill the link', { tags: 'release' }, async () => {
     const grown = await design(INBOX, 'in_august');
     // 22.9k of 32k entries fit. The messages of the changes pass the link twice.
     const traffic = 857 * 45e3 + 343 * 90e3 + 2 * 200 * 1e3;

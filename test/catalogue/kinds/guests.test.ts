@@ -8,6 +8,7 @@ import { sized } from '../../../src/features/edits/sized.js';
 import { triggersOf } from '../../../src/features/risks/weaknesses/trial-list.js';
 import { design, figure, findings, repaired, simulated, solved, value } from './design.js';
 import { CACHE_IN_PROCESS, NAMED_QUEUE, PODS_IN_NODES, QUEUE_IN_CACHE } from './guest-designs.js';
+import { sampled } from '../../support/sample.js';
 
 const fixedBy = (code: string, text: string) => repaired(text, (all) => all.find((each) => each.code === code)?.fixes[0]);
 const hosted = (text: string) => fixedBy('component/unsupported', text);
@@ -141,11 +142,17 @@ describe('a cache in a service', () => {
     flow put { u -> api -> db: write { record: d }  ${write} }`;
   const WRITE = 'api -> c: write { record: d }';
 
-  test.each([
-    ['remove', 'replicas: 3', 'consistency: invalidate', WRITE],
-    ['replace', 'workers: 3', 'write: through', WRITE],
-    ['nothing', 'replicas: 3', '', ''],
-  ] as const)('agrees with three separate copies, where a write does: %s', async (onWrite, processes, policy, write) => {
+  test.each(
+    sampled(
+      'separate copies',
+      [
+        ['remove', 'replicas: 3', 'consistency: invalidate', WRITE],
+        ['replace', 'workers: 3', 'write: through', WRITE],
+        ['nothing', 'replicas: 3', '', ''],
+      ] as const,
+      1,
+    ),
+  )('agrees with three separate copies, where a write does: %s', async (onWrite, processes, policy, write) => {
     const text = copies(processes, policy, write);
     const { hits, stale } = threeCopies(onWrite);
     const flushed = `${text} scenario s { duration: 10m  at 1s: flush c }`;

@@ -9,6 +9,7 @@ import { worstMomentSteps } from '../../../src/analysis/probe/index.js';
 import { SURGE_GOAL } from '../../../src/catalogue/contracts/reserve.js';
 import { contextOf } from '../../../src/features/checks/context.js';
 import { explained } from '../../features/fixes/search/reported.js';
+import { sampled } from '../../support/sample.js';
 
 /** A consumer processes 20/s. */
 const topic = (queue: string, replicas = 16, rate = 100): string =>
@@ -58,12 +59,15 @@ describe('the busiest key of a queue', () => {
     expect(JSON.stringify(edits)).not.toMatch(/partitions|"w"/);
   });
 
-  test.each(['partitions: 16  hot_key: 25%', 'partitions: 16  key: skewed  key_skew: 4x', 'engine: rabbitmq  key: skewed  key_skew: 5x'])(
-    'gets another key from the search for a fix with `%s`',
-    async (queue) => {
-      expect(await explained(topic(queue), null)).toBe('Give q a key that spreads evenly');
-    },
-  );
+  test.each(
+    sampled(
+      'searches for another key',
+      ['partitions: 16  hot_key: 25%', 'partitions: 16  key: skewed  key_skew: 4x', 'engine: rabbitmq  key: skewed  key_skew: 5x'],
+      1,
+    ),
+  )('gets another key from the search for a fix with `%s`', async (queue) => {
+    expect(await explained(topic(queue), null)).toBe('Give q a key that spreads evenly');
+  });
 
   test('gets no partitions for a peak whose goal exceeds the capacity', async () => {
     const text = topic('partitions: 16  key: skewed  key_skew: 4x');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { design, findings, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const calls = (store: string, rate: number, records = 'objects: 1', call = 'write { record: rows }'): string => `
   dataset rows { ${records}  record_size: 100B }
@@ -33,7 +34,7 @@ test('every store of the library has a case', async () => {
   expect(new Set([...PARTITIONED.map(([kind]) => kind), ...UNPARTITIONED])).toEqual(new Set(['cache', ...stores.map(({ name }) => name)]));
 });
 
-test.each(PARTITIONED)('one record of %s { %s } gets one partition', async (kind, properties, limit) => {
+test.each(sampled('partitioned stores', PARTITIONED, 3))('one record of %s { %s } gets one partition', async (kind, properties, limit) => {
   const store = `${kind} db { ${properties} }`;
   expect(await saturation(calls(store, 0.9 * limit))).toBeCloseTo(0.9, 1);
   expect(await saturation(calls(store, 2 * limit, 'objects: 1M'))).toBeLessThan(0.2);

@@ -35,22 +35,26 @@ async function faultOf(kind: KindDeclaration, property: PropertyDeclaration, eng
     : `${place} has no effect: add it to the ignored-properties.ts of its kind`;
 }
 
-test.each(kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes('component')))(
-  'each property of $name that needs an engine or another property is reported without it',
-  async (kind) => {
-    const { type = '', default: usual } = kind.properties.find(({ name }) => name === 'engine') ?? {};
-    const engines = type.split(' | ').filter((name) => name !== '' && name !== usual);
-    const faults: (string | null)[] = [];
-    for (const property of sampled(`properties of ${kind.name} with each engine`, variedProperties(kind), 6, (each) => each.name)) {
-      const { name, declaredBy } = property;
-      const isOwn = declaredBy !== 'placed' && declaredBy !== 'component';
-      if (isOwn && (COMPANION_PROPERTIES[`${kind.name}.${name}`] ?? COMPANION_PROPERTIES[name]))
-        faults.push(await faultOf(kind, property, null));
-      if (name !== 'engine') for (const engine of engines) faults.push(await faultOf(kind, property, engine));
-    }
-    expect(faults.filter((fault) => fault !== null)).toEqual([]);
-  },
-);
+test.each(
+  sampled(
+    'kinds with ignored values',
+    kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes('component')),
+    12,
+    ({ name }) => name,
+  ),
+)('each property of $name that needs an engine or another property is reported without it', async (kind) => {
+  const { type = '', default: usual } = kind.properties.find(({ name }) => name === 'engine') ?? {};
+  const engines = type.split(' | ').filter((name) => name !== '' && name !== usual);
+  const faults: (string | null)[] = [];
+  for (const property of sampled(`properties of ${kind.name} with each engine`, variedProperties(kind), 6, (each) => each.name)) {
+    const { name, declaredBy } = property;
+    const isOwn = declaredBy !== 'placed' && declaredBy !== 'component';
+    if (isOwn && (COMPANION_PROPERTIES[`${kind.name}.${name}`] ?? COMPANION_PROPERTIES[name]))
+      faults.push(await faultOf(kind, property, null));
+    if (name !== 'engine') for (const engine of engines) faults.push(await faultOf(kind, property, engine));
+  }
+  expect(faults.filter((fault) => fault !== null)).toEqual([]);
+});
 
 test.each([
   [1, ['partition_threads']],

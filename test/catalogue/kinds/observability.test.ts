@@ -195,19 +195,23 @@ describe('alerts', () => {
     expect(value(run, 'components.m.pages')).toBe(1);
   });
 
-  test('the examples detect a long fault, but neither a short one nor one whose run ends before the alert fires', async () => {
-    const lost = async (name: string, scenario: string): Promise<ReturnType<typeof simulateArchitecture>['faults']> =>
-      simulateArchitecture(await design(readFileSync(`examples/${name}.arch`, 'utf8')), { scenario, seed: 1, replications: 1 }).faults;
-    const [long, short] = await lost('observability', 'payment_breaks');
-    expect(long?.detected?.alert).toBe('buying_fails');
-    // At most: the fault may begin just before a scrape or an evaluation. At a random time, both take half as long on average.
-    // A fifth of the 30 s between the samples, then 10 + 10 + 30 + 10 s.
-    expect(Math.abs((long?.detected?.after ?? NaN) - 66)).toBeLessThanOrEqual(2);
-    expect(short?.detected).toBeNull();
-    // The run ends 130 s after the fault. Scrape, evaluation and `for` take 15 + 60 + 120 s.
-    const [region] = await lost('web_application', 'ireland_lost');
-    expect(region?.detected).toBeNull();
-  });
+  test(
+    'the examples detect a long fault, but neither a short one nor one whose run ends before the alert fires',
+    { tags: 'release' },
+    async () => {
+      const lost = async (name: string, scenario: string): Promise<ReturnType<typeof simulateArchitecture>['faults']> =>
+        simulateArchitecture(await design(readFileSync(`examples/${name}.arch`, 'utf8')), { scenario, seed: 1, replications: 1 }).faults;
+      const [long, short] = await lost('observability', 'payment_breaks');
+      expect(long?.detected?.alert).toBe('buying_fails');
+      // At most: the fault may begin just before a scrape or an evaluation. At a random time, both take half as long on average.
+      // A fifth of the 30 s between the samples, then 10 + 10 + 30 + 10 s.
+      expect(Math.abs((long?.detected?.after ?? NaN) - 66)).toBeLessThanOrEqual(2);
+      expect(short?.detected).toBeNull();
+      // The run ends 130 s after the fault. Scrape, evaluation and `for` take 15 + 60 + 120 s.
+      const [region] = await lost('web_application', 'ireland_lost');
+      expect(region?.detected).toBeNull();
+    },
+  );
 
   test('short faults, silenced alerts and alerts without a receiver or metrics are undetected', async () => {
     for (const text of [

@@ -5,6 +5,7 @@ import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { searched } from '../../features/risks/weaknesses/searched.js';
 import { design, figure, findings, simulated, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const written = (
   kind: string,
@@ -42,13 +43,19 @@ test('the exports build a synchronous standby that serves no reads', async () =>
   expect(files.map(({ text }) => text).join('')).toMatch(/synchronous:\s+method: "?any"?\s+number: 1\s+dataDurability: "?preferred/);
 });
 
-test.each([
-  ['', false],
-  ['replication: async', true],
-  ['managed: off', true],
-  ['lag: 20ms', true],
-  ['lag: 10ms', false],
-])('with `%s`, a rule reports the losses of a partition that the design has not accepted, and the search does not', async (more, loses) => {
+test.each(
+  sampled(
+    'partitions of one replica',
+    [
+      ['', false],
+      ['replication: async', true],
+      ['managed: off', true],
+      ['lag: 20ms', true],
+      ['lag: 10ms', false],
+    ],
+    2,
+  ),
+)('with `%s`, a rule reports the losses of a partition that the design has not accepted, and the search does not', async (more, loses) => {
   const text = written('sql_database', more);
   expect(value(await run(text, PARTITION), 'components.db.lost_writes') > 0).toBe(loses);
   expect((await findings(text)).some(({ code }) => code === 'sql/async-failover')).toBe(loses && !more.includes('async'));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { figure, simulated } from './design.js';
 
-test('replications that are each too short give an interval together, which covers the p99 of M/M/1', async () => {
+test('replications that are each too short give an interval together, which covers the p99 of M/M/1', { tags: 'release' }, async () => {
   const right = (0.01 / 0.7) * Math.log(100);
   let covered = 0;
   for (let seed = 1; seed <= 40; seed++) {

@@ -7,6 +7,7 @@ import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { deploymentOf } from '../../../src/catalogue/contracts/deployment/index.js';
 import { operatingModelOf } from '../../../src/catalogue/contracts/deployment/operating-model.js';
 import { design, figure, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const { kinds } = await standardCatalogue(LIBRARY);
 const callable = kinds
@@ -28,7 +29,7 @@ const ELASTIC: Readonly<Record<string, string>> = {
 const inRegion = (users: string, components: string, calls = 'u -> x'): string =>
   `users u { ${users} } region r "us-east-1" { ${components} } flow f { ${calls} } expect availability(f) >= 99%`;
 
-describe.each(callable)('%s', (name, component) => {
+describe.each(sampled('callable engines', callable, 20, ([name]) => name))('%s', (name, component) => {
   test('takes time, costs money, passes a write on and can fail', async () => {
     const architecture = await design(`${inRegion('rate: 1/s', `${component} sql_database t { zone: 3 }`, 'u -> x -> t: write')}
       scenario down { duration: 1m  at 0s: fail x }

@@ -41,7 +41,7 @@ test.each([
   expect(Math.abs(value(run, 'flows.f.errors') - errors)).toBeLessThan(4 * Math.sqrt(errors / 90_000));
 });
 
-test('the confidence interval covers the availability', async () => {
+test('the confidence interval covers the availability', { tags: 'release' }, async () => {
   let covered = 0;
   for (let seed = 1; seed <= 40; seed++) {
     const { ci } = figure(await simulated(withProviders(`u -> api ${RETRIES}  api -> x`), { seed, duration: 30 }), 'flows.f.availability');

@@ -4,6 +4,7 @@ import type { RunResults } from '../../../src/catalogue/contracts/metrics/result
 import { answerChart } from '../../../src/features/report/answer-chart.js';
 import { deliveryMeasure } from '../../../src/queueing/simulator/statistics/delivery.js';
 import { figure, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 /** Ten evenly spaced messages a second for ten minutes. Each takes 10 ms. */
 const run = (queue: string, scenario: string, more = ''): Promise<RunResults> =>
@@ -30,7 +31,7 @@ function ageAt({ timeline }: RunResults, second: number): number {
 const verdicts = ({ expectations }: RunResults): (boolean | null)[] => expectations.map(({ passed }) => passed);
 
 describe.each(['sqs  max_receives: 100', 'kafka', 'kinesis', 'rabbitmq', 'redis'])('with %s', (engine) => {
-  test.each(['sms', 'w'])('messages are stuck while %s is down', async (failed) => {
+  test.each(sampled(`stuck messages of ${engine}`, ['sms', 'w'], 1))('messages are stuck while %s is down', async (failed) => {
     const limits = ['lag_time', 'oldest_age', 'delivery_p50'].map((metric) => `expect ${metric}(q) < 30s`).join('  ');
     const results = await run(`engine: ${engine}`, `at 1m: fail ${failed}  ${limits}`);
     // 5,400 of 6,000 messages have ages from 0 to 540 s.

@@ -3,6 +3,7 @@ import { resultsOfRun } from '../../../src/analysis/probe/simulation/simulate.js
 import { prepareRun } from '../../../src/analysis/measure/scenarios/prepared-run.js';
 import { FLUID_SHORTCUT, simulateNetwork } from '../../../src/queueing/simulator/index.js';
 import { design } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const KAFKA = 'message_queue q { engine: kafka  replicas: 3  partitions: 3  failover: 10s }';
 const SQS = 'message_queue q { engine: sqs }';
@@ -32,17 +33,23 @@ scenario s {
     );
   }
 
-  test.each([
-    [KAFKA, 'fail q', 70],
-    [KAFKA, 'pause q', 60],
-    [SQS, 'fail q', 60],
-    [SQS, 'pause q', 60],
-    [RABBIT, 'fail q', 70],
-    [RABBIT, 'pause q', 60],
-    [REDIS, 'fail q', 60],
-    [REDIS, 'pause q', 60],
-    ['message_queue bus { engine: kafka }  message_queue q { in: bus }', 'pause bus', 60],
-  ])('%s delivers nothing after `%s` for %d s', async (queue, fault, silence) => {
+  test.each(
+    sampled(
+      `queues in a ${shortcut} run`,
+      [
+        [KAFKA, 'fail q', 70],
+        [KAFKA, 'pause q', 60],
+        [SQS, 'fail q', 60],
+        [SQS, 'pause q', 60],
+        [RABBIT, 'fail q', 70],
+        [RABBIT, 'pause q', 60],
+        [REDIS, 'fail q', 60],
+        [REDIS, 'pause q', 60],
+        ['message_queue bus { engine: kafka }  message_queue q { in: bus }', 'pause bus', 60],
+      ],
+      3,
+    ),
+  )('%s delivers nothing after `%s` for %d s', async (queue, fault, silence) => {
     const [during, after, age] = await measured(queue, fault);
     // Three standard errors of 2,000 arrivals in six replications are 55 messages.
     expect(Math.abs(during - 1000)).toBeLessThan(55);

@@ -4,6 +4,7 @@ import { capacityRowsOf } from '../../../src/analysis/measure/index.js';
 import type { CapacityRow } from '../../../src/catalogue/contracts/capacity/capacity-row.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design, figure, findings, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const DAY = 86_400;
 
@@ -282,7 +283,7 @@ describe('a limit on a rate refuses the excess', () => {
   });
 });
 
-test.each(['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring'] as const)(
+test.each(sampled('exports with a quota', ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring'] as const, 2))(
   'a quota changes no code of the export to %s',
   async (target) => {
     const plain = 'region r "eu-west-1" { load_balancer lb  app_server api }  users u { rate: 10/s }  u -> lb -> api';

@@ -186,7 +186,7 @@ const STORES = (await standardCatalogue(LIBRARY)).kinds
   });
 const WITHOUT_COPIES = ['etcd', 'consul', 'zookeeper', 'solr', 'influxdb', 'victoriametrics', 'clickhouse', 'block_storage'];
 
-describe.each(STORES)('%s', (engine, kind, properties) => {
+describe.each(sampled('stores with regional copies', STORES, 8, ([engine]) => engine))('%s', (engine, kind, properties) => {
   const canCopy = !WITHOUT_COPIES.includes(engine);
   const planned = (
     strategy: string,

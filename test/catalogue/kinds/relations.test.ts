@@ -8,6 +8,7 @@ import type { Architecture } from '../../../src/model/index.js';
 import { differInExport, differInMetrics } from './catalogue.js';
 import { design, findings, simulated, solved, value } from './design.js';
 import { relationCases } from './relation-cases.js';
+import { sampled } from '../../support/sample.js';
 
 const kinds = (await standardCatalogue(LIBRARY)).kinds;
 const components = kinds.filter(({ lineage }) => lineage.includes('component'));
@@ -31,7 +32,7 @@ function drawn(architecture: Architecture): unknown {
 const terraform = (architecture: Architecture): unknown =>
   exportArchitecture(architecture, 'terraform').files.filter(({ path }) => path.endsWith('.tf'));
 
-test.each(relations)('the component in %s.%s takes part without a second statement', async (owner, property) => {
+test.each(sampled('relations', relations, 25))('the component in %s.%s takes part without a second statement', async (owner, property) => {
   const kind = components.findLast(({ name, abstract, extends: parent }) => !abstract && (name === owner || parent === owner));
   const cases = relationCases(components.find(({ name, abstract }) => name === owner && !abstract)?.name ?? kind?.name ?? owner);
   const found = cases[`${owner}.${property}`] ?? cases[property];

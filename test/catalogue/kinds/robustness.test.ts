@@ -6,6 +6,7 @@ import { simulateArchitecture } from '../../../src/analysis/probe/simulation/sim
 import { networkProblem } from '../../../src/queueing/network/index.js';
 import { design, figure, solved } from './design.js';
 import { runs } from '../../support/campaign.js';
+import { isExhaustive } from '../../support/sample.js';
 
 describe('an unreasonable design is solved without an error', () => {
   test.each([
@@ -138,6 +139,6 @@ test('random designs are solved, checked and simulated without an exception or N
         }
       }
     }),
-    { numRuns: runs(8, 300), seed: 1 },
+    { numRuns: isExhaustive ? runs(8, 300) : 3, seed: 1 },
   );
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
 import { Random } from '../../accuracy/interpreter/random.js';
 import { design, figure, findings, repaired, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const shop = (stock = '', limit = 'p99(buy) < 250ms', callers = 2) => `users shoppers { rate: 60/s }  load_balancer entry { time: 1us }
   app_server shop { replicas: ${callers}  time: 1us }
@@ -30,7 +31,7 @@ test('random routing gives each replica an M/M/1 queue', async () => {
   expect(value(await solved(shop('routing: random')), 'components.stock.p99')).toBeCloseTo((0.04 / 0.4) * Math.log(100), 2);
 });
 
-test.each([1, 3, 20])('each of %d calling replicas has its own round robin', async (callers) => {
+test.each(sampled('callers with a round robin', [1, 3, 20], 1))('each of %d calling replicas has its own round robin', async (callers) => {
   const [text, right] = [shop('routing: round_robin', undefined, callers), meanInTurn(callers)];
   expect(Math.abs(value(await solved(text), 'components.stock.mean') / right - 1)).toBeLessThan(0.1);
   const { value: mean, ci } = figure(await simulated(text, { duration: 600, replications: 8 }), 'components.stock.mean');

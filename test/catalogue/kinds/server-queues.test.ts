@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { figure, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const RUN = { duration: 1500, replications: 2 };
 
@@ -18,13 +19,19 @@ describe('`queue_timeout`', () => {
   const design = (server: string, rate: number): string =>
     `users u { rate: ${rate}/s } ${server.replace('}', ' time: 200ms  queue_timeout: 500ms }')} flow f { u -> s }`;
 
-  test.each([
-    ['app_server s { concurrency: 8 }', 45],
-    ['app_server s { concurrency: 8 }', 36],
-    ['app_server s { workers: 4  replicas: 2 }', 45],
-    ['app_server s { threads: 8  concurrency: 100 }', 45],
-    ['web_server s { concurrency: 8 }', 45],
-  ])('%s at %i/s is M/M/8+D', async (server, rate) => {
+  test.each(
+    sampled(
+      'servers with patience',
+      [
+        ['app_server s { concurrency: 8 }', 45],
+        ['app_server s { concurrency: 8 }', 36],
+        ['app_server s { workers: 4  replicas: 2 }', 45],
+        ['app_server s { threads: 8  concurrency: 100 }', 45],
+        ['web_server s { concurrency: 8 }', 45],
+      ],
+      2,
+    ),
+  )('%s at %i/s is M/M/8+D', async (server, rate) => {
     const run = await simulated(design(server, rate), RUN);
     expect(Math.abs(value(run, 'flows.f.rejected') / lossWithPatience(rate, 0.2, 8, 0.5) - 1)).toBeLessThan(0.1);
     expect(run.notes.join()).not.toContain('no steady state');

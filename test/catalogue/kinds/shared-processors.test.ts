@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { expectSameKernels, run, simulatorOf } from '../../analysis/measure/scenarios/run.js';
 import { figure, ms, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const single = (rate: number, server: string): string => `users u { rate: ${rate}/s } app_server s { ${server} } flow f { u -> s }`;
 
@@ -76,11 +77,17 @@ describe('threads that share CPUs', () => {
     }
   });
 
-  test.each([
-    [10, 1, 100],
-    [10, 1, 8],
-    [28, 2, 100],
-  ])('agree with an independent simulation at %i/s with %i CPUs and %i workers', async (rate, cpus, workers) => {
+  test.each(
+    sampled(
+      'shared processors',
+      [
+        [10, 1, 100],
+        [10, 1, 8],
+        [28, 2, 100],
+      ],
+      1,
+    ),
+  )('agree with an independent simulation at %i/s with %i CPUs and %i workers', async (rate, cpus, workers) => {
     const ideal = idealSharing(rate, cpus, workers);
     for (const results of await both(mixed(`workers: ${workers}  concurrency: ${cpus}`, rate)))
       for (const [flow, all] of Object.entries(ideal)) {
@@ -104,15 +111,14 @@ describe('threads that share CPUs', () => {
   describe.each(['s', 'lb -> s'])('called as %s', (way) => {
     const server = 'threads: 6  replicas: 2  timeout: 2s  drop_cancelled: on';
 
-    test.each(['fail s.replica(1)', 'fail s', 'pause s.replica(1)', 'slow s.replica(1) by 5x'])(
-      'return to their latency after %s',
-      async (fault) => {
-        const text = mixed(server, 20, way);
-        const calm = await run(text, 1500, 'at 10s: slow s by 1x for 1s');
-        const disturbed = await run(text, 1500, `at 10s: ${fault} for 2s`);
-        for (const metric of ['flows.long.p50', 'components.s.utilisation']) expectWithin(disturbed, metric, value(calm, metric), 0.03);
-      },
-    );
+    test.each(
+      sampled(`faults of processors called as ${way}`, ['fail s.replica(1)', 'fail s', 'pause s.replica(1)', 'slow s.replica(1) by 5x'], 2),
+    )('return to their latency after %s', async (fault) => {
+      const text = mixed(server, 20, way);
+      const calm = await run(text, 1500, 'at 10s: slow s by 1x for 1s');
+      const disturbed = await run(text, 1500, `at 10s: ${fault} for 2s`);
+      for (const metric of ['flows.long.p50', 'components.s.utilisation']) expectWithin(disturbed, metric, value(calm, metric), 0.03);
+    });
 
     test('give the same results in both kernels', () =>
       expectSameKernels(

@@ -41,7 +41,7 @@ async function messagesOf(text: string): Promise<string> {
   return (await findings(text)).map(({ message }) => message).join('\n');
 }
 
-describe.each(sampled('effects of sizes', SUBJECTS, 20, ([name]) => name))('%s', (_, kind, engine) => {
+describe.each(sampled('effects of sizes', SUBJECTS, 8, ([name]) => name))('%s', (_, kind, engine) => {
   const first = (...names: string[]) => names.find((each) => kind.properties.some(({ name }) => name === each));
   const holds = first('holds');
   const readsDataset = holds !== undefined || kind.lineage.includes('analytics_cluster');

@@ -73,7 +73,7 @@ export async function optionFaults(kind: KindDeclaration, options: readonly Prop
   const plain = await design(designWith(kind, '-> x'));
   const faults: string[] = [];
   const ofOneCall = options.filter(({ name }) => !(name in IN_OTHER_DESIGNS) && !ABOUT_PROPERTIES.includes(name));
-  for (const option of sampled(`options of a call to ${kind.name}`, ofOneCall, 5, ({ name }) => name)) {
+  for (const option of sampled(`options of a call to ${kind.name}`, ofOneCall, 2, ({ name }) => name)) {
     const { name } = option;
     const written = await design(
       designWith(kind, `-> x { ${name}: ${OPTION_VALUES[name] ?? valuesOf('call', { ...option, name: '' })[0]} }`),

@@ -22,12 +22,18 @@ function expectNear(actual: number, expected: number, tolerance: number): void {
 }
 
 describe('windows', () => {
-  test.each([
-    { length: 10, slide: 10, watermark: 0, keys: 1000, exponent: 0 },
-    { length: 10, slide: 10, watermark: 3, keys: 20_000, exponent: 1.1 },
-    { length: 10, slide: 2, watermark: 5, keys: 3000, exponent: 0.5 },
-    { length: 10, slide: 4, watermark: 0, keys: 50, exponent: 0 },
-  ])('results, state and delay are those of counted events: %o', async (window) => {
+  test.each(
+    sampled(
+      'counted windows',
+      [
+        { length: 10, slide: 10, watermark: 0, keys: 1000, exponent: 0 },
+        { length: 10, slide: 10, watermark: 3, keys: 20_000, exponent: 1.1 },
+        { length: 10, slide: 2, watermark: 5, keys: 3000, exponent: 0.5 },
+        { length: 10, slide: 4, watermark: 0, keys: 50, exponent: 0 },
+      ],
+      1,
+    ),
+  )('results, state and delay are those of counted events: %o', async (window) => {
     const { length, slide, watermark, keys, exponent } = window;
     const text = pipeline(`window: ${length}s  slide: ${slide}s  watermark: ${watermark}s  keys: ${keys}  popularity: zipf(${exponent})`);
     const counted = countWindows(window, 200, 600);
@@ -221,6 +227,7 @@ describe('checkpoints', () => {
 
   test.each(sampled('fluid stream processors', FLUID_FAULTS, 1))(
     'the fluid model has the lag and the results of the full run: %s, %s',
+    { tags: 'release' },
     async (engine, events) => {
       const processor = `engine: ${engine}  time: 4ms  window: 10s  keys: 1000  state_per_key: 1MB`;
       const text = pipeline(processor, { more: `scenario s { duration: 300s  ${events} }` });

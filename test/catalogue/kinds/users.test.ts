@@ -54,20 +54,24 @@ test('Apdex of M/M/1: exponential response times below T count in full, and thos
   expect(value(two, 'components.u.apdex')).toBeCloseTo((index + 1) / 2, 3);
 });
 
-test('bursts wait longer than random arrivals: the heavy traffic approximation by Kingman, (ca² + cs²) / 2', async () => {
-  const wait = async (arrivals: string): Promise<number> => {
-    const run = await simulated(`users u { rate: 90/s  arrivals: ${arrivals} } app_server s { time: constant(10ms) } flow f { u -> s }`, {
-      duration: 2000,
-      warmup: 100,
-      replications: 3,
-    });
-    return value(run, 'components.u.mean') - ms(10);
-  };
-  // M/D/1 at 90 %: 0.9 / (2 × 0.1) × 10 ms. Four times the variability gives four times the wait, within the accuracy of the approximation.
-  expect(Math.abs((await wait('poisson')) / ms(45) - 1)).toBeLessThan(0.08);
-  expect(Math.abs((await wait('bursty(4)')) / ms(180) - 1)).toBeLessThan(0.15);
-  expect(await wait('constant')).toBeCloseTo(0, 6);
-});
+test(
+  'bursts wait longer than random arrivals: the heavy traffic approximation by Kingman, (ca² + cs²) / 2',
+  { tags: 'release' },
+  async () => {
+    const wait = async (arrivals: string): Promise<number> => {
+      const run = await simulated(`users u { rate: 90/s  arrivals: ${arrivals} } app_server s { time: constant(10ms) } flow f { u -> s }`, {
+        duration: 2000,
+        warmup: 100,
+        replications: 3,
+      });
+      return value(run, 'components.u.mean') - ms(10);
+    };
+    // M/D/1 at 90 %: 0.9 / (2 × 0.1) × 10 ms. Four times the variability gives four times the wait, within the accuracy of the approximation.
+    expect(Math.abs((await wait('poisson')) / ms(45) - 1)).toBeLessThan(0.08);
+    expect(Math.abs((await wait('bursty(4)')) / ms(180) - 1)).toBeLessThan(0.15);
+    expect(await wait('constant')).toBeCloseTo(0, 6);
+  },
+);
 
 describe('load above the capacity', () => {
   const text = 'users u { rate: 400/s } app_server s { time: 10ms } flow f { u -> s }';

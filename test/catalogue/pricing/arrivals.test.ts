@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { design, solved, value } from '../kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const MILLIONS_A_MONTH = (730 * 3600) / 1e6;
 
@@ -35,23 +36,27 @@ const PRICED: Readonly<Record<string, readonly string[]>> = {
 const { kinds } = (await design('')).catalogue;
 const called = kinds.filter(({ abstract, metrics }) => !abstract && metrics.some(({ name }) => name === 'throughput'));
 
-test.each(called.filter(({ name }) => !['users', 'schedule', 'system', 'box'].includes(name)))(
-  'more arrivals lower no bill for the requests of $name',
-  async ({ name, operations }) => {
-    const calls = operations.length > 0 ? operations.map((each) => `: ${each}`) : [''];
-    for (const properties of ['', ...(PRICED[name] ?? [])]) {
-      // The server behind it is overloaded from 100/s on.
-      const flows = calls.map((call, at) => `flow f${at} { u -> c${call} { timeout: 2s } -> behind }`).join('\n');
-      let before = 0;
-      for (const rate of [50, 400, 50_000]) {
-        const { bill = [] } = await solved(
-          `users u { rate: ${rate}/s } ${name} c { ${properties} } app_server behind { time: 10ms }\n${flows}`,
-        );
-        const amount = bill.reduce((sum, each) => sum + (each.component === 'c' && !each.hired ? each.amount : 0), 0);
-        expect(amount, `${properties} at ${rate}/s`).toBeGreaterThanOrEqual(0.999 * before);
-        before = amount;
-      }
-      if (properties !== '') expect(before, properties).toBeGreaterThan(0);
+test.each(
+  sampled(
+    'billed arrivals',
+    called.filter(({ name }) => !['users', 'schedule', 'system', 'box'].includes(name)),
+    12,
+    ({ name }) => name,
+  ),
+)('more arrivals lower no bill for the requests of $name', async ({ name, operations }) => {
+  const calls = operations.length > 0 ? operations.map((each) => `: ${each}`) : [''];
+  for (const properties of ['', ...(PRICED[name] ?? [])]) {
+    // The server behind it is overloaded from 100/s on.
+    const flows = calls.map((call, at) => `flow f${at} { u -> c${call} { timeout: 2s } -> behind }`).join('\n');
+    let before = 0;
+    for (const rate of [50, 400, 50_000]) {
+      const { bill = [] } = await solved(
+        `users u { rate: ${rate}/s } ${name} c { ${properties} } app_server behind { time: 10ms }\n${flows}`,
+      );
+      const amount = bill.reduce((sum, each) => sum + (each.component === 'c' && !each.hired ? each.amount : 0), 0);
+      expect(amount, `${properties} at ${rate}/s`).toBeGreaterThanOrEqual(0.999 * before);
+      before = amount;
     }
-  },
-);
+    if (properties !== '') expect(before, properties).toBeGreaterThan(0);
+  }
+});

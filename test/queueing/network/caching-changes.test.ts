@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProgramStep, CacheStore } from '../../../src/queueing/network/index.js';
 import { network, poisson, run, sequence, solved, store } from './build.js';
+import { sampled } from '../../support/sample.js';
 
 /** 100 lookups per second, and changes of keys with the same popularity. */
 function changed(own: Partial<CacheStore>, mode: 'put' | 'invalidate', rate: number): ReturnType<typeof network> {
@@ -16,13 +17,19 @@ function changed(own: Partial<CacheStore>, mode: 'put' | 'invalidate', rate: num
   return network(poisson(100 + rate, { mix }), sequence(), { stations: [], flows, stores: [store({ keys: 2000, ...own })] });
 }
 
-test.each([
-  ['writes with a TTL', { entries: 2000, ttl: 20 }, 'put', 300, 0.02],
-  ['writes without a TTL', { entries: 2000, ttl: null }, 'put', 50, 0.001],
-  ['removals with a TTL', { entries: 2000, ttl: 60 }, 'invalidate', 50, 0.02],
-  ['removals without a TTL', { entries: 2000, ttl: null }, 'invalidate', 200, 0.02],
-  ['writes to a store that is too small for all keys', { entries: 300, ttl: 60 }, 'put', 100, 0.1],
-] as const)('hit ratio, entries and expirations match the simulation for %s', (_, own, mode, rate, within) => {
+test.each(
+  sampled(
+    'changed entries',
+    [
+      ['writes with a TTL', { entries: 2000, ttl: 20 }, 'put', 300, 0.02],
+      ['writes without a TTL', { entries: 2000, ttl: null }, 'put', 50, 0.001],
+      ['removals with a TTL', { entries: 2000, ttl: 60 }, 'invalidate', 50, 0.02],
+      ['removals without a TTL', { entries: 2000, ttl: null }, 'invalidate', 200, 0.02],
+      ['writes to a store that is too small for all keys', { entries: 300, ttl: 60 }, 'put', 100, 0.1],
+    ] as const,
+    2,
+  ),
+)('hit ratio, entries and expirations match the simulation for %s', (_, own, mode, rate, within) => {
   const of = changed(own, mode, rate);
   const [found] = solved(of).stores;
   const [simulated] = run(of, { duration: 2000, replications: 5 }).stores;

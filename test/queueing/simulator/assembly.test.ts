@@ -130,6 +130,7 @@ describe('WebAssembly and TypeScript give the same results, bit for bit', () => 
   // The second replication gets a copy of the lists that the first one was filled with.
   test.each(evictions.slice(0, runs(2, evictions.length)))(
     'with a store with eviction %s that is large enough to be filled once for all replications',
+    { tags: 'release' },
     (eviction) => {
       const lookup: ProgramStep = { do: 'lookup', store: 0, hit: delay(constant(0)), miss: delay(constant(0.001)) };
       const large = { eviction, entries: 60_000, popularity: { type: 'zipf', exponent: 0.9 } } as const;

@@ -27,6 +27,7 @@ import {
   store,
   valueOf,
 } from '../network/build.js';
+import { sampled } from '../../support/sample.js';
 
 /** A network with many different parts. */
 const everything: Network = {
@@ -146,7 +147,7 @@ test('a run can be cancelled', () => {
   );
 });
 
-test.each([2, 3])('%d threads give the same result as one, bit for bit', async (threads) => {
+test.each(sampled('numbers of threads', [2, 3], 1))('%d threads give the same result as one, bit for bit', async (threads) => {
   const options = { seed: 7, replications: 5, duration: 200 };
   const alone = JSON.stringify(simulateNetwork(designs, faults, options));
   const messages: number[] = [];

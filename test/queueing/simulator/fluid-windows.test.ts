@@ -23,7 +23,7 @@ test('the worst window of an estimate from rates has the failures of an outage',
   expect(tight.shortcut?.fluid).toBe(true);
 });
 
-test('a request counts in the window in which it ends', async () => {
+test('a request counts in the window in which it ends', { tags: 'release' }, async () => {
   const [during, before, after] = await estimated(`${SERVICE}  scenario z { duration: 10m  at 2m: delay u -> a by 10s for 1m
     expect p90(f) < 1s in any 30s  expect mean(f) < 1s in any 30s until 129s  expect mean(f) < 1s in any 30s after 191s }`);
   expect(Math.abs(during.value! - 10.01)).toBeLessThan(0.2);

@@ -17,6 +17,7 @@ import {
   station,
   valueOf,
 } from '../network/build.js';
+import { sampled } from '../../support/sample.js';
 
 const queue = (
   utilisation: number,
@@ -55,15 +56,22 @@ describe('one station', () => {
   });
 
   // Erlang 1917 for M/M/c; Pollaczek 1930 and Khinchine 1932 for M/G/1; Kleinrock 1975 for GI/M/1.
-  test.each([
-    ['M/M/16 at 80%', queue(0.8, 16), 1.0952762, 20_000],
-    ['M/M/4 at 90%', queue(0.9, 4), 2.9693832, 60_000],
-    ['M/D/1 at 80%', queue(0.8, 1, constant(1)), 3, 30_000],
-    ['M/E4/1 at 80%', queue(0.8, 1, { type: 'erlang', stages: 4, mean: 1 }), 3.5, 30_000],
-    ['M/LogNormal/1 with scv 2 at 50%', queue(0.5, 1, lognormal(1, 2)), 2.5, 40_000],
-    ['M/H2/1 with scv 4 at 50%', queue(0.5, 1, hyperexponential(1, 4)), 3.5, 40_000],
-    ['D/M/1 at 90%', queue(0.9, 1, exponential(1), { type: 'constant' }), 5.1786594, 60_000],
-  ])('mean latency of %s', (_, of, response, count) => {
+  test.each(
+    sampled(
+      'textbook queues',
+      [
+        ['M/M/16 at 80%', queue(0.8, 16), 1.0952762, 20_000],
+        ['M/M/4 at 90%', queue(0.9, 4), 2.9693832, 60_000],
+        ['M/D/1 at 80%', queue(0.8, 1, constant(1)), 3, 30_000],
+        ['M/E4/1 at 80%', queue(0.8, 1, { type: 'erlang', stages: 4, mean: 1 }), 3.5, 30_000],
+        ['M/LogNormal/1 with scv 2 at 50%', queue(0.5, 1, lognormal(1, 2)), 2.5, 40_000],
+        ['M/H2/1 with scv 4 at 50%', queue(0.5, 1, hyperexponential(1, 4)), 3.5, 40_000],
+        ['D/M/1 at 90%', queue(0.9, 1, exponential(1), { type: 'constant' }), 5.1786594, 60_000],
+      ],
+      3,
+      ([name]) => name,
+    ),
+  )('mean latency of %s', (_, of, response, count) => {
     const load = of.sources[0]?.load;
     const rate = load?.type === 'open' ? load.rate : 1;
     agrees(run(of, customers(count, rate)).flows[0]?.latency.mean, response);
@@ -95,13 +103,19 @@ describe('one station', () => {
 
 describe('routers', () => {
   // Truncated chains for the shortest queue and two choices, GI/M/1 for round robin, M/M/1 for random.
-  test.each<[RouterPolicy, number, number, number]>([
-    ['least_connections', 2, 0.8, 2.9557],
-    ['least_connections', 3, 0.8, 2.2855476],
-    ['power_of_two', 3, 0.8, 2.5099998],
-    ['round_robin', 4, 0.8, 3.2673836],
-    ['random', 4, 0.7, 3.3333333],
-  ])('mean latency with %s over %d replicas at %f', (policy, replicas, utilisation, response) => {
+  test.each<[RouterPolicy, number, number, number]>(
+    sampled(
+      'textbook policies',
+      [
+        ['least_connections', 2, 0.8, 2.9557],
+        ['least_connections', 3, 0.8, 2.2855476],
+        ['power_of_two', 3, 0.8, 2.5099998],
+        ['round_robin', 4, 0.8, 3.2673836],
+        ['random', 4, 0.7, 3.3333333],
+      ],
+      2,
+    ),
+  )('mean latency with %s over %d replicas at %f', (policy, replicas, utilisation, response) => {
     const { flows, routers } = run(balanced(policy, replicas, utilisation), customers(40_000, replicas * utilisation));
     agrees(flows[0]?.latency.mean, response);
     agrees(routers[0]?.routed, replicas * utilisation);

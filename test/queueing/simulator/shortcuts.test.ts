@@ -83,11 +83,11 @@ describe('a sampled run', () => {
     expect(factsOf(found).simulatedTime).toBeLessThan(0.9);
   });
 
-  test('skips nothing of a fault that brings a queue near its limit', () => {
+  test('skips nothing of a fault that brings a queue near its limit', { tags: 'release' }, () => {
     expect(factsOf(short(queue(50), disrupted(during(0, null, { effect: 'slow', station: 0, factor: 1.7 })), 2000)).simulatedTime).toBe(1);
   });
 
-  test('skips nothing of a fault whose errors are at the border of an outage', () => {
+  test('skips nothing of a fault whose errors are at the border of an outage', { tags: 'release' }, () => {
     const called = network(poisson(50), call(0, serve(0, exponential(0.01))), { stations: [station()] });
     const timeAt = (share: number): number =>
       factsOf(short(called, disrupted(during(0, null, { effect: 'errors', from: null, to: 0, share, cause: 'unavailable' })), 3000))
@@ -133,7 +133,7 @@ describe('a sampled run', () => {
     expect(factsOf(found).simulatedTime).toBeLessThan(0.2);
   });
 
-  test('follows a daily curve', () => {
+  test('follows a daily curve', { tags: 'release' }, () => {
     const load = {
       type: 'open',
       rate: 400,
@@ -197,7 +197,7 @@ describe('a scaled system', () => {
     expect(factsOf(found).distortion).toBe(0);
   });
 
-  test('has the same results in both kernels', () => {
+  test('has the same results in both kernels', { tags: 'release' }, () => {
     const cached = {
       ...fleet,
       stores: [store({ keys: 1e7, entries: 1e6, ttl: 60, popularity: { type: 'zipf', exponent: 0.9 } })],

@@ -16,22 +16,29 @@ import {
   store,
   valueOf,
 } from '../network/build.js';
+import { sampled } from '../../support/sample.js';
 
 const cached = (own: Partial<CacheStore>, rate = 1000): Network =>
   network(poisson(rate), { do: 'lookup', store: 0, hit: sequence(), miss: sequence() }, { stores: [store(own)] });
 
 describe('hit ratios of simulated caches', () => {
   // LRU: King 1971 / Flajolet et al. 1992; FIFO = RANDOM: Gelenbe 1973. All are exact for independent requests.
-  test.each([
-    ['lru', 20, 5, 0.8, 0.39297],
-    ['fifo', 20, 5, 0.8, 0.36887],
-    ['random', 20, 5, 0.8, 0.36887],
-    ['lru', 20, 5, 1, 0.48019374],
-    ['fifo', 20, 5, 1, 0.44101261],
-    ['lru', 100, 10, 1, 0.3978],
-    ['fifo', 100, 10, 1, 0.35004],
-    ['random', 50, 10, 0.8, 0.35362165],
-  ] as const)('%s over %d keys with room for %d, Zipf(%f)', (eviction, keys, entries, exponent, exact) => {
+  test.each(
+    sampled(
+      'exact hit ratios',
+      [
+        ['lru', 20, 5, 0.8, 0.39297],
+        ['fifo', 20, 5, 0.8, 0.36887],
+        ['random', 20, 5, 0.8, 0.36887],
+        ['lru', 20, 5, 1, 0.48019374],
+        ['fifo', 20, 5, 1, 0.44101261],
+        ['lru', 100, 10, 1, 0.3978],
+        ['fifo', 100, 10, 1, 0.35004],
+        ['random', 50, 10, 0.8, 0.35362165],
+      ] as const,
+      3,
+    ),
+  )('%s over %d keys with room for %d, Zipf(%f)', (eviction, keys, entries, exponent, exact) => {
     const { stores } = run(cached({ eviction, keys, entries, popularity: { type: 'zipf', exponent } }), { duration: 30 });
     agrees(stores[0]?.hitRatio, exact, 2e-4);
     expect(valueOf(stores[0]?.entries)).toBeCloseTo(entries, 1);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { figure, simulated, solved, value } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const ring = (rate: number, own: string): string =>
   `users u { rate: ${rate}/s } wide_column_database ring { time: { write: 10ms }  ${own} } flow f { u -> ring: write }`;
@@ -10,11 +11,14 @@ test('a write to two replicas is a fork-join of two M/M/1 queues', async () => {
   expect(Math.abs(value(results, 'flows.f.mean') / (((12 - 0.8) / 8) * 0.05) - 1)).toBeLessThan(0.02);
 });
 
-test.each(['one', 'quorum'])('the p99 of writes with consistency %s includes the correlation of the replicas', async (consistency) => {
-  // Independent queues give 35% and 22% less.
-  const text = ring(80, `concurrency: 1  consistency: ${consistency}`);
-  const run = await simulated(text, { duration: 1500, replications: 4 });
-  const results = await solved(text);
-  expect(figure(results, 'flows.f.p99').accuracy).toBe('fair');
-  expect(Math.abs(value(results, 'flows.f.p99') / value(run, 'flows.f.p99') - 1)).toBeLessThan(0.1);
-});
+test.each(sampled('correlated replicas', ['one', 'quorum'], 1))(
+  'the p99 of writes with consistency %s includes the correlation of the replicas',
+  async (consistency) => {
+    // Independent queues give 35% and 22% less.
+    const text = ring(80, `concurrency: 1  consistency: ${consistency}`);
+    const run = await simulated(text, { duration: 1500, replications: 4 });
+    const results = await solved(text);
+    expect(figure(results, 'flows.f.p99').accuracy).toBe('fair');
+    expect(Math.abs(value(results, 'flows.f.p99') / value(run, 'flows.f.p99') - 1)).toBeLessThan(0.1);
+  },
+);

@@ -14,6 +14,7 @@ import {
   station,
   valueOf,
 } from '../network/build.js';
+import { sampled } from '../../support/sample.js';
 
 /** Two classes at one station, each with half of `rate`. The second class has the lower priority. */
 function classes(
@@ -109,16 +110,22 @@ test('last in, first out has the mean of first in, first out and longer tails', 
 
 // Tolerances by accuracy class: the mean lies in the confidence interval, 2% wider for `close`. Percentiles that are `rough` may be off by
 // a factor of two.
-test.each<[QueueDiscipline, number, readonly [DurationDistribution, DurationDistribution]]>([
-  ['sharing', 1, alike],
-  ['sharing', 1, [constant(0.5), hyperexponential(1.5, 3)]],
-  ['sharing', 3, alike],
-  ['priority', 1, alike],
-  ['priority', 1, [constant(0.5), hyperexponential(1.5, 3)]],
-  ['priority', 3, alike],
-  ['lifo', 1, alike],
-  ['lifo', 3, alike],
-])('%s with %d servers: the latency matches the simulation', (discipline, servers, times) => {
+test.each<[QueueDiscipline, number, readonly [DurationDistribution, DurationDistribution]]>(
+  sampled(
+    'simulated disciplines',
+    [
+      ['sharing', 1, alike],
+      ['sharing', 1, [constant(0.5), hyperexponential(1.5, 3)]],
+      ['sharing', 3, alike],
+      ['priority', 1, alike],
+      ['priority', 1, [constant(0.5), hyperexponential(1.5, 3)]],
+      ['priority', 3, alike],
+      ['lifo', 1, alike],
+      ['lifo', 3, alike],
+    ],
+    4,
+  ),
+)('%s with %d servers: the latency matches the simulation', (discipline, servers, times) => {
   const of = classes(discipline, 0.75 * servers, times, servers);
   const [answer, simulation] = [solved(of), run(of, { seed: 7, duration: 40_000, replications: 4 })];
   for (const owner of [0, 1]) {

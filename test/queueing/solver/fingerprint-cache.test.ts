@@ -22,6 +22,7 @@ import {
 import { randomNetwork } from '../../accuracy/engines/random.js';
 import type * as Solver from '../../../src/queueing/solver/index.js';
 import { freshModuleLoader } from '../../support/fresh-module.js';
+import { sampled } from '../../support/sample.js';
 
 const loadSolver = await freshModuleLoader<typeof Solver>('src/queueing/solver/index.ts');
 
@@ -97,10 +98,11 @@ test('the cache distinguishes networks that differ in a single number', () => {
   expect(all.length).toBeGreaterThan(60);
   // This solver has cached the variants, which differ from each other in two numbers, and not the original.
   const anew = fresh();
-  for (const changed of all) expect(solved(changed)).toEqual(anew(changed));
+  for (const changed of sampled('changed numbers', all, 30, (each) => String(all.indexOf(each))))
+    expect(solved(changed)).toEqual(anew(changed));
 });
 
-test('a design has the same results after a series of edits as in a new solver', () => {
+test('a design has the same results after a series of edits as in a new solver', { tags: 'release' }, () => {
   const variants = [...changedOnce(everything)].flatMap(({ flows }) => (flows[0] === everything.flows[0] ? [] : flows));
   const [source] = everything.sources;
   // Several flows of one owner with calls to the same components.

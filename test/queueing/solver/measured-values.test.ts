@@ -3,6 +3,7 @@ import { hash32 } from '../../../src/queueing/network/hash32.js';
 import { PERCENTILES } from '../../../src/queueing/network/index.js';
 import { figure, simulated, solved, value } from '../../catalogue/kinds/design.js';
 import { runs } from '../../support/campaign.js';
+import { sampled } from '../../support/sample.js';
 
 /** With 43, the p99 lies in the gap, where only waiting requests are. */
 const SEEDS = new Set([43, ...Array.from({ length: runs(4, 160) }, (_, index) => index + 1)]);
@@ -53,11 +54,17 @@ test.each<[string, (x: number, y: number) => number]>([
   }
 });
 
-test.each([
-  [1, 0.05],
-  [1, 0.5],
-  [8, 0.6],
-])('the margins at %d servers with a utilisation of %d include the simulated percentiles', async (servers, utilisation) => {
+test.each(
+  sampled(
+    'margins of measured values',
+    [
+      [1, 0.05],
+      [1, 0.5],
+      [8, 0.6],
+    ],
+    1,
+  ),
+)('the margins at %d servers with a utilisation of %d include the simulated percentiles', async (servers, utilisation) => {
   for (const seed of SEEDS) {
     const list = listOf(seed);
     const rate = (1000 * servers * utilisation * list.length) / list.reduce((sum, each) => sum + each);

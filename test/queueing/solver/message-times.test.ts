@@ -1,6 +1,7 @@
 // The solved lag and times of messages, against theory and the simulator.
 import { describe, expect, test } from 'vitest';
 import { figure, simulated, solved, value } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const design = (
   queue: string,
@@ -51,19 +52,26 @@ describe('theory', () => {
   });
 });
 
-test.each([
-  ['skewed keys', design('partitions: 8  key: skewed', 'replicas: 8  time: 20ms')],
-  ['uneven partitions', design('partitions: 4', 'replicas: 3  time: 15ms')],
-  ['pauses after failures', design('partitions: 4', 'replicas: 4  time: 10ms', FLAKY)],
-  ['a linger', design('partitions: 2  linger: 100ms', 'replicas: 2  time: 2ms')],
-  [
-    'a chain',
-    design('engine: sqs', 'replicas: 2  time: 14ms', {
-      steps: 'u -> first: publish  first ~> v -> q: publish  q ~> w',
-      more: 'message_queue first  worker v { time: 5ms }',
-    }),
-  ],
-])('the simulator agrees on %s', async (_, text) => {
+test.each(
+  sampled(
+    'simulated messages',
+    [
+      ['skewed keys', design('partitions: 8  key: skewed', 'replicas: 8  time: 20ms')],
+      ['uneven partitions', design('partitions: 4', 'replicas: 3  time: 15ms')],
+      ['pauses after failures', design('partitions: 4', 'replicas: 4  time: 10ms', FLAKY)],
+      ['a linger', design('partitions: 2  linger: 100ms', 'replicas: 2  time: 2ms')],
+      [
+        'a chain',
+        design('engine: sqs', 'replicas: 2  time: 14ms', {
+          steps: 'u -> first: publish  first ~> v -> q: publish  q ~> w',
+          more: 'message_queue first  worker v { time: 5ms }',
+        }),
+      ],
+    ],
+    2,
+    ([name]) => name,
+  ),
+)('the simulator agrees on %s', async (_, text) => {
   const [results, run] = [await solved(text), await simulated(text, { duration: 500, replications: 2 })];
   for (const metric of ['lag_time', 'end_to_end'])
     expect(Math.abs(value(results, `components.q.${metric}`) / value(run, `components.q.${metric}`) - 1), metric).toBeLessThan(0.2);

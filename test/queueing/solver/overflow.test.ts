@@ -6,6 +6,7 @@ import { nanProblemOf } from '../../../src/queueing/solver/not-computed.js';
 import { solveSteadyState } from '../../../src/queueing/solver/rates/timeouts.js';
 import { finiteQueue } from '../../../src/queueing/solver/stations/erlang.js';
 import { design, simulated, solved, value } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const server = (rate: number, properties: string): string =>
   `users u { rate: ${rate}/s }  app_server a { time: 10ms  ${properties} }  flow f { u -> a }`;
@@ -38,11 +39,17 @@ test.each([0.3, 0.999, 1 - 1e-8, 1, 1 + 1e-8, 1.1, 2.5, 100])('M/M/c/K at a util
   }
 });
 
-test.each([
-  [100, 30],
-  [110, 100],
-  [250, 1000],
-])('the percentiles at %d %% load with %d places are the simulated ones', async (rate, places) => {
+test.each(
+  sampled(
+    'percentiles of full queues',
+    [
+      [100, 30],
+      [110, 100],
+      [250, 1000],
+    ],
+    1,
+  ),
+)('the percentiles at %d %% load with %d places are the simulated ones', async (rate, places) => {
   const text = server(rate, `concurrency: 1  queue: ${places}`);
   const [theory, run] = [await solved(text), await simulated(text, { replications: 2, duration: 5000 })];
   for (const name of ['p50', 'p95', 'p99'])

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Network, RouterPolicy } from '../../../src/queueing/network/index.js';
 import { call, exponential, network, poisson, run, sequence, serve, solved, station } from '../network/build.js';
 import { runs } from '../../support/campaign.js';
+import { sampled } from '../../support/sample.js';
 
 /** Exponential services of 10 ms, and callers with timeouts and retries. */
 function retried(rate: number, timeout: number, retries: number, replicas = 1, policy: RouterPolicy | null = null): Network {
@@ -14,16 +15,23 @@ function retried(rate: number, timeout: number, retries: number, replicas = 1, p
 const availability = (measured: ReturnType<typeof solved>): number => measured.flows[0]?.availability.value ?? NaN;
 
 describe('the solver describes a retry storm when the design is in it for most of an hour', () => {
-  test.each([
-    ['a short timeout at 85% utilisation', retried(85, 0.4, 3), true],
-    ['a long timeout at 85% utilisation', retried(85, 1.5, 3), false],
-    ['four servers at 90%', retried(360, 0.12, 1, 4), true],
-    ['four servers at 80%', retried(320, 0.2, 1, 4), false],
-    ['retries that double a load of 45%', retried(45, 0.12, 1), false],
-    ['retries that double a load of 50%', retried(50, 0.04, 1), true],
-    ['separate queues, each of which overloads the others', retried(300, 0.25, 3, 4, 'random'), true],
-    ['balanced queues', retried(300, 0.25, 3, 4, 'least_connections'), false],
-  ] as const)('%s', (_, of, storms) => {
+  test.each(
+    sampled(
+      'retry storms',
+      [
+        ['a short timeout at 85% utilisation', retried(85, 0.4, 3), true],
+        ['a long timeout at 85% utilisation', retried(85, 1.5, 3), false],
+        ['four servers at 90%', retried(360, 0.12, 1, 4), true],
+        ['four servers at 80%', retried(320, 0.2, 1, 4), false],
+        ['retries that double a load of 45%', retried(45, 0.12, 1), false],
+        ['retries that double a load of 50%', retried(50, 0.04, 1), true],
+        ['separate queues, each of which overloads the others', retried(300, 0.25, 3, 4, 'random'), true],
+        ['balanced queues', retried(300, 0.25, 3, 4, 'least_connections'), false],
+      ] as const,
+      3,
+      ([name]) => name,
+    ),
+  )('%s', (_, of, storms) => {
     const simulated = availability(run(of, { duration: 3600, replications: runs(1, 2) }));
     expect(simulated < 0.5).toBe(storms);
     expect(availability(solved(of))).toSatisfy((ratio: number) => (storms ? ratio < 0.01 : Math.abs(ratio - simulated) < 0.02));

@@ -98,7 +98,7 @@ describe('protections of a load balancer', () => {
   });
 });
 
-test('hedging sends a second request after `hedge_after` and lowers the 99th percentile', async () => {
+test('hedging sends a second request after `hedge_after` and lowers the 99th percentile', { tags: 'release' }, async () => {
   const text = (hedge: string): string => `users u { rate: 100/s } app_server a { time: constant(1us) }
     app_server s { replicas: 1000  time: hyperexponential(mean: 10ms, scv: 20) } flow f { u -> a -> s ${hedge} }`;
   const plain = await simulated(text(''));

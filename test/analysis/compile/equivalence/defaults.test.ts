@@ -177,11 +177,10 @@ const VARIED = SUBJECTS.flatMap((subject, index) => [
 ]);
 
 const VALID: Case[] = [];
-for (const subject of sampled('surroundings of defaults', VARIED, 30, ({ title }) => title))
-  if (await isValid(subject)) VALID.push(subject);
+for (const subject of sampled('surroundings of defaults', VARIED, 8, ({ title }) => title)) if (await isValid(subject)) VALID.push(subject);
 
 describe('no written default changes a result in silence', () => {
-  test.each([...PLAIN, ...VALID])('$title', async (subject) => {
+  test.each([...sampled('plain defaults', PLAIN, 20, ({ title }) => title), ...VALID])('$title', async (subject) => {
     expect(await silentDefaults(subject)).toEqual([]);
   });
 });

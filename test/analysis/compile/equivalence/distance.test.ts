@@ -50,10 +50,8 @@ async function expectSameDemands(textAt: (trip: number) => string, isJudged: (id
 
 describe('distance adds no work', () => {
   const called = SUBJECTS.filter(({ kind }) => isCalled(kind));
-  const firstOfKinds = called.filter(({ kind }, index) => kind !== called[index - 1]?.kind);
-  const otherEngines = called.filter((each) => !firstOfKinds.includes(each));
 
-  test.each([...firstOfKinds, ...sampled('distant engines', otherEngines, 3, ({ title }) => title)])('to $title', async (subject) => {
+  test.each(sampled('distant engines', called, 10, ({ title }) => title))('to $title', async (subject) => {
     const limits = Object.entries(LIMITS).filter(([limit]) => subject.kind.properties.some(({ name }) => name === limit));
     const text = loadedAlone(subject, drawingFor(subject.title, 0))
       .at(2)
@@ -68,7 +66,7 @@ describe('distance adds no work', () => {
     );
   });
 
-  test.each(sampled('distant users', [...Array(30).keys()], 6))('to any part of random design %d', async (seed) => {
+  test.each(sampled('distant users', [...Array(30).keys()], 3))('to any part of random design %d', async (seed) => {
     // A longer way makes more tries time out, moves each retry, and draws other outages.
     const { flows } = generateDesign(seed, ['timeouts', 'retries', 'outages', 'faults', 'long-times']);
     const textAt = (network: number): string =>

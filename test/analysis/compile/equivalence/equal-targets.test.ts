@@ -80,7 +80,7 @@ const CASES = SENDERS.flatMap((sender) =>
   ),
 );
 
-test.each(sampled('equal targets', CASES, 80, ({ title }) => title))('$title', async ({ text }) => {
+test.each(sampled('equal targets', CASES, 25, ({ title }) => title))('$title', async ({ text }) => {
   const [all, fewer] = [await architecture(text), await architecture(text, {}, { environment: 'fewer' })];
   expect(fewer.components).toHaveLength(all.components.length - 1);
   const [before, after] = [all, fewer].map((each) => value(solveArchitecture(each), 'components.db.throughput'));

@@ -4,12 +4,20 @@ import type { RunResults } from '../../../../src/catalogue/contracts/metrics/res
 import { readResults, runText } from '../../../../src/features/report/index.js';
 import { simulated, solved } from '../../../catalogue/kinds/design.js';
 import { drawingFor, isCalled, loadedAlone, SEEDS, SUBJECTS } from './designs.js';
+import { sampled } from '../../../support/sample.js';
 
 const resourcesOf = ({ components }: RunResults): Resource[] => Object.values(components).flatMap(({ resources = [] }) => resources);
 const fullest = (resources: readonly Resource[]): number => Math.max(0, ...resources.map(saturationOf));
 
 describe.each(SEEDS)('more load removes no overload, seed %i', (seed) => {
-  test.each(SUBJECTS.filter(({ kind }) => isCalled(kind)))('$title', async (subject) => {
+  test.each(
+    sampled(
+      'overloaded kinds',
+      SUBJECTS.filter(({ kind }) => isCalled(kind)),
+      12,
+      ({ title }) => title,
+    ),
+  )('$title', async (subject) => {
     const draw = drawingFor(subject.title, seed);
     const { at, addedFlow } = loadedAlone(subject, draw);
     let rate = 1;

@@ -4,6 +4,7 @@ import { design, figure, simulated, solved, value } from '../../../catalogue/kin
 import { answerTo, differences, type Answer, type Rewritten } from './answer.js';
 import { designFor, drawingFor, SEEDS, SUBJECTS } from './designs.js';
 import { AT_POSITIONS, REWRITES } from './rewrites.js';
+import { sampled } from '../../../support/sample.js';
 
 type Name = keyof typeof REWRITES;
 const ALL = Object.keys(REWRITES) as Name[];
@@ -36,7 +37,7 @@ async function expectEqualAnswers(before: Answer, seed: number, names = ALL): Pr
 }
 
 describe.each(SEEDS)('equivalent designs have equal answers, seed %i', (seed) => {
-  test.each(SUBJECTS)('$title', async (subject) => {
+  test.each(sampled('rewritten kinds', SUBJECTS, 12, ({ title }) => title))('$title', async (subject) => {
     const before = await answerTo(await designFor(subject, seed));
     const applied = await expectEqualAnswers(before, seed);
     if (seed > 0) return;
@@ -46,7 +47,13 @@ describe.each(SEEDS)('equivalent designs have equal answers, seed %i', (seed) =>
     expect(metrics.length === 0 || metrics.some((each) => each.value !== null), 'The kind needs a setting in catalogue.ts').toBe(true);
   });
 
-  test.each([1, 2, 3, 4].map((each) => 4 * seed + each))('random design %i', async (number) => {
+  test.each(
+    sampled(
+      'rewritten designs',
+      [1, 2, 3, 4].map((each) => 4 * seed + each),
+      2,
+    ),
+  )('random design %i', async (number) => {
     await expectEqualAnswers(await answerTo(randomDesign(number)), seed);
   });
 });

@@ -3,6 +3,7 @@ import { graphOf } from '../../../../src/features/diagram/graph/graph-of.js';
 import { design, figure, findings, repaired, simulated, solved, value } from '../../../catalogue/kinds/design.js';
 import { simulatorOf, expectNear, expectSameKernels, run } from '../../measure/scenarios/run.js';
 import { FLUID_SHORTCUT } from '../../../../src/queueing/simulator/index.js';
+import { sampled } from '../../../support/sample.js';
 
 /** One buffer before a callee without a queue, item by item. It shares no code with the engines. */
 function reference(rate: number, size: number, linger: number, timeOf: (items: number) => number) {
@@ -30,13 +31,19 @@ const serving = (rate: number, call: string): string => `users u { rate: ${rate}
   flow f { u -> api ${call} }`;
 
 describe('a request that waits for its batch', () => {
-  test.each([
-    ['rarely a second item', 10, 32, 0.05],
-    ['the linger', 400, 100, 0.1],
-    ['both limits', 400, 10, 0.05],
-    ['the size', 1000, 20, 5],
-    ['pairs without a linger', 100, 2, Infinity],
-  ])('agrees with an independent computation: %s', async (_, rate, size, linger) => {
+  test.each(
+    sampled(
+      'computed batches',
+      [
+        ['rarely a second item', 10, 32, 0.05],
+        ['the linger', 400, 100, 0.1],
+        ['both limits', 400, 10, 0.05],
+        ['the size', 1000, 20, 5],
+        ['pairs without a linger', 100, 2, Infinity],
+      ],
+      2,
+    ),
+  )('agrees with an independent computation: %s', async (_, rate, size, linger) => {
     const text = serving(rate, `-> model { batch: ${size}, item_time: 1ms${linger < Infinity ? `, linger: ${linger}s` : ''} }`);
     const expected = reference(rate / 2, size, linger, (items) => 0.009 + 0.001 * items);
     for (const results of [await solved(text), await simulated(text, { duration: 40_000 / rate, replications: 2 })]) {
@@ -87,35 +94,38 @@ const loading = (queue: string, options = 'batch: 100, linger: 2s, item_time: 10
   app_server db { concurrency: 8  time: constant(10ms) }
   flow f { u -> q: publish\n q ~> w -> db { ${options} } }`;
 
-describe.each(['engine: kafka  partitions: 4', 'engine: sqs', 'engine: rabbitmq'])('a consumer with %s', (queue) => {
-  test('acknowledges after its batch', async () => {
-    const results = await simulated(loading(queue), { duration: 100, replications: 2 });
-    // An item waits for 49.5 others at 100 a second, and then for a call of 19.9 ms.
-    expectNear(results, 'components.q.end_to_end', 0.515, 0.015);
-    expectNear(await solved(loading(queue)), 'components.q.end_to_end', 0.515, 0.015);
-    expectNear(results, 'components.q.lag', 400 * 0.515, 6);
-    expectNear(results, 'components.db.throughput', 4, 0.1);
-  });
+describe.each(sampled('batching consumers', ['engine: kafka  partitions: 4', 'engine: sqs', 'engine: rabbitmq'], 1))(
+  'a consumer with %s',
+  (queue) => {
+    test('acknowledges after its batch', async () => {
+      const results = await simulated(loading(queue), { duration: 100, replications: 2 });
+      // An item waits for 49.5 others at 100 a second, and then for a call of 19.9 ms.
+      expectNear(results, 'components.q.end_to_end', 0.515, 0.015);
+      expectNear(await solved(loading(queue)), 'components.q.end_to_end', 0.515, 0.015);
+      expectNear(results, 'components.q.lag', 400 * 0.515, 6);
+      expectNear(results, 'components.db.throughput', 4, 0.1);
+    });
 
-  test('stops during an outage of its callee, and loses nothing', async () => {
-    const results = await run(loading(queue), 200, 'at 10s: fail db for 20s');
-    expect(value(results, 'components.q.oldest_age')).toBeGreaterThan(20);
-    expect(['q.lost_messages', 'q.dead_letters', 'w.lost_items'].map((each) => value(results, `components.${each}`))).toEqual([0, 0, 0]);
-    expectNear(results, 'components.db.throughput', 4, 0.1);
-  });
+    test('stops during an outage of its callee, and loses nothing', async () => {
+      const results = await run(loading(queue), 200, 'at 10s: fail db for 20s');
+      expect(value(results, 'components.q.oldest_age')).toBeGreaterThan(20);
+      expect(['q.lost_messages', 'q.dead_letters', 'w.lost_items'].map((each) => value(results, `components.${each}`))).toEqual([0, 0, 0]);
+      expectNear(results, 'components.db.throughput', 4, 0.1);
+    });
 
-  test('replays its buffer after a crash, or loses it with `at_most_once`', async () => {
-    const replayed = await run(loading(queue), 100, 'at 10s: fail w.replica(1)');
-    const lost = await run(loading(`${queue}  delivery: at_most_once`), 100, 'at 10s: fail w.replica(1)');
-    expect(value(replayed, 'components.q.lost_messages')).toBe(0);
-    expectNear(replayed, 'components.q.duplicates', 50.5, 50);
-    expectNear(lost, 'components.w.lost_items', value(replayed, 'components.q.duplicates'), 1);
-    expectNear(lost, 'components.q.lost_messages', value(lost, 'components.w.lost_items'), 1);
-  });
+    test('replays its buffer after a crash, or loses it with `at_most_once`', async () => {
+      const replayed = await run(loading(queue), 100, 'at 10s: fail w.replica(1)');
+      const lost = await run(loading(`${queue}  delivery: at_most_once`), 100, 'at 10s: fail w.replica(1)');
+      expect(value(replayed, 'components.q.lost_messages')).toBe(0);
+      expectNear(replayed, 'components.q.duplicates', 50.5, 50);
+      expectNear(lost, 'components.w.lost_items', value(replayed, 'components.q.duplicates'), 1);
+      expectNear(lost, 'components.q.lost_messages', value(lost, 'components.w.lost_items'), 1);
+    });
 
-  test('runs alike in both kernels', () =>
-    expectSameKernels(loading(queue).replace('400/s', '60/s'), 'at 5s: fail db for 9s', 'at 8s: fail w for 20s', 'at 40s: deploy w'));
-});
+    test('runs alike in both kernels', () =>
+      expectSameKernels(loading(queue).replace('400/s', '60/s'), 'at 5s: fail db for 9s', 'at 8s: fail w for 20s', 'at 40s: deploy w'));
+  },
+);
 
 test.each([
   // The messages of 20 s wait for 30 s, or until the end of the run.
@@ -153,7 +163,7 @@ test('consumers with slow batches fall behind', async () => {
 test.each([
   ['at 10s: fail w.replica(1)', 'batch: 50, linger: 2s'],
   ['at 10s: fail db for 20s', 'batch: 500, linger: 200ms'],
-])('the fluid model agrees with a full run: %s', async (event, options) => {
+])('the fluid model agrees with a full run: %s', { tags: 'release' }, async (event, options) => {
   const simulate = await simulatorOf(
     loading('partitions: 4', `${options}, item_time: 100us`).replace('worker w {', '$& batch: 500 '),
     event,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { anomaly, exampleOf, expectNone, expectTheory, FAST, followed } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 const PSP = 'users u { rate: 50/s } external_service psp { time: exponential(1s) }\n';
 const RETRY = 'timeout: 2s, retries: 2';
@@ -8,16 +9,22 @@ const KEY = 'idempotency_key: on';
 const LATE = Math.exp(-2);
 
 describe('duplicate effects', () => {
-  test.each([
-    [`u -> api -> psp: write { ${RETRY} }`, LATE + LATE ** 2],
-    [`u -> api { ${RETRY} } -> psp: write`, LATE + LATE ** 2],
-    ['u -> api -> psp: write { hedge_after: 2s }', LATE],
-    [`u -> api  repeat 3 { api -> psp: write { ${RETRY} } }`, LATE + LATE ** 2],
-    [`u -> api  parallel { repeat 3 { api -> psp: write { ${RETRY} } } }`, LATE + LATE ** 2],
-    [`u -> api { ${KEY} } -> psp: write { ${RETRY} }`, LATE + LATE ** 2],
-    // Two calls together take longer than 2 s with the chance 3 e⁻² (Erlang).
-    ['u -> api { timeout: 2s, retries: 1 }  repeat 2 { api -> psp: write }', 3 * LATE],
-  ])('follow the late tries of `%s`', async (flow, ratio) => {
+  test.each(
+    sampled(
+      'late tries',
+      [
+        [`u -> api -> psp: write { ${RETRY} }`, LATE + LATE ** 2],
+        [`u -> api { ${RETRY} } -> psp: write`, LATE + LATE ** 2],
+        ['u -> api -> psp: write { hedge_after: 2s }', LATE],
+        [`u -> api  repeat 3 { api -> psp: write { ${RETRY} } }`, LATE + LATE ** 2],
+        [`u -> api  parallel { repeat 3 { api -> psp: write { ${RETRY} } } }`, LATE + LATE ** 2],
+        [`u -> api { ${KEY} } -> psp: write { ${RETRY} }`, LATE + LATE ** 2],
+        // Two calls together take longer than 2 s with the chance 3 e⁻² (Erlang).
+        ['u -> api { timeout: 2s, retries: 1 }  repeat 2 { api -> psp: write }', 3 * LATE],
+      ],
+      3,
+    ),
+  )('follow the late tries of `%s`', async (flow, ratio) => {
     expectTheory(await followed(`${PSP} flow f { ${flow} }`, 200), 'psp.duplicate_effects', ratio);
   });
 
@@ -59,7 +66,7 @@ describe('duplicate effects', () => {
   const FAULT = 'at 0s: fail 10% of mail';
 
   // The failed attempts before a success are geometric.
-  test.each(['sqs', 'kafka', 'rabbitmq', 'sqs  delivery: exactly_once', 'kafka  delivery: exactly_once'])(
+  test.each(sampled('redeliveries', ['sqs', 'kafka', 'rabbitmq', 'sqs  delivery: exactly_once', 'kafka  delivery: exactly_once'], 2))(
     'follow the redeliveries of %s',
     async (engine) => {
       expectTheory(await followed(consumer(engine, '', 'w -> db: write  w -> mail'), 3000, FAULT), 'db.duplicate_effects', 0.1 / 0.9);

@@ -70,7 +70,7 @@ test.each([
   }
 });
 
-test.each(['cdn edge { ttl: 1d }', 'api_gateway edge { cache: { ttl: 5m, objects: 20 } }'])(
+test.each(['cdn edge { ttl: 1d  objects: 20 }', 'api_gateway edge { cache: { ttl: 5m, objects: 20 } }'])(
   'the responses of `%s` prove nothing',
   async (edge) => {
     const [read, write] = ['read { record: rows }', WRITE].map((call) => `u -> edge -> api -> db: ${call}`);

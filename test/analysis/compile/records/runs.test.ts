@@ -22,7 +22,7 @@ const ALL = `${BASE} users u { rate: 200/s } load_balancer lb external_service p
   scenario s { duration: 20s  at 3s: fail q for 2s  at 6s: partition db.primary from db for 5s  at 12s: fail carts for 1s  at 14s: fail w for 1s }`;
 const SETTINGS = { scenario: 's', seed: 3, replications: 4, explains: false };
 
-test('both kernels count every anomaly alike, bit for bit', async () => {
+test('both kernels count every anomaly alike, bit for bit', { tags: 'release' }, async () => {
   const architecture = await design(ALL);
   const { compiled, experiment, options } = prepareRun(architecture, SETTINGS)!;
   expect(simulateNetwork(compiled.network, experiment, { ...options, compiled: false })).toEqual(
@@ -74,7 +74,7 @@ test('only a run that asks follows the records, and its requests stay the same',
   expect(asked.flows).toEqual(plain.flows);
 });
 
-test('a shortcut counts no anomaly, and none applies to contended locks', async () => {
+test('a shortcut counts no anomaly, and none applies to contended locks', { tags: 'release' }, async () => {
   const LONG = 'scenario s { duration: 300d  at 1d: slow db by 2x for 1s  expect duplicate_effects(db) < 1% }';
   const results = await simulated(`${RETRIED.replace('5ms', '1s')} ${LONG}`, SETTINGS);
   expect(results.run?.shortcut).toBeDefined();

@@ -12,7 +12,7 @@ const updates = (body: string, store = `sql_database db { ${FAST} }`): string =>
 const LOST = 1 - Math.exp(-0.2);
 const LOCKED = `transaction db { ${steps(', lock: on')} }`;
 
-test.each(['sql_database', 'document_database', 'key_value_store', 'cache'])(
+test.each(sampled('stores that lose updates', ['sql_database', 'document_database', 'key_value_store', 'cache'], 2))(
   'a %s loses an update when another write falls between read and write',
   async (kind) => {
     const results = await followed(updates(steps(), `${kind} db`), 60);
@@ -117,6 +117,7 @@ test('a conditional write repeats its work, and loses nothing', async () => {
 
 test.each(sampled('contended updates', [LOCKED, steps('', ', conditional: on')], 1))(
   'the solver leaves the latency to the simulator: %s',
+  { tags: 'release' },
   async (body) => {
     const text = `${BASE}${updates(body)} expect mean(f) < 210ms`;
     expect(figure(await solved(text), 'flows.f.mean').ignores).toContain('records of db');

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { suggest } from '../../../../src/api/suggest.js';
 import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { simulated, solved } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 const system = (rate: string): string => `region east "us-east-1"  region west "us-west-2"  dataset d { size: 120GB }
   users u { rate: ${rate} } dns site { ttl: 30s  health_check: { interval: 10s, failures: 3 } }
@@ -21,12 +22,18 @@ test('a recovery time names its steps, the longest first', async () => {
   );
 });
 
-test.each([
-  ['rto(plan) < 15m', RESTORED, '`strategy: pilot_light` on plan'],
-  ['rto(plan) < 7m', system('1/s') + plan('pilot_light'), '`strategy: warm_standby` on plan'],
-  ['rpo(plan) < 1m', RESTORED, '`strategy: pilot_light` on plan'],
-  ['rpo(plan) < 1ms', system('1/s') + plan('pilot_light'), 'acks: all` on west.db'],
-])('%s has a fix', async (expectation, text, fix) => {
+test.each(
+  sampled(
+    'fixes of a recovery plan',
+    [
+      ['rto(plan) < 15m', RESTORED, '`strategy: pilot_light` on plan'],
+      ['rto(plan) < 7m', system('1/s') + plan('pilot_light'), '`strategy: warm_standby` on plan'],
+      ['rpo(plan) < 1m', RESTORED, '`strategy: pilot_light` on plan'],
+      ['rpo(plan) < 1ms', system('1/s') + plan('pilot_light'), 'acks: all` on west.db'],
+    ],
+    2,
+  ),
+)('%s has a fix', async (expectation, text, fix) => {
   const source = { uri: 'file:///design.arch', text: `${text}expect ${expectation}` };
   const { problems } = await suggest(source, { read: () => undefined, list: () => [] }, {});
   expect(fixSummaryOf(problems[0]!.fixes[0]!)).toContain(`${fix}: holds`);

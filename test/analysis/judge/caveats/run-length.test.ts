@@ -12,6 +12,7 @@ import { expectationHint } from '../../../../src/features/report/expectation-hin
 import { runText } from '../../../../src/features/report/run.js';
 import { joinedResults, sharesOfShard } from '../../../../src/features/shards/simulation.js';
 import { design, simulated } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 /** The default failover of this database takes a minute. */
 const CLINIC = `users patients { rate: 40/s }
@@ -124,18 +125,21 @@ describe('an error ratio whose run ends during the outage', () => {
   const SLOW = CLINIC.replace('40/s', '5/s').replace('backup: on', 'failover: { detect: 5m, promote: 5m }');
   const LATE = 'at 10m: fail db.primary\nexpect errors(slots) < 10%';
 
-  test.each(['', 'expect recovery_time(slots) < 15m'])('fails when the outage has broken its limit, beside `%s`', async (other) => {
-    const body = `${LATE}\n${other}`;
-    for (const results of [await run(body, SLOW), verdicts(await design(scenario(body, SLOW)), { scenario: 's' })]) {
-      expect(results.expectations[0]).toMatchObject({
-        passed: false,
-        value: expect.closeTo(2 / 12, 1),
-        period: { from: 0, until: 720 },
-        cause: { component: 'db' },
-      });
-      expect(coverageText(results.expectations[0], results)).toBe('all requests until 12m');
-    }
-  });
+  test.each(sampled('broken limits of an outage', ['', 'expect recovery_time(slots) < 15m'], 1))(
+    'fails when the outage has broken its limit, beside `%s`',
+    async (other) => {
+      const body = `${LATE}\n${other}`;
+      for (const results of [await run(body, SLOW), verdicts(await design(scenario(body, SLOW)), { scenario: 's' })]) {
+        expect(results.expectations[0]).toMatchObject({
+          passed: false,
+          value: expect.closeTo(2 / 12, 1),
+          period: { from: 0, until: 720 },
+          cause: { component: 'db' },
+        });
+        expect(coverageText(results.expectations[0], results)).toBe('all requests until 12m');
+      }
+    },
+  );
 
   test('holds for a duration that is written or asked for', async () => {
     for (const results of [await run(`duration: 11m\n${LATE}`, SLOW), await run(LATE, SLOW, 650)])

@@ -10,6 +10,7 @@ import { foundBy } from '../../../features/risks/weaknesses/searched.js';
 import { RETRY_STORM } from '../../../features/risks/weaknesses/designs.js';
 import { BUSY_DATABASE, FILE_SERVERS, LOCK_SERVICE, MAIL_QUOTA, MISSED_WEBHOOK, PAGER, TWO_FAULTS } from './designs.js';
 import { runOf } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 const weaknessesOf = (text: string, fault: string): Promise<readonly Weakness[]> => foundBy(text, new RegExp(`^${fault}`));
 
@@ -19,11 +20,23 @@ async function whyOf(text: string, scenario: string | null = null): Promise<stri
   return result?.why;
 }
 
-test.each([
-  ['spread/notifier/telecom', 'pause telecom for 60s', /messages for telecom block the others at notifier, so mobile_push gets/i, PAGER],
-  ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills its replicas/i, LOCK_SERVICE],
-  ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills/i, LOCK_SERVICE.replace('zookeeper', 'etcd')],
-])('%s is the only weakness of `%s`, and its scenario fails with the same cause', async (id, fault, sentence, text) => {
+test.each(
+  sampled(
+    'only weaknesses',
+    [
+      [
+        'spread/notifier/telecom',
+        'pause telecom for 60s',
+        /messages for telecom block the others at notifier, so mobile_push gets/i,
+        PAGER,
+      ],
+      ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills its replicas/i, LOCK_SERVICE],
+      ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills/i, LOCK_SERVICE.replace('zookeeper', 'etcd')],
+    ],
+    2,
+    ([id, , , text]) => id + text,
+  ),
+)('%s is the only weakness of `%s`, and its scenario fails with the same cause', async (id, fault, sentence, text) => {
   const found = await weaknessesOf(text, fault);
   expect(found.map((each) => each.id)).toEqual([id]);
   const { why = '', scenario = '' } = found[0] ?? {};

@@ -16,6 +16,7 @@ import {
 import { variedScenario } from '../../../accuracy/shortcuts/varied-scenario.js';
 import { design } from '../../../features/export/design.js';
 import { omissionReachOf } from '../../../../src/queueing/network/omission-reach.js';
+import { sampled } from '../../../support/sample.js';
 
 const prepared = async (text: string) => prepareRun(await design(text), { scenario: 's', seed: 1 }) ?? expect.fail();
 
@@ -162,7 +163,7 @@ describe('arithmetic', () => {
     near((await resultsFor(batched('engine: sqs'))).components.q.metrics.oldest_age, 3 * 30);
   });
 
-  test.each(['pause db', 'fail w'])('the oldest message waits for the end of "%s"', async (fault) => {
+  test.each(sampled('oldest messages', ['pause db', 'fail w'], 1))('the oldest message waits for the end of "%s"', async (fault) => {
     const text = batched('partitions: 30  linger: 50ms', fault).replace('100us', '100us  batch: 5000');
     near((await resultsFor(text)).components.q.metrics.oldest_age, 74, 0.06);
   });
@@ -172,14 +173,17 @@ describe('arithmetic', () => {
     near((await resultsFor(text)).components.q.metrics.dead_letters, 2000 * 68);
   });
 
-  test.each(['kafka  partitions: 200', 'sqs'])('consumers of %s catch up in as long as they were down', async (engine) => {
-    const { components, flows } = await resultsFor(`users u { rate: 10k/s }  message_queue q { engine: ${engine} }
+  test.each(sampled('consumers that catch up', ['kafka  partitions: 200', 'sqs'], 1))(
+    'consumers of %s catch up in as long as they were down',
+    async (engine) => {
+      const { components, flows } = await resultsFor(`users u { rate: 10k/s }  message_queue q { engine: ${engine} }
       worker w { replicas: 200  time: constant(10ms) }  flow f { u -> q: publish  q ~> w }
       scenario s { duration: 4h  at 30m: fail w for 1h }`);
-    near(components.q.metrics.lag_time, 900);
-    near(components.q.metrics.lag, 9e6);
-    near(flows.f.recovery_time, 7200);
-  });
+      near(components.q.metrics.lag_time, 900);
+      near(components.q.metrics.lag, 9e6);
+      near(flows.f.recovery_time, 7200);
+    },
+  );
 });
 
 test('a surge up to the capacity may cause no outage', async () => {
@@ -199,7 +203,7 @@ const kafka = (size: number, rate: number, scenario: string) => `users u { rate:
   flow f { u -> entry -> api -> q: publish  q ~> sink -> store: write }
   scenario s { ${scenario} }`;
 
-test('the loss of a zone with Kafka has the values of the full run', async () => {
+test('the loss of a zone with Kafka has the values of the full run', { tags: 'release' }, async () => {
   const text = kafka(1, 400, 'duration: 2m  at 10s: fail r.zone(1) for 70s');
   const [fluid, full] = [
     await resultsFor(text, { shortcut: FLUID_SHORTCUT, replications: 3 }),
@@ -231,7 +235,7 @@ describe('a part that the model lacks', () => {
     flow pay { share: 1%  u -> api -> db: read { record: accounts }  api -> db: write { record: accounts, conditional: on } }
     scenario s { duration: 10m  at 1m: fail api for 6s  expect availability(look) > 90%  expect availability(pay) > 90% }`;
 
-  test('blocks only the expectations that it reaches, and is named with the way out', async () => {
+  test('blocks only the expectations that it reaches, and is named with the way out', { tags: 'release' }, async () => {
     const [look, pay] = await verdicts(bank(''));
     expect([look.passed, pay.passed, pay.value]).toEqual([true, null, null]);
     expect(pay.reason).toMatch(/the competition for the records of db; shorten the scenario/);

@@ -23,7 +23,7 @@ const judged = (of: ReturnType<typeof system>, options: Partial<VerdictOptions> 
   withStore(async () => verdictsOf(await of, { simulate: 'all', scenario: 's', ...options }).expectations, store);
 const DAY = 'duration: 24h  at 12h: fail db.primary for 10m';
 
-test('a day with a failover gets its verdicts, its cause and the name of the shortcut', async () => {
+test('a day with a failover gets its verdicts, its cause and the name of the shortcut', { tags: 'release' }, async () => {
   const [holds, fails] = await judged(system(`${DAY}  expect availability(put) > 99.9%  expect availability(put) > 99.999%`), {
     explains: true,
   });
@@ -46,13 +46,13 @@ test('a run that did not happen prints no bill', async () => {
   expect(resultsText(results, { problems: [], details: true, width: 120, colour: false })).not.toContain('$');
 });
 
-test('a limit within the interval stays open', async () => {
+test('a limit within the interval stays open', { tags: 'release' }, async () => {
   const [verdict] = await judged(system(`${DAY}  expect availability(put) > 99.99306%`), { events: 4e6 });
   expect(verdict).toMatchObject({ passed: null, overBudget: true, shortcut: {} });
   expect(verdictRemarks(verdict, ['scope']).join()).toMatch(/^estimated from a run of 1\/[\d,]+ of the system for 0\.\d+% of the time$/);
 });
 
-test('a part of the requests does not prove that none is lost, unless none can be', async () => {
+test('a part of the requests does not prove that none is lost, unless none can be', { tags: 'release' }, async () => {
   const lossWith = async (database: string) =>
     (await judged(system(`${DAY}  expect lost_writes(db) == 0`, { database }), { events: 4e6 }))[0];
   expect(await lossWith('lag: 1us')).toMatchObject({ value: null, passed: null });
@@ -96,7 +96,7 @@ test('a retry collapse has no verdict from a scaled system', { tags: 'release' }
   expect(verdict.reason).toContain('no faster estimate is possible, because the calls to api are near a retry collapse');
 });
 
-test('simulate takes shortcuts only beyond its limit, with the same results from threads and shards', async () => {
+test('simulate takes shortcuts only beyond its limit, with the same results from threads and shards', { tags: 'release' }, async () => {
   const architecture = await system(DAY);
   const settings = { scenario: 's', seed: 3, replications: 3 };
   const results = simulateArchitecture(architecture, settings);

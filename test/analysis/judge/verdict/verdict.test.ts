@@ -86,14 +86,14 @@ describe('a simulation', () => {
     ]);
   });
 
-  test('leaves a limit at the true value unknown, after the run that `simulate` makes', async () => {
+  test('leaves a limit at the true value unknown, after the run that `simulate` makes', { tags: 'release' }, async () => {
     const text = `${QUEUE}expect mean(f) < 20ms`;
     const verdict = await against(text, OPEN);
     expect(verdict).toMatchObject({ passed: null, reason: expect.stringContaining('within the confidence interval') as string });
     expect(verdict.value).toBe(simulateArchitecture(await design(text), { scenario: null, seed: 1 }).expectations[0]?.value);
   });
 
-  test('fails a retry storm that only some replications reach', async () => {
+  test('fails a retry storm that only some replications reach', { tags: 'release' }, async () => {
     const text = QUEUE.replace('50/s', '85/s').replace('u -> s', 'u -> s { timeout: 600ms  retries: 3 }');
     const [verdict] = (await judged(`${text}expect errors(f) < 1%`)).expectations;
     expect(verdict).toMatchObject({ passed: false, engine: 'simulator' });

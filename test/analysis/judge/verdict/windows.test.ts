@@ -46,7 +46,7 @@ describe('in a scenario', () => {
     expectNear(verdict, 2000 / 4500);
   });
 
-  test('two outages count together only in a window that contains both', async () => {
+  test('two outages count together only in a window that contains both', { tags: 'release' }, async () => {
     const [short, long] = await inScenario(`duration: 4m  at 60s: fail x for 5s  at 130s: fail x for 5s
       expect errors(f) < 50% in any 50s
       expect errors(f) < 50% in any 80s`);
@@ -59,7 +59,7 @@ describe('in a scenario', () => {
     expectNear(verdict, 0.2);
   });
 
-  test('the noise of many windows does not raise the value', async () => {
+  test('the noise of many windows does not raise the value', { tags: 'release' }, async () => {
     // The worst of 120 windows with 250 requests each would be near 15%.
     const [verdict] = await inScenario('duration: 5m  at 0s: fail 10% of x\nexpect errors(f) < 13% in any 5s');
     expect(verdict?.passed).toBe(true);

@@ -3,6 +3,7 @@ import { compileDesign } from '../../../../src/analysis/compile/compile.js';
 import { uptimesOf } from '../../../../src/analysis/measure/metrics/availability.js';
 import { verdictsOf } from '../../../../src/analysis/judge/verdicts.js';
 import { design, findings, simulated, solved, value } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 /** A machine that is down for a thousandth of the time. */
 const RARE = 'time: 1ms  mtbf: 999h  mttr: 1h';
@@ -54,16 +55,22 @@ test.each([
   for (const each of found) expect(Math.abs(each / expected - 1)).toBeLessThan(0.01);
 });
 
-test.each([
-  ['a health check', `load_balancer l { ${CHECK} }`, 3, 'u -> l -> a'],
-  ['a health check of one machine', `load_balancer l { ${CHECK} }`, 1, 'u -> l -> a'],
-  ['an ALB', 'load_balancer l { engine: alb }', 3, 'u -> l -> a'],
-  ['the retries of nginx', 'load_balancer l { engine: nginx }', 2, 'u -> l -> a'],
-  ['HAProxy', `load_balancer l { engine: haproxy  ${CHECK} }`, 3, 'u -> l -> a'],
-  ['least connections', `load_balancer l { algorithm: least_connections  ${CHECK} }`, 3, 'u -> l -> a'],
-  ['retries at random replicas', 'load_balancer l { algorithm: random }', 3, 'u -> l -> a { retries: 1 }'],
-  ['retries that outlast a failure', '', 1, 'u -> a { retries: 3  backoff: 20s }'],
-])('the formula agrees with a run that has thousands of failures: %s', async (_, balancer, replicas, steps) => {
+test.each(
+  sampled(
+    'simulated failures',
+    [
+      ['a health check', `load_balancer l { ${CHECK} }`, 3, 'u -> l -> a'],
+      ['a health check of one machine', `load_balancer l { ${CHECK} }`, 1, 'u -> l -> a'],
+      ['an ALB', 'load_balancer l { engine: alb }', 3, 'u -> l -> a'],
+      ['the retries of nginx', 'load_balancer l { engine: nginx }', 2, 'u -> l -> a'],
+      ['HAProxy', `load_balancer l { engine: haproxy  ${CHECK} }`, 3, 'u -> l -> a'],
+      ['least connections', `load_balancer l { algorithm: least_connections  ${CHECK} }`, 3, 'u -> l -> a'],
+      ['retries at random replicas', 'load_balancer l { algorithm: random }', 3, 'u -> l -> a { retries: 1 }'],
+      ['retries that outlast a failure', '', 1, 'u -> a { retries: 3  backoff: 20s }'],
+    ],
+    3,
+  ),
+)('the formula agrees with a run that has thousands of failures: %s', async (_, balancer, replicas, steps) => {
   const text = `users u { rate: 0.1/s } ${balancer} app_server a { replicas: ${replicas}  time: 1ms  mtbf: 2000s  mttr: 100s } flow f { ${steps} }`;
   const run = await simulated(text, { duration: 1e6, warmup: 0, replications: 2 });
   expect(Math.abs(value(await solved(text), 'flows.f.errors') / value(run, 'flows.f.errors') - 1)).toBeLessThan(0.2);

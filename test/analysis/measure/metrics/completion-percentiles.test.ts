@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../../../src/analysis/judge/verdicts.js';
 import type { RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { design, figure, simulated, solved, value } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 const INSTANT = 'time: constant(1us)';
 const LIMIT = 'expect completion_p99(f) < 1h';
@@ -31,18 +32,21 @@ function expectTheory(results: RunResults, distribution: (time: number) => numbe
 }
 
 describe('agrees with theory', () => {
-  test.each(['kafka', 'sqs', 'rabbitmq', 'redis'])('a tandem of two M/M/1 queues on %s', async (engine) => {
-    const settings = `engine: ${engine}`;
-    const results = await simulated(
-      `users u { rate: 4/s } ${queue('a', settings)} ${queue('b', settings)} ${worker('first', '100ms')} ${worker('second', '125ms')}
+  test.each(sampled('tandems of queues', ['kafka', 'sqs', 'rabbitmq', 'redis'], 1))(
+    'a tandem of two M/M/1 queues on %s',
+    async (engine) => {
+      const settings = `engine: ${engine}`;
+      const results = await simulated(
+        `users u { rate: 4/s } ${queue('a', settings)} ${queue('b', settings)} ${worker('first', '100ms')} ${worker('second', '125ms')}
        flow f { u -> a ~> first ~> b ~> second } ${LIMIT}`,
-      { duration: 2500, replications: 12 },
-    );
-    // The times at the two queues are independent and exponential, with the rates μ − λ (Reich 1957).
-    const [one, other] = [10 - 4, 8 - 4];
-    expectTheory(results, (time) => 1 - (one * Math.exp(-other * time) - other * Math.exp(-one * time)) / (one - other));
-    expect(value(results, 'flows.f.p99')).toBeLessThan(0.01);
-  });
+        { duration: 2500, replications: 12 },
+      );
+      // The times at the two queues are independent and exponential, with the rates μ − λ (Reich 1957).
+      const [one, other] = [10 - 4, 8 - 4];
+      expectTheory(results, (time) => 1 - (one * Math.exp(-other * time) - other * Math.exp(-one * time)) / (one - other));
+      expect(value(results, 'flows.f.p99')).toBeLessThan(0.01);
+    },
+  );
 
   test('the slower of two consumer groups', async () => {
     const results = await simulated(

@@ -39,7 +39,7 @@ const SERVICE = `users u { rate: 40/s }
   scenario x { duration: 60s  at 10s: fail api for 10s  expect errors(f) < 1% after 50s  expect errors(f) < 1% }`;
 
 describe('a narrow answer equals that of the full results', () => {
-  test.each(sampled('metrics on demand', ALL_EXAMPLES, 8))('in %s', async (name) => {
+  test.each(sampled('metrics on demand', ALL_EXAMPLES, 3))('in %s', async (name) => {
     const architecture = await design(exampleText(name));
     const full = solveArchitecture(architecture);
     expect(hasAccessor(full)).toBe(false);

@@ -13,6 +13,7 @@ import { randomDesign } from '../../../accuracy/engines/random-design.js';
 import { runs } from '../../../support/campaign.js';
 import { scorecardOf, scorecardText } from '../../../../src/features/risks/scorecard/index.js';
 import { plan } from '../../../../src/catalogue/aws-plan/plan.js';
+import { sampled } from '../../../support/sample.js';
 
 /** Blocking probability of an M/M/1 queue without waiting places: Erlang's loss formula for one server. */
 const lost = (rate: number, time: number): number => (rate * time) / (1 + rate * time);
@@ -133,14 +134,17 @@ describe('faults of a system', () => {
       { scenario: 'x', replications: 1 },
     );
 
-  test.each(['fail @', 'slow @ by 5x', 'pause @', 'deploy @'])('`%s` hits each component', async (fault) => {
-    const on = (...targets: string[]): Promise<RunResults> =>
-      run(targets.map((id) => `at 10s: ${fault.replace('@', id)} for 20s`).join('\n'));
-    const [whole, single, none] = [await on('pay'), await on('api', 'db'), await on()];
-    expect(whole.components).toEqual(single.components);
-    expect(whole.systems).toEqual(single.systems);
-    expect(whole.systems).not.toEqual(none.systems);
-  });
+  test.each(sampled('faults of a system', ['fail @', 'slow @ by 5x', 'pause @', 'deploy @'], 2))(
+    '`%s` hits each component',
+    async (fault) => {
+      const on = (...targets: string[]): Promise<RunResults> =>
+        run(targets.map((id) => `at 10s: ${fault.replace('@', id)} for 20s`).join('\n'));
+      const [whole, single, none] = [await on('pay'), await on('api', 'db'), await on()];
+      expect(whole.components).toEqual(single.components);
+      expect(whole.systems).toEqual(single.systems);
+      expect(whole.systems).not.toEqual(none.systems);
+    },
+  );
 
   test('an expectation can cover a part of the scenario', async () => {
     expect((await run('at 10s: fail pay for 20s')).expectations).toMatchObject([{ passed: true, value: 0 }]);

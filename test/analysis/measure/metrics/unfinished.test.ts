@@ -89,7 +89,7 @@ describe('unfinished requests', () => {
 });
 
 describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
-  test.each(['fail', 'pause'])('count with their age after %s', async (fault) => {
+  test.each(sampled(`stopped consumers of ${engine}`, ['fail', 'pause'], 1))('count with their age after %s', async (fault) => {
     const results = await run(
       queue(`engine: ${engine}`),
       `duration: 10m  at 20s: ${fault} w  expect lag_time(q) < 5s  expect end_to_end(q) < 5s  expect recovery_time(f) < 9m`,
@@ -114,7 +114,7 @@ describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
 });
 
 describe.each(sampled('lost consumers', ENGINES, 1))('unprocessed messages of %s', (engine) => {
-  test('are a fault that the scorecard survives only with a second consumer', async () => {
+  test('are a fault that the scorecard survives only with a second consumer', { tags: 'release' }, async () => {
     const outcome = async (replicas: number, objective: string): Promise<(boolean | null)[] | undefined> => {
       const card = await measureScorecard(
         await design(`${queue(`engine: ${engine}  partitions: 4`, `time: 5ms  replicas: ${replicas}`)} ${objective}`),
@@ -144,7 +144,7 @@ test.each([
   ['long jobs', 'time: constant(20s)  concurrency: 600', 'slow api by 2x'],
   ['a surge within the capacity', 'time: constant(10s)  concurrency: 2000', 'surge u to 5x for 1m'],
 ])('the lag of %s is no outage', async (_, worker, fault) => {
-  for (const seed of [1, 2, 3, 4, 5])
+  for (const seed of sampled(`lags with ${worker}`, [1, 2, 3, 4, 5], 2))
     expect(figure(await run(queue('engine: sqs', worker), `duration: 5m  at 2s: ${fault}`, seed), 'flows.f.recovery_time').value).toBe(0);
 });
 

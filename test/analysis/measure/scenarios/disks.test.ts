@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { value } from '../../../catalogue/kinds/design.js';
 import { eventsOf, expectNear, run } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 const STORES = `dataset rows { size: 1GB  growth: 10MB/s }  users u { rate: 150/s }  message_queue q
   sql_database db { holds: rows  storage: 10GB  replicas: 1 }
@@ -27,15 +28,21 @@ describe('a log of 1 MB/s on a disk with 100 MB free', () => {
     flow f { u -> db: write ~> reader -> sink }`;
   const available = 'expect availability(f) > 99%';
 
-  test.each([
-    ['at 10s: fail reader', 110],
-    ['at 10s: pause sink', 110],
-    ['at 10s: partition db from reader for 2m', 110],
-    ['at 10s: fail reader  at 30s: surge u to 4x', 50],
-    ['at 10s: fail reader  at 10s: fill db to 99.95%', 60],
-    // 10 s of catching up release 30 MB.
-    ['at 10s: fail reader for 60s  at 80s: fail reader', 150],
-  ])('fills it after `%s` at %d s', async (faults, at) => {
+  test.each(
+    sampled(
+      'full disks',
+      [
+        ['at 10s: fail reader', 110],
+        ['at 10s: pause sink', 110],
+        ['at 10s: partition db from reader for 2m', 110],
+        ['at 10s: fail reader  at 30s: surge u to 4x', 50],
+        ['at 10s: fail reader  at 10s: fill db to 99.95%', 60],
+        // 10 s of catching up release 30 MB.
+        ['at 10s: fail reader for 60s  at 80s: fail reader', 150],
+      ],
+      2,
+    ),
+  )('fills it after `%s` at %d s', async (faults, at) => {
     const results = await run(feed(), 200, faults, available);
     expect(eventsOf(results)).toContainEqual({ type: 'disk_full', component: 'db', target: 'reader', at: expect.closeTo(at, 3) });
     expect(eventsOf(results).at(-1)).toMatchObject({ causes: expect.arrayContaining([{ type: 'disk_full', component: 'db' }]) });

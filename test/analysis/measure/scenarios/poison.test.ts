@@ -5,6 +5,7 @@ import { resultsOfMeasurements } from '../../../../src/analysis/judge/results-of
 import { prepareRun } from '../../../../src/analysis/measure/scenarios/prepared-run.js';
 import { FLUID_SHORTCUT, simulateNetwork } from '../../../../src/queueing/simulator/index.js';
 import { largestScale } from '../../../../src/queueing/simulator/shortcuts/scaling/distortion.js';
+import { sampled } from '../../../support/sample.js';
 
 function text(queue: string, fault: string, worker = 'replicas: 2  startup: 10s'): string {
   return `dataset rows { objects: 10 } users u { rate: 20/s } users readers { rate: 20/s }
@@ -89,14 +90,20 @@ test.each([
 
 const prepared = async (source: string) => prepareRun(await design(source), { scenario: 's', seed: 1, replications: 2 }) ?? expect.fail();
 
-test.each([
-  'partitions: 3  key: hash  partition_threads: 2',
-  'partitions: 6  key: skewed  static_membership: on',
-  'partitions: 7  consumers: { w: 7 }',
-  'engine: sqs  key: hash',
-  'engine: rabbitmq  consumers: { w: 7 }',
-  'engine: redis',
-])('both kernels recover alike from crashes with %s', async (queue) => {
+test.each(
+  sampled(
+    'crashes in both kernels',
+    [
+      'partitions: 3  key: hash  partition_threads: 2',
+      'partitions: 6  key: skewed  static_membership: on',
+      'partitions: 7  consumers: { w: 7 }',
+      'engine: sqs  key: hash',
+      'engine: rabbitmq  consumers: { w: 7 }',
+      'engine: redis',
+    ],
+    2,
+  ),
+)('both kernels recover alike from crashes with %s', async (queue) => {
   const { compiled, experiment, options } = await prepared(
     text(queue, 'poison q crashing w for 40s', 'replicas: 3  startup: 5s  batch: 3'),
   );

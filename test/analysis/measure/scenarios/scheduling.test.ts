@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { verdictsOf } from '../../../../src/analysis/judge/verdicts.js';
 import { design, findings, solved } from '../../../catalogue/kinds/design.js';
 import { expectNear, expectSameKernels, run } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 const shared = (own: string, many: number, one: number, way = 'api'): string => `users many { rate: ${many}/s  clients: 3 }
   users one { rate: ${one}/s  clients: 1 }  load_balancer lb  app_server api { time: 10ms  ${own} }  app_server b { time: 0ms }
@@ -37,11 +38,14 @@ describe.each(['concurrency: 1', 'workers: 1'])('a server with `%s`', (own) => {
     );
   });
 
-  test.each(['fair', 'priority'])('keeps the objective of one flow in an overload with `%s`', async (order) => {
-    const text = `${shared(`${own}  scheduling: ${order}`, 20, 100)}\nexpect p99(usual) < 500ms\nexpect p99(flood) < 500ms`;
-    expect(verdictsOf(await design(text), { simulate: 'all' }).expectations.map(({ passed }) => passed)).toEqual([true, false]);
-    expect((await solved(text)).expectations[0].passed).toBeNull();
-  });
+  test.each(sampled(`orders with ${own}`, ['fair', 'priority'], 1))(
+    'keeps the objective of one flow in an overload with `%s`',
+    async (order) => {
+      const text = `${shared(`${own}  scheduling: ${order}`, 20, 100)}\nexpect p99(usual) < 500ms\nexpect p99(flood) < 500ms`;
+      expect(verdictsOf(await design(text), { simulate: 'all' }).expectations.map(({ passed }) => passed)).toEqual([true, false]);
+      expect((await solved(text)).expectations[0].passed).toBeNull();
+    },
+  );
 
   test('is the same in both kernels while its processes crash', () =>
     expectSameKernels(shared(`${own}  replicas: 2  scheduling: fair  startup: 1s  memory: 99MB  memory_per_request: 1MB`, 50, 200)));

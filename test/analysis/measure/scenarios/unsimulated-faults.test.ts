@@ -109,7 +109,7 @@ flow order { buyers -> api -> db: write ~> connector -> sink }`;
     expect(verdicts(await run(`at 5s: ${fault}  ${AVAILABLE}`, FEED))).toEqual([passed]);
   });
 
-  test('gets no tick in the scorecard', async () => {
+  test('gets no tick in the scorecard', { tags: 'release' }, async () => {
     const { faults } = await measureScorecard(await design(FEED));
     const trial = faults.find(({ component }) => component === 'connector');
     expect(trial?.problem).toContain('can fill its disk');

@@ -7,6 +7,7 @@ import { verdicts } from '../../../../src/api/verdicts.js';
 import type { ExpectationResult } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { unrelatedTeams } from '../../compile/equivalence/bystanders.js';
+import { sampled } from '../../../support/sample.js';
 
 /** The database serves 100 reads a second, so more than 95 % of the 2,000 lookups must hit. */
 const fragile = (team: number | string): string => `users members${team} { rate: 2000/s }
@@ -28,18 +29,25 @@ const TELEMETRY =
   'prometheus metrics  grafana boards  alert slow { when: p99(view) > 1s  notify: "us" }  alertmanager pager { silences: [slow] }\n';
 
 describe('thirty unconnected teams', () => {
-  test.each([
-    ['a team', fragile('')],
-    ['a team with telemetry', TELEMETRY + fragile('')],
-    ['a team with a limit on the cost', `expect cost() < $1M/mo\n${fragile('')}`],
-  ])('change no condition of %s', async (_, text) => {
+  test.each(
+    sampled(
+      'teams beside others',
+      [
+        ['a team', fragile('')],
+        ['a team with telemetry', TELEMETRY + fragile('')],
+        ['a team with a limit on the cost', `expect cost() < $1M/mo\n${fragile('')}`],
+      ],
+      1,
+      ([name]) => name,
+    ),
+  )('change no condition of %s', async (_, text) => {
     const alone = (await verdictsOf(text)).at(-1)?.conditions;
     expect(alone?.[0]).toMatchObject({ component: 'profiles', property: 'hit_ratio' });
     expect(alone?.[0].bound?.value).toBeGreaterThan(0.95);
     expect((await verdictsOf((await teams(text, 10)) + text)).at(-1)?.conditions).toEqual(alone);
   });
 
-  test('all get their condition when they are fragile', async () => {
+  test('all get their condition when they are fragile', { tags: 'release' }, async () => {
     const [{ conditions: alone }] = await verdictsOf(fragile(''));
     const all = await verdictsOf(Array.from({ length: 30 }, (_, team) => fragile(team)).join(''));
     expect(all.map(({ conditions }) => conditions?.map(({ component, basis, bound }) => [component, basis, bound]))).toEqual(

@@ -9,7 +9,7 @@ const LARGE = [...CLASSIC_SYSTEMS, 'shop.arch', 'social_network.arch', 'web_appl
 const FIRST = ['first.arch', 'new-first.arch', 'start/start.arch'];
 const OTHERS = SHIPPED_DESIGNS.filter((name) => !LARGE.includes(name) && !FIRST.includes(name));
 
-test.each([...FIRST, ...sampled('answered examples', OTHERS, 3), ...sampled('answered large examples', LARGE, 0)])(
+test.each([...FIRST, ...sampled('answered examples', OTHERS, 1), ...sampled('answered large examples', LARGE, 0)])(
   '%s states every fact that its verdicts and scenarios rest on',
   async (name) => {
     const { environments = [] } = await shippedDesign(name);

@@ -10,6 +10,7 @@ import type { FigureGuess } from '../../../../src/analysis/probe/guesses/guess.j
 import { largestCosts } from '../../../../src/analysis/measure/results/cost-items.js';
 import { costOfExport } from '../../../../src/catalogue/pricing/added-cost.js';
 import { design, repaired, solved, value } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 interface Asked {
   readonly passed: boolean | null;
@@ -45,14 +46,20 @@ describe('a hit ratio', () => {
   const cached = (cache: string, rate = 2000): string => `users u { rate: ${rate}/s }\n${cache}
     sql_database db { time: 20ms  concurrency: 2 }  flow f { u -> c: read -> db: read }  expect p99(f) < 300ms`;
 
-  test.each([
-    'cache c',
-    'cache c { keys: 1M }',
-    'cdn c',
-    'dataset d { objects: 100k }\ncache c { holds: d  ttl: 1d  capacity: 200MiB }',
-    'api_gateway c { cache: { ttl: 1h } }',
-    'kind proxy extends web_server { cache: { ttl: 1h } }\nproxy c',
-  ])('of `%s` is a condition that each answer ends', async (cache) => {
+  test.each(
+    sampled(
+      'guessed hit ratios',
+      [
+        'cache c',
+        'cache c { keys: 1M }',
+        'cdn c',
+        'dataset d { objects: 100k }\ncache c { holds: d  ttl: 1d  capacity: 200MiB }',
+        'api_gateway c { cache: { ttl: 1h } }',
+        'kind proxy extends web_server { cache: { ttl: 1h } }\nproxy c',
+      ],
+      3,
+    ),
+  )('of `%s` is a condition that each answer ends', async (cache) => {
     const found = await asked(cached(cache), 'hit_ratio');
     expect(found.passed).toBe(true);
     expect(found.condition?.text).toMatch(/^c answers at least 9(5\.\d+|6(\.\d+)?|7)% of the reads$/);

@@ -41,7 +41,7 @@ for (const text of Object.values(PROPERTY_DESIGNS)) {
 /** Only a simulation has the delay of an autoscaler. */
 const SOLVED = [...cases.keys()].filter((key) => key !== 'placed.scaling.delay');
 
-test.each(sampled('property guesses', SOLVED, 12))('%s moves a metric, and its answers write the tried values', async (key) => {
+test.each(sampled('property guesses', SOLVED, 6))('%s moves a metric, and its answers write the tried values', async (key) => {
   const { text, architecture, guess } = cases.get(key);
   const end = guess.unfavourable === guess.assumed ? guess.favourable : guess.unfavourable;
   const [asAssumed, atEnd] = guess.answers(end);

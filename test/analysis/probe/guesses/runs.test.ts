@@ -8,6 +8,7 @@ import { work } from '../../../../src/base/work.js';
 import { confirmationRunner } from '../../../../src/hosts/language-server/confirmation/job.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { shareRuns } from '../../../support/shared-runs.js';
+import { sampled } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -94,7 +95,7 @@ test.each([1, 2, 3, 4])('chance creates no condition beside a narrow limit, with
   expect([passed, conditions]).toEqual([true, undefined]);
 });
 
-test('runs test the dead letters of a steady state, which the solver lacks', async () => {
+test('runs test the dead letters of a steady state, which the solver lacks', { tags: 'release' }, async () => {
   const { passed, engine, conditions, added } = await tested(`schedule dispatcher { every: 1h }
     message_queue jobs { engine: sqs  max_receives: 1  existing: on  dead_letter: dlq }
     message_queue dlq { engine: sqs }
@@ -109,10 +110,17 @@ test('runs test the dead letters of a steady state, which the solver lacks', asy
   expect(added).toBeGreaterThan(0);
 });
 
-test.each([
-  ['a scenario', rails(), 's'],
-  ['a steady state', `${rails().replace('300ms', '2s')} expect p99(browse) < 1s`, null],
-])('solve, simulate, a report and the editor give %s the same conditions', async (_, text, scenario) => {
+test.each(
+  sampled(
+    'conditions in each host',
+    [
+      ['a scenario', rails(), 's'],
+      ['a steady state', `${rails().replace('300ms', '2s')} expect p99(browse) < 1s`, null],
+    ],
+    1,
+    ([name]) => name,
+  ),
+)('solve, simulate, a report and the editor give %s the same conditions', async (_, text, scenario) => {
   const architecture = await design(text);
   const job = { architecture, settings: { scenario, seed: 1 }, judges: 'design', events: 30_000_000 };
   const [solved, ...others] = [
@@ -140,10 +148,16 @@ test('the solver names a guess beside the path when no run is left', async () =>
   expect(conditions.map(({ component, property, basis }) => [component, property, basis])).toEqual([['payments', 'time', undefined]]);
 });
 
-test.each([
-  ['', '1m', 96],
-  ['warm_up: 20s', '20s', 85],
-])('a hit ratio that ends a slow refill is named with its warm-up (%#)', async (own, warmUp, enough) => {
+test.each(
+  sampled(
+    'slow refills',
+    [
+      ['', '1m', 96],
+      ['warm_up: 20s', '20s', 85],
+    ],
+    1,
+  ),
+)('a hit ratio that ends a slow refill is named with its warm-up (%#)', async (own, warmUp, enough) => {
   const cold = (cache) => `users u { rate: 120/s }  app_server api { replicas: 3  time: 4ms }
     cache hot { ${cache} }  sql_database db { time: 40ms  concurrency: 2 }
     flow f { u -> api { timeout: 2s }  api -> hot: read  on miss -> db: read }
@@ -166,7 +180,7 @@ test('simulated errors that exceed the solved ones end with their overload, so t
   expect(conditions[0].bound.value).toSatisfy((ratio) => ratio >= 2 / 3 && ratio < 0.75);
 });
 
-test('a threshold may lie where only a simulation gives the verdict', async () => {
+test('a threshold may lie where only a simulation gives the verdict', { tags: 'release' }, async () => {
   const shop = (threads = '') => `users buyers { rate: 30/s }  load_balancer lb
     app_server rails { replicas: 2  cores: 2  time: 20ms  ${threads} }  sql_database orders { time: 3ms }
     external_service bank { time: constant(400ms)  availability: 99.99% }

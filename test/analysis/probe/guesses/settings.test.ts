@@ -8,6 +8,7 @@ import { corpusDesign } from '../../../corpus/designs.js';
 import { editable } from '../../../corpus/generators/edits.js';
 import { factName } from '../../../corpus/outcomes.js';
 import { checkedAnswers } from '../../../corpus/questions.js';
+import { sampled } from '../../../support/sample.js';
 
 const designOf = (text: string) => editable({ name: 'design', file: path.resolve('design.arch'), text, answers: [] });
 const pair = (name: string): string => corpusDesign(`pairs/${name}`).text;
@@ -27,25 +28,32 @@ api_gateway g { rate_limit: 1/s per client  burst: 1  time: 1ms }
 flow f { u -> g }
 expect errors(f) ${limit}`;
 
-test.each([
-  // 800 GB in 4 h are 3.7 times 15 MB/s.
-  ['nightly.jobs', /at least 4 parallel jobs/, pair('backup')],
-  // 360 core-minutes with a skew of 1.3 need 15.6 cores for 30 minutes.
-  ['etl.partitions', /at least 16 partitions/, pair('analytics')],
-  // 100,000 core-seconds in 6 h need 4.6 cores.
-  ['j.partitions', /at least 5 partitions/, job(4, 'from: db  stages: 1', '6h')],
-  // The first stage takes 125 s, and 325 s need 308 cores.
-  ['j.shuffle_partitions', /at least 310 shuffle/, job(100, 'stages: 2  partitions: 800', '450s')],
-  // Four servers are full at 333 ms for each of 12 queries a second.
-  ['es.time', /at most 2\d0ms in a shard/, pair('search')],
-  // 16 workers of 256 MiB fill 4 GiB.
-  ['a.memory_per_worker', /at most 255MiB/, workers('memory: 4GiB')],
-  // One token rejects a / (1 + a) of the requests at the load a, which is 10 % with 1,800 clients.
-  ['u.clients', /at least 1[89]00 different/, limited('', '< 10%')],
-  ['audit.maximum_concurrency', /maximum concurrency of 10/, pair('function')],
-  // 4 GB are 3.73 GiB.
-  ['metrics.startup_memory', /at most 3\.7GiB/, pair('monitoring')],
-])('a pass asks for %s, and only its worst answer fails: %s', async (fact, clause, text) => {
+test.each(
+  sampled(
+    'guessed settings',
+    [
+      // 800 GB in 4 h are 3.7 times 15 MB/s.
+      ['nightly.jobs', /at least 4 parallel jobs/, pair('backup')],
+      // 360 core-minutes with a skew of 1.3 need 15.6 cores for 30 minutes.
+      ['etl.partitions', /at least 16 partitions/, pair('analytics')],
+      // 100,000 core-seconds in 6 h need 4.6 cores.
+      ['j.partitions', /at least 5 partitions/, job(4, 'from: db  stages: 1', '6h')],
+      // The first stage takes 125 s, and 325 s need 308 cores.
+      ['j.shuffle_partitions', /at least 310 shuffle/, job(100, 'stages: 2  partitions: 800', '450s')],
+      // Four servers are full at 333 ms for each of 12 queries a second.
+      ['es.time', /at most 2\d0ms in a shard/, pair('search')],
+      // 16 workers of 256 MiB fill 4 GiB.
+      ['a.memory_per_worker', /at most 255MiB/, workers('memory: 4GiB')],
+      // One token rejects a / (1 + a) of the requests at the load a, which is 10 % with 1,800 clients.
+      ['u.clients', /at least 1[89]00 different/, limited('', '< 10%')],
+      ['audit.maximum_concurrency', /maximum concurrency of 10/, pair('function')],
+      // 4 GB are 3.73 GiB.
+      ['metrics.startup_memory', /at most 3\.7GiB/, pair('monitoring')],
+    ],
+    4,
+    ([fact]) => fact,
+  ),
+)('a pass asks for %s, and only its worst answer fails: %s', async (fact, clause, text) => {
   const design = await designOf(text);
   const { architecture } = design;
   const [run] = architecture.scenarios;

@@ -65,15 +65,21 @@ describe('after an edit, the answers equal those without a store', () => {
     expect(await eventsAfter(edited)).toBe(0);
   });
 
-  test.each([
-    ['rate: 40/s', 'rate: 41/s'],
-    ['for 10s', 'for 11s'],
-    ['p99(f)', 'mean(f)'],
-  ])('%s becomes %s, which is simulated', async (from, to) => {
+  test.each(
+    sampled(
+      'edits that change a run',
+      [
+        ['rate: 40/s', 'rate: 41/s'],
+        ['for 10s', 'for 11s'],
+        ['p99(f)', 'mean(f)'],
+      ],
+      1,
+    ),
+  )('%s becomes %s, which is simulated', async (from, to) => {
     expect(await eventsAfter(TEXT.replace(from, to))).toBeGreaterThan(0);
   });
 
-  test('another seed is simulated', async () => {
+  test('another seed is simulated', { tags: 'release' }, async () => {
     expect(await eventsAfter(TEXT, 2)).toBeGreaterThan(0);
   });
 });

@@ -13,6 +13,7 @@ import { sizedStart } from '../../../../src/features/optimize/search/start.js';
 import { design, findings, solved } from '../../../catalogue/kinds/design.js';
 import { optimized, withText } from '../../../features/optimize/designs.js';
 import { SkippedCandidates } from '../../../../src/base/skipped-candidates.js';
+import { sampled } from '../../../support/sample.js';
 
 function sizesOf(text: string): Promise<Record<string, string>> {
   return withText(text, (own) => {
@@ -168,7 +169,7 @@ describe('the search for the cheapest design', () => {
     expect((await optimized(text)).answer.verdict).toBe('cheaper');
   });
 
-  test.each(['mint', 'salesrank', 'shortener'])('starts the draft %s with sizes that pass', async (name) => {
+  test.each(sampled('sized drafts', ['mint', 'salesrank', 'shortener'], 1))('starts the draft %s with sizes that pass', async (name) => {
     await withText(readFileSync(`test/corpus/designs/ordinary/${name}-draft.arch`, 'utf8'), (text) => {
       const results = solveArchitecture(text.architecture);
       const { variables, choice } = sizedStart(text, results, variablesOf(text.architecture, results), 1.5, [], new SkippedCandidates());

@@ -84,7 +84,7 @@ describe('a trial', () => {
     expect(outcome.outage).toBeGreaterThan(100);
   });
 
-  test('waits for that backlog at a high load too', async () => {
+  test('waits for that backlog at a high load too', { tags: 'release' }, async () => {
     // The two consumers that are left read the 48 s of the lost one at 25,000 messages a second, while 20,000 arrive.
     const text = `users u { rate: 20k/s }  message_queue q { partitions: 6  message_size: 100B }
       worker w { replicas: 3  concurrency: 1  time: 80us }  flow f { u -> q: publish  q ~> w }`;

@@ -17,6 +17,7 @@ import {
   store,
   valueOf,
 } from '../../network/build.js';
+import { sampled } from '../../../support/sample.js';
 
 const still = (replicas: readonly number[] | null = null): DisruptionEffect => ({ effect: 'pause', station: 0, replicas });
 
@@ -116,12 +117,15 @@ describe('a store with reduced capacity', () => {
     );
   const shrunk = disrupted(during(0, 200, { effect: 'shrink', store: 0, share: 0.8 }));
 
-  test.each(['lru', 'lfu', 'fifo', 'random'] as const)('has the hit ratio of a store of that size: %s', (eviction) => {
-    const small = run(lookups({ eviction, entries: 20 }), { duration: 200, warmup: 0 });
-    const { stores } = run(lookups({ eviction, entries: 100 }), { duration: 200, warmup: 0 }, shrunk);
-    agrees(stores[0]?.hitRatio, valueOf(small.stores[0]?.hitRatio), 0.02);
-    expect(valueOf(stores[0]?.entries)).toBeLessThan(20.001);
-  });
+  test.each(sampled('shrunk stores', ['lru', 'lfu', 'fifo', 'random'] as const, 1))(
+    'has the hit ratio of a store of that size: %s',
+    (eviction) => {
+      const small = run(lookups({ eviction, entries: 20 }), { duration: 200, warmup: 0 });
+      const { stores } = run(lookups({ eviction, entries: 100 }), { duration: 200, warmup: 0 }, shrunk);
+      agrees(stores[0]?.hitRatio, valueOf(small.stores[0]?.hitRatio), 0.02);
+      expect(valueOf(stores[0]?.entries)).toBeLessThan(20.001);
+    },
+  );
 
   test('fills up again afterwards, and keeps its entries when its policy never evicts', () => {
     const back = run(lookups({ entries: 100 }), { duration: 100 }, disrupted(during(0, 10, { effect: 'shrink', store: 0, share: 0.8 })));
