@@ -10,7 +10,6 @@ import { choicesOf, factsOf, readTask, sourceText, TASK_IDS, type Task } from '.
 import { ROOT } from '../support/bundle.js';
 import { isCampaign } from '../support/campaign.js';
 import { countName } from '../../src/model/index.js';
-import { isExhaustive } from '../support/sample.js';
 
 const named = (number: string): Promise<Task> => readTask(TASK_IDS.find((id) => id.startsWith(number)) ?? '');
 
@@ -139,23 +138,22 @@ test('a prompt has the facts and objectives of its task, and none of its choices
   expect(prompt).not.toMatch(/replicas:? 4|interval/);
 });
 
-if (isExhaustive)
-  test('the runner asks a command and counts the outcomes', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'spandrel-'));
-    onTestFinished(() => {
-      rmSync(folder, { recursive: true });
-    });
-    const { text } = await named('01');
-    // The command replays one recorded answer, and fails for the third task.
-    const script = path.join(folder, 'replay.cjs');
-    const reply = JSON.stringify(`\`\`\`arch\n${text}\`\`\`\n`);
-    writeFileSync(script, `if (require('fs').readFileSync(0, 'utf8').includes('invoices')) process.exit(3); console.log(${reply});`);
-    const node = ['--import', './.config/scripts/test/typescript/register.mjs', 'test/bench/agents/run.ts'];
-    const args = ['01', '02', '03', '--command', `"${process.execPath}" "${script}"`, '--save', folder];
-    const { stdout } = await promisify(execFile)(process.execPath, [...node, ...args], { cwd: ROOT });
-    expect(stdout).toContain('1 of 3 tasks pass; incomplete: 1; unanswered: 1');
-    expect(readFileSync(path.join(folder, '01-size-a-service.md'), 'utf8')).toContain(text);
+test('the runner asks a command and counts the outcomes', { tags: 'release' }, async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'spandrel-'));
+  onTestFinished(() => {
+    rmSync(folder, { recursive: true });
   });
+  const { text } = await named('01');
+  // The command replays one recorded answer, and fails for the third task.
+  const script = path.join(folder, 'replay.cjs');
+  const reply = JSON.stringify(`\`\`\`arch\n${text}\`\`\`\n`);
+  writeFileSync(script, `if (require('fs').readFileSync(0, 'utf8').includes('invoices')) process.exit(3); console.log(${reply});`);
+  const node = ['--import', './.config/scripts/test/typescript/register.mjs', 'test/bench/agents/run.ts'];
+  const args = ['01', '02', '03', '--command', `"${process.execPath}" "${script}"`, '--save', folder];
+  const { stdout } = await promisify(execFile)(process.execPath, [...node, ...args], { cwd: ROOT });
+  expect(stdout).toContain('1 of 3 tasks pass; incomplete: 1; unanswered: 1');
+  expect(readFileSync(path.join(folder, '01-size-a-service.md'), 'utf8')).toContain(text);
+});
 
 test('the model-written answers pass', async () => {
   const folder = path.join(ROOT, 'test/bench/agents/answers');

@@ -26,8 +26,8 @@ const FETCHING = [
 
 const fetches = (text: string): string[] => FETCHING.flatMap((pattern) => text.match(pattern) ?? []);
 
-/** This file has examples, and the stored projects are the unchanged output of releases. */
-const EXEMPT = /^test\/(?:package\/fetching\.test\.ts|compatibility\/[^/]+\/project\/)|\.png$/;
+/** This file has examples, and the others are binary. */
+const EXEMPT = /^test\/package\/fetching\.test\.ts|\.(?:png|br)$/;
 
 test.each([
   'npx spandrel ci',

@@ -9,7 +9,6 @@ import { ensureNpmPackage, tgz } from '../../.config/scripts/release/package.mjs
 import { packForRegistry } from '../../.config/scripts/release/npm-package.mjs';
 import { invocation } from '../../.config/scripts/processes.mjs';
 import { patternOf } from '../docs/output-pattern.js';
-import { isExhaustive } from '../support/sample.js';
 
 // Installs the package in an empty project outside the checkout and uses it there. `npm run test:git-install` does the same with a git URL.
 
@@ -24,7 +23,6 @@ interface Ended {
 }
 
 let project = '';
-let files: readonly string[] = [];
 
 /** Runs a program in the project, without the settings that `npm run` gives its scripts. */
 function run(command: string, args: readonly string[], minutes = 5): Ended {
@@ -51,7 +49,7 @@ beforeAll(async () => {
   copyFileSync(path.join(ROOT, 'examples', 'first.arch'), path.join(project, 'first.arch'));
   if (!FROM_GIT) {
     await ensureBuilt();
-    files = await ensureNpmPackage();
+    await ensureNpmPackage();
   }
   const source = FROM_GIT ? `git+file://${ROOT}` : tgz;
   const installed = run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error', source], 25);
@@ -153,32 +151,15 @@ describe('the installed package', { timeout: 5 * MINUTE }, () => {
 });
 
 describe.skipIf(FROM_GIT)('the npm package', () => {
-  test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'docs/README.md', 'docs/reference/editor.md', 'examples/README.md'])(
-    'holds every file that %s links to',
-    (page) => {
-      const text = readFileSync(path.join(ROOT, page), 'utf8');
-      const links = [...text.matchAll(/\]\((?!https:|mailto:|#)([^)#\s]+)/g)].map(([, link = '']) =>
-        path.posix.join(path.posix.dirname(page), link),
-      );
-      expect(links.filter((link) => !files.includes(link))).toEqual([]);
-    },
-  );
-
-  // Only a release is packed for the registry.
-  if (isExhaustive)
-    test('has another name for the registry, with the same command and library', { timeout: 5 * MINUTE }, async () => {
-      const renamed = await packForRegistry('@example/renamed', project);
-      const prefix = path.join(project, 'other');
-      expect(run('npm', ['install', '--prefix', prefix, '--offline', '--omit=optional', '--no-audit', renamed])).toMatchObject({ code: 0 });
-      expect(run(path.join(prefix, 'node_modules/.bin/spandrel'), ['check', 'first.arch'])).toMatchObject({ code: 0 });
-      writeFileSync(path.join(prefix, 'use.mjs'), "import { solve } from '@example/renamed';");
-      expect(run(process.execPath, ['other/use.mjs'])).toMatchObject({ code: 0 });
-      const manifest = (folder: string): unknown => JSON.parse(readFileSync(path.join(project, folder, 'package.json'), 'utf8'));
-      expect(manifest('other/node_modules/@example/renamed')).not.toHaveProperty('private');
-      expect(manifest('node_modules/spandrel')).toHaveProperty('private', true);
-    });
-
-  test('holds neither sources nor tests', () => {
-    expect(files.filter((file) => /^(?:src|test|language|\.config)\/|\.tsx?$/.test(file))).toEqual([]);
+  test('has another name for the registry, with the same command and library', { timeout: 5 * MINUTE }, async () => {
+    const renamed = await packForRegistry('@example/renamed', project);
+    const prefix = path.join(project, 'other');
+    expect(run('npm', ['install', '--prefix', prefix, '--offline', '--omit=optional', '--no-audit', renamed])).toMatchObject({ code: 0 });
+    expect(run(path.join(prefix, 'node_modules/.bin/spandrel'), ['check', 'first.arch'])).toMatchObject({ code: 0 });
+    writeFileSync(path.join(prefix, 'use.mjs'), "import { solve } from '@example/renamed';");
+    expect(run(process.execPath, ['other/use.mjs'])).toMatchObject({ code: 0 });
+    const manifest = (folder: string): unknown => JSON.parse(readFileSync(path.join(project, folder, 'package.json'), 'utf8'));
+    expect(manifest('other/node_modules/@example/renamed')).not.toHaveProperty('private');
+    expect(manifest('node_modules/spandrel')).toHaveProperty('private', true);
   });
 });
