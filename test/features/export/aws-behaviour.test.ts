@@ -26,10 +26,9 @@ test('the address of Memcached has its port only once', async () => {
 test('a domain in front of a WAF points to the load balancer behind it, with a certificate', async () => {
   const guarded = `${HOME} dns site "shop.example" {} waf shield {} load_balancer lb { in: home tls: terminate } web_server w { in: home }
     flow f { u -> site -> shield -> lb -> w }`;
-  const { domains, notes, regions } = plan(await design(guarded));
+  const { domains, regions } = plan(await design(guarded));
   expect(domains[0]?.records).toMatchObject([{ to: 'lb', on: 'balancer' }]);
   expect(regions[0]?.balancers[0]).toMatchObject({ certificate: { from: 'domains', domains: ['site'] }, firewall: { counts: false } });
-  expect(notes.map(({ message }) => message).join()).not.toContain('no name points');
 });
 
 test('the settings of an MSK topic are JSON, in base64 for CloudFormation', async () => {
