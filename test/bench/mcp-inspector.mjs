@@ -7,16 +7,17 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { ensureBuilt } from '../../.config/scripts/fresh.mjs';
 import { main, root, run, Stop } from '../../.config/scripts/say.mjs';
-import { unpackRecording } from '../compatibility/recordings.mjs';
+import { PROJECT } from '../compatibility/project.mjs';
+import { writeFiles } from '../compatibility/stored.ts';
 import { sized } from './size.mjs';
 
 const VERSION = '2.12.0';
 const folder = path.join(root, '.vscode-test', `inspector-${VERSION}`);
 const installed = path.join(folder, 'node_modules/@modelcontextprotocol/inspector');
 const FILE = 'examples/first.arch';
-const RECORDING = 'out/bench/recording';
-unpackRecording('0.2', path.join(root, RECORDING));
-const MEASURED = `${RECORDING}/project`;
+const MEASURED = 'out/bench/measured';
+fs.rmSync(path.join(root, MEASURED), { recursive: true, force: true });
+writeFiles(path.join(root, MEASURED), { 'measured.arch': PROJECT['measured.arch'], 'access.log': PROJECT['access.log'] });
 
 /** The arguments of each tool, and a text that its answer must contain. */
 const CALLS = {

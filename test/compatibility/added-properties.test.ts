@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { ADDED_PROPERTIES } from '../../language/references/added-properties.js';
 import { design, solved, value } from '../catalogue/kinds/design.js';
-import { RELEASES } from './releases.js';
+import firstProperties from './first-properties.json' with { type: 'json' };
 
 test('the properties that released kinds have got since are listed as added', async () => {
-  const released = RELEASES.find(({ release }) => release === '0.1-e3e60a75')!.surface.kinds;
+  // The file has the properties of each kind in the later build of 0.1.0.
+  const released: Partial<Record<string, string>> = firstProperties;
   const unlisted = (await design('')).catalogue.kinds.flatMap(({ name: kind, properties }) => {
-    const before = released.find(({ name }) => name === kind)?.properties;
-    const added = properties.filter(({ name }) => before && !(name in before));
+    const before = released[kind]?.split(' ');
+    const added = properties.filter(({ name }) => before && !before.includes(name));
     return added.flatMap(({ name, declaredBy }) => (ADDED_PROPERTIES[declaredBy]?.includes(name) ? [] : `${declaredBy}.${name}`));
   });
   expect([...new Set(unlisted)]).toEqual([]);

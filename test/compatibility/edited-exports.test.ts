@@ -1,11 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { exportDesign, requireTarget } from '../../src/api/export.js';
 import { exportArchitecture, isExportTarget, MANIFEST, pathsToRead, reconcile } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
-import { RELEASES } from './releases.js';
+import { samplesOf } from './stored.js';
+import { EXPORT_TARGETS } from './surface.mjs';
 import { withDefaultRole } from './upgrades/weakenings.js';
 import { withTexts } from '../../src/features/export/manifest.js';
 
@@ -89,12 +88,9 @@ const IDENTITIES: Readonly<Record<string, (read: (file: string) => string, paths
   },
 };
 
-describe.each(RELEASES)('An edited export of $release', ({ recorded }) => {
-  const project = path.join(recorded, 'project');
-  const stored = (...parts: string[]): string => readFileSync(path.join(project, ...parts), 'utf8');
-  const targets = readdirSync(project).filter((name) => existsSync(path.join(project, name, MANIFEST)));
-
-  test.each(targets)('to %s keeps its stores and its edits', async (target) => {
+describe.each(EXPORT_TARGETS)('An edited export to %s', (target) => {
+  test.each(samplesOf(target))('of $release keeps its stores and its edits', async (sample) => {
+    const stored = (...parts: string[]): string => sample.files[parts.join('/')];
     requireTarget(target);
     const architecture = await design(stored('site.arch'), 'site.arch');
     const folder = new Map([MANIFEST, ...pathsToRead([], stored(target, MANIFEST))].map((file) => [file, stored(target, file)]));

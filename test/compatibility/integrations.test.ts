@@ -5,23 +5,18 @@ import { parse } from 'yaml';
 import * as library from '../../src/hosts/library/index.js';
 import { workspace } from '../hosts/cli/run.js';
 import { build, CLI } from '../support/built.js';
-import { RELEASES } from './releases.js';
-import { actionInputs, librarySurface, mcpSurface, type McpSurface, type SchemaField } from './surface.mjs';
+import { actionInputs, librarySurface, mcpSurface, releasedSurface, type McpSurface, type SchemaField } from './surface.mjs';
 
-const offering = <Key extends 'mcp' | 'library' | 'action'>(key: Key) =>
-  RELEASES.flatMap(({ release, surface }) => {
-    const promised = surface[key];
-    return promised === undefined ? [] : [{ release, promised }];
-  });
+const released = releasedSurface();
 
-describe.each(offering('mcp'))('The MCP server of $release', ({ promised }) => {
+describe('The MCP server', () => {
   let today: McpSurface;
   beforeAll(async () => {
     await build();
     today = await mcpSurface([CLI], workspace().cwd);
   });
 
-  test.each(Object.entries(promised.tools))('%s accepts every input that it accepted', (tool, { input }) => {
+  test.each(Object.entries(released.mcp.tools))('%s accepts every input that it accepted', (tool, { input }) => {
     const now = today.tools[tool]?.input ?? {};
     for (const [name, before] of Object.entries(input)) {
       const field: SchemaField | undefined = now[name];
@@ -38,7 +33,7 @@ describe.each(offering('mcp'))('The MCP server of $release', ({ promised }) => {
     expect(newlyRequired).toEqual([]);
   });
 
-  test.each(Object.entries(promised.tools))('%s returns every field that it returned', (tool, { output }) => {
+  test.each(Object.entries(released.mcp.tools))('%s returns every field that it returned', (tool, { output }) => {
     const now = today.tools[tool]?.output ?? {};
     for (const [name, before] of Object.entries(output)) {
       expect(now[name]?.types, name).toEqual(before.types);
@@ -48,19 +43,19 @@ describe.each(offering('mcp'))('The MCP server of $release', ({ promised }) => {
   });
 
   test('its resources are still there', () => {
-    expect(today.resources).toEqual(expect.arrayContaining([...promised.resources]));
+    expect(today.resources).toEqual(expect.arrayContaining([...released.mcp.resources]));
   });
 });
 
-test.each(offering('library'))('The library takes the options and returns the fields of $release', async ({ promised }) => {
+test('The library takes the released options and returns the released fields', async () => {
   const today = await librarySurface(library);
-  for (const [name, fields] of Object.entries(promised))
+  for (const [name, fields] of Object.entries(released.library))
     for (const [field, types] of Object.entries(fields))
       expect(today[name]?.[field]?.split('|'), `${name}: ${field}`).toEqual(expect.arrayContaining(types.split('|')));
 });
 
-test.each(offering('action'))('The Action has the inputs and defaults of $release, and needs no other', ({ promised }) => {
+test('The Action has the released inputs and defaults, and needs no other', () => {
   const today = actionInputs(parse(readFileSync(new URL('../../action.yml', import.meta.url), 'utf8')));
-  expect(today).toMatchObject(promised);
+  expect(today).toMatchObject(released.action);
   expect(Object.values(today)).not.toContain(null);
 });

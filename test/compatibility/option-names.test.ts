@@ -3,7 +3,7 @@ import { propertyIds } from '../../src/features/edits/property-names.js';
 import { design } from '../catalogue/kinds/design.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { workspace } from '../hosts/cli/run.js';
-import { RELEASES } from './releases.js';
+import { releasedSurface } from './surface.mjs';
 
 test.each([
   ['sessions.replicas', 0],
@@ -21,9 +21,9 @@ test.each([
   expect((await withoutThreads(() => spandrel(['optimize', 'keep.arch', '--keep', pattern]))).exit).toBe(code);
 });
 
-test.each(RELEASES)('options resolve each property of $release', async ({ surface }) => {
+test('options resolve each released property', async () => {
   const architecture = await design('cache x');
-  const unknown = surface.kinds.flatMap(({ name: kind, properties }) => {
+  const unknown = releasedSurface().kinds.flatMap(({ name: kind, properties }) => {
     const ofKind = { ...architecture, components: [{ ...architecture.components[0]!, kind, lineage: [kind] }] };
     return Object.keys(properties).flatMap((name) => (propertyIds(ofKind, `x.${name}`).length === 1 ? [] : `${kind}.${name}`));
   });

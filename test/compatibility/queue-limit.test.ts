@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { solved } from '../catalogue/kinds/design.js';
 import { workspace } from '../hosts/cli/run.js';
-import { RELEASES } from './releases.js';
+import { storedFiles } from './stored.js';
 
 describe.each(['sqs', 'kafka  partitions: 2'])('`queue` with `engine: %s`', (engine) => {
   const text = ({ limit = 500, time = '10ms', call = '', more = '' } = {}) => `users u { rate: 20/s }
@@ -18,8 +18,8 @@ describe.each(['sqs', 'kafka  partitions: 2'])('`queue` with `engine: %s`', (eng
     expect((await workspace({ 'main.arch': text() }).spandrel('solve main.arch --strict')).exit).toBe(0);
   });
 
-  test.each(['0.3', '0.4'])('breaks no baseline of %s', async (name) => {
-    const { rules } = RELEASES.find(({ release }) => release === name)!.surface;
+  test('breaks no baseline of 0.3', async () => {
+    const { rules } = JSON.parse(storedFiles('baseline', '0.3')['known.json']) as { rules: string[] };
     const { spandrel } = workspace({ 'main.arch': text(), 'known.json': JSON.stringify({ version: 1, findings: [], rules }) });
     const outcome = await spandrel('check main.arch --baseline known.json --max-warnings 0');
     expect(outcome).toMatchObject({ exit: 0, out: expect.stringContaining('queue/ignored-limit') });

@@ -1,41 +1,17 @@
 // The interfaces that other programs rely on: verbs, options, exit codes, JSON fields and MCP tools. The same functions read them from a
 // release and from today's program.
+import { readFileSync } from 'node:fs';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 
-/** Commands whose JSON is compared, run in a copy of the stored project. */
-export const OUTPUTS = {
-  check: ['check', 'first.arch'],
-  'check --baseline': ['check', 'first.arch', '--baseline', 'known.json'],
-  'check --fix': ['check', 'first.arch', '--fix-all', '--dry-run'],
-  solve: ['solve', 'site.arch'],
-  simulate: ['simulate', 'site.arch', '--scenario', 'store_lost', '--replications', '1'],
-  'simulate --all': ['simulate', 'recovery.arch', '--all', '--replications', '1', '--duration', '5s'],
-  report: ['report', 'first.arch'],
-  diagram: ['diagram', 'site.arch', '-o', 'out.svg'],
-  export: ['export', 'monitoring', 'site.arch', '-o', 'out'],
-  format: ['format', 'site.arch', '--check'],
-  kinds: ['kinds', 'cache'],
-  rules: ['rules', 'cache/no-ttl'],
-  new: ['new', 'first', '-o', 'new.arch'],
-  diff: ['diff', 'small.arch', 'smaller.arch'],
-  'diff --simulate': ['diff', 'small.arch', 'smaller.arch', '--simulate', '--replications', '2'],
-  optimize: ['optimize', 'small.arch'],
-  sweep: ['sweep', 'small.arch', '--vary', 'api.replicas=1..2'],
-  import: ['import', 'compose.yaml', '-o', 'again.arch'],
-  'import --update': ['import', '--update', 'imported.arch', '--dry-run'],
-  'merge of a sweep': ['merge', 'sweep-1.json', 'sweep-2.json'],
-  'merge of a simulation': ['merge', 'simulation-1.json', 'simulation-2.json'],
-  'solve --environment': ['solve', 'measured.arch', '--environment', 'peak'],
-  'solve --confirm': ['solve', 'measured.arch', '--set', 'load=5/s', '--confirm'],
-  'solve of a calibrated design': ['solve', 'calibrated.arch'],
-  explain: ['explain', 'measured.arch', '--environment', 'peak', '--duration', '20s', '--replications', '2'],
-  calibrate: ['calibrate', 'measured.arch', 'access.log'],
-  'calibrate --check': ['calibrate', 'calibrated.arch', 'access.log', '--check'],
-  'diagram --flow': ['diagram', 'small.arch', '--flow', 'visit', '--sequence', '-o', 'sequence.svg'],
-};
+export const SURFACE_FILE = new URL('surface.json', import.meta.url);
 
-/** The exports of the stored project, each in the folder of its name. */
+/** The interfaces of the last release. They contain those of all earlier ones. */
+export function releasedSurface() {
+  return JSON.parse(readFileSync(SURFACE_FILE, 'utf8'));
+}
+
+/** The exports of the recorded project, each in the folder of its name. */
 export const EXPORT_TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6', 'mermaid', 'd2', 'structurizr'];
 
 /** The verbs in the help text of the program. */
@@ -87,22 +63,10 @@ export function fieldsOf(value) {
   return Object.fromEntries([...fields].sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, types]) => [path, [...types].sort().join('|')]));
 }
 
-/** The exit code of a command, and the verdicts in its JSON by scenario and expectation. Those of one expectation are joined in their order. */
-export function resultOf({ exit, json }) {
-  const result = { 'exit code': String(exit) };
-  const visit = (value, outer) => {
-    if (typeof value !== 'object' || value === null) return;
-    const scenario = typeof value.scenario === 'string' ? value.scenario : outer;
-    for (const { text, passed } of Array.isArray(value.expectations) ? value.expectations : []) {
-      if (passed === undefined) continue;
-      const name = scenario === undefined ? text : `${text} in ${scenario}`;
-      const verdict = { true: 'holds', false: 'fails', null: 'not known' }[passed];
-      result[name] = name in result ? `${result[name]}, ${verdict}` : verdict;
-    }
-    for (const member of Object.values(value)) visit(member, scenario);
-  };
-  visit(json);
-  return result;
+/** The fields of several values. The first value that has a field gives its types. */
+export function fieldsOfAll(values) {
+  const fields = Object.assign({}, ...values.map(fieldsOf).toReversed());
+  return Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** The fields of a JSON Schema by their paths, each with its types, its allowed values, its range, and whether it is required. */

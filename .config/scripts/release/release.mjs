@@ -27,8 +27,9 @@ async function problems({ version, repository }) {
   const lock = JSON.parse(read('package-lock.json')).version;
   if (lock !== version) found.push(`package-lock.json has the version ${lock}, and package.json ${version}. Run \`npm install\`.`);
   if (changesOf(version) === '') found.push(`CHANGELOG.md has no entry for ${version}.`);
-  const recorded = `test/compatibility/recordings/${version.split('.').slice(0, 2).join('.')}.json.br`;
-  if (!fs.existsSync(path.join(root, recorded))) found.push(`${recorded} is missing. Run \`node test/compatibility/record.mjs\`.`);
+  const recorded = JSON.parse(read('test/compatibility/surface.json')).release;
+  if (!version.startsWith(`${recorded}.`))
+    found.push(`The last recorded release is ${recorded}. Run \`node test/compatibility/record.mjs\`.`);
   const { code, output } = await run('git', ['status', '--porcelain']);
   if (code !== 0 || output.trim() !== '') found.push(`The checkout has changes that are not committed:\n${output.trimEnd()}`);
   return found;

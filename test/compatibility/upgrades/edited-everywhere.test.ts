@@ -2,14 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { README } from '../../../src/features/export/files.js';
 import { design } from '../../features/export/design.js';
-import { RELEASES } from '../releases.js';
-import { exportOver, recordOf } from './folders.js';
+import { exportOver, recordOf, RELEASES } from './folders.js';
 import { weakenings } from './weakenings.js';
 
 const ATTRIBUTES = '* text=auto eol=lf\n';
 const EDIT = /Edit \d+\./g;
 
-const FOLDERS = RELEASES.flatMap(({ release }) =>
+const FOLDERS = RELEASES.flatMap((release) =>
   (['terraform', 'modules', 'cdk'] as const).flatMap((name) => (recordOf(release)[name] ? { release, name } : [])),
 );
 
@@ -49,11 +48,13 @@ describe.each(FOLDERS)('The folder $name of $release', (folder) => {
     const closed = folder.release === '0.2' ? ['/loans has no route', '/scans has no route'] : [];
     expect([weakenings(before, files).sort(), files.get('.gitattributes')]).toEqual([closed, attributesOf(before)]);
     // Owners append their resources, so new blocks of the library belong above its last one.
-    if (folder.release === RELEASES.at(-1)!.release) expect(comparison.marked.map(({ path }) => path)).toEqual([]);
+    if (folder.release === RELEASES.at(-1)) expect(comparison.marked.map(({ path }) => path)).toEqual([]);
   });
 
   test('loses no edit where the export changes the same lines', async () => {
-    const { files, before, lost, exportAgain } = await edited(folder, (line) => line % 7 === 0);
+    // Version 0.1 stored no texts. The search for one ends at its limit in each file with many edits, so only two files get them.
+    const isEdited = (file: string): boolean => folder.release !== '0.1' || /^(?:README\.md|data\.tf|lib\/data-stack\.ts)$/.test(file);
+    const { files, before, lost, exportAgain } = await edited(folder, (line, _, file) => line % 7 === 0 && isEdited(file));
     expect((await exportAgain()).comparison.conflicts).not.toEqual([]);
     expect(files).toEqual(before);
     const { exported, isWritten } = await exportAgain(true);

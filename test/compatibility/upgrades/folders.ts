@@ -4,6 +4,10 @@ import { startExport } from '../../../src/api/export.js';
 import { writeExport, type WriteOptions } from '../../../src/api/write-export.js';
 import type { Decisions, ExportFolder } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
+import { releasesIn } from '../stored.js';
+
+/** The releases that have a record, the oldest first. */
+export const RELEASES = releasesIn(import.meta.dirname);
 
 /** `modules` is Terraform with `"layout": "modules"`. */
 export type FolderName = 'terraform' | 'modules' | 'cdk' | 'compose' | 'kubernetes';

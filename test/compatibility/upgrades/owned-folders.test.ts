@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { MANIFEST } from '../../../src/features/export/index.js';
 import { design } from '../../features/export/design.js';
-import { RELEASES } from '../releases.js';
-import { exportOver, recordOf, type FolderName } from './folders.js';
+import { exportOver, recordOf, RELEASES, type FolderName } from './folders.js';
 import { weakenings, type Texts } from './weakenings.js';
 
 /** The text replaces the match in the first file that has one. */
@@ -100,7 +99,7 @@ async function folderOf(release: string, name: FolderName) {
   return { files, architecture, exportAgain: () => exportOver(files, architecture, name) };
 }
 
-describe.each(RELEASES)('An owned folder of $release', ({ release }) => {
+describe.each(RELEASES)('An owned folder of %s', (release) => {
   const names = Object.keys(recordOf(`portal/${release}`)).filter((name) => name !== 'design') as FolderName[];
 
   test.each(names)('for %s has nothing replaced, lost or weaker', async (name) => {

@@ -1,13 +1,12 @@
 // A folder whose design file is gone.
 import { describe, expect, test } from 'vitest';
 import { design } from '../../features/export/design.js';
-import { RELEASES } from '../releases.js';
-import { exportOver, recordOf } from './folders.js';
+import { exportOver, recordOf, RELEASES } from './folders.js';
 
 const GONE = { source: 'new.arch', design: { path: '../new.arch', identify: async () => 'missing' as const }, dryRun: true };
 
 describe.each(['terraform', 'cdk'] as const)('A folder of %s', (tool) => {
-  test.each(RELEASES)('from $release goes to its renamed design, and to no other', async ({ release }) => {
+  test.each(RELEASES)('from %s goes to its renamed design, and to no other', async (release) => {
     const record = recordOf(release);
     const exported = async (text: string) => exportOver(new Map(Object.entries(record[tool]!)), await design(text, 'new.arch'), tool, GONE);
     expect((await exported(record.design)).comparison.manifest.text).toContain('"design": "../new.arch"');

@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { callsIn } from '../../../src/catalogue/contracts/call-graph.js';
@@ -6,14 +5,12 @@ import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { draftOf, MANIFEST, reconcile, type Decisions } from '../../../src/features/export/index.js';
 import { withTexts } from '../../../src/features/export/manifest.js';
 import { design } from '../../features/export/design.js';
-import { RELEASES } from '../releases.js';
-import { recordOf } from './folders.js';
+import { recordOf, RELEASES } from './folders.js';
 import { weakenings } from './weakenings.js';
 
 const TOOLS = ['terraform', 'cdk'] as const;
 type Tool = (typeof TOOLS)[number];
 
-const RECORDS = readdirSync(import.meta.dirname).flatMap((name) => /^(.*)\.json\.br$/.exec(name)?.[1] ?? []);
 /** The release that exported the defaults of its simulator. */
 const UNSAFE = '0.2-2922a3a5';
 
@@ -37,12 +34,8 @@ function folderOf(release: string, tool: Tool) {
   };
 }
 
-test('Each release has a record', () => {
-  expect(RECORDS).toEqual(expect.arrayContaining(RELEASES.map(({ release }) => release)));
-});
-
 describe.each(TOOLS)('A folder of %s', (tool) => {
-  test.each(RECORDS)('from %s keeps its stores and protections, also at the second export', async (release) => {
+  test.each(RELEASES)('from %s keeps its stores and protections, also at the second export', async (release) => {
     const folder = folderOf(release, tool);
     const before = new Map(folder.files);
     const { warnings } = await folder.exportAgain();

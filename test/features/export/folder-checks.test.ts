@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { UnreadableFolder } from '../../../src/api/refusal.js';
 import { findDamage } from '../../../src/features/export/manifest-damage.js';
 import { MANIFEST } from '../../../src/features/export/manifest.js';
-import { RELEASES } from '../../compatibility/releases.js';
-import { exportOver, recordOf, type FolderName } from '../../compatibility/upgrades/folders.js';
+import { exportOver, recordOf, RELEASES, type FolderName } from '../../compatibility/upgrades/folders.js';
 import { design } from './design.js';
 
 const shop = (engine: string) => design(`users u  app_server web  sql_database orders { engine: ${engine} }  u -> web -> orders`);
@@ -61,7 +60,7 @@ describe('A manifest', () => {
   });
 
   test('of each release is intact', () => {
-    const folders = RELEASES.flatMap(({ release }) => [release, `portal/${release}`]).flatMap((name) => Object.values(recordOf(name)));
+    const folders = RELEASES.flatMap((release) => [release, `portal/${release}`]).flatMap((name) => Object.values(recordOf(name)));
     const damages = folders.flatMap((files) => (typeof files === 'string' ? [] : findDamage(files[MANIFEST]!)));
     expect(new Set(damages)).toEqual(new Set([null]));
   });

@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, MANIFEST, type Exported } from '../../../src/features/export/index.js';
-import { RELEASES } from '../../compatibility/releases.js';
+import { storedFiles } from '../../compatibility/stored.js';
 import { builtText } from './built/index.js';
 import { design } from './design.js';
 
@@ -10,8 +8,8 @@ const textOf = ({ files }: Exported): string => files.map(({ text }) => text).jo
 const manifestOf = (kept: unknown): string => JSON.stringify({ version: 1, kept, files: [] });
 
 // Version 0.1 gave every public load balancer a firewall. Later folders have only the one that their design asks for.
-describe.each(RELEASES.filter(({ release }) => /^0\.1\b/.test(release)))('A folder of $release', ({ recorded }) => {
-  const read = (name: string): string => readFileSync(path.join(recorded, 'project', name), 'utf8');
+describe.each(['0.1', '0.1-e3e60a75'])('A folder of %s', (release) => {
+  const read = (name: string): string => storedFiles('terraform', release)[name];
   const resources = (text: string): string[] => text.match(/^resource "aws_wafv2.*|AWSManagedRules\w+"/gm) ?? [];
 
   test.each([

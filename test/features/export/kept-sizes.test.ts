@@ -1,21 +1,19 @@
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, MANIFEST, type Exported } from '../../../src/features/export/index.js';
-import { RELEASES } from '../../compatibility/releases.js';
+import { storedFiles } from '../../compatibility/stored.js';
 import { design } from './design.js';
 
 const textOf = ({ files }: Exported): string => files.flatMap((file) => (file.path === 'README.md' ? [] : file.text)).join('\n');
 const manifestOf = (kept: unknown): string => JSON.stringify({ version: 1, kept, files: [] });
 
-const FOLDERS = RELEASES.filter(({ release }) => ['0.1', '0.1-e3e60a75', '0.2'].includes(release))
-  .flatMap(({ release, recorded }) =>
-    (['terraform', 'cdk', 'kubernetes'] as const).map((target) => ({ release, target, project: path.join(recorded, 'project') })),
-  )
-  .filter(({ project, target }) => existsSync(path.join(project, target, MANIFEST)));
-
-test.each(FOLDERS)('The $target folder of $release keeps the size of its database', async ({ project, target }) => {
-  const read = (...names: string[]): string => readFileSync(path.join(project, ...names), 'utf8');
+test.each([
+  ['terraform', '0.1'],
+  ['terraform', '0.1-e3e60a75'],
+  ['terraform', '0.2'],
+  ['cdk', '0.2'],
+  ['kubernetes', '0.1-e3e60a75'],
+] as const)('The %s folder of %s keeps the size of its database', async (target, release) => {
+  const read = (...names: string[]): string => storedFiles(target, release)[names.join('/')];
   // These versions did not export `concurrency`.
   const architecture = await design(read('site.arch').replace('sql_database store {', '$& concurrency: 16 '));
   const larger = /m7g\.2xlarge|memory: ["']?32(?:Gi|768Mi)/;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { recordedText } from '../../compatibility/recordings.mjs';
+import { storedFiles } from '../../compatibility/stored.js';
 import { exported, find } from './cluster.js';
 
 /** Without its texts, whose objects belong to another design. */
-const RELEASED = JSON.stringify(JSON.parse(recordedText('0.2', 'project/kubernetes/.spandrel.json')), (key, value: unknown) =>
+const RELEASED = JSON.stringify(JSON.parse(storedFiles('kubernetes', '0.1-e3e60a75')['kubernetes/.spandrel.json']), (key, value: unknown) =>
   key === 'lines' ? undefined : value,
 );
 const STORES = `app_server api

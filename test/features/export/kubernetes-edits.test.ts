@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exportArchitecture, reconcile, type Decisions, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
 import { pathsIn, textsIn, withTexts } from '../../../src/features/export/manifest.js';
-import { recordedText } from '../../compatibility/recordings.mjs';
+import { storedFiles } from '../../compatibility/stored.js';
 import { exported, find } from './cluster.js';
 import { design } from './design.js';
 
@@ -197,8 +197,9 @@ describe('A second export to Kubernetes', () => {
   });
 });
 
-describe.each(['0.1-e3e60a75', '0.2'])('A folder of version %s', (version) => {
-  const read = (name: string): string => recordedText(version, `project/${name}`);
+describe('A folder of a version up to 0.2', () => {
+  const files = { ...storedFiles('kubernetes', '0.1-e3e60a75'), ...storedFiles('compose', '0.1-e3e60a75') };
+  const read = (name: string): string => files[name];
   const renamed = read('site.arch').replace(/\b(store|cached)\b/g, 'new_$1');
 
   test('keeps a renamed store, its namespace and its Secret on Kubernetes', async () => {

@@ -1,7 +1,7 @@
 /** Model-written, model-labelled changes to the examples. A harmful one lists the components of which a review has to name one. */
 import { readFileSync } from 'node:fs';
 import { reviewsMarkdown } from '../../../src/features/review/index.js';
-import { recordedText } from '../../compatibility/recordings.mjs';
+import { storedFiles } from '../../compatibility/stored.js';
 import { edited, review } from './designs.js';
 
 export interface Change {
@@ -22,7 +22,7 @@ export function readChanges(file: string | URL): Change[] {
 /** The comment on a change, without a simulation, and whether it is the right one. */
 export async function judge(change: Change): Promise<{ readonly isRight: boolean; readonly lines: readonly string[] }> {
   // The labels hold for the loads and names of the released examples.
-  const text = recordedText('0.2', `designs/${change.example}`);
+  const text = storedFiles('design', '0.2')[change.example];
   const after = change.edits.reduce((each, { find, replace, all }) => edited(each, find, replace, all), text);
   const comment = reviewsMarkdown([{ review: await review(text, after), picture: null }]);
   const lines = comment.split('\n').slice(0, 3);

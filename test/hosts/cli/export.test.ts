@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { recordedText } from '../../compatibility/recordings.mjs';
+import { storedFiles } from '../../compatibility/stored.js';
 import { ROOT } from '../../support/bundle.js';
 import { symlink } from '../../support/platform.js';
 import { shareRuns } from '../../support/shared-runs.js';
@@ -216,7 +216,7 @@ describe('the folder of a design', () => {
   });
 
   test.each(['0.1', '0.1-e3e60a75'])('is recognised by a manifest of version %s', async (version) => {
-    const manifest = recordedText(version, 'project/terraform/.spandrel.json');
+    const manifest = storedFiles('terraform', version)['terraform/.spandrel.json'];
     const { spandrel } = workspace({ ...FILES, 'a/site.arch': TICKETS, 'a/infra/tf/.spandrel.json': manifest });
     for (const file of ['a/blog.arch', 'b/wiki.arch'])
       expect((await spandrel(`export terraform ${file} -o a/infra/tf`)).err).toContain('this folder belongs to site.arch');

@@ -1,0 +1,3 @@
+export const PROJECT: Readonly<Record<string, string>>;
+export const PREPARATION: readonly string[];
+export const OUTPUTS: Readonly<Record<string, readonly string[]>>;
