@@ -5,7 +5,6 @@ import { open } from '../../../src/api/open.js';
 import { suggest } from '../../../src/api/suggest.js';
 import { knownNames } from '../../../src/catalogue/pricing/known-names.js';
 import { findings } from '../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const PARTS = 'users u { rate: 5/s }  app_server api  message_queue q  worker w\n';
 
@@ -116,14 +115,13 @@ test.each([
   expect(names).not.toContain(absent);
 });
 
-if (isExhaustive)
-  test('a fix edits no call of another flow in place of that of the failing one', async () => {
-    const text = `users u { rate: 20/s }  object_storage files  function work  external_service ocr { time: 1.5s  availability: 99.9% }
+test('a fix edits no call of another flow in place of that of the failing one', { tags: 'release' }, async () => {
+  const text = `users u { rate: 20/s }  object_storage files  function work  external_service ocr { time: 1.5s  availability: 99.9% }
     flow licence { u -> files: write  files ~> work -> ocr }
     flow damage { u -> files: write  files ~> work -> ocr }
     expect completion_p99(damage) < 60s`;
-    const { problems } = await suggest({ uri: 'file:///main.arch', text }, { read: () => undefined, list: () => [] }, { events: 6e6 });
-    const texts = problems[0].fixes.map(({ replacements }) => applyEdits(text, replacements));
-    expect(texts[0]).toMatch(/function work \{ timeout/);
-    expect(texts.filter((each) => /ocr \{[^\n]*\n\s*flow damage [^\n]*ocr \}/.test(each))).toEqual([]);
-  });
+  const { problems } = await suggest({ uri: 'file:///main.arch', text }, { read: () => undefined, list: () => [] }, { events: 6e6 });
+  const texts = problems[0].fixes.map(({ replacements }) => applyEdits(text, replacements));
+  expect(texts[0]).toMatch(/function work \{ timeout/);
+  expect(texts.filter((each) => /ocr \{[^\n]*\n\s*flow damage [^\n]*ocr \}/.test(each))).toEqual([]);
+});

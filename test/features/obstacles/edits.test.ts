@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { findObstacles, obstacleEdits } from '../../../src/api/obstacles.js';
 import { open } from '../../../src/api/open.js';
 import { applyEdits } from '../../../language/index.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const disk = { read: () => undefined, list: () => [] };
 const USERS = 'users u { rate: 5/s }\n';
@@ -168,18 +167,17 @@ test('a client without a known signer is told where to name one', async () => {
 
 const BUDGET = '\nexpect cost() < $9000/mo';
 
-if (isExhaustive)
-  test('a goal that fails with the sizes of the export gets an edit that keeps it', async () => {
-    const text = `users u { rate: 100/s }\n${API}load_balancer lb { tls: terminate }\nmessage_queue q { engine: sqs }
+test('a goal that fails with the sizes of the export gets an edit that keeps it', { tags: 'release' }, async () => {
+  const text = `users u { rate: 100/s }\n${API}load_balancer lb { tls: terminate }\nmessage_queue q { engine: sqs }
     worker w { replicas: 2  concurrency: 40  time: 500ms }\nflow job { u -> lb -> api -> q: publish  q ~> w }
     expect completion_p95(job) < 5s${BUDGET}`;
-    const source = { uri: 'file:///main.arch', text };
-    const { all } = await first(text);
-    const goal = all.find(({ id }) => id === 'verdict  0')!;
-    const [edit] = await obstacleEdits(source, disk, goal, all, { targets: ['terraform'], most: 1 });
-    // 50 messages are in progress, and a task has 16 vCPUs, so it takes at least four.
-    expect(edit).toMatchObject({ needsDecision: false, fix: { title: expect.stringMatching(/^Set `replicas: [4-6]` on w$/) } });
-  });
+  const source = { uri: 'file:///main.arch', text };
+  const { all } = await first(text);
+  const goal = all.find(({ id }) => id === 'verdict  0')!;
+  const [edit] = await obstacleEdits(source, disk, goal, all, { targets: ['terraform'], most: 1 });
+  // 50 messages are in progress, and a task has 16 vCPUs, so it takes at least four.
+  expect(edit).toMatchObject({ needsDecision: false, fix: { title: expect.stringMatching(/^Set `replicas: [4-6]` on w$/) } });
+});
 
 test('requests that fail only without the pooler get an edit, also without an expectation', async () => {
   const text = `users u { rate: 100/s }\napi_gateway g\nfunction f { time: 200ms }

@@ -6,7 +6,7 @@ import { verdictsOfRuns } from '../../../src/api/verdicts-of-runs.js';
 import { withStore } from '../../support/store.js';
 import { compared, row } from './compared.js';
 import { DECISIONS } from './decisions.js';
-import { isExhaustive, sampled } from '../../support/sample.js';
+import { sampled } from '../../support/sample.js';
 
 const ORDERS = {
   compute: { expectation: { best: [0] }, cost: { reason: 'overloaded' } },
@@ -46,10 +46,9 @@ test.each(sampled('decisions', Object.keys(ORDERS) as (keyof typeof ORDERS)[], 1
     }),
 );
 
-if (isExhaustive)
-  test('sizing adds machines until a simulation agrees', { timeout: 180_000 }, async () => {
-    const comparison = await withStore(() => compared(DECISIONS.compute, { size: true }, {}));
-    expect(comparison.options[1]).toMatchObject({ overloads: [], edits: [{ property: 'replicas', from: '4' }] });
-    expect(row(comparison, 'expectation', 1).cells[1]).toMatchObject({ result: { passed: true, engine: 'simulator' } });
-    expect(row(comparison, 'cost').order).toEqual({ type: 'leads', best: [1] });
-  });
+test('sizing adds machines until a simulation agrees', { tags: 'release', timeout: 180_000 }, async () => {
+  const comparison = await withStore(() => compared(DECISIONS.compute, { size: true }, {}));
+  expect(comparison.options[1]).toMatchObject({ overloads: [], edits: [{ property: 'replicas', from: '4' }] });
+  expect(row(comparison, 'expectation', 1).cells[1]).toMatchObject({ result: { passed: true, engine: 'simulator' } });
+  expect(row(comparison, 'cost').order).toEqual({ type: 'leads', best: [1] });
+});

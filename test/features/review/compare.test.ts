@@ -3,7 +3,6 @@ import { simulateArchitecture } from '../../../src/analysis/probe/simulation/sim
 import { readPolicy, reviewOf, summaryOf, violations, type Comparison, type Simulate } from '../../../src/features/review/index.js';
 import { SAFEGUARDS } from '../../../src/features/review/safeguards.js';
 import { compare, design, edited, example, review } from './designs.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const SYSTEM = `region home "us-east-1" { zones: 3 }
 users visitors { rate: 100/s }
@@ -235,12 +234,11 @@ describe('changes that leave the steady state as it is', () => {
     expect(new Set(comparison?.consequences.map(({ topic }) => topic))).toEqual(new Set(['data', 'requirement', 'cost', 'structure']));
   });
 
-  if (isExhaustive)
-    it('count the machines that an autoscaler can add after the loss of a zone', async () => {
-      const { faults } = await change('max: 60', 'max: 10', example('shop.arch'));
-      // 8.1 busy machines on the 6 that two zones hold.
-      expect(faults).toMatchObject([{ component: 'api', fault: 'zone', reason: 'the other 6 of its 10 machines would be 135% busy' }]);
-    });
+  it('count the machines that an autoscaler can add after the loss of a zone', { tags: 'release' }, async () => {
+    const { faults } = await change('max: 60', 'max: 10', example('shop.arch'));
+    // 8.1 busy machines on the 6 that two zones hold.
+    expect(faults).toMatchObject([{ component: 'api', fault: 'zone', reason: 'the other 6 of its 10 machines would be 135% busy' }]);
+  });
 
   it('report a database without a replica, also with several shards', async () => {
     const comparison = await change('replicas: 1', 'replicas: 0', edited(SYSTEM, 'backup: on', 'backup: on  shards: 4'));

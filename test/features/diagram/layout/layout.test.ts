@@ -229,19 +229,18 @@ describe('limits and failures of the engine', () => {
     expect(toSvgText(render(laidOut, LIGHT))).toContain('5,001 components are too many for one diagram');
   });
 
-  if (isExhaustive)
-    test('5,000 components are drawn', async () => {
-      const random = seeded(1);
-      const nodes = [
-        ...Array.from({ length: 50 }, (_, i) => nodeOf(`p${i}`, { container: true })),
-        ...Array.from({ length: MAX_NODES - 50 }, (_, i) => nodeOf(`n${i}`, { parent: `p${i % 50}` })),
-      ];
-      const edges = nodes
-        .slice(50)
-        .flatMap((node, i) => (i < 50 ? [] : [edgeOf(`n${i - 50}`, node.id)]))
-        .filter(() => random() < 0.2);
-      const laidOut = await layout({ title: '', direction: 'right', nodes, edges }, elk);
-      expect(laidOut.notice).toBeNull();
-      expect(misplaced(laidOut)).toEqual([]);
-    });
+  test('5,000 components are drawn', { tags: 'release' }, async () => {
+    const random = seeded(1);
+    const nodes = [
+      ...Array.from({ length: 50 }, (_, i) => nodeOf(`p${i}`, { container: true })),
+      ...Array.from({ length: MAX_NODES - 50 }, (_, i) => nodeOf(`n${i}`, { parent: `p${i % 50}` })),
+    ];
+    const edges = nodes
+      .slice(50)
+      .flatMap((node, i) => (i < 50 ? [] : [edgeOf(`n${i - 50}`, node.id)]))
+      .filter(() => random() < 0.2);
+    const laidOut = await layout({ title: '', direction: 'right', nodes, edges }, elk);
+    expect(laidOut.notice).toBeNull();
+    expect(misplaced(laidOut)).toEqual([]);
+  });
 });

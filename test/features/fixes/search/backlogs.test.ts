@@ -11,7 +11,6 @@ import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { withText } from '../../optimize/designs.js';
 import { reported } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -82,11 +81,10 @@ flow reap {
 }
 scenario s { duration: 10m  at 1m: slow github by 10x for 2m  expect lag(builds) < 130 }`;
 
-if (isExhaustive)
-  test('the chance failure of a rare flow rejects no fix', async () => {
-    const { fixes } = await recordOf(RUNNERS, 2e6);
-    expect(fixes[0]?.title).toMatch(/^Set `concurrency_limit: \d+` on scale_up$/);
-  });
+test('the chance failure of a rare flow rejects no fix', { tags: 'release' }, async () => {
+  const { fixes } = await recordOf(RUNNERS, 2e6);
+  expect(fixes[0]?.title).toMatch(/^Set `concurrency_limit: \d+` on scale_up$/);
+});
 
 test('a message that waits for the visibility timeout gets a backoff', async () => {
   const { fixes } = await recordOf(

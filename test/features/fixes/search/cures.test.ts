@@ -9,7 +9,7 @@ import { fixSentence } from '../../../../src/features/risks/scorecard/view/index
 import { findings, simulated } from '../../../catalogue/kinds/design.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 import { reported } from './reported.js';
-import { isExhaustive, sampled } from '../../../support/sample.js';
+import { sampled } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -51,14 +51,13 @@ test('a timeout that is too long for a small pool gets a bulkhead, and room for 
   expect(fixSummaryOf(fixes[0])).not.toContain('overloaded');
 });
 
-if (isExhaustive)
-  test('retries that only outlast an outage say so, and follow a cure', async () => {
-    const { fixes } = await problemOf(`users u { rate: 10/s }  app_server api { replicas: 2 }  app_server tips { replicas: 2  queue: 200 }
+test('retries that only outlast an outage say so, and follow a cure', { tags: 'release' }, async () => {
+  const { fixes } = await problemOf(`users u { rate: 10/s }  app_server api { replicas: 2 }  app_server tips { replicas: 2  queue: 200 }
     flow f { u -> api -> tips { timeout: 1s } }  scenario s { duration: 1m  at 10s: pause tips for 2s  expect errors(f) < 0.5% }`);
-    const effects = fixes.map(({ effect }) => effect);
-    expect(effects[0]).toBe('cures');
-    expect(effects).toEqual(effects.toSorted());
-  });
+  const effects = fixes.map(({ effect }) => effect);
+  expect(effects[0]).toBe('cures');
+  expect(effects).toEqual(effects.toSorted());
+});
 
 test('a lost primary gets a standby before reads from replicas', async () => {
   const { fixes } =
@@ -83,15 +82,18 @@ test('a surge that lasts gets autoscaling before spare machines', async () => {
   expect(fixes.map(({ title }) => title).slice(0, 2)).toEqual([expect.stringContaining('scaling'), expect.stringContaining('replicas')]);
 });
 
-if (isExhaustive)
-  test('a pool that only a long run shows to be too small has the verdict of solve, and the size of its rule', async () => {
+test(
+  'a pool that only a long run shows to be too small has the verdict of solve, and the size of its rule',
+  { tags: 'release' },
+  async () => {
     const text = `users u { rate: 400/s }  app_server app { cores: 4  connection_pool: 6  threads: 1000  time: 1ms }
     sql_database db { concurrency: 128  time: 5ms  connections: 2000 }
     flow f { u -> app  repeat 3 { app -> db { timeout: 30s } }  75% { app -> db { timeout: 30s } } }  expect errors(f) < 1%`;
     const [first] = (await problemOf(text, null, true)).fixes;
     const rule = (await findings(text)).find(({ code }) => code === 'load/overload')!.fixes[0];
     expect(first).toMatchObject({ effect: 'cures', changes: rule.changes });
-  });
+  },
+);
 
 test('a row whose scenario still fails with its fix says so', async () => {
   const { risks } =

@@ -7,7 +7,7 @@ import { findings, simulated } from '../../../catalogue/kinds/design.js';
 import { RETRY_STORM } from '../../risks/weaknesses/designs.js';
 import { reported } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
-import { isExhaustive, sampled } from '../../../support/sample.js';
+import { sampled } from '../../../support/sample.js';
 
 shareRuns();
 
@@ -124,13 +124,12 @@ test('a web server that only passes requests on gets no fix that needs code', as
   expect((await problemOf(`${API}web_server web  flow f { u -> web -> api }${during('fail api')}`)).fixes).toEqual([]);
 });
 
-if (isExhaustive)
-  test('the advice for a partition does not blame the work', async () => {
-    const lag = `${JOBS}worker w { threads: 9 }  flow f { u -> api -> q ~> w -> mail }${during('partition w from mail', 'delivery_p99(q) < 1s')}`;
-    expect((await problemOf(lag, 2e5)).advice).toContain('w keeps up without the partition');
-    const late = `${API}flow f { u -> api { timeout: 1s } }${during('partition u from api')}`;
-    expect((await problemOf(late, 2e5)).advice).toContain('outlast the fault');
-  });
+test('the advice for a partition does not blame the work', { tags: 'release' }, async () => {
+  const lag = `${JOBS}worker w { threads: 9 }  flow f { u -> api -> q ~> w -> mail }${during('partition w from mail', 'delivery_p99(q) < 1s')}`;
+  expect((await problemOf(lag, 2e5)).advice).toContain('w keeps up without the partition');
+  const late = `${API}flow f { u -> api { timeout: 1s } }${during('partition u from api')}`;
+  expect((await problemOf(late, 2e5)).advice).toContain('outlast the fault');
+});
 
 test('a timeout that fails the slow requests of the scenario is not offered', async () => {
   const { fixes } = await problemOf(MAPS + during('slow maps by 10x', 'p99(f) < 1s'));
@@ -185,14 +184,13 @@ test('a function that exceeds its default timeout gets a longer one', async () =
   expect(fixSummaryOf(fixes[0]!)).toMatch(/^Set `timeout: 6s` on w: holds/);
 });
 
-if (isExhaustive)
-  test('functions that wait for each other get their longer timeouts in one fix', async () => {
-    const text = `users u { rate: 1/s }  object_storage source  function trigger  function info { time: 2.5s }
+test('functions that wait for each other get their longer timeouts in one fix', { tags: 'release' }, async () => {
+  const text = `users u { rate: 1/s }  object_storage source  function trigger  function info { time: 2.5s }
     flow f { u -> source: write  source ~> trigger -> info }  expect completion_p95(f) < 20m`;
-    const { problems } = await suggest({ uri: 'file:///design.arch', text }, { read: () => undefined, list: () => [] }, {});
-    const [fix] = problems[0]?.fixes ?? [];
-    expect(fix && fixSummaryOf(fix)).toMatch(/`timeout: \d+s` on (?:info|trigger).* (?:info|trigger).*: holds/);
-  });
+  const { problems } = await suggest({ uri: 'file:///design.arch', text }, { read: () => undefined, list: () => [] }, {});
+  const [fix] = problems[0]?.fixes ?? [];
+  expect(fix && fixSummaryOf(fix)).toMatch(/`timeout: \d+s` on (?:info|trigger).* (?:info|trigger).*: holds/);
+});
 
 test('the advice names the longer timeouts that no run of the search can measure', async () => {
   const text = `users u { rate: 1/s }  users v { rate: 900/s }  object_storage source  function trigger  function info { time: 2.5s }

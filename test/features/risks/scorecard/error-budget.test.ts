@@ -5,7 +5,6 @@ import { solve } from '../../../../src/api/solve.js';
 import { scorecardHtml, scorecardMarkdown, scorecardText } from '../../../../src/features/risks/scorecard/index.js';
 import { sectionLines } from '../../../../src/features/risks/scorecard/view/short-text.js';
 import { design, findings, repaired, simulated, solved, value } from '../../../catalogue/kinds/design.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const FIVE_NINES = `users visitors { rate: 20/s }
 app_server api { time: 5ms }
@@ -85,14 +84,17 @@ describe('one server and one database', () => {
   });
 });
 
-if (isExhaustive)
-  test('the clinic loses most with the zone of its database, and nothing with the provider behind its queue', async () => {
+test(
+  'the clinic loses most with the zone of its database, and nothing with the provider behind its queue',
+  { tags: 'release' },
+  async () => {
     expect((await findings(CLINIC)).filter(isWarning)).toHaveLength(1);
     const { flow, risks } = (await cardOf(CLINIC, 2e6)).errorBudget[0]!;
     expect([flow, risks[0]]).toMatchObject(['book', { type: 'zone', zone: 1, faults: ['fail eu.zone(1)'] }]);
     expectNear(risks[0]!.secondsPerYear, 2 * 4 * 3600);
     expect(risks.map(({ subject }) => subject)).not.toContain('sms');
-  });
+  },
+);
 
 const RATES = 'mtbf: 999h  mttr: 1h';
 const q = 0.001;

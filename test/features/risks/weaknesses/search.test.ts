@@ -4,7 +4,7 @@ import { simulateJob } from '../../../../src/api/simulate-in-process.js';
 import { simulated } from '../../../catalogue/kinds/design.js';
 import { RETRY_STORM, WEAK_DESIGNS } from './designs.js';
 import { foundBy, searched } from './searched.js';
-import { isExhaustive, sampled } from '../../../support/sample.js';
+import { sampled } from '../../../support/sample.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 import { withStore } from '../../../support/store.js';
 
@@ -56,11 +56,10 @@ test('a retry storm has a hang of four timeouts as its trigger', async () => {
   expect(storm?.trigger).toEqual({ faults: ['pause api'], seconds: 16, load: 1, isSmallest: false });
 });
 
-if (isExhaustive)
-  test('a collapse that only a scaled system shows is listed, and not confirmed', async () => {
-    const large = RETRY_STORM.replace('12/s', '30k/s').replace('replicas: 4', 'replicas: 1000  concurrency: 10');
-    expect(await foundBy(large, /^pause api/)).toMatchObject([{ harm: 'lasts', isConfirmed: false }]);
-  });
+test('a collapse that only a scaled system shows is listed, and not confirmed', { tags: 'release' }, async () => {
+  const large = RETRY_STORM.replace('12/s', '30k/s').replace('replicas: 4', 'replicas: 1000  concurrency: 10');
+  expect(await foundBy(large, /^pause api/)).toMatchObject([{ harm: 'lasts', isConfirmed: false }]);
+});
 
 test('a small budget names the faults that it leaves out, with any number of threads', async () => {
   const text = RETRY_STORM.replace('12/s', '120/s').replace('replicas: 4', 'replicas: 40');
