@@ -1,10 +1,8 @@
 // The cells of the table, against arithmetic and against `solve`.
 import { readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Runtime } from '../../../src/api/runtime.js';
 import { scorecard } from '../../../src/api/scorecard.js';
-import { simulateJob } from '../../../src/api/simulate-in-process.js';
 import { solve } from '../../../src/api/solve.js';
 import { verdicts } from '../../../src/api/verdicts.js';
 import type { Scorecard } from '../../../src/features/risks/scorecard/card.js';
@@ -12,6 +10,7 @@ import { isHarmfulCell, type FaultCell, type FaultRow } from '../../../src/featu
 import { listedLossesOf, triggersOf } from '../../../src/features/risks/weaknesses/trial-list.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { withStore } from '../../support/store.js';
+import { outOfOrder } from './out-of-order.js';
 
 /** `send` needs 0.18 of the two processors of `db`, and `broadcast` 0.4. */
 const SHARED = `users u { rate: 20/s }  load_balancer lb { engine: alb  health_check: { interval: 5s } }
@@ -144,8 +143,11 @@ test('the threads change no result, and no trial runs before the first section',
   withStore(async () => {
     const jobs: (string | null)[] = [];
     let before: typeof jobs | undefined;
-    const simulate: Runtime['simulate'] = (job) =>
-      sleep(30 - 10 * (jobs.push(job.settings.scenario) % 4)).then(() => simulateJob(job, () => undefined));
+    const shuffled = outOfOrder();
+    const simulate: Runtime['simulate'] = (job, ...rest) => {
+      jobs.push(job.settings.scenario);
+      return shuffled(job, ...rest);
+    };
     const onPartial = ({ pending }: Scorecard): void => {
       if (!pending?.includes('faultless')) before ??= [...jobs];
     };

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { DocumentState, URI, type FileSystemProvider, type LangiumDocument } from 'langium';
 import { describe, expect, test } from 'vitest';
 import { createArchServices, initialize, type ArchDocument } from '../../../language/index.js';
@@ -152,12 +153,7 @@ describe('an import', () => {
   });
   test('waits for files that are read asynchronously', async () => {
     const { loadArchitecture, createArchServices: create } = await import('../../../language/index.js');
-    const late = (uri: string): Promise<string | undefined> =>
-      new Promise((resolve) => {
-        setTimeout(() => {
-          resolve(uri.endsWith('b.arch') ? 'dataset d' : undefined);
-        }, 5);
-      });
+    const late = (uri: string): Promise<string | undefined> => nextTurn(uri.endsWith('b.arch') ? 'dataset d' : undefined);
     const { architecture: a } = await loadArchitecture(
       create({ library: LIBRARY }),
       { uri: 'untitled:/x/main.arch', text: 'import "./b.arch"' },

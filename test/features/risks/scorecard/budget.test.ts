@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { compiledOf } from '../../../../src/analysis/compile/compile.js';
 import { scaledEfforts } from '../../../../src/analysis/probe/trials/efforts.js';
@@ -8,13 +7,13 @@ import { singleFaults } from '../../../../src/analysis/measure/downtime/single-f
 import { baselineOf } from '../../../../src/features/risks/scorecard/runs.js';
 import { withWeaknesses } from '../../../../src/features/risks/scorecard/with-weaknesses.js';
 import { scorecard, solvedScorecard } from '../../../../src/api/scorecard.js';
-import { simulateJob } from '../../../../src/api/simulate-in-process.js';
 import { solve } from '../../../../src/api/solve.js';
 import { scorecardHtml, scorecardMarkdown, scorecardText } from '../../../../src/features/risks/scorecard/index.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { workspace } from '../../../hosts/cli/run.js';
 import { counting, withStore } from '../../../support/store.js';
 import { withoutThreads } from '../../optimize/threads.js';
+import { outOfOrder } from '../out-of-order.js';
 
 /** The trial of the primary waits for its failover, and is by far the largest. */
 const TEXT = `users u { rate: 400/s }  app_server api { replicas: 4  time: 1ms }
@@ -80,11 +79,9 @@ test.each([
 });
 
 test('the threads change no result, and each trial arrives alone', async () => {
-  let started = 0;
   const decided = new Set<number>();
-  const simulate = (job) => sleep(30 - 10 * (started++ % 4)).then(() => simulateJob(job, () => undefined));
   const onPartial = (partial) => decided.add(partial.budget.decided);
-  expect(await scorecard(solved, { onPartial }, { budget, simulate, threadsFor: () => 8 })).toEqual(card);
+  expect(await scorecard(solved, { onPartial }, { budget, simulate: outOfOrder(), threadsFor: () => 8 })).toEqual(card);
   expect([...decided]).toEqual([0, 1, 2]);
 });
 

@@ -1,7 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { simulateJob } from '../../../../src/api/simulate-in-process.js';
 import { simulated } from '../../../catalogue/kinds/design.js';
+import { outOfOrder } from '../out-of-order.js';
 import { RETRY_STORM, WEAK_DESIGNS } from './designs.js';
 import { foundBy, searched } from './searched.js';
 import { sampled } from '../../../support/sample.js';
@@ -71,15 +70,7 @@ test('a small budget names the faults that it leaves out, with any number of thr
     outcome: 'not-measured',
     reason: 'the budget of events has ended',
   });
-  let started = 0;
-  const shuffled = await withStore(
-    () =>
-      searched(text, 400_000, {
-        threadsFor: () => 3,
-        simulate: (job) => sleep(30 - 10 * (started++ % 4)).then(() => simulateJob(job, () => undefined)),
-      }),
-    null,
-  );
+  const shuffled = await withStore(() => searched(text, 400_000, { threadsFor: () => 3, simulate: outOfOrder() }), null);
   expect(shuffled).toEqual(alone);
 });
 
