@@ -1,17 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { applyEdits, createArchServices, format, withArchitecture } from '../../../language/index.js';
+import { applyEdits, format, withArchitecture } from '../../../language/index.js';
 import { checkArchitecture, RULES } from '../../../src/features/checks/index.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import type { Architecture, Finding } from '../../../src/model/index.js';
 import { CASES } from './cases.js';
 import { canBeCopied, renamed } from './copies.js';
 import { runs } from '../../support/campaign.js';
 import { sampled } from '../../support/sample.js';
+import { services } from '../../language/reading.js';
 
 const FILE = 'file:///design.arch';
-const services = createArchServices({ library: LIBRARY });
 
 interface Step {
   readonly architecture: Architecture;

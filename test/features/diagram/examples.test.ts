@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { createArchServices, loadArchitecture } from '../../../language/index.js';
+import { loadArchitecture } from '../../../language/index.js';
 import { elkInProcess } from '../../../src/features/diagram/layout/elk-in-process.js';
 import { graphOf, layout, LIGHT, render, toSvgText, withMarks, type DiagramGraph } from '../../../src/features/diagram/index.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { boxes, crooked, crossing, misplaced } from './faults.js';
 import { sure } from './random.js';
-
-const services = createArchServices({ library: LIBRARY });
+import { services } from '../../language/reading.js';
 
 async function read(text: string): Promise<Architecture> {
   const { architecture, findings } = await loadArchitecture(services, { uri: 'file:///example.arch', text });

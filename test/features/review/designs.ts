@@ -1,5 +1,4 @@
-import { createArchServices, loadArchitecture } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { loadArchitecture } from '../../../language/index.js';
 import {
   compareDesigns,
   designOf,
@@ -11,10 +10,10 @@ import {
   type Review,
   type Simulate,
 } from '../../../src/features/review/index.js';
+import { services } from '../../language/reading.js';
 
 export { exampleText as example } from '../../support/examples.js';
 
-const services = createArchServices({ library: LIBRARY });
 const label = (): string => 'design.arch';
 
 const designs = new Map<string, Design>();

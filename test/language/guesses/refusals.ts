@@ -1,7 +1,7 @@
 // Follows a design through its quick fixes, and collects every error on the way. A fixed kind reveals the errors in its properties.
-import { applyEdits, automaticFix, compatibleFixes, createArchServices, withArchitecture } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { applyEdits, automaticFix, compatibleFixes, withArchitecture } from '../../../language/index.js';
 import { sourceText } from '../../bench/agents/task.js';
+import { services } from '../reading.js';
 
 export interface Refusal {
   /** 1 for an error in the text as it was written. */
@@ -17,7 +17,6 @@ export interface Refusal {
 
 const MAX_ROUNDS = 8;
 const URI = 'file:///design.arch';
-const services = createArchServices({ library: LIBRARY });
 
 function answerOf(message: string, hasFix: boolean): Refusal['answer'] {
   if (message.includes('leave it out')) return 'absent';

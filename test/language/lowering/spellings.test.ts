@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { applyEdits } from '../../../language/fixes.js';
-import { createArchServices } from '../../../language/index.js';
 import { withArchitecture, type EditsOf } from '../../../language/load.js';
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import { exportDesign } from '../../../src/api/export.js';
 import { changesOf } from '../../../src/api/what-if/settings.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
 import { datasetHoldersOf } from '../../../src/catalogue/contracts/view.js';
 import { updateDesign } from '../../../src/features/import/update/update.js';
 import { axisOf } from '../../../src/features/sweep/axes.js';
@@ -13,9 +11,9 @@ import { SPELLINGS, type Architecture, type Fields } from '../../../src/model/in
 import { design, findings } from '../../catalogue/kinds/design.js';
 import { compare } from '../../features/review/designs.js';
 import { editor } from '../services/editor.js';
+import { services } from '../reading.js';
 
 const FILE = 'file:///design.arch';
-const services = createArchServices({ library: LIBRARY });
 
 /** Reads a valid text, in the environment `e` if it has one. */
 function read<T>(text: string, use: (architecture: Architecture, editsOf: EditsOf) => T): Promise<T> {

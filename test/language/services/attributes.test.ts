@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createArchServices, loadArchitecture } from '../../../language/index.js';
-import { LIBRARY } from '../../../src/catalogue/contracts/generated/library.js';
+import { loadArchitecture } from '../../../language/index.js';
 import { accepted, labels } from './completion/offers.js';
 import { editor } from './editor.js';
+import { services } from '../reading.js';
 
 const withEnv = (env: string): string => `cache sessions\napp_server api { env: { ${env} } }\napi -> sessions\n`;
 
@@ -26,7 +26,6 @@ test.each([
   ['api { env: { C: sessions.host } }', { C: [{ component: 'sessions', attribute: 'host' }] }],
 ])('an environment with `%s` changes the references', async (change, env) => {
   const text = `${withEnv('A: sessions.url, B: "b"')}environment small { ${change} }`;
-  const services = createArchServices({ library: LIBRARY });
   const { architecture } = await loadArchitecture(services, { uri: 'file:///main.arch', text, variant: { environment: 'small' } });
   expect(architecture?.components.find(({ id }) => id === 'api')?.properties.env).toEqual(env);
 });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createArchServices, loadArchitecture } from '../../../../language/index.js';
+import { loadArchitecture } from '../../../../language/index.js';
 import { simulateArchitecture } from '../../../../src/analysis/probe/simulation/simulate.js';
 import { solveArchitecture } from '../../../../src/analysis/judge/solve.js';
 import {
@@ -12,8 +12,8 @@ import {
   type DiagramGraph,
   type RunPlayback,
 } from '../../../../src/features/diagram/index.js';
-import { LIBRARY } from '../../../../src/catalogue/contracts/generated/library.js';
 import { sure } from '../random.js';
+import { services } from '../../../language/reading.js';
 
 const TEXT = `
 region west { provider: aws  zones: 3 }
@@ -34,7 +34,7 @@ let outage: RunPlayback;
 let calm: RunPlayback;
 
 beforeAll(async () => {
-  const loaded = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///run.arch', text: TEXT });
+  const loaded = await loadArchitecture(services, { uri: 'file:///run.arch', text: TEXT });
   const architecture = sure(loaded.architecture ?? undefined);
   graph = graphOf(architecture, { results: solveArchitecture(architecture), findings: [], view: null });
   const run = async (scenario: string, seed: number): Promise<RunPlayback> =>
@@ -89,7 +89,7 @@ describe('random failures', () => {
       app_server single { replicas: 1  time: 5ms  mtbf: 3s  mttr: 1s }
       flow buy { people -> front -> api -> single }
       scenario long { duration: 600s }`;
-    const loaded = await loadArchitecture(createArchServices({ library: LIBRARY }), { uri: 'file:///mtbf.arch', text });
+    const loaded = await loadArchitecture(services, { uri: 'file:///mtbf.arch', text });
     const architecture = sure(loaded.architecture ?? undefined);
     const results = await simulateArchitecture(architecture, { scenario: 'long', seed: 1, replications });
     return { graph: graphOf(architecture, { results, findings: [], view: null }), run: sure(playbackOf(results) ?? undefined) };

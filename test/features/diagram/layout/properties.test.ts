@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createArchServices, loadArchitecture } from '../../../../language/index.js';
-import { LIBRARY } from '../../../../src/catalogue/contracts/generated/library.js';
+import { loadArchitecture } from '../../../../language/index.js';
 import {
   atLevel,
   detailAt,
@@ -20,9 +19,9 @@ import { peersOf } from '../../../../src/features/diagram/layout/peers.js';
 import { runs } from '../../../support/campaign.js';
 import { boxes, crooked, crossing, misplaced } from '../faults.js';
 import { edgeOf, nodeOf, randomGraph, seeded, sure } from '../random.js';
+import { services } from '../../../language/reading.js';
 
 const EXAMPLES = new URL('../../../../examples/', import.meta.url);
-const services = createArchServices({ library: LIBRARY });
 const elk = elkInProcess();
 const cache: LevelCache = new Map();
 
