@@ -166,6 +166,7 @@ describe('the commands', () => {
       architecture,
       solved: solveArchitecture(architecture),
       findings: [],
+      search: false,
       budget: new Budget(Infinity),
       simulate: (run) => Promise.resolve(simulateArchitecture(run.architecture, { ...run, seed: 1, replications: 1 })),
     });

@@ -175,10 +175,12 @@ describe('rules that run before the design is solved', () => {
   test('read neither solver results nor the compiled network', async () => {
     const asked = new Set<string>();
     for (const text of texts) {
-      const architecture = await design(text);
+      // A copy has none of the values that the solved rules have memoised.
+      const architecture = { ...(await checked(text)).architecture };
+      const unsolved = contextOf(architecture, null);
       for (const { code, on, solved, check } of RULES) {
         if (solved) continue;
-        const context = new Proxy(contextOf(architecture, null), {
+        const context = new Proxy(unsolved, {
           get: (target, name) => {
             if (FIGURES.includes(String(name))) asked.add(code);
             return Reflect.get(target, name) as unknown;

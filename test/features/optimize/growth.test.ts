@@ -19,13 +19,18 @@ test('a spike that comes before autoscaling gets a higher minimum', async () => 
 
 test('workers that are full with headroom get more replicas', async () => {
   // 6/s hold a worker for 4.2 s each: 25.2 workers, and three replicas have 24.
-  const { answer, text } = await optimized(`users u { rate: 4/s }
+  const { answer, text } = await optimized(
+    `users u { rate: 4/s }
 load_balancer entry { engine: alb }
 app_server chat { replicas: 3  workers: 8  time: 30ms }
 external_service llm { time: lognormal(median: 3.6s, p99: 12s)  availability: 100%  rate_limit: 1000/min  price: $0.004 per request }
 flow ask { u -> entry -> chat -> llm }
 expect p95(ask) < 14s
-`);
+`,
+    {},
+    1200,
+    true,
+  );
   expect(text).toContain('replicas: 4');
   expect(answer.obstacles.filter(({ isRemoved }) => !isRemoved)).toEqual([]);
 });

@@ -29,7 +29,8 @@ scenario day { duration: 24h  at 1h: fail web for ${outage}  expect availability
 
   it('is in the first line and in the JSON, and does not pass', () =>
     withStore(async () => {
-      const diff = (options: string): ReturnType<typeof spandrel> => withoutThreads(() => spandrel(`diff old.arch new.arch ${options}`));
+      const diff = (options: string): ReturnType<typeof spandrel> =>
+        withoutThreads(() => spandrel(`diff old.arch new.arch --no-search ${options}`));
       const { out, exit } = await diff('--simulate --fail-on breaking');
       expect([out, exit]).toEqual([expect.stringMatching(/^✗ new\.arch is not fully judged: scenario day could not be simulated/), 2]);
       expect(out).not.toContain('Simulated: day');

@@ -12,8 +12,7 @@ export interface Job {
   readonly env: Variables;
 }
 
-/** A pull request with one commit. Its target has another design that changed since the branch left it. */
-export function pullRequest(api: string, before = SHOP, after = SMALLER_SHOP) {
+function originOf(before: string, after: string) {
   const origin = repository({ 'shop.arch': before, 'other.arch': SHOP });
   git(origin.cwd, 'switch', '--quiet', '--create', 'feature');
   origin.write('shop.arch', after);
@@ -23,6 +22,16 @@ export function pullRequest(api: string, before = SHOP, after = SMALLER_SHOP) {
   const target = origin.commit();
   git(origin.cwd, 'switch', '--quiet', '--create', 'merge');
   git(origin.cwd, 'merge', '--quiet', '--no-edit', 'feature');
+  return { cwd: origin.cwd, first: origin.first, head, target };
+}
+
+/** Tests only clone an origin, so they share it. */
+const origins = new Map<string, ReturnType<typeof originOf>>();
+
+/** A pull request with one commit. Its target has another design that changed since the branch left it. */
+export function pullRequest(api: string, before = SHOP, after = SMALLER_SHOP) {
+  const origin = origins.getOrInsertComputed(JSON.stringify([before, after]), () => originOf(before, after));
+  const { head, target } = origin;
   const clone = (branch: string, ...options: string[]): string => {
     const { cwd } = workspace();
     git(cwd, 'clone', '--quiet', '--branch', branch, ...options, pathToFileURL(origin.cwd).href, '.');
@@ -32,7 +41,6 @@ export function pullRequest(api: string, before = SHOP, after = SMALLER_SHOP) {
   const runner = workspace({ 'event.json': JSON.stringify(event) }).cwd;
   return {
     runner,
-    origin,
     target,
     /** The variables of another event. */
     event: (name: string, payload: unknown): Variables => {

@@ -23,7 +23,7 @@ describe('a cutover', () => {
     const design = await architecture(TEXT, {}, { environment });
     // 100 writes a second of 50 ms need 5 of its 2 workers.
     expect(value(solveArchitecture(design), 'components.db.saturation')).toBeCloseTo(2.5, 2);
-    expect(verdicts(design, { explains: false }).expectations[0].passed).toBe(false);
+    expect(verdicts(design, { explains: false, events: 2e5 }).expectations[0].passed).toBe(false);
   });
 
   test('gives the remaining server the address and the login of the database', async () => {

@@ -9,7 +9,7 @@ import { failingExpectationOf } from '../../../../src/features/fixes/search/fail
 import type { ProblemRecord } from '../../../../src/features/fixes/record/problem.js';
 import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { withText } from '../../optimize/designs.js';
-import { reported } from './reported.js';
+import { reportedFor } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 
 shareRuns();
@@ -96,7 +96,9 @@ test('a message that waits for the visibility timeout gets a backoff', async () 
 });
 
 test('the report has a tested timeout for a function that fails without a fault', async () => {
-  const { risks } = await reported('users u { rate: 1/s }  function w { time: exponential(2s) }  flow f { u -> w }');
+  const { risks } = await reportedFor('users u { rate: 1/s }  function w { time: exponential(2s) }  flow f { u -> w }', ({ id }) =>
+    id.includes('steady'),
+  );
   // With 9s, 1.1% of the runs are still too long, and with 15s 0.06%.
   expect(risks.find(({ id }) => id.includes('steady'))?.fix).toMatchObject({ title: 'Set `timeout: 15s` on w', isTested: true });
 });

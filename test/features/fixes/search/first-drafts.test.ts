@@ -44,7 +44,7 @@ test('a timeout in front of an overload is blamed on the overload', async () => 
 });
 
 test('a table that runs out of burst capacity is not blamed on a fault elsewhere', async () => {
-  const { risks } = await reported(`users u { rate: 10/s }  function api  cache top
+  const { risks } = await rated(`users u { rate: 10/s }  function api  cache top
     key_value_store orders { engine: dynamodb  read_capacity: 5/s  write_capacity: 2/s }
     flow look { share: 50%  u -> api -> top: read }  flow buy { share: 50%  u -> api -> orders: write }`);
   expect(risks.filter(({ component }) => component === 'orders').map((row) => [row.id, row.class])).toEqual([

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sizingFixes } from '../../../../src/api/size.js';
 import { openForEdits } from '../../../../src/features/edits/opened-design.js';
 import { findings, simulated } from '../../../catalogue/kinds/design.js';
-import { explained, reported } from './reported.js';
+import { explained, reportedFor } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 
 shareRuns();
@@ -30,7 +30,8 @@ test('the fix of a budget takes nothing from an overloaded consumer', async () =
 
 test('little headroom has a failing replay and a tested fix', async () => {
   const text = 'users u { rate: 5/s }  users v { rate: 5/s }  app_server a { time: 80ms }  flow f { u -> a }  flow g { v -> a }';
-  const { fix, replay } = (await reported(text)).risks.find(({ id }) => id === 'aspect/scalability')!;
+  const isHeadroom = ({ id }: { id: string }): boolean => id === 'aspect/scalability';
+  const { fix, replay } = (await reportedFor(text, isHeadroom)).risks.find(isHeadroom)!;
   expect(fix).toMatchObject({ title: 'Set `replicas: 2` on a', isTested: true, outcome: expect.stringMatching(/^at 1.75× the load/) });
   const { expectations } = await simulated(`${text}\n${replay!.text}`, { scenario: replay!.scenario! });
   expect(expectations).toMatchObject([{ passed: false }]);

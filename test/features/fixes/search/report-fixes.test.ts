@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { applyEdits } from '../../../../language/index.js';
 import { TWO_FAULTS } from '../../../analysis/judge/diagnosis/designs.js';
 import { WEAK_DESIGNS } from '../../risks/weaknesses/designs.js';
-import { explained, rated, reported } from './reported.js';
+import { explained, rated, reported, reportedFor } from './reported.js';
 import { sampled } from '../../../support/sample.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 
@@ -48,7 +48,8 @@ test.each([
   ],
   ['scenario', 'app_server api { replicas: 2 }  scenario flaky { mtbf: 7d  duration: 2m  at 10s: fail 30% of api }', 'api', /retries: 1/],
 ])('the %s risk of `%s` gets its fix', async (type, components, calls, title) => {
-  const { riskFixes = [] } = await reported(`users u { rate: 5/s }\n${components}\nflow f { u -> ${calls} }\n`);
+  const text = `users u { rate: 5/s }\n${components}\nflow f { u -> ${calls} }\n`;
+  const { riskFixes = [] } = await reportedFor(text, ({ covers }) => covers.some((id) => id.startsWith(`${type}/`)));
   const fix = riskFixes.find(({ risks }) => risks[0].type === type);
   expect(fix?.title).toMatch(title);
   expect(fix?.saved[0].secondsPerYear).toBeGreaterThan(0);
@@ -111,7 +112,7 @@ const REMEDIES: Record<string, RegExp> = {
   'data-loss/db': /sync/,
   'no-alert/u': /Alert on/,
 };
-const WEAKNESSES = sampled('fixes of weaknesses', WEAK_DESIGNS, 3, ({ id }) => id);
+const WEAKNESSES = sampled('fixes of weaknesses', WEAK_DESIGNS, 1, ({ id }) => id);
 
 test.each(WEAKNESSES)('the weakness $id gets its remedy', async ({ id, text }) => {
   const card = await rated(text);

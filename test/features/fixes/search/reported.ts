@@ -20,6 +20,14 @@ export async function reported(text: string, rows?: readonly string[], known?: S
   return withRiskFixes({ uri, text }, NO_FILES, card, rows ?? rowsWithFixFields(card));
 }
 
+/** The card with the fix of one row among those of its JSON. */
+export async function reportedFor(text: string, isWanted: (row: Scorecard['risks'][number]) => boolean): Promise<Scorecard> {
+  const card = await rated(text);
+  const chosen = rowsWithFixFields(card);
+  const row = card.risks.find((each) => chosen.includes(each.id) && isWanted(each));
+  return reported(text, [row?.id ?? expect.fail(`The row is not among ${chosen.join(', ')}`)], card);
+}
+
 /** The first row with an id, after the search for its fix alone. */
 export async function fixedRow(text: string, id: RegExp): Promise<Scorecard['risks'][number]> {
   const card = await withEditable({ uri, text }, NO_FILES, ({ architecture }) => scorecard(solve(architecture), { extent: 'summary' }));

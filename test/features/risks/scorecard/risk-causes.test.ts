@@ -10,7 +10,7 @@ const YEAR = 365 * 86_400;
 const USERS = 'users u { rate: 20/s }';
 
 async function risksOf(text: string, budget = 2e6): Promise<readonly BudgetRisk[]> {
-  return (await scorecard(solve(await design(`${USERS} ${text}`)), {}, { budget })).errorBudget[0]!.risks;
+  return (await scorecard(solve(await design(`${USERS} ${text}`)), { search: false }, { budget })).errorBudget[0]!.risks;
 }
 
 /** Returns the bad seconds of the replay. */

@@ -4,18 +4,19 @@ import { simulateArchitecture } from '../../../../src/analysis/probe/simulation/
 import { solveArchitecture } from '../../../../src/analysis/judge/solve.js';
 import { scorecardOf, scorecardText, type Scorecard } from '../../../../src/features/risks/scorecard/index.js';
 import type { Aspect, Scored } from '../../../../src/features/risks/scorecard/card.js';
+import type { ReportExtent } from '../../../../src/features/risks/weaknesses/extent.js';
 import { loadLimitOf, type LoadLimit } from '../../../../src/analysis/probe/load/load-limit.js';
 import { singleFaults } from '../../../../src/analysis/measure/downtime/single-faults.js';
 import { scorecard } from '../../../../src/api/scorecard.js';
 import { solve } from '../../../../src/api/solve.js';
 import { design } from '../../../catalogue/kinds/design.js';
-import { measureScorecard } from '../../../browser/panels/measured-scorecard.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 
 shareRuns();
 
-async function card(text: string): Promise<Scorecard> {
-  return measureScorecard(await design(text));
+/** The scorecard without the search for weaknesses, which no test here reads. */
+async function card(text: string, extent: ReportExtent = 'whole'): Promise<Scorecard> {
+  return scorecard(solve(await design(text)), { search: false, extent });
 }
 
 function line(of: Scorecard, aspect: Aspect): Scorecard['lines'][number] {
@@ -173,7 +174,7 @@ describe('requests that fail before a component is always busy', () => {
 
 describe('faults', () => {
   test('a second machine takes over, and M/M/1 still meets the expectation', async () => {
-    const pair = await card(QUEUE.replace('exponential(10ms)', 'exponential(10ms)  replicas: 2'));
+    const pair = await card(QUEUE.replace('exponential(10ms)', 'exponential(10ms)  replicas: 2'), 'summary');
     expect(pair.faults.map(({ objectives }) => objectives[0]?.holds)).toEqual([true]);
     expect(scored(pair, 'fault tolerance', /survives/).value).toBe(1);
     // One of two machines is enough: 1 − 0.01².
@@ -217,7 +218,7 @@ test('the usual errors of a provider are not blamed on a fault of another flow',
     external_service x { time: 1ms  availability: 99.7% } external_service y { time: 1ms  availability: 99.2% }
     flow f { share: 34%  u -> x } flow g { share: 33%  u -> y } flow h { u -> aside } expect availability(f) >= 99.5%`);
   for (const seed of [1, 2, 3]) {
-    const { faults } = await scorecard(solve(architecture), { seed });
+    const { faults } = await scorecard(solve(architecture), { seed, search: false });
     const broken = faults.map(({ objectives }) => objectives.filter(({ holds }) => holds === false).map(({ text }) => text));
     expect(broken).toEqual([['h is served'], ['availability(f) >= 99.5%'], ['g is served']]);
   }
@@ -316,11 +317,12 @@ describe('verdicts', () => {
   });
 
   test('of runs that were aborted are not good', async () => {
-    const architecture = await design(QUEUE.replace('mtbf', 'replicas: 2  mtbf'));
+    const architecture = await design(RELIABLE.replace('cost', 'replicas: 2  cost').replace('p99(f) < 200ms', 'utilisation(s) < 90%'));
     const aborted = await scorecardOf({
       architecture,
       solved: solveArchitecture(architecture),
       findings: [],
+      search: false,
       budget: new Budget(Infinity),
       simulate: (settings) => {
         const results = simulateArchitecture(settings.architecture, { ...settings, seed: 1 });
