@@ -80,12 +80,16 @@ describe('an incident', () => {
     expect((await checked(STRICT, log)).gaps.join()).toContain('left out as slow');
   });
 
-  test.each(INCIDENTS.filter((each) => each !== 'mild slowdown'))('of a random system does not pass: %s', async (incident) => {
-    for (let run = 0; run < runs(1, 6); run++) {
-      const { design, source } = recording(31 + 6 * INCIDENTS.indexOf(incident) + run, incident);
-      expect((await checked(design, source)).verdict).not.toBe('agrees');
-    }
-  });
+  test.each(INCIDENTS.filter((each) => each !== 'mild slowdown'))(
+    'of a random system does not pass: %s',
+    { tags: 'release' },
+    async (incident) => {
+      for (let run = 0; run < runs(1, 6); run++) {
+        const { design, source } = recording(31 + 6 * INCIDENTS.indexOf(incident) + run, incident);
+        expect((await checked(design, source)).verdict).not.toBe('agrees');
+      }
+    },
+  );
 });
 
 describe('input that is not used is a gap', () => {

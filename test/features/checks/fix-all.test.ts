@@ -86,13 +86,13 @@ async function harmOf(text: string): Promise<{ readonly held: number; readonly h
 }
 
 describe.each([
-  ['random designs', runs(6, 400), 5000, (seed: number) => Promise.resolve(randomDesign(seed))],
-  ['designs with common mistakes', runs(6, 400), 7000, mistakes],
-] as const)('`check --fix-all` of %s', (name, designs, first, write) => {
+  ['random designs', runs(6, 400), 5000, (seed: number) => Promise.resolve(randomDesign(seed)), []],
+  ['designs with common mistakes', runs(6, 400), 7000, mistakes, 'release'],
+] as const)('`check --fix-all` of %s', (name, designs, first, write, tags) => {
   const all = Array.from({ length: designs }, (_, index) => first + index);
   const sample = sampled(name, all, 2);
 
-  test('reaches a fixed point, adds no error and fails no expectation that held', async () => {
+  test('reaches a fixed point, adds no error and fails no expectation that held', { tags }, async () => {
     let held = 0;
     const harm: string[] = [];
     for (const seed of new Set([...sample, ...all])) {

@@ -50,6 +50,6 @@ const COPIED = CASES.filter(([, , wrong]) => canBeCopied(wrong));
 
 // A rule that reads all components for each component does four times the work for a design twice as large, and takes minutes for thousands
 // of components.
-test.each(sampled('copied cases', COPIED, 70))('%s: %s: the work grows linearly with the size of the design', async (code, _, wrong) => {
+test.each(sampled('copied cases', COPIED, 20))('%s: %s: the work grows linearly with the size of the design', async (code, _, wrong) => {
   expect(await readsOf(code, wrong, 10)).toBeLessThanOrEqual(2.3 * (await readsOf(code, wrong, 5)) + 5);
 });

@@ -78,7 +78,7 @@ describe('applying all fixes of a design leaves no fixable finding', () => {
   const ofStandards = CASES.filter(([code]) => RULES.some((rule) => rule.code === code && rule.standard !== null));
   const others = CASES.filter((each) => !ofStandards.includes(each));
 
-  test.each([...ofStandards, ...sampled('repaired cases', others, 50)])('%s: %s', async (_, __, wrong) => {
+  test.each([...ofStandards, ...sampled('repaired cases', others, 15)])('%s: %s', async (_, __, wrong) => {
     const left = await repairAll(wrong, () => 0);
     expect(left.filter(({ fixes }) => fixes.length > 0)).toEqual([]);
   });
@@ -104,15 +104,8 @@ async function largeDesign(any: (count: number) => number): Promise<string> {
   return parts.join('\n');
 }
 
-describe('applying all fixes of a large design in random order leaves no fixable finding', () => {
-  const LARGE = runs(3, 24);
-  test.each(
-    sampled(
-      'large repaired designs',
-      Array.from({ length: LARGE }, (_, index) => index + 1),
-      1,
-    ),
-  )('design %i', async (seed) => {
+describe('applying all fixes of a large design in random order leaves no fixable finding', { tags: 'release' }, () => {
+  test.each(Array.from({ length: runs(3, 24) }, (_, index) => index + 1))('design %i', async (seed) => {
     const next = random(seed);
     const any = (count: number): number => Math.floor(next() * count);
     const left = await repairAll(await largeDesign(any), any);

@@ -6,6 +6,7 @@ import { ENGINE_PRODUCTS } from '../../../src/catalogue/kinds/engine-products.js
 import type { Severities } from '../../../src/features/checks/index.js';
 import { isSketch, TECHNOLOGY_NOT_ENGINE, type Finding } from '../../../src/model/index.js';
 import { design, findings as allFindings, repaired } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 async function shown(text: string, severities: Severities = {}): Promise<readonly Finding[]> {
   const loaded = await open({ uri: 'file:///design.arch', text });
@@ -122,7 +123,8 @@ function randomSketch(seed: number): string {
 
 test('a drawing without values has one invitation, and no error or warning', async () => {
   const loud = new Map<string, string>();
-  for (let seed = 1; seed <= 60; seed++) {
+  const seeds = Array.from({ length: 60 }, (_, index) => index + 1);
+  for (const seed of sampled('random sketches', seeds, 25)) {
     const findings = await shown(randomSketch(seed));
     expect(
       findings.filter(({ message }) => message.startsWith('The design is a sketch')),

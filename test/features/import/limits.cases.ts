@@ -5,7 +5,7 @@ import { loadArchitecture } from '../../../language/index.js';
 import { LIMITS, type Limit } from '../../../src/features/import/limits.js';
 import { ImportError } from '../../../src/features/import/system.js';
 import { workspace } from '../../hosts/cli/run.js';
-import { isCampaign, runs, within } from '../../support/campaign.js';
+import { isCampaign, within } from '../../support/campaign.js';
 import { services } from './design.js';
 import { sourcesOf, SYSTEMS } from './every-format.js';
 import { imported, importFiles, type Files } from './imported.js';
@@ -103,14 +103,14 @@ const SLOW_CASES: typeof CASES = [
 ];
 
 describe('limits', () => {
-  test.each([...CASES, ...SLOW_CASES.slice(0, runs(1, SLOW_CASES.length))])(
-    '%s: the message names the limit for %s',
-    async (_, limit, files) => {
-      // A valid source beside it must not hide the refusal.
-      const all = { ...files(), 'other/compose.yaml': service };
-      await within(30_000, () => expect(() => importFiles(all)).toThrow(`the limit of ${wordsOf(limit)}`));
-    },
-  );
+  async function expectRefusal(_: string, limit: Limit, files: () => Files): Promise<void> {
+    // A valid source beside it must not hide the refusal.
+    const all = { ...files(), 'other/compose.yaml': service };
+    await within(30_000, () => expect(() => importFiles(all)).toThrow(`the limit of ${wordsOf(limit)}`));
+  }
+
+  test.each(CASES)('%s: the message names the limit for %s', expectRefusal);
+  test.each(SLOW_CASES)('%s: the message names the limit for %s', { tags: 'release' }, expectRefusal);
 
   test('the command exits with 64, and names the place', async () => {
     const { spandrel } = workspace({

@@ -6,7 +6,6 @@ import { START, TEMPLATES } from '../../../src/hosts/vscode/start/templates.js';
 import { filesOf, type Template } from '../../../src/platform/files/templates.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { build, CLI } from '../../support/built.js';
-import { sampled } from '../../support/sample.js';
 
 const folder = new URL('designs/', import.meta.url);
 const ORDINARY = readdirSync(folder).map((file): Template => {
@@ -16,9 +15,8 @@ const OTHERS = [...TEMPLATES.filter(({ name }) => name !== START.name), ...ORDIN
 
 beforeAll(build, 120_000);
 
-test.each([START, ...sampled('designs to export', OTHERS, 1, ({ name }) => name)])(
-  '$name is ready to export after its edits',
-  (template) => {
+for (const template of [START, ...OTHERS])
+  test(`${template.name} is ready to export after its edits`, { tags: template === START ? [] : 'release' }, () => {
     const { cwd } = workspace(Object.fromEntries(filesOf(template)));
     for (const [target, ...flags] of [['terraform', '--fix-all'], ['cdk']]) {
       const args = [CLI, 'export', target, `${template.name}.arch`, '-o', target, '--strict', '--format', 'json', ...flags];
@@ -26,6 +24,4 @@ test.each([START, ...sampled('designs to export', OTHERS, 1, ({ name }) => name)
       expect(JSON.parse(stdout || '{}'), stderr).toMatchObject({ obstacles: [] });
       expect(status).toBe(0);
     }
-  },
-  600_000,
-);
+  });

@@ -43,11 +43,11 @@ test.each(EXAMPLES)(
 
 test.each(isCampaign ? ['social_network.arch', 'web_application.arch'] : ['data.arch'])(
   'the search for %s takes less than 30 s of processor time and saves money',
+  { tags: 'release' },
   async (name) => {
     const architecture = await design(textOf(name));
     const space = spaceOf(architecture, variablesOf(architecture, solveArchitecture(architecture)), 1.5, {});
     const { best } = await within(30_000, () => finished(cheapestDesign(space)));
     expect(best?.cost).toBeLessThan(space.at(space.written).cost);
   },
-  600_000,
 );

@@ -6,7 +6,6 @@ import { verdictsOfRuns } from '../../../src/api/verdicts-of-runs.js';
 import { withStore } from '../../support/store.js';
 import { compared, row } from './compared.js';
 import { DECISIONS } from './decisions.js';
-import { sampled } from '../../support/sample.js';
 
 const ORDERS = {
   compute: { expectation: { best: [0] }, cost: { reason: 'overloaded' } },
@@ -22,10 +21,8 @@ const ORDERS = {
   disks: { cost: { best: [3] } },
 };
 
-test.each(sampled('decisions', Object.keys(ORDERS) as (keyof typeof ORDERS)[], 1))(
-  'the cells of %s are those of solve and report',
-  { timeout: 180_000 },
-  (decision) =>
+for (const decision of Object.keys(ORDERS) as (keyof typeof ORDERS)[])
+  test(`the cells of ${decision} are those of solve and report`, { tags: decision === 'workflow' ? [] : 'release' }, () =>
     withStore(async () => {
       const comparison = await compared(DECISIONS[decision], {}, {});
       expect(Object.fromEntries(comparison.rows.map(({ type, order }) => [type, order]))).toMatchObject(ORDERS[decision]);
@@ -44,7 +41,7 @@ test.each(sampled('decisions', Object.keys(ORDERS) as (keyof typeof ORDERS)[], 1
         expect(row(comparison, 'load-limit').cells[option]).toMatchObject({ limit: { load: card.lines[0]?.figures[0]?.figure.value } });
       }
     }),
-);
+  );
 
 test('sizing adds machines until a simulation agrees', { tags: 'release', timeout: 180_000 }, async () => {
   const comparison = await withStore(() => compared(DECISIONS.compute, { size: true }, {}));

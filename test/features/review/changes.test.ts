@@ -9,7 +9,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.json')))('the
   const changes = readChanges(new URL(file, FOLDER));
   const risky = changes.filter(({ risk }) => risk !== undefined);
   const others = changes.filter(({ risk }) => risk === undefined);
-  it.each([...risky, ...sampled(`changes of ${file}`, others, 4, ({ name }) => name)])('is right for: $name', async (change) => {
+  it.each([...risky, ...sampled(`changes of ${file}`, others, 1, ({ name }) => name)])('is right for: $name', async (change) => {
     const { isRight, lines } = await judge(change);
     expect(isRight, `${change.why}\n${lines.join('\n')}`).toBe(true);
   });

@@ -8,7 +8,6 @@ import { workspace } from '../../hosts/cli/run.js';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
 import { needs, POSIX } from '../../support/platform.js';
-import { isExhaustive } from '../../support/sample.js';
 import { standIn, TOKEN } from './api.js';
 import { pullRequest, type Job, type Variables } from './pull-request.js';
 import { git, repository, SHOP } from './repository.js';
@@ -194,11 +193,10 @@ describe('the GitLab template', () => {
     return bash([...before, ...script].join('\n'), { cwd, env: { ...runner, ...env, ...variables } });
   };
 
-  it('comments', async () => {
+  it('comments', { tags: 'release' }, async () => {
     await build();
     const { cwd, env } = pullRequest(api.url).gitlab();
-    // The search for weaknesses takes most of the time, and the expectation breaks without it.
-    const program = `verb=$1; shift; exec node "${CLI}" "$verb" ${isExhaustive ? '' : '--no-search'} "$@"`;
+    const program = `exec node "${CLI}" "$@"`;
     const SPANDREL_PACKAGE = path.join(programs({ package: program }), 'package');
     expect((await runJob({ cwd, env: { ...env, SPANDREL_PACKAGE } })).exit).toBe(2);
     expect(api.state.comments[0]?.body).toContain('breaks 1 expectation');

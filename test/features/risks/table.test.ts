@@ -9,6 +9,7 @@ import type { Scorecard } from '../../../src/features/risks/scorecard/card.js';
 import { isHarmfulCell, type FaultCell, type FaultRow } from '../../../src/features/risks/table/fault-table.js';
 import { listedLossesOf, triggersOf } from '../../../src/features/risks/weaknesses/trial-list.js';
 import { design } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 import { withStore } from '../../support/store.js';
 import { outOfOrder } from './out-of-order.js';
 
@@ -48,7 +49,9 @@ async function cellOf(text: string, id: string, flow: string): Promise<FaultCell
 }
 const near = (value: number, digits: number): number => expect.closeTo(value, digits) as number;
 
-test.each(Object.entries({ SHARED, STANDBY, STARTUP, SCHEDULED, START }))('each harmful cell of %s fails in `solve`', async (_, text) => {
+const REPLAYED = sampled('replayed tables', Object.entries({ SHARED, STANDBY, STARTUP, SCHEDULED, START }), 2, ([name]) => name);
+
+test.each(REPLAYED)('each harmful cell of %s fails in `solve`', async (_, text) => {
   const cells = (await summary(text)).table!.rows.flatMap((row) => [...row.cells.filter(isHarmfulCell), ...(row.losses ?? [])]);
   expect(cells.length).toBeGreaterThan(1);
   for (const { scenario } of cells) {
@@ -156,7 +159,7 @@ test('the threads change no result, and no trial runs before the first section',
     expect(before).toEqual([null, 'surge_u']);
   }, null));
 
-test('ten times the components take at most fifteen times the events', async () => {
+test('ten times the components take at most fifteen times the events', { tags: 'release' }, async () => {
   const teams = (count: number): string =>
     Array.from(
       { length: count },

@@ -128,7 +128,7 @@ test.each([
   expect(refusals).toMatchObject([{ message: expect.stringContaining(advice) as string, fix: null }]);
 });
 
-test('nine of ten refusals of the model-written designs name a word or say that there is none', async () => {
+test('nine of ten refusals of the model-written designs name a word or say that there is none', { tags: 'release' }, async () => {
   const folder = path.join(import.meta.dirname, 'designs');
   const answers: string[] = [];
   for (const file of readdirSync(folder))

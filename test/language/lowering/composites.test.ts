@@ -43,7 +43,7 @@ users u { rate: 1/s }
     const text = 'kind a { b x }\nkind b { region r { a y } }';
     expect(await messages(text)).toEqual(['A kind cannot contain itself: `a` contains `b`, which contains `a`']);
   });
-  test('are rejected when their nesting gives too many components', async () => {
+  test('are rejected when their nesting gives too many components', { tags: 'release' }, async () => {
     const kinds = Array.from({ length: 25 }, (_, index) => `kind k${index} { k${index + 1} a\n k${index + 1} b }\n`).join('');
     expect((await problems(`${kinds}kind k25 { cache c }\nk0 x`)).every((each) => each.startsWith('too-many'))).toBe(true);
   });
@@ -202,7 +202,7 @@ flow f { u -> c }`);
       'kind a { web_server w  flow go { w -> y } }\nkind b { web_server w  flow go { w -> x } }\na x\nb y\nusers u\nflow f { u -> x }';
     expect((await problems(text)).every((each) => each.startsWith('flow-cycle'))).toBe(true);
   });
-  test('are rejected when their nesting gives too many calls', async () => {
+  test('are rejected when their nesting gives too many calls', { tags: 'release' }, async () => {
     const kinds = Array.from(
       { length: 20 },
       (_, index) => `kind k${index} { web_server w  k${index + 1} a  flow go { w -> a\n w -> a } }\n`,

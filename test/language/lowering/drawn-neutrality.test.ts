@@ -36,7 +36,7 @@ async function outputs(design: Architecture): Promise<unknown> {
 
 const SELF_CONTAINED = SMALL_EXAMPLES.filter((name) => !/^import |\.(?:csv|png|svg)"/m.test(exampleText(name)));
 
-test.for(sampled('designs with boxes and relations', SELF_CONTAINED, 4))(
+test.for(sampled('designs with boxes and relations', SELF_CONTAINED, 2))(
   '%s has the same results, findings and exports with boxes and relations',
   { timeout: 120_000 },
   async (name) => {

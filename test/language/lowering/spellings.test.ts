@@ -10,6 +10,7 @@ import { axisOf } from '../../../src/features/sweep/axes.js';
 import { SPELLINGS, type Architecture, type Fields } from '../../../src/model/index.js';
 import { design, findings } from '../../catalogue/kinds/design.js';
 import { compare } from '../../features/review/designs.js';
+import { sampled } from '../../support/sample.js';
 import { editor } from '../services/editor.js';
 import { services } from '../reading.js';
 
@@ -58,8 +59,12 @@ const loaded = (kind: string, property: string): string => `${DATA}
   ${kind} x { ${property} }
   flow f { u -> ${/cdn|balancer/.test(kind) ? 'x -> s' : 's -> x'}${kind.endsWith('database') ? ': write' : ''} }`;
 
+const EXPORTED = sampled('exported spellings', PAIRS, 4).map((pair) => pair.join());
+
 describe.each(PAIRS)('%s with `%s` and with `%s`', (kind, other, shared) => {
-  test('has the same metrics, bill and export', async () => {
+  const tags = EXPORTED.includes([kind, other, shared].join()) ? [] : 'release';
+
+  test('has the same metrics, bill and export', { tags }, async () => {
     const answers = [other, shared].map(async (property) => {
       const architecture = await design(loaded(kind, property));
       const { components, flows, whole } = solveArchitecture(architecture);

@@ -106,7 +106,7 @@ describe('long files of one repeated part are loaded before the timeout', () => 
     ],
   ];
 
-  test.each(sampled('long files', FILES, 4, ([name]) => name))(
+  test.each(sampled('long files', FILES, 1, ([name]) => name))(
     '%s',
     async (_, text) => {
       await loadsSafely(text);

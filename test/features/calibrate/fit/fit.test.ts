@@ -266,7 +266,7 @@ describe('the edits of a fit', () => {
   });
 });
 
-test('the true values of simulated designs lie within the stated intervals', async () => {
+test('the true values of simulated designs lie within the stated intervals', { tags: 'release', timeout: 900_000 }, async () => {
   const count = runs(2, 100);
   const misses: string[] = [];
   for (let seed = 1; seed <= count; seed++) {
@@ -274,4 +274,4 @@ test('the true values of simulated designs lie within the stated intervals', asy
     if (found.misses.length > 0) misses.push(`seed ${seed}: ${found.misses.join('; ')}`);
   }
   expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(count / 10);
-}, 900_000);
+});

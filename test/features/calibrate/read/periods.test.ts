@@ -31,28 +31,32 @@ function queue(seed: number): (at: number) => number {
   return (at) => (free = Math.max(free, at) - Math.log(random()) / 100) - at;
 }
 
-test('the intervals of an M/M/1 queue at 70% contain the true values, and those for independent latencies do not', () => {
-  const count = runs(60, 1000);
-  const mean = 1 / 30;
-  const hits = { rate: 0, mean: 0, p50: 0, p99: 0, independent: 0 };
-  let width = 0;
-  for (let seed = 1; seed <= count; seed++) {
-    const [{ rate, latency, requests } = {}] = periodsOf(record(100, () => 70, queue(seed * 7919), seed));
-    const independent = { value: latency!.mean!.value, noise: (1.96 * latency!.deviation!.value) / Math.sqrt(requests!) };
-    const checks = [
-      ['rate', rate, 70],
-      ['mean', latency?.mean, mean],
-      ['p50', latency?.p50, mean * Math.LN2],
-      ['p99', latency?.p99, mean * Math.log(100)],
-      ['independent', independent, mean],
-    ] as const;
-    for (const [name, figure, truth] of checks) if (Math.abs(figure!.value - truth) <= figure!.noise!) hits[name] += 1 / count;
-    width += latency!.mean!.noise! / mean / count;
-  }
-  for (const name of ['rate', 'mean', 'p50', 'p99'] as const) expect(hits[name], name).toBeGreaterThan(0.89);
-  expect(hits.independent).toBeLessThan(0.5);
-  expect(width).toBeLessThan(0.25);
-});
+test(
+  'the intervals of an M/M/1 queue at 70% contain the true values, and those for independent latencies do not',
+  { tags: 'release' },
+  () => {
+    const count = runs(60, 1000);
+    const mean = 1 / 30;
+    const hits = { rate: 0, mean: 0, p50: 0, p99: 0, independent: 0 };
+    let width = 0;
+    for (let seed = 1; seed <= count; seed++) {
+      const [{ rate, latency, requests } = {}] = periodsOf(record(100, () => 70, queue(seed * 7919), seed));
+      const independent = { value: latency!.mean!.value, noise: (1.96 * latency!.deviation!.value) / Math.sqrt(requests!) };
+      const checks = [
+        ['rate', rate, 70],
+        ['mean', latency?.mean, mean],
+        ['p50', latency?.p50, mean * Math.LN2],
+        ['p99', latency?.p99, mean * Math.log(100)],
+        ['independent', independent, mean],
+      ] as const;
+      for (const [name, figure, truth] of checks) if (Math.abs(figure!.value - truth) <= figure!.noise!) hits[name] += 1 / count;
+      width += latency!.mean!.noise! / mean / count;
+    }
+    for (const name of ['rate', 'mean', 'p50', 'p99'] as const) expect(hits[name], name).toBeGreaterThan(0.89);
+    expect(hits.independent).toBeLessThan(0.5);
+    expect(width).toBeLessThan(0.25);
+  },
+);
 
 describe('periods', () => {
   test('are the steps of a load', () => {

@@ -23,7 +23,7 @@ describe(`${GRAPHS} generated graphs`, () => {
     expect(faults).toEqual([]);
   });
 
-  test('have no more crossings than the layout of all places in one engine run', async () => {
+  test('have no more crossings than the layout of all places in one engine run', { tags: 'release' }, async () => {
     const elk = elkInProcess();
     let [ownCrossings, engineCrossings] = [0, 0];
     for (let seed = 1; seed <= GRAPHS; seed++) {

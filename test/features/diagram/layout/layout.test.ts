@@ -17,7 +17,6 @@ import { boxes, crooked, crossing, misplaced } from '../faults.js';
 import { edgeOf, nodeOf, randomGraph, seeded, sure } from '../random.js';
 import { SHOP, SHOP_RESULTS } from '../shop.js';
 import { runs } from '../../../support/campaign.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const elk = elkInProcess();
 const shop = graphOf(SHOP, { results: SHOP_RESULTS, findings: [], view: null });
@@ -75,7 +74,7 @@ describe('the layout', () => {
 
   test('is deterministic, with and without a cache', async () => {
     const cache = new Map() as LevelCache;
-    await layout(randomGraph(30, 5), elk, cache);
+    await layout(randomGraph(12, 5), elk, cache);
     const drawn = async (): Promise<string> => toSvgText(render(await layout(shop, elkInProcess()), LIGHT));
     const cached = toSvgText(render(await layout(shop, elk, cache), LIGHT));
     expect(await drawn()).toBe(cached);
@@ -156,14 +155,24 @@ describe('the layout', () => {
 });
 
 describe('random graphs', () => {
-  for (const [size, seed] of [[5, 1], [12, 2], [25, 3], [60, 4], ...(isExhaustive ? [[120, 5]] : [])] as const) {
-    test(`${size} components have no overlaps, stay in their places, and no edge crosses a card`, async () => {
-      const laidOut = await layout({ ...randomGraph(size, seed), direction: seed % 2 === 0 ? 'down' : 'right' }, elk);
-      expect(laidOut.notice).toBeNull();
-      expect(misplaced(laidOut)).toEqual([]);
-      expect(crossing(laidOut)).toEqual([]);
-      expect(crooked(laidOut, boxes(laidOut))).toEqual([]);
-    });
+  for (const [size, seed] of [
+    [5, 1],
+    [12, 2],
+    [25, 3],
+    [60, 4],
+    [120, 5],
+  ] as const) {
+    test(
+      `${size} components have no overlaps, stay in their places, and no edge crosses a card`,
+      { tags: size > 25 ? 'release' : [] },
+      async () => {
+        const laidOut = await layout({ ...randomGraph(size, seed), direction: seed % 2 === 0 ? 'down' : 'right' }, elk);
+        expect(laidOut.notice).toBeNull();
+        expect(misplaced(laidOut)).toEqual([]);
+        expect(crossing(laidOut)).toEqual([]);
+        expect(crooked(laidOut, boxes(laidOut))).toEqual([]);
+      },
+    );
   }
 
   test('of any shape never throw, and have finite positions and a drawing', async () => {

@@ -20,32 +20,33 @@ function distance(point: Point, line: readonly Point[]): number {
 }
 
 describe('curved edges', () => {
-  test.each([
-    [25, 3, 'right'],
-    [60, 4, 'down'],
-    [runs(40, 120), 5, 'right'],
-  ] as const)('avoid every card among %i components, keep their ends, and pass through their labels', async (size, seed, direction) => {
-    const laidOut = await layout({ ...randomGraph(size, seed), direction }, elk);
-    const { graph, geometry } = laidOut;
-    const { edges, ...rest } = withSplines(laidOut);
-    expect(rest).toEqual({ orientation: geometry.orientation, width: geometry.width, height: geometry.height, nodes: geometry.nodes });
-    const cards = geometry.nodes.filter((_, index) => graph.nodes[index]?.container === false);
-    let bent = 0;
-    edges.forEach(({ points, curve = [], label }) => {
-      expect([curve[0], curve.at(-1)]).toEqual([points[0], points.at(-1)]);
-      if (curve.length > points.length) bent++;
-      // Also checks positions between the points, because a straight segment can be long.
-      const along = curve.slice(1).flatMap((b, i) => {
-        const a = curve[i] ?? b;
-        const steps = Math.ceil(Math.hypot(b.x - a.x, b.y - a.y) / 4) + 1;
-        return Array.from({ length: steps }, (_, step) => ({
-          x: a.x + ((b.x - a.x) * step) / steps,
-          y: a.y + ((b.y - a.y) * step) / steps,
-        }));
+  for (const [size, seed, direction, tags] of [
+    [25, 3, 'right', []],
+    [60, 4, 'down', 'release'],
+    [runs(40, 120), 5, 'right', 'release'],
+  ] as const)
+    test(`avoid every card among ${size} components, keep their ends, and pass through their labels`, { tags }, async () => {
+      const laidOut = await layout({ ...randomGraph(size, seed), direction }, elk);
+      const { graph, geometry } = laidOut;
+      const { edges, ...rest } = withSplines(laidOut);
+      expect(rest).toEqual({ orientation: geometry.orientation, width: geometry.width, height: geometry.height, nodes: geometry.nodes });
+      const cards = geometry.nodes.filter((_, index) => graph.nodes[index]?.container === false);
+      let bent = 0;
+      edges.forEach(({ points, curve = [], label }) => {
+        expect([curve[0], curve.at(-1)]).toEqual([points[0], points.at(-1)]);
+        if (curve.length > points.length) bent++;
+        // Also checks positions between the points, because a straight segment can be long.
+        const along = curve.slice(1).flatMap((b, i) => {
+          const a = curve[i] ?? b;
+          const steps = Math.ceil(Math.hypot(b.x - a.x, b.y - a.y) / 4) + 1;
+          return Array.from({ length: steps }, (_, step) => ({
+            x: a.x + ((b.x - a.x) * step) / steps,
+            y: a.y + ((b.y - a.y) * step) / steps,
+          }));
+        });
+        expect(cards.filter((card) => along.some((point) => isIn(point, card)))).toEqual([]);
+        if (label) expect(distance(centre(label), curve)).toBeLessThan(1.5);
       });
-      expect(cards.filter((card) => along.some((point) => isIn(point, card)))).toEqual([]);
-      if (label) expect(distance(centre(label), curve)).toBeLessThan(1.5);
+      expect(bent).toBeGreaterThan(edges.length / 4);
     });
-    expect(bent).toBeGreaterThan(edges.length / 4);
-  });
 });

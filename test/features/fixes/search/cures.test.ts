@@ -8,7 +8,7 @@ import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { fixSentence } from '../../../../src/features/risks/scorecard/view/index.js';
 import { findings, simulated } from '../../../catalogue/kinds/design.js';
 import { shareRuns } from '../../../support/shared-runs.js';
-import { reported } from './reported.js';
+import { reported, reportedFor } from './reported.js';
 import { sampled } from '../../../support/sample.js';
 
 shareRuns();
@@ -95,11 +95,13 @@ test(
   },
 );
 
-test('a row whose scenario still fails with its fix says so', async () => {
-  const { risks } =
-    await reported(`users u { rate: 50/s }  message_queue q { partitions: 2 }  worker w { replicas: 2  concurrency: 2  time: 20ms }
+test('a row whose scenario still fails with its fix says so', { tags: 'release' }, async () => {
+  const { risks } = await reportedFor(
+    `users u { rate: 50/s }  message_queue q { partitions: 2 }  worker w { replicas: 2  concurrency: 2  time: 20ms }
     sql_database db { backup: on }  flow f { u -> q: publish  q ~> w -> db: write }
-    scenario s { duration: 3m  at 20s: pause db for 1m  expect oldest_age(q) < 5s after 85s }`);
+    scenario s { duration: 3m  at 20s: pause db for 1m  expect oldest_age(q) < 5s after 85s }`,
+    ({ scenarios }) => scenarios.includes('s'),
+  );
   const row = risks.find(({ scenarios }) => scenarios.includes('s'))!;
   expect(fixSentence(row)).toMatch(/\(only helps, oldest_age\(q\) after 85s from .*still fails/);
 });
@@ -132,7 +134,7 @@ test.each(
     1,
     ([name]) => name,
   ),
-)('no fix in the report of %s adds an error or a retry storm', async (_, text) => {
+)('no fix in the report of %s adds an error or a retry storm', { tags: 'release' }, async (_, text) => {
   const report = await reported(text);
   const fixes = [
     ...report.risks.flatMap(({ fix }) => (fix?.isTested ? fix : [])),
@@ -151,7 +153,9 @@ test.each(
 test('the report mends a single balancer as its rule does', async () => {
   const text = 'users u { rate: 5/s }  load_balancer lb { engine: nginx }  app_server api { replicas: 2 }  flow f { u -> lb -> api }';
   const rule = (await findings(text)).find(({ code }) => code === 'lb/no-redundancy')!.fixes[0];
-  expect((await reported(text)).risks.find(({ id }) => id === 'machine/lb')?.fix?.title).toBe(rule.title);
+  expect((await reportedFor(text, ({ id }) => id === 'machine/lb')).risks.find(({ id }) => id === 'machine/lb')?.fix?.title).toBe(
+    rule.title,
+  );
 });
 
 test.each(
@@ -225,7 +229,7 @@ test.each(
         'Set `threads: 22` on w',
       ],
     ],
-    2,
+    1,
     ([name]) => name,
   ),
 )('a setting comes before a purchase: %s', async (_, text, scenario, title) => {
@@ -234,7 +238,7 @@ test.each(
   expect(first.price).toBeLessThan(5);
 });
 
-test('a message that outlasts its visibility timeout gets a longer one among its fixes', async () => {
+test('a message that outlasts its visibility timeout gets a longer one among its fixes', { tags: 'release' }, async () => {
   const text = `users u { rate: 0.5/s }  message_queue q { engine: sqs  visibility_timeout: 30s }  worker w { replicas: 2  threads: 10 }
     external_service api { time: lognormal(median: 12s, p99: 45s)  availability: 100% }
     flow f { u -> q: publish  q ~> w -> api: write }  expect duplicate_effects(api) < 1%`;

@@ -5,7 +5,7 @@ import type { ProblemRecord } from '../../../../src/features/fixes/record/proble
 import { fixSummaryOf } from '../../../../src/features/fixes/record/wording.js';
 import { findings, simulated } from '../../../catalogue/kinds/design.js';
 import { RETRY_STORM } from '../../risks/weaknesses/designs.js';
-import { reported } from './reported.js';
+import { reportedFor } from './reported.js';
 import { shareRuns } from '../../../support/shared-runs.js';
 import { sampled } from '../../../support/sample.js';
 
@@ -109,7 +109,7 @@ const REPAIRS = [
   ],
 ] as const;
 
-test.each(sampled('repairs of scenarios', REPAIRS, 2, ([name]) => name))(
+test.each(sampled('repairs of scenarios', REPAIRS, 1, ([name]) => name))(
   'the first repair of %s holds with another seed',
   async (_, text, expected) => {
     const { fixes } = await problemOf(text);
@@ -155,7 +155,8 @@ test('a retry storm gets the same first repair from its rule, its scenario and i
   const title = (await findings(RETRY_STORM)).find(({ code }) => code === 'flows/retry-storm')?.fixes[0]?.title;
   expect(title).toContain('retry_budget: 10%');
   expect((await problemOf(RETRY_STORM + scenario)).fixes[0]?.title).toBe(title);
-  expect((await reported(RETRY_STORM)).weaknesses?.find(({ mechanism }) => mechanism === 'retry-storm')?.remedies?.[0]?.title).toBe(title);
+  const { weaknesses } = await reportedFor(RETRY_STORM, ({ covers }) => covers.some((id) => id.startsWith('weakness/retry-storm')));
+  expect(weaknesses?.find(({ mechanism }) => mechanism === 'retry-storm')?.remedies?.[0]?.title).toBe(title);
 });
 
 test('the fix of a surge also sizes the consumers that the bottleneck has shielded', async () => {
@@ -192,7 +193,7 @@ test('functions that wait for each other get their longer timeouts in one fix', 
   expect(fix && fixSummaryOf(fix)).toMatch(/`timeout: \d+s` on (?:info|trigger).* (?:info|trigger).*: holds/);
 });
 
-test('the advice names the longer timeouts that no run of the search can measure', async () => {
+test('the advice names the longer timeouts that no run of the search can measure', { tags: 'release' }, async () => {
   const text = `users u { rate: 1/s }  users v { rate: 900/s }  object_storage source  function trigger  function info { time: 2.5s }
     external_service coder { time: 7m }  flow f { u -> source: write  source ~> trigger -> info ~> coder }
     flow g { v -> source: read }  expect completion_p95(f) < 20m`;

@@ -36,7 +36,7 @@ function promiseOf(fix: TestedFix): readonly [number, number] {
 
 test(
   'each edit, applied to the text, gains what it promised, and the first one makes the expectation hold',
-  { timeout: 3_600_000 },
+  { tags: 'release', timeout: 3_600_000 },
   async () => {
     let state = 7;
     const between = (low: number, high: number): number => {

@@ -39,7 +39,7 @@ expect availability(book) > 99.9%`;
 const YEAR = 365 * 86_400;
 const USERS = 'users u { rate: 20/s }';
 const isWarning = ({ code }: { code: string }) => code === 'expectation/no-failures';
-const cardOf = async (text: string, budget = 1e6) => scorecard(solve(await design(text)), {}, { budget });
+const cardOf = async (text: string, budget = 1e6) => scorecard(solve(await design(text)), { search: false }, { budget });
 const budgetOf = async (text: string, budget?: number) => (await cardOf(`${USERS}\n${text}`, budget)).errorBudget[0]!;
 const verdictOf = async (text: string, limit = '1%') =>
   (await solved(`${USERS}\n${text}\nexpect yearly_availability(f) >= ${limit}`)).expectations[0]!;
@@ -126,7 +126,7 @@ test.each([
   expectNear(1 - (await verdictOf(text)).value!, loss);
 });
 
-test('the budget agrees with a long simulation of random failures', async () => {
+test('the budget agrees with a long simulation of random failures', { tags: 'release' }, async () => {
   const text = `users u { rate: 1/s }  load_balancer lb { managed: on  health_check: { interval: 10s, failures: 3 } }
     app_server a { replicas: 3  time: 5ms  mtbf: 2h  mttr: 3m }  sql_database d { mtbf: 2h  mttr: 30s }  flow f { u -> lb -> a -> d: write }`;
   const run = await simulated(text, { duration: 500_000, replications: 3 });

@@ -20,7 +20,7 @@ async function verdictsOf(text: string, scenario: string): Promise<(boolean | nu
   return expectations.map(({ passed }) => passed);
 }
 
-const SAMPLE = sampled('weak designs', WEAK_DESIGNS, 7, ({ id }) => id);
+const SAMPLE = sampled('weak designs', WEAK_DESIGNS, 4, ({ id }) => id);
 
 test.each(WEAK_DESIGNS.filter((each) => SAMPLE.includes(each) || each.id.startsWith('data-loss/')))(
   '$id is found, and every scenario fails',

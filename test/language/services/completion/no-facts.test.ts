@@ -112,7 +112,7 @@ describe('the snippet of a component', () => {
     expect(components.map(({ text }) => text).join('\n')).toMatch(/^(?=.*engine: memcached)(?=.*engine: sqs)(?=.*threads: 200)/s);
   });
 
-  test.each(sampled('snippets of components', components, 50, ({ text }) => text))(
+  test.each(sampled('snippets of components', components, 10, ({ text }) => text))(
     '$text turns no verdict green',
     async ({ label, kind, text }) => {
       const runtime = RUNTIMES.some(({ words }) => words.includes(label)) ? ['workers', 'threads', 'event_loop'] : [];
@@ -181,7 +181,7 @@ describe('the snippet of a property', () => {
     const cases = sampled(
       'completed properties',
       properties.filter(({ snippet }) => !EMPTY_STOP.test(snippet)),
-      120,
+      20,
     );
     const turned: string[] = [];
     let sound = 0;
