@@ -27,6 +27,9 @@ export interface MeasuredSpan {
 /** Times with weights. */
 class WeightedTimes {
   private bins: Float64Array | undefined;
+  /** The first and the last bin with a weight. */
+  private first = BINS;
+  private last = -1;
   private total = 0;
   private squares = 0;
 
@@ -34,16 +37,19 @@ class WeightedTimes {
     const bins = (this.bins ??= new Float64Array(BINS));
     const bin = binOf(seconds);
     bins[bin] = (bins[bin] ?? 0) + weight;
+    if (weight > 0) {
+      this.first = Math.min(this.first, bin);
+      this.last = Math.max(this.last, bin);
+    }
     this.total += weight;
     this.squares += weight * weight;
   }
 
   /** The histogram. Its total divided by its weight is Kish's effective sample size. */
   get histogram(): Histogram | null {
-    const { bins, total } = this;
+    const { bins, first, last, total } = this;
     if (!bins) return null;
-    const first = bins.findIndex((count) => count > 0);
-    return { first, bins: bins.slice(first, bins.findLastIndex((count) => count > 0) + 1), total, weight: this.squares / total };
+    return { first, bins: bins.slice(first, last + 1), total, weight: this.squares / total };
   }
 }
 
