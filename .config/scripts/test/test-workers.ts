@@ -1,7 +1,7 @@
 import type { TestUserConfig } from 'vitest/config';
 
 /** Options of Node for a process that serves many tests. A larger heap is collected less often. */
-export const LEAST_PROCESSOR_TIME = ['--max-semi-space-size=64'];
+export const LEAST_PROCESSOR_TIME = ['--max-semi-space-size=64', '--initial-old-space-size=1024', '--no-memory-reducer'];
 
 /** Options of Node that run TypeScript sources. All processes share the compiled modules. */
 export const TYPESCRIPT = ['--import', new URL('typescript/register.mjs', import.meta.url).href];
