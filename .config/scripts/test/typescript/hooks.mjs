@@ -1,21 +1,17 @@
 // Module hooks that compile TypeScript for the tests. They replace tsx, which always compiles with `keepNames`: that option calls
 // `Object.defineProperty` for every closure that is created, and makes the solver and the checks much slower than in the build.
-import { createHash } from 'node:crypto';
+// Rolldown compiles in this process, so it needs no cache. A call of esbuild takes 15 times as long.
 import fs from 'node:fs';
-import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { transformSync, version } from 'esbuild';
-import { root } from '../../say.mjs';
+import { transformSync } from 'rolldown/utils';
 
+/** The equivalent of tsconfig.json. */
 const OPTIONS = {
-  format: 'esm',
-  target: `node${process.versions.node}`,
-  sourcemap: 'inline',
-  sourcesContent: false,
-  tsconfigRaw: fs.readFileSync(path.join(root, 'tsconfig.json'), 'utf8'),
+  tsconfig: false,
+  typescript: { onlyRemoveTypeImports: true },
+  jsx: { runtime: 'automatic', importSource: 'preact' },
+  sourcemap: true,
 };
-const cache = path.join(root, 'node_modules', '.cache', 'spandrel', 'modules');
-fs.mkdirSync(cache, { recursive: true });
 
 /** Resolves `./name.js` to the TypeScript file of that name, if there is one. */
 export function resolve(specifier, context, next) {
@@ -30,21 +26,11 @@ export function resolve(specifier, context, next) {
 }
 
 export function load(url, context, next) {
-  const loader = /^file:[^?]*\.(tsx?)(?:\?|$)/.exec(url)?.[1];
-  if (!loader) return next(url, context);
-  const sourcefile = fileURLToPath(url);
-  const source = compile(fs.readFileSync(sourcefile, 'utf8'), { ...OPTIONS, loader, sourcefile });
+  if (!/^file:[^?]*\.tsx?(?:\?|$)/.test(url)) return next(url, context);
+  const file = fileURLToPath(url);
+  const { code, map, errors } = transformSync(file, fs.readFileSync(file, 'utf8'), OPTIONS);
+  if (errors.length > 0) throw new SyntaxError(errors.map(({ message }) => message).join('\n'));
+  const sourceMap = JSON.stringify({ version: 3, sources: [url], names: map.names, mappings: map.mappings });
+  const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(sourceMap).toString('base64')}`;
   return { format: 'module', source, shortCircuit: true };
-}
-
-function compile(text, options) {
-  const key = createHash('sha256').update(version).update(JSON.stringify(options)).update(text).digest('hex');
-  const file = path.join(cache, key);
-  if (fs.existsSync(file)) return fs.readFileSync(file, 'utf8');
-  const { code } = transformSync(text, options);
-  // Another process may read the file at the same time.
-  const partial = `${file}.${String(process.pid)}`;
-  fs.writeFileSync(partial, code);
-  fs.renameSync(partial, file);
-  return code;
 }
