@@ -1,10 +1,11 @@
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { launchFirefox } from '../../.config/scripts/test/firefox.mjs';
 import { findPageBrowser, NO_BROWSER, TEST_BROWSER_ARGUMENTS } from '../../.config/scripts/vscode/browser.mjs';
 
 export const IS_FIREFOX = process.env.SPANDREL_STEP === 'firefox';
 
 let browser: Browser | undefined;
+const lasting = new WeakSet<BrowserContext>();
 
 async function launchChromium(): Promise<Browser> {
   const executablePath = findPageBrowser();
@@ -27,8 +28,15 @@ export async function newPage(options: BrowserContextOptions = {}): Promise<Page
   return page;
 }
 
+/** Opens a page that stays open for later test files. */
+export async function lastingPage(): Promise<Page> {
+  const page = await newPage();
+  lasting.add(page.context());
+  return page;
+}
+
 export async function closePages(): Promise<void> {
   // Chromium ends with its pipe. Firefox has none, and would still write to its profile while the run removes that.
   if (IS_FIREFOX) await browser?.close();
-  else await Promise.all((browser?.contexts() ?? []).map((context) => context.close()));
+  else await Promise.all((browser?.contexts() ?? []).filter((context) => !lasting.has(context)).map((context) => context.close()));
 }

@@ -5,7 +5,8 @@ import { calibrated, production, route, SHOP } from '../../features/calibrate/su
 import { randomGraph } from '../../features/diagram/random.js';
 import { axeViolations } from '../../support/axe.js';
 import { newPage } from '../../support/browser.js';
-import { node, panelTests, SHOP_GRAPH, tell, wear } from './panel.js';
+import { node, panelTests, SHOP_GRAPH, tell } from './panel.js';
+import { wear } from './webview.js';
 import { THEMES, type ThemeName } from './themes.js';
 import { isCampaign } from '../../support/campaign.js';
 
@@ -41,7 +42,7 @@ describe('accessibility of the panel', () => {
     return found;
   };
 
-  test('axe reports no violations in any theme for a drawn, selected, outdated or empty panel', async () => {
+  test('axe reports no violations in any theme for a drawn, selected, outdated or empty panel', { tags: 'release' }, async () => {
     const page = await open();
     expect(await violations(page)).toEqual([]);
     await draw(page, SHOP_GRAPH);
@@ -55,7 +56,7 @@ describe('accessibility of the panel', () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test('axe reports no violations during search, editing, playback, comparison and at every zoom', async () => {
+  test('axe reports no violations during search, editing, playback, comparison and at every zoom', { tags: 'release' }, async () => {
     const page = await open({ width: 1200 });
     await draw(page, SHOP_GRAPH);
     const found: Record<string, readonly string[]> = {};
@@ -121,7 +122,7 @@ describe('accessibility of the panel', () => {
       return detail;
     };
     for (const detail of ['afar', 'map']) {
-      await expect.poll(() => towards(detail), { interval: 300, timeout: 30_000 }).toBe(detail);
+      await expect.poll(() => towards(detail), { interval: 300 }).toBe(detail);
       await look(detail);
     }
     expect(found).toEqual({});

@@ -80,7 +80,7 @@ const detail = (page: Page): Promise<void> =>
   page.waitForFunction(() => document.querySelector('.sheet > .diagram')?.hasAttribute('data-detail')).then(() => undefined);
 
 describe('the level of detail', () => {
-  test('is a full card, then a card with a large name, then a map with names', async () => {
+  test('is a full card, then a card with a large name, then a map with names', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, GRAPH);
     await detail(page);
@@ -102,7 +102,7 @@ describe('the level of detail', () => {
     expect(await page.locator('.map-name').allTextContents()).toEqual(['us-west-2', 'Storefront gateway service', 'db']);
   });
 
-  test('on the map of a small diagram every name is visible and fits on its component', async () => {
+  test('on the map of a small diagram every name is visible and fits on its component', { tags: 'release' }, async () => {
     const page = await open();
     const titles = ['payments_eu', 'search', 'bookings_eu', 'Storefront gateway', 'db'];
     const cards = titles.map((title, index) => nodeOf(`n${index}`, { ...inside, id: `n${index}`, title }));
@@ -122,7 +122,7 @@ describe('the level of detail', () => {
     expect(await page.locator('[data-name]').count()).toBe(titles.length + 1);
   });
 
-  test('on the map a small place is one card that shows its highest load and opens its source', async () => {
+  test('on the map a small place is one card that shows its highest load and opens its source', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, zonesWith(0.95));
     await zoomToMap(page);
@@ -144,7 +144,7 @@ describe('the level of detail', () => {
     await expect.poll(() => inside.evaluate((frame) => getComputedStyle(frame).strokeWidth)).toBe('16px');
   });
 
-  test('metrics that changed while a place was covered are up to date after zooming in', async () => {
+  test('metrics that changed while a place was covered are up to date after zooming in', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, zonesWith(0.3));
     await zoomToMap(page);
@@ -155,7 +155,7 @@ describe('the level of detail', () => {
     await expect.poll(() => page.getByLabel('three_api').locator('.heat .value').textContent()).toBe('95%');
   });
 
-  test('of a large diagram changes place by place, and each place is either covered or open', async () => {
+  test('of a large diagram changes place by place, and each place is either covered or open', { tags: 'release' }, async () => {
     const page = await open({ state: EXPANDED });
     const graph = randomGraph(300, 7);
     const parents = graph.nodes.map(({ parent }) => graph.nodes.findIndex(({ id }) => id === parent));
@@ -174,7 +174,7 @@ describe('the level of detail', () => {
     }
   });
 
-  test('the text alternatives are the same at every zoom', async () => {
+  test('the text alternatives are the same at every zoom', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, GRAPH);
     const names = (): Promise<(string | null)[]> =>

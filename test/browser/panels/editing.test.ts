@@ -61,7 +61,7 @@ describe('adding a component', () => {
     expect(await palette.count()).toBe(0);
   });
 
-  test('works with arrow keys and the mouse, and Escape cancels', async () => {
+  test('works with arrow keys and the mouse, and Escape cancels', { tags: 'release' }, async () => {
     const page = await shop();
     await choose(page, 'Add Component…');
     await tell(page, { type: 'palette', kinds: KINDS });
@@ -78,7 +78,7 @@ describe('adding a component', () => {
     expect(await edits(page)).toEqual([{ edit: 'add', kind: 'cache', place: 'virginia', after: sure(SHOP_GRAPH.nodes.at(-1)).id }]);
   });
 
-  test('works by dragging a kind onto the diagram', async () => {
+  test('works by dragging a kind onto the diagram', { tags: 'release' }, async () => {
     const page = await shop();
     await choose(page, 'Add Component…');
     await tell(page, { type: 'palette', kinds: KINDS });
@@ -120,26 +120,30 @@ describe('connecting two components', () => {
     expect(await heard(page)).toEqual([{ type: 'reveal', component: 'sessions' }]);
   });
 
-  test('works by dragging the handle onto another component; a drop elsewhere does nothing, and the diagram is not panned', async () => {
-    const page = await shop();
-    const pull = async (to: { x: number; y: number }): Promise<void> => {
-      await node(page, 'Storefront').hover();
-      const handle = sure((await page.locator('.handle').boundingBox()) ?? undefined);
-      await page.mouse.move(handle.x + 6, handle.y + 6);
-      await page.mouse.down();
-      await page.mouse.move(to.x - 5, to.y, { steps: 3 });
-      expect(await page.locator('.rubber path').getAttribute('d')).toMatch(/^M/);
-      await page.mouse.move(to.x, to.y);
-      await page.mouse.up();
-    };
-    const orders = sure((await node(page, 'Order events').boundingBox()) ?? undefined);
-    const view = await page.locator('.sheet').getAttribute('style');
-    await pull({ x: orders.x + 20, y: orders.y + 20 });
-    expect(await edits(page)).toEqual([{ edit: 'connect', from: 'web', to: 'queue', mode: expect.any(String) as string, flow: null }]);
-    await pull({ x: 5, y: 700 });
-    expect(await edits(page)).toEqual([]);
-    expect(await page.locator('.sheet').getAttribute('style')).toBe(view);
-  });
+  test(
+    'works by dragging the handle onto another component; a drop elsewhere does nothing, and the diagram is not panned',
+    { tags: 'release' },
+    async () => {
+      const page = await shop();
+      const pull = async (to: { x: number; y: number }): Promise<void> => {
+        await node(page, 'Storefront').hover();
+        const handle = sure((await page.locator('.handle').boundingBox()) ?? undefined);
+        await page.mouse.move(handle.x + 6, handle.y + 6);
+        await page.mouse.down();
+        await page.mouse.move(to.x - 5, to.y, { steps: 3 });
+        expect(await page.locator('.rubber path').getAttribute('d')).toMatch(/^M/);
+        await page.mouse.move(to.x, to.y);
+        await page.mouse.up();
+      };
+      const orders = sure((await node(page, 'Order events').boundingBox()) ?? undefined);
+      const view = await page.locator('.sheet').getAttribute('style');
+      await pull({ x: orders.x + 20, y: orders.y + 20 });
+      expect(await edits(page)).toEqual([{ edit: 'connect', from: 'web', to: 'queue', mode: expect.any(String) as string, flow: null }]);
+      await pull({ x: 5, y: 700 });
+      expect(await edits(page)).toEqual([]);
+      expect(await page.locator('.sheet').getAttribute('style')).toBe(view);
+    },
+  );
 });
 
 describe('changing a component', () => {
@@ -294,7 +298,7 @@ describe('while the source changes', () => {
 describe('the context menu', () => {
   const menu = (page: Page) => page.getByRole('menu', { name: 'Actions' });
 
-  test('of a component runs its actions with the mouse and the keyboard', async () => {
+  test('of a component runs its actions with the mouse and the keyboard', { tags: 'release' }, async () => {
     const page = await shop();
     await node(page, 'Storefront').click({ button: 'right' });
     await menu(page).getByRole('menuitem', { name: 'Delete' }).click();
@@ -313,7 +317,7 @@ describe('the context menu', () => {
     expect(await edits(page)).toEqual([]);
   });
 
-  test('of a place collapses, expands and isolates it; the background has its own menu', async () => {
+  test('of a place collapses, expands and isolates it; the background has its own menu', { tags: 'release' }, async () => {
     const page = await shop();
     const place = node(page, 'us-east-1').locator('.title');
     for (const [words, count] of [
@@ -334,7 +338,7 @@ describe('the context menu', () => {
   });
 });
 
-test.each([540, 800])('the details never cover the selected component in a panel of %d pixels', async (width) => {
+test.each([540, 800])('the details never cover the selected component in a panel of %d pixels', { tags: 'release' }, async (width) => {
   const page = await shop(width);
   const orders = node(page, 'Orders');
   for (const zoomed of [false, true]) {
@@ -354,7 +358,7 @@ test.each([540, 800])('the details never cover the selected component in a panel
 });
 
 describe('the palette and the details panel', () => {
-  test('have no axe violations', async () => {
+  test('have no axe violations', { tags: 'release' }, async () => {
     const page = await shop(1200);
     await node(page, 'Shop API').focus();
     await page.keyboard.press('i');

@@ -32,7 +32,7 @@ describe('navigation', () => {
     expect(await status.textContent()).toBe('none');
   });
 
-  test('new metrics do not scroll back to the current call of a flow', async () => {
+  test('new metrics do not scroll back to the current call of a flow', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const [flow] = SHOP_GRAPH.edges.flatMap((edge) => edge.flows);
@@ -55,7 +55,7 @@ describe('navigation', () => {
     expect(await seen()).toBe(elsewhere);
   });
 
-  test('a flow can be followed call by call in both directions, and earlier calls stay visible', async () => {
+  test('a flow can be followed call by call in both directions, and earlier calls stay visible', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await chooseFlow(page, 'browse');
@@ -80,7 +80,7 @@ describe('navigation', () => {
     expect(await said.count()).toBe(0);
   });
 
-  test('the kind filter works with and without a search text', async () => {
+  test('the kind filter works with and without a search text', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await filter(page, 'Kind', 'dataset');
@@ -94,7 +94,7 @@ describe('navigation', () => {
     await page.keyboard.press('Escape');
   });
 
-  test('a place can be shown on its own, with breadcrumbs to return', async () => {
+  test('a place can be shown on its own, with breadcrumbs to return', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await node(page, 'us-east-1').focus();
@@ -115,7 +115,7 @@ describe('navigation', () => {
     expect(await crumbs.count()).toBe(0);
   });
 
-  test('the minimap shows the visible part and moves the view', async () => {
+  test('the minimap shows the visible part and moves the view', { tags: 'release' }, async () => {
     const page = await open({ state: EXPANDED });
     await draw(page, randomGraph(60, 2));
     const frame = page.locator('.minimap .frame');
@@ -131,7 +131,7 @@ describe('navigation', () => {
     await page.locator('.minimap').waitFor({ state: 'hidden' });
   });
 
-  test('the tag filter appears when components have tags', async () => {
+  test('the tag filter appears when components have tags', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await choose(page, 'Filter…');
@@ -147,7 +147,7 @@ describe('navigation', () => {
     expect(await page.locator('.node[data-dim]').count()).toBe(0);
   });
 
-  test('a large design opens with collapsed places', async () => {
+  test('a large design opens with collapsed places', { tags: 'release' }, async () => {
     const page = await open();
     const graph = randomGraph(700, 3);
     await tell(page, { type: 'diagram', graph, stale: false, uri: URI, hash: '1', views: [], view: null });
@@ -163,7 +163,7 @@ describe('navigation', () => {
     expect(await page.locator('.heat > text').first().textContent()).toMatch(/\?$/);
   });
 
-  test('all places can be collapsed and expanded at once', async () => {
+  test('all places can be collapsed and expanded at once', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const nodes = (): Promise<number> => page.locator('[data-node]').count();
@@ -176,7 +176,7 @@ describe('navigation', () => {
     await expect.poll(nodes).toBeLessThan(SHOP_GRAPH.nodes.length);
   });
 
-  test('a dataset is a mark until the menu or the search asks for its card', async () => {
+  test('a dataset is a mark until the menu or the search asks for its card', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, MARKED_SHOP);
     const counts = (): Promise<number[]> => Promise.all([node(page, 'Product pages').count(), page.locator('.supports').count()]);
@@ -308,7 +308,7 @@ describe('the playback of a run', () => {
     expect(await page.locator('.time').textContent()).toBe('0s');
   });
 
-  test('plays to the end, and continues when the source changes', async () => {
+  test('plays to the end, and continues when the source changes', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await tell(page, { type: 'course', course });
@@ -318,9 +318,7 @@ describe('the playback of a run', () => {
     await page.getByRole('button', { name: 'Pause' }).waitFor();
     await draw(page, { ...SHOP_GRAPH, title: 'Other shop' });
     const slider = page.getByRole('slider', { name: 'Time of the run' });
-    await page.waitForFunction(() => document.querySelector<HTMLInputElement>('.track input')?.value === '4', undefined, {
-      timeout: 15_000,
-    });
+    await page.waitForFunction(() => document.querySelector<HTMLInputElement>('.track input')?.value === '4');
     await page.getByRole('button', { name: 'Play the run' }).waitFor();
     expect(await slider.count()).toBe(1);
   });

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { EVERY_STEP, solvedFlow } from '../../features/diagram/flow/designs.js';
 import { axeViolations } from '../../support/axe.js';
 import { choose, chooseFlow } from '../../support/diagram-controls.js';
-import { heard, node, panelTests, tell, URI, wear } from './panel.js';
+import { heard, node, panelTests, tell, URI } from './panel.js';
+import { wear } from './webview.js';
 
 const { open, draw } = panelTests();
 const { graph, detail } = await solvedFlow(EVERY_STEP, 'checkout');
@@ -12,7 +13,7 @@ const positions = (page: Page): Promise<unknown[]> =>
   page.locator('.card').evaluateAll((cards) => cards.map((card) => card.getAttribute('transform')));
 
 describe('flows in the panel', () => {
-  test('the list has p99 and verdict, and a chosen flow is highlighted in place with its own rates', async () => {
+  test('the list has p99 and verdict, and a chosen flow is highlighted in place with its own rates', { tags: 'release' }, async () => {
     const page = await open({ width: 1400, height: 1100 });
     await draw(page, graph);
     await heard(page);
@@ -45,7 +46,7 @@ describe('flows in the panel', () => {
     expect(await heard(page)).toEqual([{ type: 'flow', flow: null }]);
   });
 
-  test('every slide fits and keeps the arrangement of the first, also after zooming in', async () => {
+  test('every slide fits and keeps the arrangement of the first, also after zooming in', { tags: 'release' }, async () => {
     const page = await open({ width: 470, height: 360 });
     await draw(page, graph);
     const inPanel = await positions(page);
@@ -65,7 +66,7 @@ describe('flows in the panel', () => {
       await expect.poll(isCutOff).toBe(true);
       await page.keyboard.press(key);
       await page.locator('.sheet', { hasText: heading }).waitFor({ state: 'attached' });
-      await expect.poll(() => positions(page), { timeout: 30_000 }).not.toEqual(inPanel);
+      await expect.poll(() => positions(page)).not.toEqual(inPanel);
       await expect.poll(isCutOff).toBe(false);
       first ??= await positions(page);
       expect(await positions(page)).toEqual(first);
@@ -83,7 +84,7 @@ describe('flows in the panel', () => {
     await node(page, 'a').waitFor({ state: 'detached' });
   });
 
-  test('the sequence works by keyboard, leads to the source and is saved', async () => {
+  test('the sequence works by keyboard, leads to the source and is saved', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, graph);
     await page.getByRole('button', { name: 'Flows', exact: true }).click();

@@ -28,7 +28,7 @@ async function shown(width = 690, height = 700): Promise<Page> {
 const texts = (page: Page): Promise<string[]> => page.locator('.sheet text:visible').allTextContents();
 const standby = (page: Page, state: 'attached' | 'detached'): Promise<void> => node(page, 'trips_west').waitFor({ state });
 
-test('a zoomed-out design shows kinds, counts, rates and its monitoring, and a click opens its standby', async () => {
+test('a zoomed-out design shows kinds, counts, rates and its monitoring, and a click opens its standby', { tags: 'release' }, async () => {
   const page = await shown();
   await page.locator('[data-detail=afar]').waitFor();
   const wanted = ['app server ×4', '20/s', 'write 20/s', 'monitored by prom (prometheus)', '10 components'];
@@ -43,7 +43,7 @@ test('a zoomed-out design shows kinds, counts, rates and its monitoring, and a c
   await standby(page, 'detached');
 });
 
-test('a standby is open while a replay or a what-if gives it traffic', async () => {
+test('a standby is open while a replay or a what-if gives it traffic', { tags: 'release' }, async () => {
   const page = await shown();
   const replay = (scenario: string): Promise<void> => {
     const course = playbackOf(simulateArchitecture(architecture, { scenario, seed: 1, replications: 2, playback: true }));
@@ -75,7 +75,7 @@ test('a standby with a pinned component stays open', () => {
   expect(['db_east', 'db_west'].map((card) => idleStandbys(pinned(card)))).toEqual([['west'], []]);
 });
 
-test('a slide fills the width of the window and has rates', async () => {
+test('a slide fills the width of the window and has rates', { tags: 'release' }, async () => {
   const page = await shown();
   const positions = (): Promise<unknown[]> =>
     page.locator('.card').evaluateAll((cards) => cards.map((card) => card.getAttribute('transform')));
@@ -83,9 +83,9 @@ test('a slide fills the width of the window and has rates', async () => {
   const share = async (): Promise<number> => ((await page.locator('.sheet .nodes').boundingBox())?.width ?? 0) / 1440;
   await node(page, 'people').press('p');
   await page.setViewportSize({ width: 1440, height: 880 });
-  await expect.poll(share, { timeout: 30_000 }).toBeGreaterThan(0.9);
+  await expect.poll(share).toBeGreaterThan(0.9);
   await expect.poll(() => texts(page)).toContain('20/s');
   await page.setViewportSize({ width: 690, height: 700 });
   await page.keyboard.press('Escape');
-  await expect.poll(positions, { timeout: 30_000 }).toEqual(inPanel);
+  await expect.poll(positions).toEqual(inPanel);
 });

@@ -77,8 +77,8 @@ describe('hostile labels', () => {
       ...labels.filter((label) => /^[<&"'$]/.test(label)).slice(0, 6),
       'other',
     ];
+    const usual = await shown(graphOf('Usual', ['one', 'two']), 0);
     for (const [index, label] of few(HOSTILE).entries()) {
-      const usual = await shown(graphOf(`Usual ${index}`, ['one', 'two']), 0);
       expect(await shown(graphOf(`Hostile ${index}`, [label, 'two']), 0)).toEqual(usual);
     }
   });
@@ -106,8 +106,8 @@ describe('hostile labels', () => {
     const asked: string[] = [];
     other.on('request', (request) => asked.push(request.url()));
     other.on('dialog', () => asked.push('a dialog'));
+    // The load event follows the scripts of a picture, and the requests of its images and styles.
     await other.goto(`data:image/svg+xml;base64,${Buffer.from(text).toString('base64')}`);
-    await other.waitForTimeout(200);
     expect(await other.evaluate(() => document.documentElement.tagName)).toBe('svg');
     expect(asked.filter((url) => !url.startsWith('data:image/svg'))).toEqual([]);
     await other.close();

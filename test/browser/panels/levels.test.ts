@@ -23,9 +23,9 @@ function send(page: Page, view: string | null, system?: string): Promise<void> {
 }
 
 const shows = (page: Page, titles: string): Promise<void> =>
-  expect.poll(async () => (await page.locator('.card > .title').allTextContents()).sort().join(' '), { timeout: 15_000 }).toBe(titles);
+  expect.poll(async () => (await page.locator('.card > .title').allTextContents()).sort().join(' ')).toBe(titles);
 
-test('a click or a key goes into a system, and the breadcrumb leads back', async () => {
+test('a click or a key goes into a system, and the breadcrumb leads back', { tags: 'release' }, async () => {
   const page = await open({ width: 1200 });
   await send(page, null);
   await node(page, 'u').focus();
@@ -64,7 +64,7 @@ test('the diagram follows the system of the edited file, and an edit keeps the c
   await shows(page, 'charge ledger u web');
 });
 
-test('a presentation steps through levels, views, flows and a run, and leaves the text alone', async () => {
+test('a presentation steps through levels, views, flows and a run, and leaves the text alone', { tags: 'release' }, async () => {
   const page = await open({ width: 1200 });
   await send(page, null);
   const faults = [{ text: 'fail eu.zone(1)', component: 'eu', failedZone: 1, at: 2, duration: null }];

@@ -1,12 +1,13 @@
 // The order of the list, its steadiness while results are pending, and its keys.
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DesignRows, FindingRow } from '../../../src/protocol/list.js';
 import { simulated } from '../../catalogue/kinds/design.js';
 import { axeViolations } from '../../support/axe.js';
 import { rowHead } from '../../support/list-rows.js';
 import { NO_ROWS, rowsOf } from './design-rows.js';
-import { heardFrom, post, reportPage, setTheme } from './report-page.js';
+import { heardFrom, listTests, post } from './report-page.js';
+import { wear } from './webview.js';
 
 const verdict = { subject: 'order', value: '12ms' };
 const finding = (type: FindingRow['type'], title: string): FindingRow => ({
@@ -51,16 +52,12 @@ const ORDER = [
   'db has no backup',
 ];
 
+// The closed list has this size in half of a window of 1440 × 900 pixels.
+const open = listTests({ width: 690, height: 225 });
 let page: Page;
-beforeAll(async () => {
-  ({ page } = await reportPage(690));
-  // The closed list has this size in half of a window of 1440 × 900 pixels.
-  await page.setViewportSize({ width: 690, height: 225 });
-});
-afterAll(() => page.close());
 
 async function show(rows: DesignRows): Promise<void> {
-  await page.goto('http://127.0.0.1/panel.html');
+  page = await open();
   await post(page, { type: 'rows', rows });
 }
 const titles = (): Promise<string[]> => page.locator('.item:not(.in-export) > h2 .title').allTextContents();
@@ -103,7 +100,7 @@ test('the keyboard stays in the list when a fix removes its row', async () => {
 
 test('a low list shows "Find risks" and its last row, which cover no row that has the focus', async () => {
   await show(ROWS);
-  await setTheme(page, 'light');
+  await wear(page, 'light');
   await post(page, { type: 'obstacles', state: { type: 'checked', obstacles: [] }, isCurrent: true });
   for (const title of ['Find risks', 'Ready to export']) expect(await rowHead(page, title).evaluate(isInSight)).toBe(true);
   await page.keyboard.press('Tab');

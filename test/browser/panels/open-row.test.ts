@@ -57,7 +57,7 @@ test('an open row moves no card, and its component stays in view at the earlier 
   expect(await positions(page)).toEqual(before);
 });
 
-test('a run shows its fault at a readable size, and a run that holds opens at its end', async () => {
+test('a run shows its fault at a readable size, and a run that holds opens at its end', { tags: 'release' }, async () => {
   const page = await shown();
   await setRow(page, { component: null });
   await tell(page, { type: 'course', course: run('mailer', false), isNew: true });

@@ -1,15 +1,10 @@
 // Runs the panel of Compare Designs with its real bundle and content security policy.
-import path from 'node:path';
-import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { optionsPage } from '../../../src/hosts/vscode/panels/page.js';
+import { beforeEach, expect, test } from 'vitest';
 import type { ShownOptions, ToOptions } from '../../../src/protocol/options.js';
 import { axeViolations } from '../../support/axe.js';
-import { newPage } from '../../support/browser.js';
+import { webviewTests } from './webview.js';
 
-/** The test answers all requests to this address itself. */
-const ORIGIN = 'http://127.0.0.1';
 const TEXT = '<b>x</b> `y`';
 const address = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" width="900" height="300"/>')}`;
 const names = [TEXT, 'disk', 'diskless', 'kafka'];
@@ -42,24 +37,12 @@ const SHOWN: ShownOptions = {
   },
 };
 
+const open = webviewTests();
 let page: Page;
 
-beforeAll(async () => {
-  const { outputFiles } = await build({ entryPoints: ['src/ui/panels/options/options.tsx'], bundle: true, outdir: 'out', write: false });
-  const html = optionsPage({ nonce: 'bm9uY2U=', cspSource: ORIGIN, script: '/options.js', style: '/options.css' });
-  page = await newPage({ viewport: { width: 360, height: 900 } });
-  await page.route(`${ORIGIN}/*`, (route) => {
-    const extension = path.extname(route.request().url());
-    const body = outputFiles.find((file) => file.path.endsWith(extension))?.text ?? html;
-    return route.fulfill({ body, contentType: `text/${extension === '.js' ? 'javascript' : extension.slice(1)}` });
-  });
-  await page.addInitScript(() => {
-    window.said = [];
-    window.acquireVsCodeApi = () => ({ postMessage: (message: never) => window.said.push(message) });
-  });
-  await page.goto(`${ORIGIN}/panel.html`);
+beforeEach(async () => {
+  page = await open('/options.html', { theme: 'light', width: 360, height: 900 });
 });
-afterAll(() => page.close());
 
 async function show(change: Partial<ToOptions> = {}): Promise<void> {
   await page.evaluate(

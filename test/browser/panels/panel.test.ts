@@ -25,7 +25,7 @@ const endless = (): Extract<ToPanel, { type: 'diagram' }> => {
 };
 
 describe('the panel', () => {
-  test('keeps all controls visible and separate at every width', async () => {
+  test('keeps all controls visible and separate at every width', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, { ...SHOP_GRAPH, edges: SHOP_GRAPH.edges.map((edge) => ({ ...edge, rate: 1200 })) });
     await choose(page, 'View…', 'Moving Requests');
@@ -67,7 +67,7 @@ describe('the panel', () => {
     }
   });
 
-  test('applies every zoom step when keys are pressed quickly', async () => {
+  test('applies every zoom step when keys are pressed quickly', { tags: 'release' }, async () => {
     const page = await open({ still: false });
     await draw(page, SHOP_GRAPH);
     const zoom = async (): Promise<number> => parseInt((await page.locator('.zoom').textContent()) ?? '', 10);
@@ -88,7 +88,7 @@ describe('the panel', () => {
     expect(await heard(page)).toEqual([{ type: 'reveal', component: 'virginia' }]);
   });
 
-  test('selects the component at the cursor in the source, marks its edges and scrolls it into view', async () => {
+  test('selects the component at the cursor in the source, marks its edges and scrolls it into view', { tags: 'release' }, async () => {
     const page = await open({ width: 400, height: 300 });
     await draw(page, SHOP_GRAPH);
     for (let i = 0; i < 6; i++) await choose(page, 'View…', 'Zoom In');
@@ -178,7 +178,7 @@ describe('a changed architecture', () => {
     expect(await page.evaluate(() => document.activeElement?.querySelector('.title')?.textContent)).toBe('Shop API');
   });
 
-  test('keeps the focused node at its position on the screen when the user has chosen a view', async () => {
+  test('keeps the focused node at its position on the screen when the user has chosen a view', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await node(page, 'Shop API').click();
@@ -224,35 +224,40 @@ describe('a changed architecture', () => {
     expect(await page.locator('.stage').isVisible()).toBe(true);
   });
 
-  test('that exceeds the time limit of the engine keeps the last diagram with a notice, and the next change is drawn', async () => {
-    const page = await open({ worker: '/hanging.js', clock: true });
-    await draw(page, SHOP_GRAPH);
-    await page.clock.install();
-    await tell(page, endless());
-    // The limits allow for a busy machine.
-    await page.clock.fastForward(20_000);
-    await page.locator('.note.working', { hasText: 'Drawing…' }).waitFor();
-    expect(await page.locator('.note.notice').count()).toBe(0);
-    await page.clock.fastForward(11_000);
-    await page.locator('.note.notice', { hasText: 'took too long' }).waitFor();
-    expect(await page.locator('.card').count()).toBe(10);
-    await draw(page, { ...SHOP_GRAPH, nodes: SHOP_GRAPH.nodes.slice(0, 3), edges: [] });
-    expect(await page.locator('.note').count()).toBe(0);
-  });
+  test(
+    'that exceeds the time limit of the engine keeps the last diagram with a notice, and the next change is drawn',
+    { tags: 'release' },
+    async () => {
+      const page = await open({ worker: '/hanging.js', clock: true });
+      await draw(page, SHOP_GRAPH);
+      await page.clock.install();
+      await tell(page, endless());
+      // The limits allow for a busy machine.
+      await page.clock.fastForward(20_000);
+      await page.locator('.note.working', { hasText: 'Drawing…' }).waitFor();
+      expect(await page.locator('.note.notice').count()).toBe(0);
+      await page.clock.fastForward(11_000);
+      await page.locator('.note.notice', { hasText: 'took too long' }).waitFor();
+      expect(await page.locator('.card').count()).toBe(10);
+      await draw(page, { ...SHOP_GRAPH, nodes: SHOP_GRAPH.nodes.slice(0, 3), edges: [] });
+      expect(await page.locator('.note').count()).toBe(0);
+    },
+  );
 
-  test('that is undone during its layout leaves the diagram of the current source', async () => {
+  test('that is undone during its layout leaves the diagram of the current source', { tags: 'release' }, async () => {
     const page = await open({ state: EXPANDED });
     const message = { type: 'diagram', stale: false, uri: URI, views: [], view: null } as const;
     const graph = randomGraph(runs(40, 120), 3);
-    await tell(page, { ...message, graph, hash: '1' });
-    await page.waitForTimeout(40);
-    await tell(page, { ...message, graph: randomGraph(runs(30, 90), 4), hash: '2' });
-    await page.waitForTimeout(40);
-    await tell(page, { ...message, graph: { ...graph, title: 'As it was' }, hash: '3' });
+    await tell(
+      page,
+      { ...message, graph, hash: '1' },
+      { ...message, graph: randomGraph(runs(30, 90), 4), hash: '2' },
+      { ...message, graph: { ...graph, title: 'As it was' }, hash: '3' },
+    );
     await page.locator('.heading', { hasText: 'As it was' }).waitFor({ state: 'attached' });
   });
 
-  test('with a blocked layout does not delay the next change', async () => {
+  test('with a blocked layout does not delay the next change', { tags: 'release' }, async () => {
     const page = await open({ worker: '/hanging.js', clock: true });
     await draw(page, SHOP_GRAPH);
     await page.clock.install();
@@ -264,7 +269,7 @@ describe('a changed architecture', () => {
     expect(await page.locator('.note').count()).toBe(0);
   });
 
-  test('with a slow first layout is shown in plain rows until then', async () => {
+  test('with a slow first layout is shown in plain rows until then', { tags: 'release' }, async () => {
     const page = await open({ worker: '/hanging.js', clock: true });
     await page.clock.install();
     await tell(page, endless());
@@ -299,7 +304,7 @@ describe('a restored panel', () => {
     expect(await page.evaluate(() => getComputedStyle(sureSheet()).transform)).toBe('matrix(1.5, 0, 0, 1.5, -120, -40)');
   });
 
-  test('restores the isolated place and the collapsed places, and requests the stored view', async () => {
+  test('restores the isolated place and the collapsed places, and requests the stored view', { tags: 'release' }, async () => {
     const page = await open({ state: { version: 1, uri: URI, view: null, inside: 'virginia', collapsed: [], shown: 'data_only' } });
     const shop: ToPanel = { type: 'diagram', graph: SHOP_GRAPH, stale: false, uri: URI, hash: '1', views: [], view: null };
     expect(await heard(page)).toContainEqual({ type: 'view', view: 'data_only' });
@@ -362,33 +367,39 @@ describe('a restored panel', () => {
         window.postMessage(said, '*');
       }, message);
     }
-    await page.waitForTimeout(100);
+    // The panel reads its messages in order.
+    await tell(page, { type: 'select', component: 'api' });
+    await page.locator('.node[aria-current=true]').waitFor();
     expect(await page.locator('.card').count()).toBe(10);
   });
 });
 
 describe('a large diagram', () => {
-  test('with 300 components has simplified cards outside the viewport, and draws them in full when they become visible', async () => {
-    const page = await open({ state: { version: 1, uri: URI, view: { x: 0, y: 0, k: 1 }, collapsed: [] } });
-    const nodes = Array.from({ length: 300 }, (_, i) => nodeOf(`n${i}`));
-    const edges = nodes.slice(1).map((each, i) => edgeOf(`n${i >> 1}`, each.id, { label: 'read' }));
-    await draw(page, { title: 'Large', direction: 'right', nodes, edges });
-    const whole = page.locator('.nodes > .card:not(.bare)');
-    await whole.first().waitFor();
-    expect(await whole.count()).toBeLessThan(60);
-    expect(await page.locator('.label > text').count()).toBeLessThan(60);
-    await tell(page, { type: 'select', component: 'n299' });
-    await page.locator('[aria-current]:not(.bare) .title').waitFor();
-    const box = sure((await page.locator('[aria-current]').boundingBox()) ?? undefined);
-    expect(box.x >= 0 && box.x < 900 && box.y >= 0 && box.y < 760).toBe(true);
-    // The map has only simplified cards, and all of them have text alternatives.
-    await page.getByRole('button', { name: 'Zoom to Fit' }).click();
-    await page.locator('[data-detail=map]').waitFor();
-    await page.waitForFunction(() => document.querySelectorAll('.nodes > .card:not(.bare)').length === 0);
-    expect(await page.locator('.nodes > .card[aria-label]').count()).toBe(300);
-  });
+  test(
+    'with 300 components has simplified cards outside the viewport, and draws them in full when they become visible',
+    { tags: 'release' },
+    async () => {
+      const page = await open({ state: { version: 1, uri: URI, view: { x: 0, y: 0, k: 1 }, collapsed: [] } });
+      const nodes = Array.from({ length: 300 }, (_, i) => nodeOf(`n${i}`));
+      const edges = nodes.slice(1).map((each, i) => edgeOf(`n${i >> 1}`, each.id, { label: 'read' }));
+      await draw(page, { title: 'Large', direction: 'right', nodes, edges });
+      const whole = page.locator('.nodes > .card:not(.bare)');
+      await whole.first().waitFor();
+      expect(await whole.count()).toBeLessThan(60);
+      expect(await page.locator('.label > text').count()).toBeLessThan(60);
+      await tell(page, { type: 'select', component: 'n299' });
+      await page.locator('[aria-current]:not(.bare) .title').waitFor();
+      const box = sure((await page.locator('[aria-current]').boundingBox()) ?? undefined);
+      expect(box.x >= 0 && box.x < 900 && box.y >= 0 && box.y < 760).toBe(true);
+      // The map has only simplified cards, and all of them have text alternatives.
+      await page.getByRole('button', { name: 'Zoom to Fit' }).click();
+      await page.locator('[data-detail=map]').waitFor();
+      await page.waitForFunction(() => document.querySelectorAll('.nodes > .card:not(.bare)').length === 0);
+      expect(await page.locator('.nodes > .card[aria-label]').count()).toBe(300);
+    },
+  );
 
-  test('with too many components shows the limit', async () => {
+  test('with too many components shows the limit', { tags: 'release' }, async () => {
     const page = await open();
     const nodes = Array.from({ length: 5_001 }, (_, i) => nodeOf(`n${i}`));
     await tell(page, {

@@ -24,7 +24,7 @@ async function show(page: Page, graph: DiagramGraph): Promise<void> {
   await page.locator('.heading', { hasText: graph.title }).waitFor({ state: 'attached' });
 }
 
-test('no text is smaller than 9 pixels at any zoom, and the shop is complete at half width', async () => {
+test('no text is smaller than 9 pixels at any zoom, and the shop is complete at half width', { tags: 'release' }, async () => {
   const page = await open(HALF);
   await draw(page, { ...SHOP_GRAPH, direction: 'auto' });
   await expect.poll(() => node(page, 'Shop API').locator('.detail').isVisible()).toBe(true);
@@ -36,7 +36,7 @@ test('no text is smaller than 9 pixels at any zoom, and the shop is complete at 
   }
 });
 
-test('the details scroll the shop to its selection, and leave its cards complete', async () => {
+test('the details scroll the shop to its selection, and leave its cards complete', { tags: 'release' }, async () => {
   const page = await open(HALF);
   await draw(page, { ...SHOP_GRAPH, direction: 'auto' });
   const card = node(page, 'Product cache');
@@ -63,25 +63,29 @@ describe('the direction', () => {
     return first && second && second.y > first.y + first.height ? 'down' : 'right';
   };
 
-  test('and the positions are the same after edits as in a new panel of another shape, and follow the menu', async () => {
-    const positions = (page: Page): Promise<unknown[]> =>
-      page.locator('.card').evaluateAll((cards) => cards.map((card) => card.getAttribute('transform')));
-    const page = await open({ width: 1400, height: 600 });
-    await draw(page, chain(3));
-    await draw(page, chain(8));
-    const edited = await positions(page);
-    expect(new Set(edited).size).toBe(8);
-    expect(await direction(page)).toBe('down');
-    await choose(page, 'Direction…', 'Left to Right');
-    await expect.poll(() => direction(page)).toBe('right');
-    const reopened = await open(HALF);
-    await draw(reopened, chain(8));
-    expect(await positions(reopened)).toEqual(edited);
-  });
+  test(
+    'and the positions are the same after edits as in a new panel of another shape, and follow the menu',
+    { tags: 'release' },
+    async () => {
+      const positions = (page: Page): Promise<unknown[]> =>
+        page.locator('.card').evaluateAll((cards) => cards.map((card) => card.getAttribute('transform')));
+      const page = await open({ width: 1400, height: 600 });
+      await draw(page, chain(3));
+      await draw(page, chain(8));
+      const edited = await positions(page);
+      expect(new Set(edited).size).toBe(8);
+      expect(await direction(page)).toBe('down');
+      await choose(page, 'Direction…', 'Left to Right');
+      await expect.poll(() => direction(page)).toBe('right');
+      const reopened = await open(HALF);
+      await draw(reopened, chain(8));
+      expect(await positions(reopened)).toEqual(edited);
+    },
+  );
 });
 
 describe('a crowded design without places', () => {
-  test('opens in collapsed groups that can be searched, expanded and removed', async () => {
+  test('opens in collapsed groups that can be searched, expanded and removed', { tags: 'release' }, async () => {
     const page = await open(HALF);
     await show(page, teamGraph(8, 1));
     await page.getByText('Grouped by name').waitFor();
@@ -109,10 +113,10 @@ describe('a crowded design without places', () => {
     });
 
     await page.getByRole('button', { name: 'Ungroup' }).click();
-    await expect.poll(() => page.locator('.card').count(), { timeout: 30_000 }).toBe(41);
+    await expect.poll(() => page.locator('.card').count()).toBe(41);
   });
 
-  test('with many groups shows one of them on its own, and returns to the grid', async () => {
+  test('with many groups shows one of them on its own, and returns to the grid', { tags: 'release' }, async () => {
     const page = await open(HALF);
     await show(page, teamGraph(33, 3));
     expect(Math.min(...(await textSizes(page)))).toBeGreaterThanOrEqual(8.999);

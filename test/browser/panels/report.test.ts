@@ -1,7 +1,7 @@
 // Runs the rows of the scorecard, the recovery comparison and the latency with the real bundle and content security policy.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { explainLatency } from '../../../src/analysis/judge/explain/index.js';
 import { withSourceLines } from '../../../src/analysis/judge/explain/source-lines.js';
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
@@ -16,9 +16,10 @@ import { axeViolations } from '../../support/axe.js';
 import { newPage } from '../../support/browser.js';
 import { rowHead } from '../../support/list-rows.js';
 import { measureScorecard } from './measured-scorecard.js';
-import { heardFrom, reportPage, setTheme, showReport, stateOf, type Bundles } from './report-page.js';
+import { heardFrom, listTests, showReport, stateOf } from './report-page.js';
 import { sharedPage } from './shared-page.js';
 import { THEMES, type ThemeName } from './themes.js';
+import { wear } from './webview.js';
 
 const TITLE = '<img src=x onerror=alert(1)> `db`';
 const TEXT = `users u { rate: 50/s }
@@ -36,14 +37,13 @@ scenario rush { duration: 20s }`;
 
 const WHOLE = { extent: 'whole', hash: 'h' } as const;
 
+const open = listTests({ width: 320 });
 let page: Page;
-let bundles: Bundles;
 let scorecard: ReportContent;
 let recovery: ReportContent;
 let latency: ReportContent;
 
 beforeAll(async () => {
-  ({ page, bundles } = await reportPage(320));
   const architecture = await design(TEXT);
   const card = await measureScorecard(architecture);
   scorecard = { about: 'scorecard', name: 'shop', title: TITLE, titles: titlesOf(architecture), card, ...WHOLE };
@@ -54,9 +54,9 @@ beforeAll(async () => {
   const explanation = withSourceLines(explainLatency(slow, { duration: 60, replications: 1 }), slow, () => 'file:///shop/slow.arch');
   latency = { about: 'latency', name: 'slow', title: null, titles: titlesOf(slow), explanation, firstFlow: 'order' };
 });
-afterAll(() => page.close());
 
 async function show(content: ReportContent, change: Partial<ReportState> = {}): Promise<void> {
+  page = await open();
   await showReport(page, { ...stateOf(content), ...change });
   await unfold(page);
 }
@@ -93,7 +93,7 @@ test('a measured design has the table of its faults', async () => {
   expect(await lost.getByRole('cell').innerText()).toBe('down?');
 });
 
-test('the details have a year only for a written availability', async () => {
+test('the details have a year only for a written availability', { tags: 'release' }, async () => {
   await show(scorecard);
   expect(await page.locator('.year').count()).toBe(0);
   const architecture = await design(`${TEXT}\nexpect availability(order) > 99.9%`);
@@ -102,7 +102,7 @@ test('the details have a year only for a written availability', async () => {
   expect(await page.locator('.risks > .part', { hasText: 'allows' }).count()).toBe(0);
 });
 
-test('the solved rows stand below the progress, and the runs that a budget leaves out are named', async () => {
+test('the solved rows stand below the progress, and the runs that a budget leaves out are named', { tags: 'release' }, async () => {
   if (scorecard.about !== 'scorecard') throw new Error('no scorecard');
   const solved = solve(await design(TEXT));
   await show({ ...scorecard, card: await solvedScorecard(solved) }, { ratio: 0.1, source: { uri: '', version: '', measured: null } });
@@ -113,7 +113,7 @@ test('the solved rows stand below the progress, and the runs that a budget leave
   expect(await page.getByText(/The budget of/).textContent()).toContain('fail db.primary');
 });
 
-test('an anomaly is a sequence diagram, whose arrows end at the lifelines', async () => {
+test('an anomaly is a sequence diagram, whose arrows end at the lifelines', { tags: 'release' }, async () => {
   const architecture = await design(LOST_UPDATE.replace('app_server api', `app_server api "${TITLE}"`));
   await show({
     about: 'scorecard',
@@ -168,7 +168,7 @@ test('a shared report has the rows and details of the panel, and no actions, lin
   for (const content of [scorecard, recovery]) {
     await show(content);
     const data = stateOf(content);
-    const html = sharedPage({ title: TITLE, data, ...bundles });
+    const html = sharedPage({ title: TITLE, data });
     expect(html).not.toContain('file:///');
     await shared.goto('about:blank');
     await shared.setContent(html);
@@ -205,20 +205,20 @@ test('the latency report shows another flow at once', async () => {
   await page.getByLabel('Flow').selectOption('look');
   await page.locator('.story', { hasText: 'the mean: work of api' }).waitFor();
   expect(await lastMessage()).toEqual({ type: 'choose', flow: 'look', scenario: null });
-  expect(sharedPage({ title: TITLE, data: stateOf(latency), ...bundles })).not.toContain('/work/');
+  expect(sharedPage({ title: TITLE, data: stateOf(latency) })).not.toContain('/work/');
 });
 
-test('all reports fit into 320 pixels and have no axe violations in any theme', async () => {
+test('all reports fit into 320 pixels and have no axe violations in any theme', { tags: 'release' }, async () => {
   for (const content of [scorecard, recovery, latency]) {
     await show(content);
     await openAll();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
     for (const theme of Object.keys(THEMES) as ThemeName[]) {
-      await setTheme(page, theme);
+      await wear(page, theme);
       expect(await axeViolations(page, theme === 'light' ? undefined : 'colours'), theme).toEqual([]);
     }
   }
-}, 60_000);
+});
 
 test('the scorecard lists systems with their cost, and the cost by owner', async () => {
   const text = 'users u { rate: 1/s }  system shop { owner: "red"  system pay { app_server api { cost: $10/mo } } }\nu -> api';
@@ -229,7 +229,7 @@ test('the scorecard lists systems with their cost, and the cost by owner', async
   expect(rows).toEqual(['shop$10/moavailability 100% · red', 'shop › pay$10/moavailability 100% · red', 'red$10/mo']);
 });
 
-test('the scorecard lists a failing scenario of the design with its cause', async () => {
+test('the scorecard lists a failing scenario of the design with its cause', { tags: 'release' }, async () => {
   // Without a backup, lost data would lead.
   const text = TEXT.replace('db "Orders"', 'db "Orders" { backup: on }');
   const architecture = await design(`${text}\nscenario dies "${TITLE}" { duration: 20s  at 5s: fail db  expect errors(order) < 1% }`);

@@ -1,14 +1,10 @@
 // Runs the list as in VS Code: the real bundle with its real content security policy. Also tests the shared file.
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { resultsPage } from '../../support/panel-pages.js';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { verdictWithout } from '../../../src/catalogue/contracts/scenarios/verdict.js';
 import type { StoredRun } from '../../../src/protocol/designs.js';
@@ -21,107 +17,30 @@ import { design, simulated } from '../../catalogue/kinds/design.js';
 import { viewOf } from '../../../src/features/rehearsal/panel/view.js';
 import { constructedRehearsal } from '../../features/rehearsal/panel-fixture.js';
 import { axeViolations } from '../../support/axe.js';
-import { newPage } from '../../support/browser.js';
+import { watchedPage } from '../shared-page/open-page.js';
+import { listTests } from './report-page.js';
 import { sharedPage } from './shared-page.js';
 import { THEMES, type ThemeName } from './themes.js';
+import { send } from './webview.js';
+import { build } from '../../support/built.js';
 import { sampled } from '../../support/sample.js';
 
-const root = path.resolve(import.meta.dirname, '../../..');
-const folder = mkdtempSync(path.join(tmpdir(), 'results-'));
 const TEXT =
   'users u { rate: 50/s }\napp_server api "<img src=x onerror=alert(1)>" { time: 5ms }\nsql_database db { time: 1ms }\nflow order { u -> api -> db }\n' +
   'scenario dead {\n  duration: 40s\n  at 10s: fail db for 10s\n  expect availability(order) > 99%\n  expect p50(order) < 1s\n}\n';
 
-let server: Server;
-const origin = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+const openList = listTests({ width: 1000 });
 let run: StoredRun;
 let other: StoredRun;
-const pages: Page[] = [];
-/** Requests of the pages to other hosts than their own. */
-const strangers: string[] = [];
 
 beforeAll(async () => {
-  await build({
-    bundle: true,
-    platform: 'browser',
-    target: 'es2022',
-    format: 'iife',
-    absWorkingDir: root,
-    logLevel: 'error',
-    minify: true,
-    entryPoints: ['src/ui/panels/results/results.tsx'],
-    outfile: path.join(folder, 'results.js'),
-  });
-  const types: Readonly<Record<string, string>> = { '.js': 'text/javascript', '.css': 'text/css' };
-  server = createServer((request, response) => {
-    const name = path.basename(request.url ?? '');
-    const html = (): string => resultsPage({ nonce: 'bm9uY2U=', cspSource: origin(), script: '/results.js', style: '/results.css' });
-    response.writeHead(200, { 'content-type': types[path.extname(name)] ?? 'text/html' });
-    response.end(name in { 'results.js': 0, 'results.css': 0 } ? readFileSync(path.join(folder, name)) : html());
-  });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const settings = { scenario: 'dead', replications: 8 };
   run = { id: '1', title: 'order, dead', uri: 'file:///order.arch', results: await simulated(TEXT, settings) };
   other = { ...run, id: '2', title: 'order, slower', results: await simulated(TEXT.replace('5ms', '9ms'), settings) };
 });
-afterAll(() => {
-  server.close();
-  rmSync(folder, { recursive: true });
-});
-afterEach(async () => {
-  for (const page of pages.splice(0)) {
-    expect(await page.evaluate(() => window.violations)).toEqual([]);
-    await page.close();
-  }
-  expect(strangers.splice(0)).toEqual([]);
-});
 
-async function blank(theme: ThemeName, state?: unknown): Promise<Page> {
-  const page = await newPage({ viewport: { width: 1000, height: 900 } });
-  pages.push(page);
-  page.on('request', (request) => {
-    const url = request.url();
-    if (!url.startsWith(origin()) && !url.startsWith('file:') && !url.startsWith('data:')) strangers.push(url);
-  });
-  page.on('dialog', (dialog) => {
-    throw new Error(`a text opened a dialog: ${dialog.message()}`);
-  });
-  await page.addInitScript(
-    ({ variables, name, state: kept }) => {
-      window.said = [];
-      window.violations = [];
-      window.kept = kept;
-      document.addEventListener('securitypolicyviolation', (event) =>
-        window.violations.push(`${event.violatedDirective} ${event.blockedURI}`),
-      );
-      document.addEventListener('DOMContentLoaded', () => {
-        for (const [key, value] of Object.entries(variables)) document.documentElement.style.setProperty(key, value);
-        document.body.classList.add(...name.split(' '));
-      });
-    },
-    { variables: THEMES[theme].variables, name: THEMES[theme].class, state },
-  );
-  return page;
-}
-
-async function open(theme: ThemeName = 'dark', state?: unknown): Promise<Page> {
-  const page = await blank(theme, state);
-  await page.addInitScript(() => {
-    window.acquireVsCodeApi = () => ({
-      postMessage: (message: never) => window.said.push(message),
-      getState: () => window.kept,
-      setState: (kept: unknown) => (window.kept = kept),
-    });
-  });
-  await page.goto(`${origin()}/results.html`);
-  return page;
-}
-
-async function tell(page: Page, message: ToList): Promise<void> {
-  await page.evaluate((said) => {
-    window.postMessage(said, '*');
-  }, message);
-}
+const open = (theme: ThemeName = 'dark', state?: unknown): Promise<Page> => openList({ theme, state });
+const tell = (page: Page, message: ToList): Promise<void> => send(page, [message]);
 
 async function heard(page: Page): Promise<FromList[]> {
   return page.evaluate(() => window.said.splice(0) as unknown as FromList[]);
@@ -357,7 +276,7 @@ describe('the capacity table', () => {
     ['dark', 1000],
     ['high-contrast', 320],
     ['high-contrast-light', 860],
-  ] as const)('is accessible in the theme %s, and fits %d pixels', async (theme, width) => {
+  ] as const)('is accessible in the theme %s, and fits %d pixels', { tags: 'release' }, async (theme, width) => {
     const page = await opened(theme, width);
     expect(await axeViolations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
@@ -377,7 +296,7 @@ describe('the row of a run', () => {
     ]);
   });
 
-  test('shows the load, the timeouts and the period of a verdict, and the recovery', async () => {
+  test('shows the load, the timeouts and the period of a verdict, and the recovery', { tags: 'release' }, async () => {
     const results = await simulated(
       `users u { rate: 10/s  shape: diurnal(peak: 20:00, ratio: 4) } app_server api flow order { u -> api { timeout: 1s } }
       scenario dead { duration: 40s  at 10s: pause api for 10s  expect p99(order) < 100ms  expect errors(order) < 1% after 25s
@@ -414,7 +333,7 @@ describe('the row of a run', () => {
     expect(line).toMatchObject({ type: 'line', line: 8 });
   });
 
-  test('sorts the components by a column when its header is clicked', async () => {
+  test('sorts the components by a column when its header is clicked', { tags: 'release' }, async () => {
     const page = await open();
     await show(page);
     const table = page.getByRole('table', { name: 'Components' });
@@ -430,7 +349,7 @@ describe('the row of a run', () => {
     expect(await names()).toEqual(written);
   });
 
-  test('reads chart values at a time with the mouse and the keyboard, and hides a line', async () => {
+  test('reads chart values at a time with the mouse and the keyboard, and hides a line', { tags: 'release' }, async () => {
     const page = await open();
     await show(page);
     const chart = page.getByRole('figure', { name: 'Failed requests' });
@@ -571,6 +490,7 @@ describe('the row of a run', () => {
   const recoloured = (Object.keys(THEMES) as ThemeName[]).filter((theme) => theme !== 'light');
   test.each<ThemeName>(['light', ...sampled('themes of the results', recoloured, 1)])(
     'has no axe violations in the %s theme while empty, running, showing or comparing runs',
+    { tags: 'release' },
     async (theme) => {
       const page = await open(theme);
       const violations = (): Promise<string[]> => axeViolations(page, theme === 'light' ? undefined : 'colours');
@@ -586,19 +506,17 @@ describe('the row of a run', () => {
       await page.getByRole('columnheader', { name: 'before' }).waitFor();
       expect(await violations()).toEqual([]);
     },
-    60_000,
   );
 });
 
 describe('a shared page', () => {
   test('shows the run from a file, loads no resources and runs only its own script', async () => {
-    const page = await blank('light');
-    const requests: string[] = [];
-    page.on('request', (request) => requests.push(request.url()));
-    const [script, style] = ['results.js', 'results.css'].map((name) => readFileSync(path.join(folder, name), 'utf8')) as [string, string];
+    await build();
+    const { page, incidents } = await watchedPage();
+    using folder = mkdtempDisposableSync(path.join(tmpdir(), 'results-'));
     const evil: RunResults = { ...run.results, notes: ['</script><script>alert(1)</script>', '<img src=x onerror=alert(1)>'] };
-    const file = path.join(folder, 'shared.html');
-    writeFileSync(file, sharedPage({ title: 'order, dead', data: evil, script, style }));
+    const file = path.join(folder.path, 'shared.html');
+    writeFileSync(file, sharedPage({ title: 'order, dead', data: evil }));
     await page.goto(pathToFileURL(file).href);
     await page.getByRole('heading', { name: /^fails dead 1 of 2 expectations fails/ }).waitFor();
     await page.getByText('Tables', { exact: true }).click();
@@ -606,11 +524,11 @@ describe('a shared page', () => {
     expect(await page.getByRole('button', { name: 'Simulate Again' }).count()).toBe(0);
     await page.getByText('2 notes').click();
     await page.getByText('<img src=x onerror=alert(1)>').waitFor();
-    expect(requests).toEqual([pathToFileURL(file).href]);
+    expect(incidents).toEqual([]);
   });
 });
 
-test('endpoints have a table, with the likely range of a guess', async () => {
+test('endpoints have a table, with the likely range of a guess', { tags: 'release' }, async () => {
   const text = `users u { rate: 20/s } app_server api { workload: { show: page }  time: { find: constant(5ms) }  replicas: 50 }
     flow f { u -> api: show  u -> api: find }`;
   const results = withLikelyRanges(await design(text), await simulated(text, { replications: 2, duration: 30 }));
@@ -659,36 +577,40 @@ test('a quick answer shows charts, verdicts and the fix in turn, names its metho
   expect(await heard(page)).toEqual([{ type: 'findFixes', subject: { run: '1', expectation: 0 } }, { type: 'full' }]);
 });
 
-test.each(['light', 'dark'] as const)('a rehearsal goes from live charts to both verdicts, and keeps the focus (%s)', async (theme) => {
-  const page = await open(theme);
-  await page.setViewportSize({ width: 380, height: 1100 });
-  const rehearsal = await constructedRehearsal();
-  const state = {
-    scenario: 'dead',
-    view: viewOf(rehearsal),
-    progress: null,
-    error: null,
-    commands: [],
-    isStopped: false,
-    isOutdated: false,
-  };
-  await tell(page, { type: 'rows', rows: NO_ROWS });
-  await tell(page, { type: 'open', target: { row: 'rehearsal' } });
-  const progress = { phase: 'Measuring', timeLeft: '0:17', ratio: 0.15 };
-  await tell(page, { type: 'rehearsal', state: { ...state, progress, view: viewOf({ ...rehearsal, verdicts: [] }) } });
-  await page.getByText('0:17 left').waitFor();
-  expect(await page.getByRole('status').textContent()).toBe('Measuring');
-  expect(await page.locator('.plot path.base').count()).toBe(3);
-  await page.getByRole('button', { name: 'Stop' }).press('Enter');
-  expect((await heard(page)).at(-1)).toEqual({ type: 'rehearsal', action: 'stop' });
-  await tell(page, { type: 'rehearsal', state: { ...state, isOutdated: true } });
-  await page.getByRole('row', { name: /availability.* not known .* fails/ }).waitFor();
-  expect(await page.locator(':focus').textContent()).toBe('Rehearse Again');
-  expect(await page.locator('main').textContent()).toMatch(
-    /has changed.*too busy.*pause mailer is not played.*4 attempts seen, 1 written.*Imitatedjobs/,
-  );
-  expect(await axeViolations(page)).toEqual([]);
-  await show(page);
-  await rowHead(page, 'Rehearsal of dead').click();
-  await page.getByRole('row', { name: /availability.* not known .* fails/ }).waitFor();
-});
+test.each(['light', 'dark'] as const)(
+  'a rehearsal goes from live charts to both verdicts, and keeps the focus (%s)',
+  { tags: 'release' },
+  async (theme) => {
+    const page = await open(theme);
+    await page.setViewportSize({ width: 380, height: 1100 });
+    const rehearsal = await constructedRehearsal();
+    const state = {
+      scenario: 'dead',
+      view: viewOf(rehearsal),
+      progress: null,
+      error: null,
+      commands: [],
+      isStopped: false,
+      isOutdated: false,
+    };
+    await tell(page, { type: 'rows', rows: NO_ROWS });
+    await tell(page, { type: 'open', target: { row: 'rehearsal' } });
+    const progress = { phase: 'Measuring', timeLeft: '0:17', ratio: 0.15 };
+    await tell(page, { type: 'rehearsal', state: { ...state, progress, view: viewOf({ ...rehearsal, verdicts: [] }) } });
+    await page.getByText('0:17 left').waitFor();
+    expect(await page.getByRole('status').textContent()).toBe('Measuring');
+    expect(await page.locator('.plot path.base').count()).toBe(3);
+    await page.getByRole('button', { name: 'Stop' }).press('Enter');
+    expect((await heard(page)).at(-1)).toEqual({ type: 'rehearsal', action: 'stop' });
+    await tell(page, { type: 'rehearsal', state: { ...state, isOutdated: true } });
+    await page.getByRole('row', { name: /availability.* not known .* fails/ }).waitFor();
+    expect(await page.locator(':focus').textContent()).toBe('Rehearse Again');
+    expect(await page.locator('main').textContent()).toMatch(
+      /has changed.*too busy.*pause mailer is not played.*4 attempts seen, 1 written.*Imitatedjobs/,
+    );
+    expect(await axeViolations(page)).toEqual([]);
+    await show(page);
+    await rowHead(page, 'Rehearsal of dead').click();
+    await page.getByRole('row', { name: /availability.* not known .* fails/ }).waitFor();
+  },
+);

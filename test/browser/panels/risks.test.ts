@@ -1,6 +1,6 @@
 // Runs the sections and the table of "Find risks" with constructed scorecards.
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../src/features/risks/scorecard/card.js';
 import { riskRow } from '../../../src/features/risks/scorecard/rows/ranked-risk.js';
 import { reportView } from '../../../src/features/risks/scorecard/view/index.js';
@@ -10,9 +10,10 @@ import { axeViolations } from '../../support/axe.js';
 import { newPage } from '../../support/browser.js';
 import { rowHead } from '../../support/list-rows.js';
 import { cellScenario, NFS_TEXT, tableCard, withNfsFix } from '../../support/table-card.js';
-import { heardFrom, post, reportPage, setTheme, showReport, stateOf, type Bundles } from './report-page.js';
+import { heardFrom, listTests, post, showReport, stateOf } from './report-page.js';
 import { sharedPage } from './shared-page.js';
 import { THEMES, type ThemeName } from './themes.js';
+import { wear } from './webview.js';
 
 const HALF_WIDTH = 560;
 const SOURCE = { uri: '', version: '', measured: { hash: 'h', markdown: '' } };
@@ -21,13 +22,13 @@ const RUNNING = { ratio: 0.5, source: { ...SOURCE, measured: null } };
 const RUN = `users u { rate: 50/s }  app_server nfs { time: exponential(5ms) }  flow upload { u -> nfs }
 scenario s { duration: 30s  at 10s: fail nfs  expect errors(upload) < 1% }`;
 
+const open = listTests({});
 let page: Page;
-let bundles: Bundles;
 
-beforeAll(async () => {
-  ({ page, bundles } = await reportPage(HALF_WIDTH));
-});
-afterAll(() => page.close());
+async function show(state: ReportState, width = HALF_WIDTH): Promise<void> {
+  page = await open({ width });
+  await showReport(page, state);
+}
 
 function risks(card: Scorecard, change: Partial<ReportState> = {}): ReportState {
   const titles = { components: ['proxy', 'web', 'nfs', 'db'].map((id) => [id, null] as const), flows: [], scenarios: [] };
@@ -53,7 +54,7 @@ async function answerTrial(subject: object): Promise<void> {
 }
 
 test('the row has the sections and the cells of the view, each outcome in words, and starts no further work', async () => {
-  await showReport(page, risks(tableCard()));
+  await show(risks(tableCard()));
   const { sections, headline } = reportView(tableCard());
   const table = sections.find(({ id }) => id === 'faults')?.table;
   expect(await rowHead(page, 'Find risks').textContent()).toContain(headline.text.replaceAll('`', ''));
@@ -66,8 +67,7 @@ test('the row has the sections and the cells of the view, each outcome in words,
 });
 
 test.each([HALF_WIDTH, 1100])('cells fill in and no row moves, also under a new line above the table: %i pixels', async (width) => {
-  await page.setViewportSize({ width, height: 900 });
-  await showReport(page, risks(tableCard(0), RUNNING));
+  await show(risks(tableCard(0), RUNNING), width);
   const places = await tops();
   expect(places).toHaveLength(5);
   await post(page, risks(tableCard(3), RUNNING));
@@ -77,11 +77,10 @@ test.each([HALF_WIDTH, 1100])('cells fill in and no row moves, also under a new 
   await post(page, risks(tableCard()));
   await page.getByRole('button', { name: 'loses 12 writes' }).waitFor();
   for (const [index, top] of (await tops()).entries()) expect(Math.abs(top - (places[index] ?? NaN))).toBeLessThan(1);
-  await page.setViewportSize({ width: HALF_WIDTH, height: 900 });
 });
 
 test('a stopped measurement has no headline, and its open cells are not measured', async () => {
-  await showReport(page, risks(tableCard(1), RUNNING));
+  await show(risks(tableCard(1), RUNNING));
   await page.getByRole('button', { name: 'Stop' }).click();
   expect(await heard('stop')).toHaveLength(1);
   await post(page, risks(tableCard(1), { ...RUNNING, ratio: null }));
@@ -90,7 +89,7 @@ test('a stopped measurement has no headline, and its open cells are not measured
 });
 
 test('a cell replays its own scenario, and its row searches a fix, draws it and applies it', async () => {
-  await showReport(page, risks(tableCard()));
+  await show(risks(tableCard()));
   await cell('machine lost, nfs', 'upload').click();
   const risk = 'machine/nfs';
   const subject = { risk, cell: { trial: risk, flow: 'upload' } };
@@ -121,7 +120,7 @@ test('a cell replays its own scenario, and its row searches a fix, draws it and 
 test('the search waits for the measurement, ends with its row, and can be stopped and repeated', async () => {
   const searched = async (): Promise<unknown[]> => (await heard('findFix')).map(({ risk }) => risk);
   const [nfs, loss] = ['machine/nfs', 'data/lost_writes/db'];
-  await showReport(page, risks(tableCard(3), RUNNING));
+  await show(risks(tableCard(3), RUNNING));
   await head('machine lost nfs').click();
   await page.getByText('A fix is searched when the measurement has ended').waitFor();
   expect(await searched()).toEqual([]);
@@ -140,15 +139,14 @@ test('the search waits for the measurement, ends with its row, and can be stoppe
 });
 
 test('a changed design is neither replayed nor searched', async () => {
-  await showReport(page, risks(tableCard(), { isOutdated: true }));
+  await show(risks(tableCard(), { isOutdated: true }));
   await cell('machine lost, nfs', 'upload').click();
   await page.locator('.risk').getByRole('button', { name: 'Measure Again' }).click();
   expect((await heardFrom(page)).map(({ type }) => type)).toEqual(['ready', 'again']);
 });
 
 test('the table is one tab stop, and the arrow keys reach every button and bring it into sight', async () => {
-  await page.setViewportSize({ width: 360, height: 900 });
-  await showReport(page, risks(tableCard()));
+  await show(risks(tableCard()), 360);
   await page.getByRole('button', { name: 'loses 12 writes' }).focus();
   for (const [key, target] of [
     ['Tab', head('machine lost proxy')],
@@ -173,11 +171,10 @@ test('the table is one tab stop, and the arrow keys reach every button and bring
   await page.locator('.risk').waitFor({ state: 'detached' });
   await page.keyboard.press('Tab');
   expect(await page.locator('.faults :focus').count()).toBe(0);
-  await page.setViewportSize({ width: HALF_WIDTH, height: 900 });
 });
 
 test('the details ask for the further trials only while they are open', async () => {
-  await showReport(page, risks(tableCard()));
+  await show(risks(tableCard()));
   await page.getByText('Details', { exact: true }).click();
   await expect.poll(() => heard('details')).toEqual([{ type: 'details', isOpen: true }]);
   await post(page, risks(tableCard(), { ratio: 0.2 }));
@@ -186,8 +183,8 @@ test('the details ask for the further trials only while they are open', async ()
   await expect.poll(async () => (await heard('details')).at(-1)).toEqual({ type: 'details', isOpen: false });
 });
 
-test('four flows and an opened cell fit into half a window, without axe violations in any theme', async () => {
-  await showReport(page, risks(withNfsFix(tableCard()), { source: SEARCHED }));
+test('four flows and an opened cell fit into half a window, without axe violations in any theme', { tags: 'release' }, async () => {
+  await show(risks(withNfsFix(tableCard()), { source: SEARCHED }));
   await cell('machine lost, nfs', 'upload').click();
   await answerTrial({ isFixed: false });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(HALF_WIDTH);
@@ -195,16 +192,16 @@ test('four flows and an opened cell fit into half a window, without axe violatio
     all.filter((each) => each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight).length;
   expect(await page.locator('.faults, .harm button').evaluateAll(overflowing)).toBe(0);
   for (const theme of Object.keys(THEMES) as ThemeName[]) {
-    await setTheme(page, theme);
+    await wear(page, theme);
     expect(await axeViolations(page, theme === 'light' ? undefined : 'colours'), theme).toEqual([]);
   }
-}, 60_000);
+});
 
 test('a shared page has the table, and a cell opens its scenario and the fix that was found', async () => {
   const { source: _, ...data } = risks(withNfsFix(tableCard()));
-  await showReport(page, data);
+  await show(data);
   const shared = await newPage({});
-  await shared.setContent(sharedPage({ title: 'Risks', data, ...bundles }));
+  await shared.setContent(sharedPage({ title: 'Risks', data }));
   await cell('machine lost, nfs', 'upload', shared).click();
   expect(await cellTexts(shared)).toEqual(await cellTexts());
   expect(await shared.locator('.risk').textContent()).toMatch(/replicas: 2.*scenario machine_nfs_upload/);
@@ -216,7 +213,7 @@ test('the details repeat no row of the checklist, and a search without a fix say
   const card = tableCard();
   const advice = (id: string, title: string) => riskRow({ id, title, class: 'advice', harm: 'advice', file: '', line: 1 });
   const rows = [advice('finding/sql/no-backup/0', 'db has no backup'), advice('aspect/efficiency', 'The machines are idle')];
-  await showReport(page, risks({ ...card, risks: [...card.risks, ...rows] }, { source: SEARCHED }));
+  await show(risks({ ...card, risks: [...card.risks, ...rows] }, { source: SEARCHED }));
   await page.getByText('Details', { exact: true }).click();
   await page.getByText('The machines are idle').waitFor();
   expect(await page.getByText('db has no backup').count()).toBe(0);

@@ -29,7 +29,7 @@ describe('a saved picture', () => {
     expect(await heard(page)).toEqual([saved, { ...saved, embedsSource: true }]);
   });
 
-  test('can be a file for another program or a page for printing', async () => {
+  test('can be a file for another program or a page for printing', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const begins = {
@@ -48,7 +48,7 @@ describe('a saved picture', () => {
     }
   });
 
-  test('can be a PNG of twice the size', async () => {
+  test('can be a PNG of twice the size', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await heard(page);

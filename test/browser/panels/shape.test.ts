@@ -23,22 +23,22 @@ async function direction(page: Page): Promise<string> {
   return first && last && last.y - first.y > last.x - first.x ? 'down' : 'right';
 }
 
-test('the diagram takes the shape of its panel, and the main path lies over the other lines', async () => {
+test('the diagram takes the shape of its panel, and the main path lies over the other lines', { tags: 'release' }, async () => {
   const page = await shown(690, 760);
   expect(await direction(page)).toBe('down');
   await page.setViewportSize({ width: 1400, height: 760 });
-  await expect.poll(() => direction(page), { timeout: 30_000 }).toBe('right');
+  await expect.poll(() => direction(page)).toBe('right');
   const order = await page.locator('.edge').evaluateAll((edges) => edges.map((edge) => edge.getAttribute('data-emphasis')));
   expect([order.indexOf('main'), ...order.slice(-3)]).toEqual([order.length - 3, 'main', 'main', 'main']);
 });
 
-test('every card has its icon in a narrow panel, where the names are large', async () => {
+test('every card has its icon in a narrow panel, where the names are large', { tags: 'release' }, async () => {
   const page = await shown(400, 760);
-  await expect.poll(() => page.locator('.card > .afar > .icon:visible').count(), { timeout: 30_000 }).toBeGreaterThan(0);
+  await expect.poll(() => page.locator('.card > .afar > .icon:visible').count()).toBeGreaterThan(0);
   expect(await page.locator('.card .icon:visible').count()).toBe(await page.locator('.card').count());
 });
 
-test('the first pin among tiles pins every node', async () => {
+test('the first pin among tiles pins every node', { tags: 'release' }, async () => {
   const page = await shown(690, 760);
   await node(page, 'web').press('k');
   const pins = (await heard(page)).flatMap((said) => (said.type === 'edit' && said.change.edit === 'pin' ? said.change.pins : []));
@@ -51,5 +51,5 @@ test('a small diagram runs to the right in a low strip', async () => {
   const page = await shown(1400, 760, graphOf(small, { results: solveArchitecture(small), findings: [], view: null }));
   expect(await direction(page)).toBe('down');
   await page.setViewportSize({ width: 690, height: 340 });
-  await expect.poll(() => direction(page), { timeout: 30_000 }).toBe('right');
+  await expect.poll(() => direction(page)).toBe('right');
 });

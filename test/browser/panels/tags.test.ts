@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { graphOf } from '../../../src/features/diagram/index.js';
 import { architecture } from '../../language/reading.js';
-import { panelTests, wear } from './panel.js';
+import { panelTests } from './panel.js';
+import { wear } from './webview.js';
 import { THEMES, type ThemeName } from './themes.js';
 
 const { open, draw } = panelTests();
@@ -24,7 +25,7 @@ test('a chip follows an edit of its colour, and is readable in every theme', asy
   const page = await open();
   for (const color of ['#ffffff', '#000000']) {
     await draw(page, await graphIn(color));
-    await expect.poll(() => page.locator(`.chips rect[fill="${color}"]`).count(), { timeout: 15_000 }).toBe(2);
+    await expect.poll(() => page.locator(`.chips rect[fill="${color}"]`).count()).toBe(2);
     for (const theme of Object.keys(THEMES) as ThemeName[]) {
       await wear(page, theme);
       const [fill = [], text = [], outline = [], canvas = []] = await page.locator('.card .tag-chip').evaluate((chip) => {

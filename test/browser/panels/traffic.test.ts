@@ -40,7 +40,7 @@ const dots = (page: Page): Promise<number> =>
   });
 
 describe('moving requests', () => {
-  test('follow the edges at a selectable speed, and can be stopped', async () => {
+  test('follow the edges at a selectable speed, and can be stopped', { tags: 'release' }, async () => {
     const page = await open({ still: false });
     await draw(page, GRAPH);
     await choose(page, 'View…', 'Moving Requests');
@@ -55,14 +55,16 @@ describe('moving requests', () => {
     expect(await page.locator('canvas.traffic').count()).toBe(0);
   });
 
-  test('stand still with reduced motion', async () => {
+  test('stand still with reduced motion', { tags: 'release' }, async () => {
     const page = await open({ still: true });
     await draw(page, GRAPH);
     await choose(page, 'View…', 'Moving Requests');
     await page.waitForFunction(() => document.querySelector('canvas.traffic') !== null);
     expect(await dots(page)).toBeGreaterThan(0);
     const first = await painted(page);
-    await page.waitForTimeout(300);
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
+    });
     expect(await painted(page)).toBe(first);
   });
 
@@ -76,7 +78,7 @@ describe('moving requests', () => {
 });
 
 describe('metrics in the diagram', () => {
-  test('colour the cards by utilisation, latency, errors or cost without changing the layout', async () => {
+  test('colour the cards by utilisation, latency, errors or cost without changing the layout', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, GRAPH);
     const place = await node(page, 'web').getAttribute('transform');
@@ -90,7 +92,7 @@ describe('metrics in the diagram', () => {
     expect(await node(page, 'web').getAttribute('transform')).toBe(place);
   });
 
-  test('appear in the hover card, with their timelines in the run', async () => {
+  test('appear in the hover card, with their timelines in the run', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, GRAPH);
     await tell(page, {

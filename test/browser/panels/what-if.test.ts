@@ -6,7 +6,8 @@ import { NO_CHANGES, type Controls, type Summary, type WhatIf, type WhatIfAnswer
 import type { FromPanel } from '../../../src/protocol/designs.js';
 import { REST, WhatIfState } from '../../../src/ui/panels/what-if/state.js';
 import { axeViolations } from '../../support/axe.js';
-import { heard, node, panelTests, SHOP_GRAPH, tell, wear } from './panel.js';
+import { heard, node, panelTests, SHOP_GRAPH, tell } from './panel.js';
+import { wear } from './webview.js';
 
 type Request = FromPanel & { readonly type: 'whatIf' };
 
@@ -123,7 +124,7 @@ describe('the what-if in the panel', () => {
     return request.values;
   };
 
-  test('fails a card with two taps on a phone, which has whole labels', async () => {
+  test('fails a card with two taps on a phone, which has whole labels', { tags: 'release' }, async () => {
     const page = await open({ width: 360, touch: true });
     await draw(page, SHOP_GRAPH);
     const widths = await page.locator('.toolbar .level, #search').evaluateAll((all) => all.map((each) => each.clientWidth));

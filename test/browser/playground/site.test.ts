@@ -138,7 +138,7 @@ beforeAll(async () => {
   await buildSite(folder, { pictures: false });
 });
 
-test('the browser of the tests lets a worker start and end threads in quick succession', { timeout: 120_000 }, async () => {
+test('the browser of the tests lets a worker start and end threads in quick succession', { tags: 'release' }, async () => {
   const blank = await newPage();
   const script = `(async () => {
     const address = URL.createObjectURL(new Blob(['postMessage(1); () => {' + 'a.b(c);'.repeat(2e5) + '}'], { type: 'text/javascript' }));
@@ -159,7 +159,7 @@ test('the browser of the tests lets a worker start and end threads in quick succ
   await blank.close();
 });
 
-describe('the site in a folder of a web server', () => {
+describe('the site in a folder of a web server', { tags: 'release' }, () => {
   test('draws the design of the README from at most 1.2 MB, and loads all other files once', async () => {
     const site = await serveSite(folder);
     for (const name of ['server.js', 'tools.js', 'manual.js', 'gallery.js']) site.held.add(name);
@@ -222,28 +222,30 @@ describe('the site in a folder of a web server', () => {
     expect([...requests, ...problems]).toEqual([]);
     await page.close();
   });
+});
 
-  test('has the server in ASCII, which takes half the memory', () => {
-    expect(partOf('server')['server.js']?.match(/\P{ASCII}/u)).toBeNull();
-  });
+test('the site has the server in ASCII, which takes half the memory', () => {
+  expect(partOf('server')['server.js']?.match(/\P{ASCII}/u)).toBeNull();
+});
 
-  test('keeps an edit that a reload follows at once', async () => {
-    const before = 'app_server again';
-    const site = await serveSite(folder);
-    await createPage();
-    await page.goto(site.address + (await linkOf(before)));
-    await page.locator('html[data-loaded]').waitFor({ state: 'attached' });
-    await page.locator('.cm-line').first().click();
-    await press(END_OF_TEXT);
-    // The timer that stores an edit never ends, however slow the machine is.
-    await page.evaluate('window.setTimeout = () => 0');
-    await paste(' // last');
-    // The editor highlights the comment once it has read the input.
-    await page.locator('.cm-line span', { hasText: '// last' }).waitFor();
-    await page.reload();
-    await expect.poll(linkedText).toBe(`${before} // last`);
-    await page.close();
-  });
+test('the site keeps an edit that a reload follows at once', async () => {
+  const before = 'app_server again';
+  const site = await serveSite(folder);
+  // The editor needs no language server, whose start takes seconds.
+  site.held.add('server.js');
+  await createPage();
+  await page.goto(site.address + (await linkOf(before)), { waitUntil: 'commit' });
+  await page.locator('.cm-line').first().click();
+  await press(END_OF_TEXT);
+  // The timer that stores an edit never ends, however slow the machine is.
+  await page.evaluate('window.setTimeout = () => 0');
+  await paste(' // last');
+  // The editor highlights the comment once it has read the input.
+  await page.locator('.cm-line span', { hasText: '// last' }).waitFor();
+  await page.reload({ waitUntil: 'commit' });
+  await page.locator('.cm-line', { hasText: '// last' }).waitFor();
+  await expect.poll(linkedText).toBe(`${before} // last`);
+  await page.close();
 });
 
 describe('the site from file:, with a hostile link', () => {
@@ -282,7 +284,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     expect(problems).toEqual([]);
   });
 
-  test('renames, fixes, completes and formats by keyboard, and keeps the text in the address', async () => {
+  test('renames, fixes, completes and formats by keyboard, and keeps the text in the address', { tags: 'release' }, async () => {
     await find('visitors');
     await press('F2');
     await page.keyboard.type('guests\n');
@@ -313,8 +315,8 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.getByRole('button', { name: 'linked.arch' }).click();
   });
 
-  test('completes a word whose next letters reach the server before it answers', async () => {
-    await find('guests');
+  test('completes a word whose next letters reach the server before it answers', { tags: 'release' }, async () => {
+    await find('users');
     await press(END_OF_TEXT);
     // A busy server waits for the build of the file, and so answers for its latest text.
     await page.evaluate(() => {
@@ -353,7 +355,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     expect(await linkedText()).toBe(before);
   });
 
-  test('fits a phone, also in the dark', async () => {
+  test('fits a phone, also in the dark', { tags: 'release' }, async () => {
     await page.setViewportSize({ width: 360, height: 720 });
     await page.emulateMedia({ colorScheme: 'dark' });
     await expect.poll(() => page.evaluate(() => window.matchMedia('(prefers-color-scheme: dark)').matches)).toBe(true);
@@ -363,7 +365,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     expect(await page.evaluate(() => document.body.scrollWidth)).toBe(360);
   });
 
-  test('searches the manual, shows its pictures, and returns to the design', async () => {
+  test('searches the manual, shows its pictures, and returns to the design', { tags: 'release' }, async () => {
     const before = await linkedText();
     await follow('Manual');
     await page.getByRole('searchbox').fill('tutorial terraform');
@@ -414,7 +416,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     expect(await page.locator('.notices').innerText()).toBe('');
   });
 
-  test('refuses to draw more than its limit', async () => {
+  test('refuses to draw more than its limit', { tags: 'release' }, async () => {
     const kinds = Array.from({ length: 9 }, (_, level) => `kind k${level + 1} { k${level} a  k${level} b }\n`).join('');
     await page.locator('.cm-content:visible').press(END_OF_TEXT);
     await paste(`kind k0 { region r }\n${kinds}k9 all\n`);
@@ -480,7 +482,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe('app_server pasted');
   });
 
-  test('repairs a failed scenario from its results', async () => {
+  test('repairs a failed scenario from its results', { tags: 'release' }, async () => {
     const size = page.viewportSize() ?? expect.fail();
     await page.setViewportSize({ width: 1200, height: 760 });
     await visit(
@@ -496,7 +498,7 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await page.setViewportSize(size);
   });
 
-  test('finds the risks, replays a cell, and applies the fix of its row', async () => {
+  test('finds the risks, replays a cell, and applies the fix of its row', { tags: 'release' }, async () => {
     const size = page.viewportSize() ?? expect.fail();
     await page.setViewportSize({ width: 1200, height: 760 });
     await visit(await linkOf('users u { rate: 10/s } app_server only { replicas: 1  time: 5ms } flow f { u -> only }'));

@@ -131,7 +131,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await diagram.getByRole('button', { name: 'Close Details' }).press('Enter');
   });
 
-  test('computes a what-if', async () => {
+  test('computes a what-if', { tags: 'release' }, async () => {
     await api().press('w');
     await diagram.getByRole('slider', { name: 'Load' }).press('ArrowRight');
     await expect.poll(() => api().getAttribute('aria-label')).toMatch(/saturation 6[1-9](?:\.\d)?%/);
@@ -140,7 +140,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await page.keyboard.press('Escape');
   });
 
-  test('plays the saved runs, and shows the sequence of a flow', async () => {
+  test('plays the saved runs, and shows the sequence of a flow', { tags: 'release' }, async () => {
     const end = async (): Promise<string | null> => {
       await diagram.locator('.scrubber input').press('End');
       return diagram.locator('.scrubber input').getAttribute('aria-valuetext');
@@ -154,7 +154,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await diagram.locator('.scroller svg', { hasText: 'Shop API' }).first().waitFor();
   });
 
-  test('simulates a scenario with the results of the command, and explains the latency, by keyboard', async () => {
+  test('simulates a scenario with the results of the command, and explains the latency, by keyboard', { tags: 'release' }, async () => {
     await rowHead(list, '(outage)').press('Enter');
     await list.getByRole('region', { name: 'Answer' }).waitFor();
     await list.getByRole('button', { name: 'Simulate Again' }).press('Enter');
@@ -166,7 +166,7 @@ describe('the page, from a file and at the width of a phone', () => {
     expect(await list.locator('.latency .story').innerText()).toMatch(/Largest part of the mean: .*api/i);
   });
 
-  test('the chart and the diagram have one time cursor', async () => {
+  test('the chart and the diagram have one time cursor', { tags: 'release' }, async () => {
     const [slider, chart] = [diagram.locator('.scrubber input'), list.getByRole('region', { name: 'Answer' }).getByRole('figure')];
     await slider.fill('7');
     await expect.poll(() => chart.locator('.moment').textContent()).toBe(await diagram.locator('.scrubber .time').textContent());
@@ -174,7 +174,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await expect.poll(() => slider.inputValue()).toBe('8');
   });
 
-  test('has the capacity table, without links to a text', async () => {
+  test('has the capacity table, without links to a text', { tags: 'release' }, async () => {
     await rowHead(list, 'Capacity').press('Enter');
     // 40 requests in a second hold one of eight workers for 120 ms.
     expect(await list.locator('.capacity tbody tr', { hasText: 'normal' }).first().innerText()).toMatch(/api .*40\/s × 120ms.*60%/s);
@@ -183,7 +183,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await list.getByRole('region', { name: 'Answer' }).waitFor();
   });
 
-  test('finds the risks, and replays a cell without an edit', { timeout: 120_000 }, async () => {
+  test('finds the risks, and replays a cell without an edit', { tags: 'release' }, async () => {
     await rowHead(list, 'Find risks').press('Enter');
     await list.getByRole('button', { name: /: machine lost, Shop API/ }).press('Enter');
     await list.locator('.risk .fix').waitFor({ timeout: 90_000 });
@@ -193,7 +193,7 @@ describe('the page, from a file and at the width of a phone', () => {
     await list.getByRole('region', { name: 'Answer' }).waitFor();
   });
 
-  test('passes axe in light and dark, and fits the width', async () => {
+  test('passes axe in light and dark, and fits the width', { tags: 'release' }, async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       const only = colorScheme === 'dark' ? 'colours' : undefined;
