@@ -66,6 +66,8 @@ export async function startServer({
       ...['--server-data-dir', path.join(userDataDir, 'server'), '--user-data-dir', userDataDir, '--extensions-dir', extensionsDir],
       ...['--telemetry-level', 'off', '--disable-telemetry', '--disable-experiments', '--disable-workspace-trust'],
       '--disable-getting-started-override',
+      // Compression gains nothing on loopback.
+      '--disable-websocket-compression',
       ...(development ? ['--enable-smoke-test-driver'] : []),
       ...args,
     ],

@@ -12,12 +12,17 @@ const root = path.resolve(import.meta.dirname, '../../..');
 
 /** Time limit in milliseconds that only stops hanging tests, as in the configuration of these tests. */
 const PATIENCE = 90_000;
+/**
+ * The same for each stage of a window's start: the workbench, the extension host and the first analysis. Together they take up to 40 s of
+ * processor time, which is several times that of any later step.
+ */
+export const STARTING = { timeout: 300_000 };
 /** Time limit in milliseconds for a single attempt of a repeated action. */
 const SOON = { timeout: 10_000 };
 /** The same for a step without effects, which is cheap to repeat. */
 const BRIEFLY = { timeout: 4000 };
 /** The wait for a webview, which can include the start of the window. Each query visits every frame. */
-const RARELY = { interval: 400, timeout: 2 * PATIENCE };
+const RARELY = { interval: 400, ...STARTING };
 
 /** Position of an element for the mouse, in the window. */
 export async function middle(of: Locator): Promise<{ readonly x: number; readonly y: number }> {
@@ -41,7 +46,7 @@ export class Workbench {
     private readonly temporary: string,
   ) {
     page.setDefaultTimeout(PATIENCE);
-    page.setDefaultNavigationTimeout(PATIENCE);
+    page.setDefaultNavigationTimeout(STARTING.timeout);
     page.on('console', (message) => {
       if (/Content Security Policy|Refused to/i.test(message.text())) this.complaints.push(message.text());
     });
@@ -107,12 +112,12 @@ export class Workbench {
   async #load(file: string): Promise<void> {
     const openFile: readonly [string, string] = ['openFile', remoteUri(this.server.port, path.join(this.folder, file))];
     await this.page.goto(workbenchUrl(this.server, { folder: this.folder, payload: [openFile] }));
-    await this.page.locator('.tab', { hasText: file }).first().waitFor();
+    await this.page.locator('.tab', { hasText: file }).first().waitFor(STARTING);
   }
 
   /** Reloads the window with its editors, after the window has stored the given texts in its state. */
   async restore(...wanted: readonly string[]): Promise<void> {
-    await expect.poll(() => this.#isWritten(wanted), { timeout: 30_000, interval: 500 }).toBe(true);
+    await expect.poll(() => this.#isWritten(wanted), { interval: 500 }).toBe(true);
     await this.page.goto(workbenchUrl(this.server, { folder: this.folder }));
   }
 
@@ -243,11 +248,12 @@ export class Workbench {
     await expect.poll(() => attempt().catch(close), { timeout: PATIENCE }).toBe(true);
   }
 
-  /** Types into the open palette, and waits until its list is updated. */
-  async filter(text: string): Promise<void> {
-    const input = this.page.locator('.quick-input-widget input').first();
-    await input.fill(`>${text}`);
-    await this.page.waitForTimeout(700);
+  /** Selects an entry of the open list by keyboard, because the tooltip of a row under the mouse covers the next one. */
+  async pick(text: string): Promise<void> {
+    await this.entry(text).first().waitFor();
+    await this.page.locator('.quick-input-widget input').first().fill(text);
+    await this.entry(text).and(this.page.locator('.focused')).waitFor();
+    await this.page.keyboard.press('Enter');
   }
 
   async command(title: string): Promise<void> {

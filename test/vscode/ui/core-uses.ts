@@ -1,8 +1,9 @@
-// The core uses of the packaged extension.
-import { readFileSync, writeFileSync } from 'node:fs';
+// The core uses of the packaged extension. The export is with its safeguards.
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { Workbench } from './workbench.js';
+import { beforeAll, expect, test } from 'vitest';
+import { sharedWindow } from './shared-window.js';
+import { STARTING, type Workbench } from './workbench.js';
 
 const DESIGN = `users visitors { rate: 60/s }
 load_balancer entry { tls: terminate }
@@ -25,17 +26,15 @@ scenario outage {
 let code: Workbench;
 
 beforeAll(async () => {
-  code = await Workbench.start();
+  code = await sharedWindow();
   writeFileSync(path.join(code.folder, 'site.arch'), DESIGN);
   await code.open('site.arch');
 });
-afterEach(() => expect([code.complaints, code.strangers]).toEqual([[], []]));
-afterAll(() => code.stop());
 
 test('edit: a third replica lowers the utilisation in the hint', async () => {
   // 60 requests of 10 ms in a second occupy 0.6 replicas.
   const line = code.text.locator('.view-line', { hasText: 'web_server' });
-  await line.filter({ hasText: '30%' }).waitFor();
+  await line.filter({ hasText: '30%' }).waitFor(STARTING);
   await code.clickText('replicas: 2');
   for (const key of ['End', 'Backspace', '3', 'ControlOrMeta+s']) await code.page.keyboard.press(key);
   await line.filter({ hasText: '20%' }).waitFor();
@@ -57,14 +56,6 @@ test('simulate: an outage fails the availability, and has a chart', async () => 
     .getByRole('heading', { name: /availability/ })
     .waitFor();
   await code.list.locator('figure').getByRole('img').first().waitFor();
-});
-
-test('export: Terraform has the three replicas', async () => {
-  await code.toText('site.arch');
-  await code.command('Spandrel: Export to Terraform…');
-  await code.entry('infra/terraform').click();
-  await code.page.locator('.notification-toast', { hasText: 'written to infra/terraform' }).waitFor();
-  expect(readFileSync(path.join(code.folder, 'infra/terraform/main.tf'), 'utf8')).toContain('? 1 : 3\n');
 });
 
 test('fix: the row of a failing scenario shows the curve of its first fix, Apply turns it green, and undo takes that back', async () => {
