@@ -40,10 +40,7 @@ await esbuild.build({
 // The tests change files, so they use a copy of the examples.
 const temporary = fs.mkdtempSync(path.join(os.tmpdir(), 'spandrel-tests-'));
 const workspace = path.join(temporary, 'workspace');
-// The language server reads every design of a workspace. The release tier has all examples, and the others those that a test opens.
-const OPENED = ['busy_api.arch', 'first.arch', 'recovery.arch', 'shop.arch', 'three_regions.arch'];
-for (const name of process.env.SPANDREL_TIER === 'release' ? ['.'] : OPENED)
-  fs.cpSync(path.join(root, 'examples', name), path.join(workspace, name), { recursive: true });
+fs.cpSync(path.join(root, 'examples'), workspace, { recursive: true });
 const settings = path.join(temporary, 'user-data', 'User', 'settings.json');
 fs.mkdirSync(path.dirname(settings), { recursive: true });
 fs.writeFileSync(settings, JSON.stringify({ ...QUIET_SETTINGS, ...TEST_SETTINGS, ...UNDECORATED, 'files.autoSave': 'off' }));

@@ -159,7 +159,8 @@ export async function main(argv) {
   if (code !== 0) await page.screenshot({ path: path.join(logs, 'last.png') }).catch(() => undefined);
   finishing ??= finish();
   await finishing;
-  await new Promise((resolve) => setTimeout(resolve, 200)); // The parent closes the pipes at exit, so this gives it time to read them.
+  // An exit drops the output that is not written yet.
+  await Promise.all([process.stdout, process.stderr].map((stream) => new Promise((resolve) => stream.write('', resolve))));
   return code;
 }
 

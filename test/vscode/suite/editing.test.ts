@@ -23,7 +23,7 @@ async function hints(editor: vscode.TextEditor): Promise<readonly string[]> {
   return found.map((hint) => (typeof hint.label === 'string' ? hint.label : hint.label.map((part) => part.value).join('')));
 }
 
-// This suite comes first, so that the server runs before any sampled test.
+// This suite comes first, so that the server runs before any other test.
 describe('activation', () => {
   afterEach(closeAll);
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { after, afterEach, describe, it } from 'mocha';
 import * as vscode from 'vscode';
 import { closeAll, file, open, until } from './editor.js';
-import { sampled } from '../../support/sample.js';
 
 async function read(uri: vscode.Uri): Promise<string> {
   return new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
@@ -18,7 +17,7 @@ async function names(folder: vscode.Uri): Promise<readonly string[]> {
   return found.sort();
 }
 
-const [TERRAFORM, ...OTHERS] = [
+const EXPORTS = [
   ['arch.exportTerraform', file('to-terraform'), '.tf'],
   ['arch.exportCdk', file('to-cdk'), '.ts'],
   ['arch.exportCompose', file('to-compose'), '.yml'],
@@ -26,8 +25,6 @@ const [TERRAFORM, ...OTHERS] = [
   ['arch.exportMonitoring', file('to-monitoring'), '.yml'],
   ['arch.exportK6', file('to-k6'), '.js'],
 ] as const;
-/** The test of an edited file needs the folder of Terraform. */
-const EXPORTS = [TERRAFORM, ...sampled('export commands', OTHERS, 1, ([command]) => command)];
 
 describe('exports', function () {
   this.timeout(180_000);

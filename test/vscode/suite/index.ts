@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';
 import * as vscode from 'vscode';
-import { sampled } from '../../support/sample.js';
 import { skipped } from './skips.js';
 
 const FILES = {
@@ -18,9 +17,6 @@ const FILES = {
   import: () => import('./import.test.js'),
   robustness: () => import('./robustness.test.js'),
 };
-
-/** CI runs a fifth of the tests of these suites, so none of them may need another one. */
-const SAMPLED = ['editing', 'completion', 'navigation', 'reading', 'code actions', 'files and settings', 'the diagram panel'];
 
 /** Called by VS Code in its extension host. Rejects when a test failed. */
 export async function run(): Promise<void> {
@@ -40,8 +36,6 @@ export async function run(): Promise<void> {
     mocha.suite.emit('pre-require', globalThis, `test/vscode/suite/${name}.test.ts`, mocha);
     await load();
   }
-  for (const suite of mocha.suite.suites.filter(({ title }) => SAMPLED.includes(title)))
-    suite.tests = sampled(suite.title, suite.tests, Math.round(suite.tests.length / 5), ({ title }) => title);
   await new Promise<void>((resolve, reject) => {
     let passed = 0;
     const errors = new Map<string, string>();

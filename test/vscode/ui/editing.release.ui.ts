@@ -167,18 +167,19 @@ test('the tag filter highlights components', async () => {
 test('dragging from one component to another connects them', async () => {
   await node('web').focus();
   await press('0');
-  // The handle disappears while the diagram is still moving.
-  const isAtHand = async (): Promise<boolean> => {
+  // The handle disappears while the diagram is still moving. A line shows that the mouse has gripped it.
+  const isGripped = async (): Promise<boolean> => {
+    await code.page.mouse.up();
     await node('web').hover();
     await node('visitors').hover();
-    await code.page.waitForTimeout(300);
-    return code.panel.locator('.handle').isVisible();
+    const handle = await middle(code.panel.locator('.handle'));
+    await code.page.mouse.move(handle.x, handle.y);
+    await code.page.mouse.down();
+    await code.page.mouse.move(handle.x + 10, handle.y, { steps: 2 });
+    return code.panel.locator('.rubber path[d^=M]').evaluateAll((lines) => lines.length > 0);
   };
-  await expect.poll(isAtHand).toBe(true);
-  const handle = await middle(code.panel.locator('.handle'));
+  await expect.poll(isGripped).toBe(true);
   const web = await middle(node('web'));
-  await code.page.mouse.move(handle.x, handle.y);
-  await code.page.mouse.down();
   await code.page.mouse.move(web.x, web.y, { steps: 5 });
   await code.page.mouse.up();
   await says(/visitors -> web/);

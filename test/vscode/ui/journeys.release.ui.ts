@@ -4,9 +4,6 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Workbench } from './workbench.js';
 
-const MOST_ACTIONS = 3;
-/** Time in milliseconds without a change, after which a row with a run is complete. */
-const QUIET = 1500;
 const BRIEFLY = { timeout: 2000 };
 
 let code: Workbench;
@@ -23,36 +20,27 @@ const action = () =>
     .getByRole('button', { name: /^Apply/ })
     .first();
 
-/** Waits until the open row shows this run and has ended its search, and returns its verdict. */
-async function verdict(run: number): Promise<string> {
-  let found = '';
-  let last = '';
-  let since = Date.now();
-  const isSettled = async (): Promise<boolean> => {
-    const text = `${await head().ariaSnapshot(BRIEFLY)}\n${await body().innerText(BRIEFLY)}`;
-    if (text !== last) [last, since] = [text, Date.now()];
-    found = /button "(holds|fails|not known)/.exec(text)?.[1] ?? '';
-    const isBusy = /Searching|Simulating/.test(text) || (await code.list.getByRole('progressbar').count()) > 0;
-    return found !== '' && Number(/Run (\d+) ·/.exec(text)?.[1]) >= run && !isBusy && Date.now() - since > QUIET;
-  };
-  await expect.poll(() => isSettled().catch(() => false), { timeout: 120_000, interval: 300 }).toBe(true);
-  return found;
+/** The verdict of the open row, when it shows this run and offers its next action. Null until then. */
+async function verdictOf(run: number): Promise<string | null> {
+  const text = `${await head().ariaSnapshot(BRIEFLY)}\n${await body().innerText(BRIEFLY)}`;
+  const verdict = /button "(holds|fails|not known)/.exec(text)?.[1] ?? null;
+  const isBusy = /Searching|Simulating/.test(text) || (await code.list.getByRole('progressbar').count()) > 0;
+  if (isBusy || !(Number(/Run (\d+) ·/.exec(text)?.[1]) >= run)) return null;
+  return verdict === 'holds' || (await action().isVisible()) ? verdict : null;
 }
 
-/** The verdicts of the scenario of a design: at first, and after each action. */
-async function journey(name: string): Promise<string[]> {
+/** Follows the scenario of a design through its verdicts: the first one, and one after each action. */
+async function expectJourney(name: string, verdicts: readonly string[]): Promise<void> {
   const file = `${name}.arch`;
   writeFileSync(path.join(code.folder, file), '');
   await code.open(file);
   try {
     await code.type(readFileSync(path.join(import.meta.dirname, 'journeys', file), 'utf8'));
     await code.text.locator('.codelens-decoration a', { hasText: 'Simulate' }).last().click();
-    const verdicts = [await verdict(1)];
-    while (verdicts.at(-1) !== 'holds' && verdicts.length <= MOST_ACTIONS && (await action().isVisible())) {
-      await action().click();
-      verdicts.push(await verdict(verdicts.length + 1));
+    for (const [actions, verdict] of verdicts.entries()) {
+      if (actions > 0) await action().click();
+      await expect.poll(() => verdictOf(actions + 1), { timeout: 120_000, interval: 300 }).toBe(verdict);
     }
-    return verdicts;
   } finally {
     // A saved file closes without a question.
     await code.command('File: Save All');
@@ -69,11 +57,11 @@ test.each([
   'slow-provider',
   'visibility-timeout',
 ])('%s: the first fix makes the scenario hold', async (name) => {
-  expect(await journey(name)).toEqual(['fails', 'holds']);
+  await expectJourney(name, ['fails', 'holds']);
 });
 
 // replica-read: the fix sends the read after the write to the primary, and the other flow still reads from a replica.
 // lambda-connections: the limit on errors needs the availability of the provider, which the design does not state.
 test.each(['replica-read', 'lambda-connections'])('%s: a second action decides the verdict that the fix leaves open', async (name) => {
-  expect(await journey(name)).toEqual(['fails', 'not known', 'holds']);
+  await expectJourney(name, ['fails', 'not known', 'holds']);
 });

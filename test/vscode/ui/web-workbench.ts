@@ -3,7 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
-import type { JSHandle, Page } from 'playwright-core';
+import type { JSHandle, Page, Worker } from 'playwright-core';
+import { vi } from 'vitest';
 import { launchTestBrowser } from '../../../.config/scripts/vscode/browser.mjs';
 import { serverMain } from '../../../.config/scripts/vscode/install.mjs';
 import { QUIET_SETTINGS } from '../../../.config/scripts/vscode/server.mjs';
@@ -119,10 +120,10 @@ function withoutRemote(script: string): string {
 
 /** Waits for the worker in which the test extension is active. */
 async function hostOf(page: Page): Promise<JSHandle<HostScope>> {
-  for (const end = Date.now() + PATIENCE; Date.now() < end; await page.waitForTimeout(200)) {
-    for (const worker of page.workers()) {
-      if (await worker.evaluate(() => 'request' in globalThis)) return worker.evaluateHandle(() => globalThis as unknown as HostScope);
-    }
-  }
-  throw new Error('The web extension host did not start.');
+  const activeWorker = async (): Promise<Worker | undefined> => {
+    for (const worker of page.workers()) if (await worker.evaluate(() => 'request' in globalThis)) return worker;
+    return undefined;
+  };
+  const worker = await vi.waitUntil(activeWorker, { timeout: PATIENCE, interval: 200 });
+  return worker.evaluateHandle(() => globalThis as unknown as HostScope);
 }
