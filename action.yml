@@ -106,7 +106,7 @@ runs:
       id: restore
       if: steps.program.outputs.cached == 'true'
       continue-on-error: true
-      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ steps.program.outputs.folder }}
         key: ${{ steps.program.outputs.key }}
@@ -129,7 +129,7 @@ runs:
     - name: Save the build
       if: steps.program.outputs.cached == 'true' && steps.restore.outputs.cache-hit != 'true'
       continue-on-error: true
-      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ steps.program.outputs.folder }}
         key: ${{ steps.program.outputs.key }}
