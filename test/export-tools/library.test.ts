@@ -10,7 +10,7 @@ const LIBRARY = 'src/features/export/cdk/library';
 
 describe('The CDK library', () => {
   test('compiles against aws-cdk-lib', async () => {
-    const compiler = path.resolve('node_modules/@typescript/native/bin/tsc');
+    const compiler = path.resolve('node_modules/typescript/bin/tsc');
     const { code, stdout } = await run(process.execPath, [compiler, '-p', LIBRARY, '--pretty', 'false'], process.cwd());
     expect(stdout).toBe('');
     expect(code).toBe(0);
@@ -37,6 +37,6 @@ test('An exported project gets the versions that these tests use', async () => {
   const { engines, dependencies, devDependencies } = JSON.parse(cdk.find((file) => file.path === 'package.json')!.text);
   const { typescript, 'aws-cdk': _cli, ...others } = devDependencies;
   expect(tools.dependencies).toMatchObject({ ...dependencies, ...others });
-  expect(`npm:typescript@${typescript}`).toBe(root.devDependencies['@typescript/native']);
+  expect(typescript).toBe(root.devDependencies.typescript);
   expect(engines.node).toBe(root.engines.node);
 });

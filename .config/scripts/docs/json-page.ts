@@ -1,5 +1,5 @@
 // The fields of the JSON of each verb, as tables.
-import ts from 'typescript';
+import { TypeFlags, type Type } from 'typescript/sync';
 import { isObject, JsonTypes, membersOf, symbolOf, type Field } from './json-types.js';
 
 const OPENING = `# JSON output
@@ -26,19 +26,19 @@ export function jsonPage(): string {
 class Sections {
   private readonly types = new JsonTypes();
   /** The headings of the types that have a section. */
-  private readonly headings = new Map<ts.Type, string>();
+  private readonly headings = new Map<Type, string>();
   /** The types that the current verb is the first to print. */
-  private pending: ts.Type[] = [];
+  private pending: Type[] = [];
   /** The finished sections of plain objects. */
-  private readonly printed: { readonly type: ts.Type; readonly fields: readonly Field[] }[] = [];
+  private readonly printed: { readonly type: Type; readonly fields: readonly Field[] }[] = [];
   private heading = '';
 
   all(): string[] {
     return this.types.verbs.flatMap((verb) => {
       const [type, doc] = [this.types.checker.getTypeOfSymbol(verb), this.types.docOf(verb)];
-      if (type.isUnion()) return [`## ${verb.name}\n`, `${doc} See ${this.typeText(type.types, '', [])}.\n`];
+      if (type.isUnionType()) return [`## ${verb.name}\n`, `${doc} See ${this.typeText(type.getTypes(), '', [])}.\n`];
       // The section of a verb also describes the last type of its intersection.
-      for (const each of [type, ...(type.isIntersection() ? type.types.slice(-1) : [])]) this.headings.set(each, verb.name);
+      for (const each of [type, ...(type.isIntersectionType() ? type.getTypes().slice(-1) : [])]) this.headings.set(each, verb.name);
       this.pending = [];
       const lines = this.section('##', doc, type);
       // The loop also visits the types that its sections add.
@@ -47,11 +47,11 @@ class Sections {
     });
   }
 
-  private section(level: string, doc: string, type: ts.Type): string[] {
+  private section(level: string, doc: string, type: Type): string[] {
     this.heading = this.headings.get(type) ?? '';
     const fields = this.types.fieldsOf(membersOf(type));
     const table = ['| Field | Type | Meaning |', '| --- | --- | --- |', ...this.rows(fields, '')];
-    if (!type.isUnion()) this.printed.push({ type, fields });
+    if (!type.isUnionType()) this.printed.push({ type, fields });
     return [`${level} ${this.heading}`, doc, table.join('\n')].filter((text) => text !== '').map((text) => `${text}\n`);
   }
 
@@ -75,7 +75,7 @@ class Sections {
   }
 
   /** The largest finished type of which an object has all fields, or all but one. */
-  private baseOf(fields: readonly Field[]): { type: ts.Type; shared: Field[]; missing: Field[] } | undefined {
+  private baseOf(fields: readonly Field[]): { type: Type; shared: Field[]; missing: Field[] } | undefined {
     const isIn = (all: readonly Field[], { declaration, isOptional }: Field): boolean =>
       declaration !== undefined && all.some((each) => each.declaration === declaration && each.isOptional === isOptional);
     return this.printed
@@ -89,24 +89,24 @@ class Sections {
   }
 
   /** Describes the union of `types`. The fields of its objects without a name become rows of `nested`. */
-  private typeText(types: readonly ts.Type[], path: string, nested: string[]): string {
+  private typeText(types: readonly Type[], path: string, nested: string[]): string {
     const { checker, unions } = this.types;
     if (path.length > 200) throw new Error(`${this.heading} has a recursive type without a name: ${path}`);
     const words = new Set<string>();
-    const [items, values, unnamed]: [ts.Type[], ts.Type[], ts.Type[]] = [[], [], []];
-    const union = unions.find((each) => each.types.every((member) => types.includes(member)));
+    const [items, values, unnamed]: [Type[], Type[], Type[]] = [[], [], []];
+    const union = unions.find((each) => each.getTypes().every((member) => types.includes(member)));
     if (union) words.add(this.linkTo(union));
-    for (const type of types.filter((each) => !union?.types.includes(each) && !(each.flags & ts.TypeFlags.Undefined))) {
-      if (type.flags & ts.TypeFlags.Any) throw new Error(`The type of ${path} in ${this.heading} needs the import of a value`);
-      if (type.flags & ts.TypeFlags.Unknown) words.add('any');
-      else if (type.isStringLiteral()) words.add(`\`${type.value}\``);
-      else if (!isObject(type)) words.add(type.flags & ts.TypeFlags.StringLike ? 'string' : checker.typeToString(type));
+    for (const type of types.filter((each) => !union?.getTypes().includes(each) && !(each.flags & TypeFlags.Undefined))) {
+      if (type.flags & TypeFlags.Any) throw new Error(`The type of ${path} in ${this.heading} needs the import of a value`);
+      if (type.flags & TypeFlags.Unknown) words.add('any');
+      else if (type.isStringLiteralType()) words.add(`\`${type.value}\``);
+      else if (!isObject(type)) words.add(type.flags & TypeFlags.StringLike ? 'string' : checker.typeToString(type));
       else if (checker.isArrayLikeType(type)) items.push(...membersOf(type.getNumberIndexType()));
       else if (type.getStringIndexType()) values.push(...membersOf(type.getStringIndexType()));
       else if (this.headings.has(type) || symbolOf(type)) words.add(this.linkTo(type));
       else unnamed.push(type);
     }
-    const inner = (members: readonly ts.Type[], step: string): string => {
+    const inner = (members: readonly Type[], step: string): string => {
       const text = this.typeText([...new Set(members)], path + step, nested);
       return / or [^)]*$/.test(text) ? `(${text})` : text;
     };
@@ -123,7 +123,7 @@ class Sections {
   }
 
   /** The first link to a type gives it a section. A second type with the same name also gets that of the section with the link. */
-  private linkTo(type: ts.Type): string {
+  private linkTo(type: Type): string {
     let heading = this.headings.get(type);
     if (heading === undefined) {
       // The manual has one word for a fix.

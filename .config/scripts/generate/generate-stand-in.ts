@@ -4,13 +4,14 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { format } from 'oxfmt';
-import ts from 'typescript';
+import { API, ModuleKind, NewLineKind, ScriptTarget } from 'typescript/sync';
 import { sourceText } from './source-text.js';
 
 const program = fileURLToPath(new URL('../../../src/features/export/stand-in/program', import.meta.url));
 /** The compiler drops empty lines, and keeps comments. */
 const EMPTY_LINE = '// empty line';
-const compilerOptions = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, newLine: ts.NewLineKind.LineFeed };
+const compilerOptions = { target: ScriptTarget.ES2022, module: ModuleKind.ESNext, newLine: NewLineKind.LF };
+const compiler = new API();
 
 /** The path of a file of the program, or the name of a package. */
 function imported(file: string, specifier: string): string {
@@ -24,7 +25,7 @@ async function entryOf(file: string): Promise<[string, object]> {
   const source = sourceText(path.join(program, file))
     .replaceAll('\n\n', `\n${EMPTY_LINE}\n`)
     .replace(/^(?:\/\/.*\n)+/, '$&\n');
-  const { outputText } = ts.transpileModule(source, { compilerOptions });
+  const { outputText } = compiler.transpileModule(source, { compilerOptions });
   const { code, errors } = await format(name, outputText.replaceAll(EMPTY_LINE, ''), { printWidth: 140, singleQuote: true });
   if (errors.length > 0) throw new Error(`${file}: ${errors.map(({ message }) => message).join('\n')}`);
   return [name, { text: code, imports: [...code.matchAll(/ from '([^']+)';$/gm)].map(([, specifier = '']) => imported(file, specifier)) }];

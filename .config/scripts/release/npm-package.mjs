@@ -98,7 +98,7 @@ export async function packForRegistry(name, destination = path.dirname(tgz)) {
   try {
     for (const file of names) fs.cpSync(path.join(root, file), path.join(stage, file));
     const manifest = { ...JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')), name };
-    for (const field of ['private', 'config', 'scripts', 'devDependencies', 'overrides']) delete manifest[field];
+    for (const field of ['private', 'config', 'scripts', 'devDependencies', 'pinReasons', 'overrides']) delete manifest[field];
     fs.writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
     const { code, output } = await run('npm', ['pack', stage, '--json', '--loglevel=error', `--pack-destination=${destination}`]);
     if (code !== 0) throw new Stop(`npm could not make the package ${name}:\n${output}`);

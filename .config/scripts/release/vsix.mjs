@@ -91,6 +91,7 @@ const NPM_FIELDS = [
   'dependencies',
   'devDependencies',
   'optionalDependencies',
+  'pinReasons',
   'overrides',
   'prettier',
 ];

@@ -124,11 +124,7 @@ export async function checkTypes(projects: readonly Project[]): Promise<Ran> {
   const config = path.join(workshop, 'tsconfig.json');
   const include = projects.flatMap(({ folder }) => ['bin', 'lib', 'test'].map((part) => path.join(folder, part)));
   writeFileSync(config, JSON.stringify({ compilerOptions, include }));
-  return run(
-    process.execPath,
-    [path.join(oracle, '../../node_modules/@typescript/native/bin/tsc'), '-p', config, '--pretty', 'false'],
-    oracle,
-  );
+  return run(process.execPath, [path.join(oracle, '../../node_modules/typescript/bin/tsc'), '-p', config, '--pretty', 'false'], oracle);
 }
 
 interface Synthesiser {

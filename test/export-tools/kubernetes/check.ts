@@ -1,7 +1,8 @@
 /** Checks manifests against the Kubernetes API, from which kubernetes-models is generated. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { createFileSystemLayer } from 'typescript/fs';
+import { API, flattenDiagnosticMessage, ModuleKind, ScriptTarget } from 'typescript/sync';
 import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
 
 const oracle = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
@@ -37,17 +38,7 @@ export async function kubernetesProblems(all: readonly KubernetesObject[]): Prom
   return invalid.length > 0 ? invalid : typeProblems(objects);
 }
 
-const OPTIONS: ts.CompilerOptions = {
-  strict: true,
-  noEmit: true,
-  skipLibCheck: true,
-  types: [],
-  target: ts.ScriptTarget.ES2022,
-  module: ts.ModuleKind.NodeNext,
-  moduleResolution: ts.ModuleResolutionKind.NodeNext,
-};
-/** The types of Kubernetes and of TypeScript, read once. */
-const sources = new Map<string, ts.SourceFile | undefined>();
+const compilerOptions = { strict: true, types: [], lib: ['lib.es2022.d.ts'], target: ScriptTarget.ES2022, module: ModuleKind.NodeNext };
 
 /** TypeScript reports unknown fields in object literals. */
 function typeProblems(objects: readonly KubernetesObject[]): string[] {
@@ -56,15 +47,9 @@ function typeProblems(objects: readonly KubernetesObject[]): string[] {
     (object, index) =>
       `import type { I${object.kind} as T${index} } from 'kubernetes-models/${object.apiVersion}';\nexport const o${index}: T${index} = ${JSON.stringify(object)};`,
   );
-  const host = ts.createCompilerHost(OPTIONS);
-  const read = host.getSourceFile.bind(host);
-  host.getSourceFile = (file, ...rest) => {
-    if (file === name) return ts.createSourceFile(name, lines.join('\n'), ts.ScriptTarget.ES2022);
-    if (!sources.has(file)) sources.set(file, read(file, ...rest));
-    return sources.get(file);
-  };
-  const exists = host.fileExists.bind(host);
-  host.fileExists = (file) => file === name || exists(file);
-  const program = ts.createProgram([name], OPTIONS, host);
-  return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '));
+  using compiler = new API();
+  const fileSystem = createFileSystemLayer([[name, lines.join('\n')]]);
+  const [program] = compiler.createSnapshot({ fileSystem, createPrograms: [{ rootFiles: [name], compilerOptions }] }).operation
+    .createdPrograms;
+  return [...program.getProgramDiagnostics(), ...program.getSemanticDiagnostics(name)].map((each) => flattenDiagnosticMessage(each, ' '));
 }

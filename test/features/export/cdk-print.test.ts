@@ -1,32 +1,21 @@
 import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { format } from 'prettier';
-import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { call, comment, constant, inline, create, method, object, path, perform, sum } from '../../../src/features/export/cdk/code.js';
 import { printStatements, quote } from '../../../src/features/export/cdk/print.js';
 import { HOSTILE } from './hostile.js';
-
-/** Parses a string literal with the TypeScript compiler. */
-function readLiteral(text: string): string {
-  const file = ts.createSourceFile('x.ts', `const x = ${text};`, ts.ScriptTarget.ES2022, true);
-  expect((file as unknown as { parseDiagnostics: unknown[] }).parseDiagnostics).toEqual([]);
-  expect(file.statements).toHaveLength(1);
-  const [statement] = file.statements;
-  const initializer = statement && ts.isVariableStatement(statement) ? statement.declarationList.declarations[0]?.initializer : undefined;
-  if (!initializer || !ts.isStringLiteral(initializer)) throw new Error(`no string literal: ${text}`);
-  return initializer.text;
-}
+import { readLiterals } from './typescript.js';
 
 describe('A string in TypeScript', () => {
   test.each(HOSTILE)('%j is read back unchanged', (text) => {
-    expect(readLiteral(quote(text))).toBe(text);
+    expect(readLiterals([quote(text)])).toEqual([text]);
   });
 
   test('any text is read back unchanged, from a single line', async () => {
     await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 30 }), (text) => {
-        expect(readLiteral(quote(text))).toBe(text);
+        expect(readLiterals([quote(text)])).toEqual([text]);
         expect(quote(text)).not.toMatch(/[\n\r\u2028\u2029]/);
       }),
       { seed: 7, numRuns: 500 },

@@ -1,5 +1,4 @@
 import { format } from 'prettier';
-import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { memoise } from '../../../src/base/index.js';
 import { collisions } from '../../../src/features/export/paths.js';
@@ -7,6 +6,7 @@ import { EXPORT_TARGETS, exportArchitecture, isSafePath, type ExportTarget } fro
 import { built } from './built/index.js';
 import { design, example } from './design.js';
 import { archString, HOSTILE } from './hostile.js';
+import { syntaxErrors } from './typescript.js';
 
 const exportedAgain = async (name: string, target: ExportTarget): Promise<ReadonlyMap<string, string>> =>
   new Map(exportArchitecture(await example(name), target).files.map(({ path, text }) => [path, text]));
@@ -172,7 +172,7 @@ describe('A design with hostile text', () => {
       for (const { path, text: written } of files) {
         expect(written.endsWith('\n') || written === '', path).toBe(true);
         expect(written.replaceAll('\n', ''), path).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e]/u);
-        if (path.endsWith('.ts')) expect(syntaxErrors(path, written)).toEqual([]);
+        if (path.endsWith('.ts')) expect(syntaxErrors(written)).toEqual([]);
         if (path.endsWith('.json')) expect(() => JSON.parse(written) as unknown).not.toThrow();
         if (path.endsWith('.md')) expect(written).not.toMatch(/<[a-z/!]/i);
       }
@@ -195,8 +195,3 @@ describe('A design with hostile text', () => {
     expect(terraform.match(/^resource "aws_ecs_service"/gm)).toHaveLength(3);
   });
 });
-
-function syntaxErrors(path: string, text: string): unknown[] {
-  const file = ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true);
-  return (file as unknown as { parseDiagnostics: { messageText: unknown }[] }).parseDiagnostics.map(({ messageText }) => messageText);
-}

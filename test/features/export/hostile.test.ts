@@ -1,4 +1,3 @@
-import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
@@ -7,6 +6,7 @@ import { exportArchitecture, EXPORT_TARGETS, isSafePath } from '../../../src/fea
 import { yaml } from '../../../src/features/export/text.js';
 import { design } from './design.js';
 import { archString, hostileTexts } from './hostile.js';
+import { readLiterals } from './typescript.js';
 
 const SEED = 7;
 
@@ -14,20 +14,7 @@ describe(`Five thousand random texts (seed ${SEED})`, async () => {
   const texts = await hostileTexts(SEED);
 
   test('are read back unchanged from TypeScript', () => {
-    const file = ts.createSourceFile('x.ts', `const x = [${texts.map(quote).join(',\n')}];`, ts.ScriptTarget.ES2022, true);
-    expect((file as unknown as { parseDiagnostics: unknown[] }).parseDiagnostics).toEqual([]);
-    expect(file.statements).toHaveLength(1);
-    const read: string[] = [];
-    const visit = (node: ts.Node): void => {
-      if (ts.isArrayLiteralExpression(node))
-        for (const element of node.elements) {
-          expect(ts.isStringLiteral(element)).toBe(true);
-          if (ts.isStringLiteral(element)) read.push(element.text);
-        }
-      else ts.forEachChild(node, visit);
-    };
-    visit(file);
-    expect(read).toEqual(texts);
+    expect(readLiterals(texts.map(quote))).toEqual(texts);
   });
 
   test.each(['1.1', '1.2'] as const)('are read back unchanged from YAML %s, as values and as keys', (version) => {

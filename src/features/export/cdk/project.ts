@@ -21,7 +21,7 @@ import { STAND_IN } from '../stand-in/layout.js';
 
 /** Package versions. The tests of the exporter install the same ones, except the CLI. */
 const VERSIONS = {
-  cdk: '2.280.0',
+  cdk: '2.281.0',
   constructs: '10.8.1',
   nag: '3.1.0',
   cli: '2.1152.0',

@@ -1,12 +1,12 @@
 /** The libraries of the clients. test/export-tools/stand-in installs the same versions. */
 export const PACKAGES: Readonly<Record<string, string>> = {
-  '@aws-sdk/client-dynamodb': '3.1200.0',
+  '@aws-sdk/client-dynamodb': '3.1205.0',
   '@aws-sdk/client-kinesis': '3.1196.0',
-  '@aws-sdk/client-lambda': '3.1198.0',
-  '@aws-sdk/client-s3': '3.1203.0',
-  '@aws-sdk/client-secrets-manager': '3.1197.0',
+  '@aws-sdk/client-lambda': '3.1205.0',
+  '@aws-sdk/client-s3': '3.1204.0',
+  '@aws-sdk/client-secrets-manager': '3.1205.0',
   '@aws-sdk/client-sns': '3.1197.0',
-  '@aws-sdk/client-sqs': '3.1197.0',
+  '@aws-sdk/client-sqs': '3.1205.0',
   '@confluentinc/kafka-javascript': '1.11.1',
   '@smithy/node-http-handler': '4.15.0',
   amqplib: '2.4.6',
