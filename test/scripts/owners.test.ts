@@ -33,6 +33,7 @@ test('each restricted module exists', () => {
 
 test('each path of a row matches a file', () => {
   const rows = [...OWNED_EXPORTS, ...OWNED_FIELDS, ...OWNED_LITERALS, ...ENGINE_DECISIONS];
+  const matchesFile = (isMatch) => files.some((file) => isMatch(file));
   const globs = new Set(rows.flatMap(({ within = [], except = [] }) => [...within, ...except]).flatMap(alternativesOf));
-  expect([...globs].filter((glob) => !files.some((file) => picomatch.isMatch(file, glob)))).toEqual([]);
+  expect([...globs].filter((glob) => !matchesFile(picomatch(glob)))).toEqual([]);
 });
