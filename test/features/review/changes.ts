@@ -19,10 +19,11 @@ export function readChanges(file: string | URL): Change[] {
   return JSON.parse(readFileSync(file, 'utf8')) as Change[];
 }
 
-/** The comment on a change, without a simulation, and whether it is the right one. */
-export async function judge(change: Change): Promise<{ readonly isRight: boolean; readonly lines: readonly string[] }> {
-  // The labels hold for the loads and names of the released examples.
-  const text = storedFiles('design', '0.2')[change.example];
+/** The comment on a change, without a simulation, and whether it is the right one. The labels hold for the released examples. */
+export async function judge(
+  change: Change,
+  text = storedFiles('design', '0.2')[change.example],
+): Promise<{ readonly isRight: boolean; readonly lines: readonly string[] }> {
   const after = change.edits.reduce((each, { find, replace, all }) => edited(each, find, replace, all), text);
   const comment = reviewsMarkdown([{ review: await review(text, after), picture: null }]);
   const lines = comment.split('\n').slice(0, 3);
