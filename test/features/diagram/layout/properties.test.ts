@@ -80,96 +80,99 @@ function reachable<T>(start: T, arrows: readonly Record<'from' | 'to', T>[]): Se
   return seen;
 }
 
-describe.each(['examples', 'seeded designs'])('in the layers of the %s', (source) => {
-  const all: LaidOut[] = [];
-  const faults = (of: (laidOut: LaidOut) => string[]): string[] =>
-    all.flatMap((each) => of(each).map((text) => `${each.graph.title}: ${text}`));
+for (const source of ['examples', 'seeded designs'])
+  describe(`in the layers of the ${source}`, { tags: source === 'examples' ? 'release' : [] }, () => {
+    const all: LaidOut[] = [];
+    const faults = (of: (laidOut: LaidOut) => string[]): string[] =>
+      all.flatMap((each) => of(each).map((text) => `${each.graph.title}: ${text}`));
 
-  beforeAll(async () => {
-    const files = readdirSync(EXAMPLES).filter((name) => name.endsWith('.arch'));
-    if (source === 'examples') for (const name of files) all.push(await layout(await example(name), elk, cache));
-    else for (let seed = 1; seed <= runs(4, 80); seed++) all.push(await layout(generated(seed), elk, cache));
-  }, 600_000);
+    beforeAll(async () => {
+      const files = readdirSync(EXAMPLES).filter((name) => name.endsWith('.arch'));
+      if (source === 'examples') for (const name of files) all.push(await layout(await example(name), elk, cache));
+      else for (let seed = 1; seed <= runs(4, 80); seed++) all.push(await layout(generated(seed), elk, cache));
+    }, 600_000);
 
-  test('nothing overlaps', () => {
-    expect(faults(({ notice }) => (notice ? [notice.text] : []))).toEqual([]);
-    expect(faults((each) => [...misplaced(each), ...crossing(each), ...crooked(each, boxes(each))])).toEqual([]);
-  });
-
-  test('users come before every card that is connected to them', () => {
-    const early = faults((each) => {
-      const { nodes, edges } = each.graph;
-      const links = edges.flatMap(({ from, to }) => [edgeOf(from, to), edgeOf(to, from)]);
-      const users = nodes.filter(({ icon, parent }) => icon === 'users' && parent === null);
-      return users.flatMap(({ id }) => [...reachable(id, links)].filter((other) => isBefore(each, other, id)));
+    test('nothing overlaps', () => {
+      expect(faults(({ notice }) => (notice ? [notice.text] : []))).toEqual([]);
+      expect(faults((each) => [...misplaced(each), ...crossing(each), ...crooked(each, boxes(each))])).toEqual([]);
     });
-    expect(early).toEqual([]);
-  });
 
-  test('a call runs forwards, unless it closes a cycle or connects regions side by side', () => {
-    const backwards = faults((each) => {
-      const { graph } = each;
-      const calls = graph.edges.flatMap((edge) => (edge.mode === 'sync' || edge.mode === 'async' ? { edge, ...frameOf(graph, edge) } : []));
-      const peers = peersOf(graph).sets.flatMap((set) => set.map((region) => graph.nodes[region]?.id));
-      // A cycle in one region also turns the call of its mirror.
-      const plain = (id: string | undefined): string | undefined => id?.replace(/^(primary|standby)(?=\w\d)/, '');
-      const arrows = calls.map(({ from, to }) => ({ from: plain(from), to: plain(to) }));
-      return calls
-        .filter(
-          ({ from, to }) => from && to && !(peers.includes(from) && peers.includes(to)) && !reachable(plain(to), arrows).has(plain(from)),
-        )
-        .flatMap(({ edge }) => (isBefore(each, edge.from, edge.to) ? [] : edge.id));
+    test('users come before every card that is connected to them', () => {
+      const early = faults((each) => {
+        const { nodes, edges } = each.graph;
+        const links = edges.flatMap(({ from, to }) => [edgeOf(from, to), edgeOf(to, from)]);
+        const users = nodes.filter(({ icon, parent }) => icon === 'users' && parent === null);
+        return users.flatMap(({ id }) => [...reachable(id, links)].filter((other) => isBefore(each, other, id)));
+      });
+      expect(early).toEqual([]);
     });
-    expect(backwards).toEqual([]);
-  });
 
-  test('an edge stays within the frame that holds both of its ends', () => {
-    const outside = faults((each) =>
-      each.graph.edges.flatMap((edge, index) => {
-        const box = boxes(each).get(frameOf(each.graph, edge).frame ?? '');
-        const { points } = sure(each.geometry.edges[index]);
-        return box && points.some(({ x, y }) => x < box.x || y < box.y || x > box.x + box.width || y > box.y + box.height) ? edge.id : [];
-      }),
-    );
-    expect(outside).toEqual([]);
-  });
+    test('a call runs forwards, unless it closes a cycle or connects regions side by side', () => {
+      const backwards = faults((each) => {
+        const { graph } = each;
+        const calls = graph.edges.flatMap((edge) =>
+          edge.mode === 'sync' || edge.mode === 'async' ? { edge, ...frameOf(graph, edge) } : [],
+        );
+        const peers = peersOf(graph).sets.flatMap((set) => set.map((region) => graph.nodes[region]?.id));
+        // A cycle in one region also turns the call of its mirror.
+        const plain = (id: string | undefined): string | undefined => id?.replace(/^(primary|standby)(?=\w\d)/, '');
+        const arrows = calls.map(({ from, to }) => ({ from: plain(from), to: plain(to) }));
+        return calls
+          .filter(
+            ({ from, to }) => from && to && !(peers.includes(from) && peers.includes(to)) && !reachable(plain(to), arrows).has(plain(from)),
+          )
+          .flatMap(({ edge }) => (isBefore(each, edge.from, edge.to) ? [] : edge.id));
+      });
+      expect(backwards).toEqual([]);
+    });
 
-  test('a standby stands beside its primary and mirrors it', () => {
-    const pairs = all.filter(({ graph }) => graph.nodes.some(({ role }) => role === 'standby'));
-    expect(pairs.length).toBeGreaterThan(1);
-    for (const { graph, geometry } of pairs) {
-      const frame = (role: string): Box => sure(geometry.nodes[graph.nodes.findIndex((node) => node.role === role)]);
-      const [x, y] = [frame('standby').x - frame('primary').x, frame('standby').y - frame('primary').y];
-      expect([Math.sign(x), Math.sign(y)], graph.title).toEqual(geometry.orientation?.direction === 'down' ? [1, 0] : [0, 1]);
-      const { models } = peersOf(graph);
-      expect(models.size, graph.title).toBeGreaterThan(1);
-      for (const [twin, model] of models) {
-        const box = sure(geometry.nodes[model]);
-        expect(geometry.nodes[twin], graph.title).toEqual({ ...box, x: box.x + x, y: box.y + y });
+    test('an edge stays within the frame that holds both of its ends', () => {
+      const outside = faults((each) =>
+        each.graph.edges.flatMap((edge, index) => {
+          const box = boxes(each).get(frameOf(each.graph, edge).frame ?? '');
+          const { points } = sure(each.geometry.edges[index]);
+          return box && points.some(({ x, y }) => x < box.x || y < box.y || x > box.x + box.width || y > box.y + box.height) ? edge.id : [];
+        }),
+      );
+      expect(outside).toEqual([]);
+    });
+
+    test('a standby stands beside its primary and mirrors it', () => {
+      const pairs = all.filter(({ graph }) => graph.nodes.some(({ role }) => role === 'standby'));
+      expect(pairs.length).toBeGreaterThan(1);
+      for (const { graph, geometry } of pairs) {
+        const frame = (role: string): Box => sure(geometry.nodes[graph.nodes.findIndex((node) => node.role === role)]);
+        const [x, y] = [frame('standby').x - frame('primary').x, frame('standby').y - frame('primary').y];
+        expect([Math.sign(x), Math.sign(y)], graph.title).toEqual(geometry.orientation?.direction === 'down' ? [1, 0] : [0, 1]);
+        const { models } = peersOf(graph);
+        expect(models.size, graph.title).toBeGreaterThan(1);
+        for (const [twin, model] of models) {
+          const box = sure(geometry.nodes[model]);
+          expect(geometry.nodes[twin], graph.title).toEqual({ ...box, x: box.x + x, y: box.y + y });
+        }
       }
-    }
-  });
-
-  test('neither the previous diagram nor the direction that a pin stores moves a card', async () => {
-    for (const [index, { graph, geometry }] of all.entries()) {
-      const pinSets = [{ level: null, direction: sure(geometry.orientation).direction, pins: [] }];
-      expect((await layout({ ...graph, pinSets }, elk, cache, all.at(index - 1))).geometry, graph.title).toEqual(geometry);
-    }
-  });
-
-  test('a flow is highlighted on the same arrangement', () => {
-    const flows = all.flatMap(({ graph }) => [...new Set(graph.edges.flatMap((edge) => edge.flows))].map((flow) => ({ graph, flow })));
-    expect(flows.length).toBeGreaterThan(3);
-    for (const { graph, flow } of flows) {
-      const shown = withFlow(graph, flow);
-      expect(structureOf(shown), graph.title).toBe(structureOf(graph));
-      expect(shown.edges.map(({ isAside }) => !isAside)).toEqual(graph.edges.map((edge) => edge.flows.includes(flow)));
-    }
-  });
-
-  if (source === 'examples') {
-    test('every name is legible at half width', () => {
-      expect(faults(({ geometry }) => (detailAt(zoomOf(geometry)) === 'map' ? ['too small'] : []))).toEqual([]);
     });
-  }
-});
+
+    test('neither the previous diagram nor the direction that a pin stores moves a card', async () => {
+      for (const [index, { graph, geometry }] of all.entries()) {
+        const pinSets = [{ level: null, direction: sure(geometry.orientation).direction, pins: [] }];
+        expect((await layout({ ...graph, pinSets }, elk, cache, all.at(index - 1))).geometry, graph.title).toEqual(geometry);
+      }
+    });
+
+    test('a flow is highlighted on the same arrangement', () => {
+      const flows = all.flatMap(({ graph }) => [...new Set(graph.edges.flatMap((edge) => edge.flows))].map((flow) => ({ graph, flow })));
+      expect(flows.length).toBeGreaterThan(3);
+      for (const { graph, flow } of flows) {
+        const shown = withFlow(graph, flow);
+        expect(structureOf(shown), graph.title).toBe(structureOf(graph));
+        expect(shown.edges.map(({ isAside }) => !isAside)).toEqual(graph.edges.map((edge) => edge.flows.includes(flow)));
+      }
+    });
+
+    if (source === 'examples') {
+      test('every name is legible at half width', () => {
+        expect(faults(({ geometry }) => (detailAt(zoomOf(geometry)) === 'map' ? ['too small'] : []))).toEqual([]);
+      });
+    }
+  });
