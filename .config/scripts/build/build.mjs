@@ -208,12 +208,13 @@ async function buildPrograms(esbuild, { in: entry, out, options }) {
   fs.cpSync(path.join(root, 'src/hosts/markdown-it/api.ts'), path.join(root, 'dist/markdown-it/index.d.cts'));
   const hashed = new Map();
   const plain = plainChunks(parts.metafile);
-  for (const { path: file, text: split } of parts.outputFiles) {
+  const write = async ({ path: file, text: split }) => {
     const text = withPlainLinks(split, file, plain);
     const name = COMMAND_MODULES.find((each) => file === path.join(folder, `${each}.cjs`));
     if (name) hashed.set(`./${name}.js`, `${name}-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.cjs`);
     fs.writeFileSync(name ? path.join(folder, hashed.get(`./${name}.js`)) : file, await toCommonJs(esbuild, text));
-  }
+  };
+  await Promise.all(parts.outputFiles.map(write));
   const cached = {
     name: 'cached',
     setup: (build) => {
@@ -242,11 +243,19 @@ async function buildLibrary(esbuild, { in: entry, out, options }) {
   return result;
 }
 
-const buildFile = (esbuild, { in: entry, out, options }) => esbuild.build({ ...options, entryPoints: [entry], outfile: out });
+/** Builds bundles with the same options in one run, which parses each module once. Each bundle still has all its code. */
+function buildFiles(esbuild, ...bundles) {
+  const [{ out: first, options }] = bundles;
+  const extension = path.extname(first);
+  const entryPoints = bundles.map(({ in: entry, out }) => ({ in: entry, out: out.slice(0, -extension.length) }));
+  return esbuild.build({ ...options, entryPoints, outdir: '.', outExtension: { '.js': extension } });
+}
 
 const size = (file) => `${(fs.statSync(path.join(root, file)).size / 1024).toFixed(0)} KB`;
 
 async function build() {
+  // esbuild is a Go program, and then collects garbage less often.
+  process.env.GOGC ??= '200';
   const esbuild = await import('esbuild');
   const since = Date.now();
   const before = inputs();
@@ -254,16 +263,21 @@ async function build() {
   const missing = BUNDLES.filter((bundle) => !fs.existsSync(path.join(root, bundle.in)));
   const problems = [];
   const metafiles = [];
+  const groups = Map.groupBy(
+    BUNDLES.filter((bundle) => !missing.includes(bundle)),
+    ({ options }) => options,
+  );
   await Promise.all(
-    BUNDLES.filter((bundle) => !missing.includes(bundle)).map(async (bundle) => {
+    [...groups.values()].map(async (bundles) => {
+      const outs = bundles.map(({ out }) => out);
       try {
-        const { warnings, metafile } = await (bundle.build ?? buildFile)(esbuild, bundle);
+        const { warnings, metafile } = await (bundles[0].build ?? buildFiles)(esbuild, ...bundles);
         metafiles.push(metafile);
         if (warnings.length > 0) problems.push(...(await esbuild.formatMessages(warnings, { kind: 'warning' })));
-        say(`  ${bundle.out}  ${size(bundle.out)}`);
+        for (const out of outs) say(`  ${out}  ${size(out)}`);
       } catch (error) {
         if (!Array.isArray(error.errors)) throw error;
-        problems.push(`${bundle.out} was not built:\n`, ...(await esbuild.formatMessages(error.errors, { kind: 'error' })));
+        problems.push(`Not built: ${outs.join(', ')}\n`, ...(await esbuild.formatMessages(error.errors, { kind: 'error' })));
       }
     }),
   );
