@@ -21,8 +21,8 @@ test('without an architecture, the command palette offers only commands that cre
   await code.palette('Spandrel: ');
   // The palette also lists similar commands, after those that match.
   const titles = await code
-    .entry(/^Spandrel: /)
-    .locator('.label-name')
+    .entry('Spandrel: ')
+    .locator('.label-name', { hasText: /^Spandrel: / })
     .allTextContents();
   expect(titles.sort()).toEqual(['Spandrel: Import Existing System…', expect.stringMatching(/^Spandrel: New Architecture/)]);
   await code.page.keyboard.press('Escape');
