@@ -168,7 +168,8 @@ export async function ensureVsix() {
     copyFiles(stage, files);
     // Only a release needs a repository. All dependencies are bundled.
     const vsce = path.join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
-    const args = [vsce, 'package', '--no-dependencies', '--allow-missing-repository', '-o', made];
+    const preload = new URL('without-profiler.mjs', import.meta.url).href;
+    const args = ['--import', preload, vsce, 'package', '--no-dependencies', '--allow-missing-repository', '-o', made];
     const { code, output } = await run(process.execPath, args, { cwd: stage, timeout: 3 * 60_000 });
     if (code === 0) {
       fs.renameSync(made, vsix);
