@@ -18,6 +18,8 @@ const { forbidden, options } = configuration;
 // Without the alias, each import is first looked up as JavaScript. The configuration file has no such option.
 const resolution = { extensionAlias: { '.js': ['.ts', '.tsx', '.js'] } };
 const { output: graph } = await cruise(['src', 'language'], { ...options, validate: true, ruleSet: { forbidden } }, resolution);
+// dependency-cruiser skips all TypeScript without a message when it cannot start the compiler.
+if (!graph.modules.some(({ source }) => source.endsWith('.ts'))) throw new Error('dependency-cruiser has read no TypeScript file.');
 const { output, exitCode } = await format(graph, { outputType: 'err-long' });
 const cycles = cyclesOf(graph.modules);
 console.log(output);
