@@ -218,9 +218,11 @@ function environmentIn(value: unknown): string | undefined {
 
 /**
  * The value of a manifest, or null if it is not JSON. Notes ask users to delete a line, which can leave a comma before a bracket. No string of JSON
- * has a line break.
+ * has a line break. An export reads the same text many times, so callers share the value and must not change it.
  */
-export function parseManifest(text: string | null): unknown {
+export const parseManifest = memoise((text: string | null) => text ?? 'null', parsed, 4);
+
+function parsed(text: string | null): unknown {
   try {
     return JSON.parse(text?.replace(/^\uFEFF|,(?=\r?\n\s*[\]}])/g, '') ?? 'null');
   } catch {

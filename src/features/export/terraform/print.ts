@@ -175,6 +175,7 @@ const SHORT: ReadonlyMap<string, string> = new Map([
  * surrogate becomes U+FFFD.
  */
 function escape(text: string): string {
+  if (!/["\\{\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text)) return text;
   let out = '';
   let before = '';
   const characters = Array.from(text);
