@@ -1,4 +1,3 @@
-import prettier from 'prettier';
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
@@ -14,28 +13,33 @@ const TARGETS = ['terraform', 'cdk', 'compose', 'kubernetes', 'monitoring', 'k6'
 const TURNS = Array.from({ length: turns(catalogue) }, (_, turn) => turn);
 
 describe('Every kind with every property', () => {
-  test.each(sampled('values of every property', TURNS, 1))('is exported to all targets, with value %i of each property', async (turn) => {
-    const architecture = await design(everything(catalogue, turn), 'every.arch');
-    const { components } = architecture;
-    for (const [kind, properties] of propertiesOf(catalogue)) {
-      const written = components.find(({ id }) => id === `it_${kind}`)?.written.map(({ name }) => name);
-      expect(written, kind).toEqual(properties);
-    }
-    const { placements, notes } = plan(architecture);
-    for (const target of TARGETS) expect(exportArchitecture(architecture, target).files.length).toBeGreaterThan(0);
-    // A component that runs somewhere has resources or a note.
-    const withoutNote = CLOUD_KINDS.filter(({ kind }) => {
-      const built = placements.find(({ origin }) => origin.component === `it_${kind}`)?.built;
-      return (
-        built === null &&
-        components.some((each) => each.id === `it_${kind}` && isKind(each, 'placed')) &&
-        !notes.some(({ component }) => component === `it_${kind}`)
-      );
-    });
-    expect(withoutNote.map(({ kind }) => kind)).toEqual([]);
-  });
+  test.each(sampled('values of every property', TURNS, 1))(
+    'is exported to all targets, with value %i of each property',
+    { tags: 'release' },
+    async (turn) => {
+      const architecture = await design(everything(catalogue, turn), 'every.arch');
+      const { components } = architecture;
+      for (const [kind, properties] of propertiesOf(catalogue)) {
+        const written = components.find(({ id }) => id === `it_${kind}`)?.written.map(({ name }) => name);
+        expect(written, kind).toEqual(properties);
+      }
+      const { placements, notes } = plan(architecture);
+      for (const target of TARGETS) expect(exportArchitecture(architecture, target).files.length).toBeGreaterThan(0);
+      // A component that runs somewhere has resources or a note.
+      const withoutNote = CLOUD_KINDS.filter(({ kind }) => {
+        const built = placements.find(({ origin }) => origin.component === `it_${kind}`)?.built;
+        return (
+          built === null &&
+          components.some((each) => each.id === `it_${kind}` && isKind(each, 'placed')) &&
+          !notes.some(({ component }) => component === `it_${kind}`)
+        );
+      });
+      expect(withoutNote.map(({ kind }) => kind)).toEqual([]);
+    },
+  );
 
-  test('has CDK files in the format of Prettier', async () => {
+  test('has CDK files in the format of Prettier', { tags: 'release' }, async () => {
+    const prettier = await import('prettier');
     const { files } = exportArchitecture(await design(everythingToExport(catalogue, 0), 'every.arch'), 'cdk');
     for (const { path, text } of files.filter(({ path }) => path.endsWith('.ts')))
       expect(await prettier.format(text, { parser: 'typescript', printWidth: 120, singleQuote: true, trailingComma: 'all' }), path).toBe(

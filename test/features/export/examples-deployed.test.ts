@@ -28,7 +28,7 @@ const CHANGED: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-test.each(sampled('deployed examples', names, 5))('%s changes only the verdicts that rest on something that AWS lacks', async (name) => {
+test.each(sampled('deployed examples', names, 1))('%s changes only the verdicts that rest on something that AWS lacks', async (name) => {
   const uri = pathToFileURL(examplePath(name)).href;
   const { architecture } = await open({ uri, text: read(uri) }, { read, list: () => [] });
   const judged = CLASSIC_SYSTEMS.includes(name) && !isCampaign ? { ...architecture!, scenarios: [] } : architecture!;

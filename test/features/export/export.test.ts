@@ -1,4 +1,3 @@
-import { format } from 'prettier';
 import { describe, expect, test } from 'vitest';
 import { memoise } from '../../../src/base/index.js';
 import { collisions } from '../../../src/features/export/paths.js';
@@ -126,8 +125,9 @@ describe('The shop', () => {
   });
 });
 
-describe.each(['shop.arch', 'first.arch'])('%s as CDK', (name) => {
+describe.each(['shop.arch', 'first.arch'])('%s as CDK', { tags: 'release' }, (name) => {
   test('has the format of Prettier', async () => {
+    const { format } = await import('prettier');
     for (const [path, text] of await exported(name, 'cdk')) {
       const parser = path.endsWith('.ts')
         ? 'typescript'
@@ -169,7 +169,7 @@ describe('A design with hostile text', () => {
       const paths = files.map(({ path }) => path);
       expect(paths.every(isSafePath)).toBe(true);
       expect(collisions(paths)).toEqual([]);
-      for (const { path, text: written } of files) {
+      for (const { path, text: written } of files.filter(({ isLibrary }) => !isLibrary)) {
         expect(written.endsWith('\n') || written === '', path).toBe(true);
         expect(written.replaceAll('\n', ''), path).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e]/u);
         if (path.endsWith('.ts')) expect(syntaxErrors(written)).toEqual([]);

@@ -28,17 +28,21 @@ describe.each([
   ['terraform', 'terraform apply out.tfplan'],
   ['cdk', 'cdk deploy --all`'],
 ] as const)('The README for %s', (target, command) => {
-  test.each(sampled(`first screens for ${target}`, ALL_EXAMPLES, 1))('of %s has its steps and conditions on one screen', async (name) => {
-    const { screen, rest, text } = await readmeOf(await example(name), target);
-    expect(screen).toContain(command);
-    expect(screen).toMatch(/^- (?:As deployed, |The design has no expectations)/m);
-    expect(rowsOf(screen).length).toBeLessThanOrEqual(40);
-    const sentences = screen.split(/\n|(?<=[.:]) /).filter((sentence) => sentence.length > 40);
-    const below = rest.replace(/^### Further conditions\n\n(?:- .*\n)+/m, '');
-    expect([command, ...sentences].filter((sentence) => below.includes(sentence))).toEqual([]);
-    const anchors = text.match(/(?<=^#+ ).*/gm)!.map((title) => title.toLowerCase().replaceAll('`', '').replaceAll(' ', '-'));
-    expect(anchors).toEqual(expect.arrayContaining([...(screen.match(/(?<=\]\(#)[^)]+/g) ?? [])]));
-  });
+  test.each(sampled(`first screens for ${target}`, ALL_EXAMPLES, 1))(
+    'of %s has its steps and conditions on one screen',
+    { tags: 'release' },
+    async (name) => {
+      const { screen, rest, text } = await readmeOf(await example(name), target);
+      expect(screen).toContain(command);
+      expect(screen).toMatch(/^- (?:As deployed, |The design has no expectations)/m);
+      expect(rowsOf(screen).length).toBeLessThanOrEqual(40);
+      const sentences = screen.split(/\n|(?<=[.:]) /).filter((sentence) => sentence.length > 40);
+      const below = rest.replace(/^### Further conditions\n\n(?:- .*\n)+/m, '');
+      expect([command, ...sentences].filter((sentence) => below.includes(sentence))).toEqual([]);
+      const anchors = text.match(/(?<=^#+ ).*/gm)!.map((title) => title.toLowerCase().replaceAll('`', '').replaceAll(' ', '-'));
+      expect(anchors).toEqual(expect.arrayContaining([...(screen.match(/(?<=\]\(#)[^)]+/g) ?? [])]));
+    },
+  );
 
   test('keeps its verdict on the screen, and has each warning once', async () => {
     const runs = Array.from({ length: 20 }, (_, index) => `schedule run${index} { once: on }  flow f${index} { run${index} -> job }`);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { startExport, type ExportOptions } from '../../../src/api/export.js';
 import { writeExport } from '../../../src/api/write-export.js';
+import { memoise } from '../../../src/base/index.js';
 import type { ExportFolder } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 
@@ -8,6 +9,13 @@ type Request = Omit<ExportOptions, 'previous'>;
 
 const architecture = await design(`users buyers { rate: 5/s }  app_server web  sql_database orders
   flow buy { route: "POST /orders"  buyers -> web -> orders: write }`);
+
+/** Most interruptions leave the same manifest. */
+const draftOf = memoise(
+  (request: Request, previous: string | null) => `${JSON.stringify(request)}${previous}`,
+  async (request, previous) => (await startExport({ architecture }, { ...request, previous })).draft,
+  10,
+);
 
 /** Exports into a folder in memory, which throws after some writes. Returns false if that has ended the export. */
 async function exportInto(texts: Map<string, string>, request: Request, writes = Infinity): Promise<boolean> {
@@ -21,7 +29,7 @@ async function exportInto(texts: Map<string, string>, request: Request, writes =
     create: async (path, text) => !texts.has(path) && texts.set(path, text).has(path),
     remove: async (path) => void texts.delete(path),
   };
-  const make = async (previous: string | null) => (await startExport({ architecture }, { ...request, previous })).draft;
+  const make = (previous: string | null) => draftOf(request, previous);
   try {
     return (await writeExport(folder, { machine: 'test', process: 1, isRunning: () => true }, make, { source: 'shop.arch' })).isWritten;
   } catch (error) {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { memoise } from '../../../src/base/index.js';
 import { exportArchitecture, MANIFEST, reconcile, type Exported } from '../../../src/features/export/index.js';
 import { built } from './built/index.js';
 import { design, FLAT_LAYOUT } from './design.js';
@@ -31,19 +32,16 @@ const EXPORTED = ['terraform', 'cdk'] as const;
 type Target = (typeof EXPORTED)[number];
 
 /** Several exports into the same folder, one after the other. `flat` is Terraform in the flat layout, which has its own moves. */
-async function regenerated(target: Target | 'flat', ...texts: string[]): Promise<Exported & { manifest: string }> {
-  let previous: string | null = null;
-  let last: Exported | null = null;
-  for (const text of texts) {
-    const architecture = await design(text);
-    last =
-      target === 'flat'
-        ? exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT)
-        : exportArchitecture(architecture, target, previous);
-    previous = reconcile(last.files, previous, new Map(), { kept: last.kept }).manifest.text;
-  }
-  if (!last || previous === null) throw new Error('nothing was exported');
-  return { ...last, manifest: previous };
+const regenerated = memoise((...all: Parameters<typeof exportedLast>) => JSON.stringify(all), exportedLast, 50);
+
+async function exportedLast(target: Target | 'flat', ...texts: string[]): Promise<Exported & { manifest: string }> {
+  const previous: string | null = texts.length > 1 ? (await regenerated(target, ...texts.slice(0, -1))).manifest : null;
+  const architecture = await design(texts.at(-1)!);
+  const last =
+    target === 'flat'
+      ? exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT)
+      : exportArchitecture(architecture, target, previous);
+  return { ...last, manifest: reconcile(last.files, previous, new Map(), { kept: last.kept }).manifest.text };
 }
 
 const textOf = ({ files }: Exported, path: string): string => files.find((file) => file.path === path)?.text ?? '';

@@ -56,6 +56,7 @@ describe.each(TARGETS)('in %s', (target) => {
 
   test.each(sampled('values of deployed designs', [0, 1, 2], 1))(
     'the deployed design of every kind can be solved, with values %d',
+    { tags: 'release' },
     async (turn) => {
       const { deployed } = await exported(everythingToExport((await example('first.arch')).catalogue, turn), target);
       expect(solveArchitecture(deployed).components.program?.metrics.throughput?.value).toBeGreaterThan(0);

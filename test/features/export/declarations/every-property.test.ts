@@ -22,30 +22,33 @@ const ABOUT = new Set(catalogue.kinds.find(({ name }) => name === 'component')?.
 
 const outcomes: (Outcome & { readonly target: TriedTarget; readonly name: string })[] = [];
 
+async function expectAgreement({ name, kind, engine }: (typeof CASES)[number], properties: readonly string[]): Promise<void> {
+  const trials = new Trials(catalogue, kind, engine);
+  const faults: string[] = [];
+  const untried: string[] = [];
+  for (const property of properties)
+    for (const target of TARGETS) {
+      const outcome = await trials.try(property, target);
+      if (outcome) outcomes.push({ ...outcome, target, name });
+      else untried.push(property);
+      faults.push(...(outcome?.faults ?? []).map((fault) => `${target}: ${fault}`));
+    }
+  // The runner prints failures with the same message only once.
+  expect(faults, name).toEqual([]);
+  // The language rejects a host for a stream processor, and for a service without brokers.
+  expect(untried.filter((property) => property !== 'runs_in')).toEqual([]);
+}
+
 describe('the export support of', () => {
-  test.each([
-    ...CASES.filter(({ isFirst }) => isFirst),
-    ...sampled(
-      'further engines',
-      CASES.filter(({ isFirst }) => !isFirst),
-      6,
-    ),
-  ])('$name agrees with the files', { timeout: 120_000 }, async ({ name, kind, engine, isFirst }) => {
-    const trials = new Trials(catalogue, kind, engine);
-    const faults: string[] = [];
-    const untried: string[] = [];
-    for (const { name: property } of kind.properties.filter((each) => isFirst || !(ABOUT.has(each.name) || each.name === 'engine')))
-      for (const target of TARGETS) {
-        const outcome = await trials.try(property, target);
-        if (outcome) outcomes.push({ ...outcome, target, name });
-        else untried.push(property);
-        faults.push(...(outcome?.faults ?? []).map((fault) => `${target}: ${fault}`));
-      }
-    // The runner prints failures with the same message only once.
-    expect(faults, name).toEqual([]);
-    // The language rejects a host for a stream processor, and for a service without brokers.
-    expect(untried.filter((property) => property !== 'runs_in')).toEqual([]);
-  });
+  const further = CASES.filter(({ isFirst }) => !isFirst);
+  for (const each of [...CASES.filter(({ isFirst }) => isFirst), ...sampled('further engines', further, 6)]) {
+    const all = each.kind.properties.map(({ name }) => name).filter((name) => each.isFirst || !(ABOUT.has(name) || name === 'engine'));
+    const sample = sampled(`properties of ${each.name}`, all, 2);
+    const rest = all.filter((name) => !sample.includes(name));
+    test(`${each.name} agrees with the files`, () => expectAgreement(each, sample));
+    if (rest.length > 0)
+      test(`${each.name} agrees with the files in its other properties`, { tags: 'release' }, () => expectAgreement(each, rest));
+  }
 });
 
 // With SPANDREL_OUTCOMES=FILE, the file gets a line for each trial.

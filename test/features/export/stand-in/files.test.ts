@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer, type RequestListener } from 'node:http';
+import { createServer, type RequestListener, type ServerResponse } from 'node:http';
 import { connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -123,9 +123,15 @@ describe('The exported program', () => {
 
   // Windows has no signal that a process can handle.
   test.skipIf(process.platform === 'win32')('finishes its requests before it stops', async () => {
-    const REAL_ADDRESS = await mock((_, response) => child.kill() && setTimeout(() => response.end(), 200));
-    const { child, url, ended } = (await program(CALLER))({ REAL_ADDRESS });
-    expect((await fetch(`${await url}/orders/1`, { method: 'POST' })).status).toBe(200);
+    const called = Promise.withResolvers<ServerResponse>();
+    const { child, url, ended } = (await program(CALLER))({ REAL_ADDRESS: await mock((_, response) => called.resolve(response)) });
+    const answer = fetch(`${await url}/orders/1`, { method: 'POST' });
+    const response = await called.promise;
+    child.kill();
+    const isListening = async () => fetch(`${await url}/healthz`).then(Boolean, () => false);
+    await expect.poll(isListening).toBe(false);
+    response.end();
+    expect((await answer).status).toBe(200);
     expect((await ended).code).toBe(0);
   });
 
@@ -142,13 +148,18 @@ describe('The exported program', () => {
 
   test('of a single run keeps to the variables of the run', async () => {
     const run = await program(
-      'worker api { wait: constant(300ms)  threads: 8 }\nschedule fill { count: 5  once: on }\nflow f { fill -> api }',
+      'worker api { threads: 8 }\napp_server real { image: "a:1" }\nschedule fill { count: 5  once: on }\nflow f { fill -> api -> real }',
     );
-    const start = performance.now();
-    const { ended } = run({ STAND_IN_RUN: 'fill', RUN_COUNT: '5', RUN_CONCURRENCY: '1' });
+    const ports: unknown[] = [];
+    const REAL_ADDRESS = await mock((request, response) => ports.push(request.socket.remotePort) && response.end());
+    const { ended } = run({ REAL_ADDRESS, STAND_IN_RUN: 'fill', RUN_COUNT: '4', RUN_CONCURRENCY: '1' });
     expect(await ended).toEqual({ code: 0, output: 'f has succeeded\n' });
-    expect(performance.now() - start).toBeGreaterThan(5 * 300);
-    expect(await run({ RUN_COUNT: 'many' }).ended).toEqual({ code: 1, output: 'RUN_COUNT must be a number of at least 1.\n' });
+    // Simultaneous requests would each open a connection.
+    expect(ports).toEqual(Array(4).fill(ports[0]));
+    expect(await run({ REAL_ADDRESS, RUN_COUNT: 'many' }).ended).toEqual({
+      code: 1,
+      output: 'RUN_COUNT must be a number of at least 1.\n',
+    });
   });
 
   test('speaks the runtime API of Lambda', async () => {
