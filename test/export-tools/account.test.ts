@@ -1,15 +1,16 @@
 /** Exports with the inputs for an existing account. The exports test has the same design without them. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture, type Exported, type ExportFile } from '../../src/features/export/index.js';
 import { design, FLAT_LAYOUT } from '../features/export/design.js';
 import { has } from '../support/platform.js';
-import { sampled } from '../support/sample.js';
 import { ACCOUNT } from './account-design.js';
 import { synthesise, writeProject, type Synthesis } from './cdk/check.js';
+import { changesIn } from './terraform/adoption.js';
+import { appliedFolder } from './terraform/applied-folder.js';
 import { checkTerraform, filledIn } from './terraform/check.js';
-import { resourcesOfCase } from './terraform/resources.js';
-import { TERRAFORM, terraformRun, writeFiles } from './terraform/run.js';
+import { terraformResources } from './terraform/resources.js';
+import { TERRAFORM } from './terraform/run.js';
 
 const architecture = await design(ACCOUNT);
 const BOUNDARY = 'arn:aws:iam::123456789012:policy/limits';
@@ -41,7 +42,7 @@ if (has(TERRAFORM)) {
         permissions_boundary: BOUNDARY,
         name_prefix: 'acme-pay',
       });
-      const resources = await resourcesOfCase('account', files);
+      const resources = await terraformResources(files);
       const all = (type: string, name: string): unknown[] =>
         resources.filter((each) => each.type === type).map(({ values }) => values[name]);
       expect(
@@ -70,7 +71,7 @@ if (has(TERRAFORM)) {
       [{ west_vpc: westVpc }, ['in both regions, or in neither']],
     ] as const;
 
-    test.each(sampled('wrong inputs of an account', wrongInputs, 1))('names wrong inputs: %#', async (values, messages) => {
+    test.each(wrongInputs)('names wrong inputs: %#', { tags: 'release' }, async (values, messages) => {
       const { stderr } = (await checkTerraform(filesWith(values), 'build')).plan;
       for (const message of messages) expect(stderr).toContain(message);
     });
@@ -87,18 +88,13 @@ if (has(TERRAFORM)) {
         );
       const before = await exported('europe', { ...(await exported('west', null)).kept, networks: undefined });
       const after = await exported('europe', { ...before.kept, networks: [] });
-      const run = await terraformRun(filledIn(before.files), after.files);
-      try {
-        await run.terraform('init', '-input=false');
-        expect((await run.terraform('apply', '-auto-approve', '-input=false', '-no-color')).stderr).toBe('');
-        writeFiles(run.folder, after.files);
-        const { stdout, stderr } = await run.terraform('plan', '-input=false', '-no-color', '-refresh=false');
-        expect(stderr).toBe('');
-        expect(stdout).toContain('aws_vpc.europe has moved to aws_vpc.europe[0]');
-        expect(stdout).toContain('0 to add, 0 to change, 0 to destroy');
-      } finally {
-        await run.stop();
-      }
+      const folder = await appliedFolder(filledIn(before.files), after.files);
+      onTestFinished(() => folder.stop());
+      const planned = await folder.plan(after.files);
+      expect(planned.resource_changes).toContainEqual(
+        expect.objectContaining({ previous_address: 'aws_vpc.europe', address: 'aws_vpc.europe[0]' }),
+      );
+      expect(changesIn(planned)).toEqual([]);
     });
   });
 }
@@ -174,7 +170,7 @@ describe('Other zones than those of the design', async () => {
   if (has(TERRAFORM))
     test('reach the subnets of Terraform', async () => {
       const given = { path: 'given.auto.tfvars.json', text: JSON.stringify({ west_availability_zones: zones }) };
-      const resources = await resourcesOfCase('zones', [...exportArchitecture(west, 'terraform').files, given]);
+      const resources = await terraformResources([...exportArchitecture(west, 'terraform').files, given]);
       const created = resources.filter(({ type }) => type === 'aws_subnet');
       expect(created.map(({ values }) => values.availability_zone)).toEqual([...zones, ...zones, ...zones]);
     });

@@ -4,7 +4,6 @@ import { memoiseByObject } from '../../src/base/index.js';
 import { hostIdOf, withCalls, type Architecture, type Flow } from '../../src/model/index.js';
 import { design } from '../features/export/design.js';
 import { has, needs } from '../support/platform.js';
-import { isExhaustive } from '../support/sample.js';
 import { applicationText, type Application } from './applications/application.js';
 import type { Definition } from './applications/definition.js';
 import { faultsOf } from './applications/deploy.js';
@@ -51,19 +50,20 @@ test.each(named(APPLICATIONS))('%s has a check for each flow, and for each store
 });
 
 if (has(SANDBOX)) {
-  describe.each(named(isExhaustive ? APPLICATIONS : [mailman]))('Each flow of %s answers', (_, application) => {
-    test('with Terraform', async () => {
-      needs(TERRAFORM);
-      const state = await terraformResources((await exportsOf(application)).terraform, true);
-      expect(await faultsOf(application, definitionOfState(state))).toEqual([]);
+  for (const [name, application] of named(APPLICATIONS))
+    describe(`Each flow of ${name} answers`, () => {
+      test('with Terraform', { tags: 'release' }, async () => {
+        needs(TERRAFORM);
+        const state = await terraformResources((await exportsOf(application)).terraform, true);
+        expect(await faultsOf(application, definitionOfState(state))).toEqual([]);
+      });
+
+      test('with the CDK', { tags: application === mailman ? [] : ['release'] }, async () => {
+        expect(await faultsOf(application, await synthesised(application))).toEqual([]);
+      });
     });
 
-    test('with the CDK', async () => {
-      expect(await faultsOf(application, await synthesised(application))).toEqual([]);
-    });
-  });
-
-  test.each(MUTATIONS.filter(({ isQuick }) => isQuick || isExhaustive))('A run fails $name', async ({ application, mutate, fault }) => {
+  test.each(MUTATIONS)('A run fails $name', { tags: 'release' }, async ({ application, mutate, fault }) => {
     const faults = await faultsOf(application, mutate(await synthesised(application)));
     expect(faults).toContainEqual({ ...fault, detail: expect.stringMatching(fault.detail) });
   });

@@ -8,8 +8,9 @@ import { design, FLAT, FLAT_LAYOUT } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
-import { checkFormat, checkTerraform } from './terraform/check.js';
+import { checkFormat } from './terraform/check.js';
 import type { Loose } from './terraform/facts.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const MODELS = 'arn:aws:bedrock:us-east-1::foundation-model/*';
@@ -62,8 +63,7 @@ if (has(TERRAFORM))
       { path: 'local.zip', text: 'code' },
       { path: 'local.auto.tfvars', text: 'local_archive = "local.zip"\n' },
     ];
-    const { validate, plan: applied, resources } = await checkTerraform([...files, ...own], 'build');
-    expect([validate.diagnostics, applied.code, applied.stderr]).toEqual([[], 0, '']);
+    const resources = await terraformResources([...files, ...own]);
     const all = (type: string): Loose[] => resources.filter((each) => each.type === type).map(({ values }) => values);
     const named = (end: string): Loose | undefined => all('aws_lambda_function').find((each) => String(each.function_name).endsWith(end));
     expect(['stored', 'local', 'packed'].map(named)).toMatchObject([

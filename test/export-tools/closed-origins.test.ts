@@ -10,7 +10,8 @@ import { stacksOf } from './parity/deployments.js';
 import { resourcesOfState } from './parity/from-state.js';
 import { resourcesOfStacks } from './parity/from-templates.js';
 import { unexplained } from './parity/reasons.js';
-import { checkFormat, checkTerraform } from './terraform/check.js';
+import { checkFormat } from './terraform/check.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const SHOP = `
@@ -33,9 +34,12 @@ const SHOP = `
 const shop = new Exports('closed_origins', await design(SHOP, 'closed.arch'));
 
 describe('The CDK', () => {
-  test('synthesises both layouts to the same templates, with valid types and without findings', async () => {
+  test('synthesises without findings', async () => {
+    expect((await synthesisedDesign(shop)).synthesis).toMatchObject({ error: null, said: '' });
+  });
+
+  test('synthesises both layouts to the same templates, with valid types', { tags: 'release' }, async () => {
     const { project, synthesis } = await synthesisedDesign(shop);
-    expect(synthesis).toMatchObject({ error: null, said: '' });
     const { files } = exportArchitecture(shop.architecture, 'cdk', null, { cdk: { layout: 'flat' } });
     const flat = writeProject('closed_origins_flat', files, shop.plan);
     expect(await synthesise([flat])).toEqual([synthesis]);
@@ -51,9 +55,8 @@ describe('The CDK', () => {
 });
 
 if (has(TERRAFORM))
-  test('Terraform applies it, and builds the same system', async () => {
-    const [{ plan, resources }, stacks] = await Promise.all([checkTerraform(shop.terraform, 'build'), stacksOf(shop)]);
+  test('Terraform builds the same system', async () => {
+    const [resources, stacks] = await Promise.all([terraformResources(shop.terraform), stacksOf(shop)]);
     expect((await checkFormat(new Map([[shop.name, shop.terraform]]))).stdout).toBe('');
-    expect(plan).toMatchObject({ code: 0, stderr: '' });
     expect(unexplained(differencesBetween(resourcesOfState(resources), resourcesOfStacks(stacks)))).toEqual([]);
   });

@@ -4,9 +4,10 @@ import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { design } from '../features/export/design.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
 import { COMBINATIONS } from './edits/design.js';
-import { resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 import { has } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 
 const architecture = await design(COMBINATIONS);
 
@@ -20,7 +21,7 @@ const forwarding = (actions: string[][]): string[] =>
 
 if (has(TERRAFORM)) {
   test('Terraform authenticates each route, isolates failing records, shares the Keyspaces endpoint and logs to us-east-1', async () => {
-    const resources = await resourcesOfCase('combinations', exportArchitecture(architecture, 'terraform').files);
+    const resources = await terraformResources(exportArchitecture(architecture, 'terraform').files);
     const all = (part: string): any[] => resources.filter(({ address }) => address.includes(part)).map(({ values }) => values);
     expect(forwarding(all('aws_lb_listener').map((each) => (each.default_action ?? each.action).map(({ type }) => type)))).toEqual(ACTIONS);
     expect(all('aws_cognito_user_pool_client.sign_in["office"]')).toMatchObject([
@@ -46,7 +47,7 @@ if (has(TERRAFORM)) {
 
 test('the CDK authenticates each route, isolates failing records, shares the Keyspaces endpoint and logs to us-east-1', async () => {
   const project = writeProject('combinations', exportArchitecture(architecture, 'cdk').files, plan(architecture));
-  expect((await checkTypes([project])).stdout).toBe('');
+  if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');
   const [synthesis] = await synthesise([project]);
   expect([synthesis!.said, synthesis!.error]).toEqual(['', null]);
   const all = (type: RegExp, stack = ''): any[] =>

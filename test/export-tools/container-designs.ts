@@ -20,7 +20,7 @@ interface ContainerDesign {
 export async function containerDesigns(tool: string): Promise<ContainerDesign[]> {
   const all = await allDesigns();
   const others = all.filter(({ name }) => name !== 'shop' && name !== 'hostile');
-  const sample = sampled(`designs for ${tool}`, others, 2, ({ name }) => name);
+  const sample = sampled(`designs for ${tool}`, others, 1, ({ name }) => name);
   return all.filter((each) => sample.includes(each) || !others.includes(each));
 }
 

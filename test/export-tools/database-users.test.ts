@@ -14,7 +14,8 @@ import { stacksOf } from './parity/deployments.js';
 import { resourcesOfState } from './parity/from-state.js';
 import { resourcesOfStacks } from './parity/from-templates.js';
 import { unexplained } from './parity/reasons.js';
-import { checkFormat, checkTerraform } from './terraform/check.js';
+import { checkFormat } from './terraform/check.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const SHOP = `
@@ -40,9 +41,12 @@ const SHOP = `
 const shop = new Exports('database_users', await design(SHOP, 'users.arch'));
 
 describe('The exports', () => {
-  test('of the CDK synthesise to the same templates in both layouts, with valid types and without findings', async () => {
+  test('of the CDK synthesise without findings', async () => {
+    expect((await synthesisedDesign(shop)).synthesis).toMatchObject({ error: null, said: '' });
+  });
+
+  test('of the CDK synthesise to the same templates in both layouts, with valid types', { tags: 'release' }, async () => {
     const { project, synthesis } = await synthesisedDesign(shop);
-    expect(synthesis).toMatchObject({ error: null, said: '' });
     const { files } = exportArchitecture(shop.architecture, 'cdk', null, { cdk: { layout: 'flat' } });
     const flat = writeProject('database_users_flat', files, shop.plan);
     expect(await synthesise([flat])).toEqual([synthesis]);
@@ -50,10 +54,9 @@ describe('The exports', () => {
   });
 
   if (has(TERRAFORM))
-    test('of Terraform apply, and build the same system', async () => {
-      const [{ plan, resources }, stacks] = await Promise.all([checkTerraform(shop.terraform, 'build'), stacksOf(shop)]);
+    test('of Terraform build the same system', async () => {
+      const [resources, stacks] = await Promise.all([terraformResources(shop.terraform), stacksOf(shop)]);
       expect((await checkFormat(new Map([[shop.name, shop.terraform]]))).stdout).toBe('');
-      expect(plan).toMatchObject({ code: 0, stderr: '' });
       expect(unexplained(differencesBetween(resourcesOfState(resources), resourcesOfStacks(stacks)))).toEqual([]);
     });
 });

@@ -6,7 +6,15 @@ import { fileURLToPath } from 'node:url';
 import { run, type Ran } from './terraform/run.js';
 
 const cache = path.join(path.dirname(fileURLToPath(import.meta.url)), 'node_modules/.cache');
-const PACKAGES = ['prometheus', 'prometheus-alertmanager', 'haproxy', 'liblua5.3-0', 'libopentracing-c-wrapper0', 'libopentracing1'];
+const PROGRAMS = {
+  promtool: { packages: ['prometheus'], folder: 'usr/bin', versionOption: '--version' },
+  amtool: { packages: ['prometheus-alertmanager'], folder: 'usr/bin', versionOption: '--version' },
+  haproxy: {
+    packages: ['haproxy', 'liblua5.3-0', 'libopentracing-c-wrapper0', 'libopentracing1'],
+    folder: 'usr/sbin',
+    versionOption: '-v',
+  },
+};
 /** Docker Compose of Debian 12, a Python program, with its interpreter and modules. */
 const COMPOSE = [
   ...['docker-compose', 'python3.11-minimal', 'libpython3.11-minimal', 'libpython3.11-stdlib', 'libyaml-0-2'],
@@ -27,7 +35,7 @@ const COMPOSE = [
     .map((module) => `python3-${module}`),
 ];
 
-export type Tool = 'promtool' | 'amtool' | 'haproxy';
+export type Tool = keyof typeof PROGRAMS;
 export type Tools = (tool: Tool, args: readonly string[], cwd: string) => Promise<Ran>;
 
 /** Unpacks packages into a folder, once, and returns the folder. */
@@ -45,23 +53,22 @@ function around(folder: string): NodeJS.ProcessEnv {
   return { ...process.env, LD_LIBRARY_PATH: path.join(folder, `usr/lib/${os.machine()}-linux-gnu`) };
 }
 
-async function works(tools: Tools): Promise<boolean> {
-  const found = await Promise.all([
-    tools('promtool', ['--version'], '/'),
-    tools('amtool', ['--version'], '/'),
-    tools('haproxy', ['-v'], '/'),
-  ]);
-  return found.every(({ code }) => code === 0);
-}
-
-/** Returns a function that runs the tools; null if they are not available. */
-export async function debianTools(): Promise<Tools | null> {
-  const installed: Tools = (tool, args, cwd) => run(tool, args, cwd);
-  if (await works(installed)) return installed;
-  const folder = await unpack('debian', PACKAGES);
-  const unpacked: Tools = (tool, args, cwd) =>
-    run(path.join(folder, tool === 'haproxy' ? 'usr/sbin' : 'usr/bin', tool), args, cwd, around(folder));
-  return (await works(unpacked)) ? unpacked : null;
+/** Returns a function that runs these tools; null if one is not available. */
+export async function debianTools(...wanted: readonly Tool[]): Promise<Tools | null> {
+  const folders = new Map<Tool, string>();
+  const tools: Tools = (tool, args, cwd) => {
+    const unpacked = folders.get(tool);
+    return unpacked === undefined
+      ? run(tool, args, cwd)
+      : run(path.join(unpacked, PROGRAMS[tool].folder, tool), args, cwd, around(unpacked));
+  };
+  const works = async (tool: Tool): Promise<boolean> => (await tools(tool, [PROGRAMS[tool].versionOption], '/')).code === 0;
+  for (const tool of wanted) {
+    if (await works(tool)) continue;
+    folders.set(tool, await unpack(`debian-${tool}`, PROGRAMS[tool].packages));
+    if (!(await works(tool))) return null;
+  }
+  return tools;
 }
 
 export type Compose = (args: readonly string[], cwd: string) => Promise<Ran>;

@@ -11,7 +11,7 @@ import { PROGRAMS } from './program-designs.js';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import type { Plan } from '../../src/catalogue/aws-resources/plan.js';
 import type { Architecture } from '../../src/model/index.js';
-import { sampled } from '../support/sample.js';
+import { isExhaustive } from '../support/sample.js';
 
 /** Both editions of Aurora, with shards, a backup and a caller in another region. */
 const AURORA = `
@@ -173,12 +173,17 @@ export function designs(): Promise<readonly Design[]> {
   return (known ??= readDesigns());
 }
 
-/** The designs that Terraform applies, for all test files: a sample, and the one with texts that look like code. */
-export async function appliedDesigns(): Promise<Design[]> {
-  const all = await designs();
-  const others = all.filter(({ name }) => name !== 'hostile');
-  const sample = sampled('applied designs', others, 1, ({ name }) => name);
-  return all.filter((each) => sample.includes(each) || !others.includes(each));
+/** True for a design that Terraform applies. In CI, that is the one with texts that look like code. */
+export function isApplied(name: string): boolean {
+  return isExhaustive || name === 'hostile';
+}
+
+/** The designs that CI gives to the real tools, once for all test files. */
+const IN_CI = ['shop', 'hostile', 'stores', 'messages', 'closed'];
+
+/** The options of a test that gives a design to a real tool. */
+export function toolOptions(name: string): { tags: string[] } {
+  return { tags: IN_CI.includes(name) ? [] : ['release'] };
 }
 
 async function readDesigns(): Promise<readonly Design[]> {

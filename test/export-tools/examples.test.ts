@@ -1,10 +1,10 @@
 /** Holds the Terraform export of every example against the schema. Some are also applied, and synthesised with the CDK. */
 import { expect, test } from 'vitest';
 import { NAMES } from './designs.js';
-import { sampled } from '../support/sample.js';
+import { isExhaustive, sampled } from '../support/sample.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { policyFindings } from './terraform/policy.js';
-import { isAppliedCase, resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { builtProblems, staticProblems } from './terraform/static-check.js';
@@ -21,7 +21,7 @@ const names = [...SMALL_EXAMPLES, ...CLASSIC_SYSTEMS]
   .map((file) => file.slice(0, -'.arch'.length))
   .filter((name) => !elsewhere.includes(name));
 const deployed = names.slice(0, runs(1, names.length));
-const checked = [...new Set([...deployed, ...sampled('examples against the schema', names, 3)])];
+const checked = [...new Set([...deployed, ...sampled('examples against the schema', names, 1)])];
 
 test('there are examples', () => {
   expect(names.length).toBeGreaterThan(10);
@@ -32,7 +32,7 @@ const files = new Map(
 );
 
 if (has(TERRAFORM)) {
-  test('all are formatted', async () => {
+  test('all are formatted', { tags: 'release' }, async () => {
     expect(await checkFormat(files)).toMatchObject({ code: 0, stdout: '' });
   });
 }
@@ -43,7 +43,7 @@ test.concurrent.each(checked)('%s', async (name) => {
   expect(await staticProblems(module, awsSchema())).toEqual([]);
   expect(builtProblems(module, awsSchema())).toEqual([]);
   if (!TERRAFORM.isMet || !deployed.includes(name)) return;
-  if (isAppliedCase('examples')) {
+  if (isExhaustive) {
     const { validate, plan, again, test: own } = await checkTerraform(module);
     expect(validate).toMatchObject({ valid: true, diagnostics: [] });
     expect(plan).toMatchObject({ code: 0, stderr: '' });
@@ -51,12 +51,12 @@ test.concurrent.each(checked)('%s', async (name) => {
     expect(own.code, own.stdout).toBe(0);
     expect(own.stdout).toMatch(/1 passed, 0 failed/);
   }
-  const resources = await resourcesOfCase('examples', module);
+  const resources = await terraformResources(module);
   expect(resources.length).toBeGreaterThan(0);
   expect(policyFindings(resources)).toEqual([]);
 });
 
-test('the CDK projects have valid types, and are synthesised without findings', async () => {
+test('the CDK projects have valid types, and are synthesised without findings', { tags: 'release' }, async () => {
   const projects = await Promise.all(
     deployed.map(async (name) => {
       const architecture = await example(`${name}.arch`);

@@ -1,215 +1,158 @@
 import * as fc from 'fast-check';
-import { beforeAll, describe, expect, test, type RunnerTask as Task } from 'vitest';
-import { checkTypes, inAccount, synthesise, synthesisedDesign, writeProject, type Project, type Synthesis } from './cdk/check.js';
+import { describe, expect, test } from 'vitest';
+import { checkTypes, inAccount, synthesise, synthesisedDesign, writeProject, type Synthesis } from './cdk/check.js';
 import { cloudFormationFacts } from './cdk/facts.js';
-import { appliedDesigns, designs, type Design } from './designs.js';
+import { designs, isApplied, toolOptions, type Design } from './designs.js';
 import type { Facts } from './facts.js';
 import { builtDifferences } from './terraform/built-differences.js';
-import { checkFormat, checkTerraform, filledIn, type TerraformResult } from './terraform/check.js';
-import { evaluatedState } from './terraform/evaluated-state.js';
+import { checkFormat, checkTerraform } from './terraform/check.js';
 import { terraformFacts, type Resource } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
-import { isAppliedCase, resourcesOfCase } from './terraform/resources.js';
-import { TERRAFORM, terraformRun, type Ran } from './terraform/run.js';
+import { terraformResources } from './terraform/resources.js';
+import { TERRAFORM, terraformRun } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
-import { memoise } from '../../src/base/index.js';
+import { lazy, memoiseByObject } from '../../src/base/index.js';
 import { block, list } from '../../src/features/export/terraform/hcl.js';
 import { printFile } from '../../src/features/export/terraform/print.js';
 import type { Party } from '../../src/catalogue/aws-resources/plan.js';
 import { HOSTILE } from '../features/export/hostile.js';
-import { has } from '../support/platform.js';
-
-interface Proof {
-  readonly design: Design;
-  /** The result of Terraform; null unless it applies the design. An error is stored, so that the other designs are still checked. */
-  readonly terraform: TerraformResult | Error | null;
-  readonly cdk: Synthesis;
-  /** The synthesis with all inputs of an account, for an applied design. */
-  readonly account: Synthesis | undefined;
-}
+import { has, needs } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 
 /** Texts with special characters of HCL. */
 const SIGNS = fc.string({ unit: fc.constantFrom('$', '%', '{', '}', '"', '\\', '\n', 'a', '~', '#', '/', '*'), maxLength: 12 });
 
-/** Suites whose name differs from their design. */
-const DESIGN_OF_SUITE: ReadonlyMap<string, string> = new Map([
-  ['The resources of the shop', 'shop'],
-  ['Texts that look like code', 'hostile'],
-]);
+const ALL = await designs();
+const named = (name: string): Design => ALL.find((each) => each.name === name)!;
 
-const NAMES = (await designs()).map(({ name }) => name);
-const APPLIED = (await appliedDesigns()).map(({ name }) => name);
+const synthesisOf = async (design: Design): Promise<Synthesis> => (await synthesisedDesign(design)).synthesis;
+const evaluated = memoiseByObject(({ terraform }: Design) => terraformResources(terraform, false));
+const stateOf = async (design: Design): Promise<readonly Resource[]> =>
+  TERRAFORM.isMet && isApplied(design.name) ? (await checkTerraform(design.terraform)).resources : evaluated(design);
 
-const proofs = new Map<string, Proof>();
-let types: Ran;
-let format: Ran;
-
-/** The designs of the selected suites: `-t shop` exports only the shop. */
-function selectedDesigns(suite: { readonly tasks: readonly Task[] }): ReadonlySet<string> {
-  const runs = (task: Task): boolean => ('tasks' in task ? task.tasks.some(runs) : task.mode !== 'skip');
-  return new Set(suite.tasks.filter(runs).map(({ name }) => DESIGN_OF_SUITE.get(name) ?? name));
+/** The connections that the flows of a design need. */
+function connectionsOf({ plan }: Design): string[] {
+  const who = (party: Party, region: Design['plan']['regions'][number]): string => {
+    if (party.party === 'internet' || party.party === 'cloudfront') return party.party;
+    if (party.party === 'region') return plan.regions.find(({ key }) => key === party.key)!.network.cidr;
+    const all = [...region.services, ...region.balancers, ...region.caches, ...region.databases, ...region.managed];
+    return all.find(({ origin }) => origin.key === party.key)!.origin.component;
+  };
+  return plan.regions
+    .flatMap((region) => region.access.map(({ from, to, port }) => `${who(from, region)} -> ${who(to, region)}:${port}`))
+    .sort();
 }
-
-// Vitest passes the suite after the fixtures, which are empty here.
-beforeAll(async ({}, suite) => {
-  const names = selectedDesigns(suite);
-  const all = (await designs()).filter(({ name }) => names.has(name));
-  if (all.length === 0) return;
-  const applied = all.filter(({ name }) => APPLIED.includes(name));
-  if (TERRAFORM.isMet) format = await checkFormat(new Map(all.map((design) => [design.name, design.terraform])));
-  const checked = new Map<Design, Proof['terraform']>();
-  const waiting = TERRAFORM.isMet ? [...applied] : [];
-  const checkAll = async (): Promise<void> => {
-    for (let design = waiting.shift(); design; design = waiting.shift())
-      checked.set(design, await checkTerraform(design.terraform).catch((error: unknown) => new Error(String(error))));
-  };
-  // One core runs Terraform, the other the CDK and then the remaining designs of Terraform.
-  const syntheses = new Map<Design, Pick<Proof, 'cdk' | 'account'>>();
-  const checkCdk = async (): Promise<void> => {
-    const projects: Project[] = [];
-    for (const design of all) {
-      const { project, synthesis } = await synthesisedDesign(design);
-      const [account] = applied.includes(design) ? await synthesise([inAccount(project, design.plan)]) : [];
-      syntheses.set(design, { cdk: synthesis, account });
-      projects.push(project);
-    }
-    types = await checkTypes(projects);
-    await checkAll();
-  };
-  await Promise.all([checkCdk(), checkAll()]);
-  for (const design of all) proofs.set(design.name, { design, terraform: checked.get(design) ?? null, ...syntheses.get(design)! });
-});
-
-const proof = (name: string): Proof => proofs.get(name)!;
-const terraform = (name: string): TerraformResult => {
-  const result = proof(name).terraform!;
-  if (result instanceof Error) throw result;
-  return result;
-};
-const evaluated = memoise(String, (name: string) => evaluatedState(filledIn(proof(name).design.terraform)).resources, Infinity);
-const resourcesOf = (name: string): readonly Resource[] => (APPLIED.includes(name) ? terraform(name).resources : evaluated(name));
-const factsOf = memoise(
-  String,
-  (name: string) => ({ terraform: terraformFacts(resourcesOf(name)), cdk: cloudFormationFacts(proof(name).cdk.templates) }),
-  Infinity,
-);
-
-describe.each(NAMES)('%s', (name) => {
-  test('Terraform: matches the HCL syntax and the provider schema', async () => {
-    expect(await staticProblems(proof(name).design.terraform, awsSchema())).toEqual([]);
-  });
-
-  test('CDK: has valid types', () => {
-    const ours = `projects/${name}/`;
-    expect(types.stdout.split('\n').filter((line) => line.includes(ours))).toEqual([]);
-    if (types.code !== 0) expect(types.stdout).not.toBe('');
-  });
-
-  test('CDK: is synthesised without findings of CloudFormation and cdk-nag', () => {
-    expect(proof(name).cdk.said).toBe('');
-    expect(proof(name).cdk.error).toBeNull();
-  });
-
-  if (APPLIED.includes(name))
-    test('CDK: is synthesised without findings with all inputs of an account', () => {
-      expect(proof(name).account).toMatchObject({ said: '', error: null });
-    });
-
-  test('CDK: has a reason for each accepted finding of cdk-nag', () => {
-    // The shared construct passes on the ID and reason that it gets.
-    const text = proof(name)
-      .design.cdk.filter(({ path }) => path !== 'lib/constructs/managed.ts')
-      .map((file) => file.text)
-      .join('\n');
-    const accepted = [...text.matchAll(/\bid: (['"])(?:AwsSolutions|Annotation|CloudFormation)/g)].length;
-    const reasons = [...text.matchAll(/\breason: (['"])(.+)\1/g)].map(([, , reason]) => reason!);
-    expect(accepted).toBeGreaterThan(0);
-    expect(reasons).toHaveLength(accepted);
-    expect(reasons.filter((reason) => reason.length < 20)).toEqual([]);
-  });
-});
 
 if (has(TERRAFORM)) {
-  describe.each(NAMES)('%s', (name) => {
-    test('Terraform: is formatted', () => {
-      expect(format.stdout.split('\n').filter((line) => line.includes(`${name}/`))).toEqual([]);
-      if (format.code !== 0) expect(format.stdout).not.toBe('');
-    });
-  });
-
-  describe.each(APPLIED)('%s', (name) => {
-    test('Terraform: is valid', () => {
-      expect(terraform(name).validate).toMatchObject({ valid: true, diagnostics: [] });
-    });
-
-    test('Terraform: can be applied, and has no changes afterwards', () => {
-      expect(terraform(name).plan.stderr).toBe('');
-      expect(terraform(name).plan.code).toBe(0);
-      expect(terraform(name).again.code, terraform(name).again.stdout).toBe(0);
-    });
-
-    test('Terraform: builds the resources that the unit tests read', () => {
-      expect(builtDifferences(proof(name).design.terraform, terraform(name).resources)).toEqual([]);
-    });
-
-    test('Terraform: passes its own tests', () => {
-      expect(terraform(name).test.stdout).toMatch(/1 passed, 0 failed/);
-      expect(terraform(name).test.code).toBe(0);
-    });
-
-    test('Terraform: has the facts of the evaluated state', () => {
-      expect(terraformFacts(evaluated(name))).toEqual(terraformFacts(terraform(name).resources));
-    });
-  });
-
-  describe.each(NAMES)('%s', (name) => {
-    test('Terraform: is encrypted, private and logged', () => {
-      expect(resourcesOf(name).length).toBeGreaterThan(50);
-      // Exactly the buckets with `public_read: on` are open.
-      const open = proof(name)
-        .design.architecture.components.filter(({ properties }) => properties.public_read === true)
-        .map(({ id }) => `CKV_AWS_53-56 buckets are private: module.${id}.aws_s3_bucket.this`);
-      expect(policyFindings(resourcesOf(name))).toEqual(open);
-    });
-
-    test('both allow only the connections of the flows', () => {
-      const who = (party: Party, region: Design['plan']['regions'][number]): string => {
-        if (party.party === 'internet' || party.party === 'cloudfront') return party.party;
-        if (party.party === 'region') return proof(name).design.plan.regions.find(({ key }) => key === party.key)!.network.cidr;
-        const all = [...region.services, ...region.balancers, ...region.caches, ...region.databases, ...region.managed];
-        return all.find(({ origin }) => origin.key === party.key)!.origin.component;
-      };
-      const flows = proof(name).design.plan.regions.flatMap((region) =>
-        region.access.map(({ from, to, port }) => `${who(from, region)} -> ${who(to, region)}:${port}`),
-      );
-      expect(factsOf(name).terraform.access).toEqual(flows.sort());
-      expect(factsOf(name).cdk.access).toEqual(flows.sort());
-    });
-
-    test.each([
-      'networks',
-      'services',
-      'balancers',
-      'caches',
-      'databases',
-      'firewalls',
-      'managed',
-      'alarms',
-      'budgets',
-      'permissions',
-      'domains',
-      'tags',
-    ] as const)('both create the same %s', (what: keyof Facts) => {
-      expect(factsOf(name).cdk[what]).toEqual(factsOf(name).terraform[what]);
-    });
-  });
+  test.concurrent.each(ALL.filter(({ name }) => isApplied(name)))(
+    'Terraform: applies $name, passes its own tests, and builds the evaluated resources',
+    async (design) => {
+      const { validate, plan, again, test: own, resources } = await checkTerraform(design.terraform);
+      expect(validate).toMatchObject({ valid: true, diagnostics: [] });
+      expect(plan).toMatchObject({ code: 0, stderr: '' });
+      expect(again.code, again.stdout).toBe(0);
+      expect(own).toMatchObject({ code: 0, stdout: expect.stringContaining('1 passed, 0 failed') });
+      expect(builtDifferences(design.terraform, resources)).toEqual([]);
+      expect(terraformFacts(await evaluated(design))).toEqual(terraformFacts(resources));
+    },
+  );
 }
+
+for (const design of ALL)
+  describe(design.name, () => {
+    const terraform = lazy(async () => terraformFacts(await stateOf(design)));
+    const cdk = lazy(async () => cloudFormationFacts((await synthesisOf(design)).templates));
+
+    test('Terraform: matches the HCL syntax and the provider schema', toolOptions(design.name), async () => {
+      expect(await staticProblems(design.terraform, awsSchema())).toEqual([]);
+    });
+
+    test('Terraform: is formatted', toolOptions(design.name), async () => {
+      needs(TERRAFORM);
+      expect(await checkFormat(new Map([[design.name, design.terraform]]))).toMatchObject({ code: 0, stdout: '' });
+    });
+
+    test('Terraform: is encrypted, private and logged', async () => {
+      const resources = await stateOf(design);
+      expect(resources.length).toBeGreaterThan(50);
+      // Exactly the buckets with `public_read: on` are open.
+      const open = design.architecture.components
+        .filter(({ properties }) => properties.public_read === true)
+        .map(({ id }) => `CKV_AWS_53-56 buckets are private: module.${id}.aws_s3_bucket.this`);
+      expect(policyFindings(resources)).toEqual(open);
+    });
+
+    test('Terraform: allows only the connections of the flows', async () => {
+      expect((await terraform()).access).toEqual(connectionsOf(design));
+    });
+
+    test('CDK: has a reason for each accepted finding of cdk-nag', () => {
+      // The shared construct passes on the ID and reason that it gets.
+      const text = design.cdk
+        .filter(({ path }) => path !== 'lib/constructs/managed.ts')
+        .map((file) => file.text)
+        .join('\n');
+      const accepted = [...text.matchAll(/\bid: (['"])(?:AwsSolutions|Annotation|CloudFormation)/g)].length;
+      const reasons = [...text.matchAll(/\breason: (['"])(.+)\1/g)].map(([, , reason]) => reason!);
+      expect(accepted).toBeGreaterThan(0);
+      expect(reasons).toHaveLength(accepted);
+      expect(reasons.filter((reason) => reason.length < 20)).toEqual([]);
+    });
+
+    describe('CDK:', toolOptions(design.name), () => {
+      test('is synthesised without findings of CloudFormation and cdk-nag', async () => {
+        expect(await synthesisOf(design)).toMatchObject({ said: '', error: null });
+      });
+
+      if (isApplied(design.name))
+        test('is synthesised without findings with all inputs of an account', async () => {
+          const { project } = await synthesisedDesign(design);
+          expect(await synthesise([inAccount(project, design.plan)])).toMatchObject([{ said: '', error: null }]);
+        });
+
+      test('allows only the connections of the flows', async () => {
+        expect((await cdk()).access).toEqual(connectionsOf(design));
+      });
+
+      test.each([
+        'networks',
+        'services',
+        'balancers',
+        'caches',
+        'databases',
+        'firewalls',
+        'managed',
+        'alarms',
+        'budgets',
+        'permissions',
+        'domains',
+        'tags',
+      ] as const)('creates the same %s as Terraform', async (what: keyof Facts) => {
+        expect((await cdk())[what]).toEqual((await terraform())[what]);
+      });
+    });
+  });
+
+describe('The CDK projects have valid types', () => {
+  const typesOf = (some: readonly Design[]) => checkTypes(some.map(({ name, cdk, plan }) => writeProject(`types-${name}`, cdk, plan)));
+  const chosen = ['everything', 'hostile'].map(named);
+
+  test('with every kind, and with names that collide', async () => {
+    expect(await typesOf(chosen)).toMatchObject({ code: 0, stdout: '' });
+  });
+
+  test('in all other designs', { tags: 'release' }, async () => {
+    expect(await typesOf(ALL.filter((each) => !chosen.includes(each)))).toMatchObject({ code: 0, stdout: '' });
+  });
+});
 
 if (has(TERRAFORM)) {
   describe('The resources of the shop', () => {
-    test('match its databases, cache and services', () => {
-      const { databases, caches, services, budgets } = factsOf('shop').terraform;
+    const design = named('shop');
+
+    test('match its databases, cache and services', async () => {
+      const { databases, caches, services, budgets } = terraformFacts(await stateOf(design));
       expect(budgets).toMatchObject([{ limit: 38_000, of: ['user:Project$shop'] }]);
       expect(databases.orders).toMatchObject({
         engine: 'postgres',
@@ -241,12 +184,11 @@ if (has(TERRAFORM)) {
     });
 
     test('are equally small with both exports in a small environment', async () => {
-      const { design } = proof('shop');
       const project = writeProject('shop-small', design.cdk, design.plan);
       const files = [...design.terraform, { path: 'small.auto.tfvars', text: 'small = true\n' }];
-      if (isAppliedCase('small shop')) expect((await checkTerraform(files)).again.code).toBe(0);
+      if (isExhaustive) expect((await checkTerraform(files)).again.code).toBe(0);
       const [small, [synthesis]] = await Promise.all([
-        resourcesOfCase('small shop', files),
+        terraformResources(files),
         synthesise([{ ...project, context: { ...project.context, small: true } }]),
       ]);
       expect(synthesis).toMatchObject({ error: null, said: '' });
@@ -261,16 +203,17 @@ if (has(TERRAFORM)) {
 
 if (has(TERRAFORM)) {
   describe('Texts that look like code', () => {
-    test('are unchanged in the resources', () => {
-      const described = (resources: TerraformResult['resources']): unknown[] =>
+    test('are unchanged in the resources', async () => {
+      const [state, synthesis] = [await stateOf(named('hostile')), await synthesisOf(named('hostile'))];
+      const described = (resources: readonly Resource[]): unknown[] =>
         resources
           .filter(({ type }) => type === 'aws_elasticache_replication_group')
           .map(({ values }) => (values as Record<string, unknown>).description);
-      expect(described(terraform('hostile').resources)).toContain('%{ if true }');
-      const templates = proof('hostile').cdk.templates.flatMap(({ Resources }) => Object.values(Resources));
+      expect(described(state)).toContain('%{ if true }');
+      const templates = synthesis.templates.flatMap(({ Resources }) => Object.values(Resources));
       expect(templates.map(({ Properties }) => Properties?.ReplicationGroupDescription as unknown)).toContain('%{ if true }');
-      const paths = terraform('hostile')
-        .resources.filter(({ type }) => type === 'aws_lb_target_group')
+      const paths = state
+        .filter(({ type }) => type === 'aws_lb_target_group')
         .map(({ values }) => (values as Record<string, any>).health_check[0].path as string);
       expect(new Set(paths)).toEqual(new Set(['/${x}']));
     });

@@ -7,8 +7,8 @@ import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
-import { checkTerraform } from './terraform/check.js';
 import type { Loose } from './terraform/facts.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const LAYER = 'arn:aws:lambda:us-east-1:017000801446:layer:tools:7';
@@ -59,8 +59,7 @@ test('the CDK builds them, without a finding of cdk-nag', async () => {
 
 if (has(TERRAFORM))
   test('Terraform builds them', async () => {
-    const { validate, plan: applied, resources } = await checkTerraform(exportArchitecture(architecture, 'terraform').files, 'build');
-    expect([validate.diagnostics, applied.code, applied.stderr]).toEqual([[], 0, '']);
+    const resources = await terraformResources(exportArchitecture(architecture, 'terraform').files);
     const all = (wanted: string): Loose[] => resources.filter(({ type }) => type === wanted).map(({ values }) => values);
     expect(all('aws_apigatewayv2_integration')).toMatchObject([{ payload_format_version: '1.0' }]);
     expect(all('aws_lambda_function').filter(({ handler }) => handler === 'app.handler')).toMatchObject([

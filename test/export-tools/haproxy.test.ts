@@ -13,7 +13,7 @@ import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { debianTools } from './debian.js';
 
-const tools = await debianTools();
+const tools = await debianTools('haproxy');
 
 async function listen(server: net.Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');

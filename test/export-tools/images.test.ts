@@ -5,10 +5,11 @@ import { exportArchitecture, type Decisions } from '../../src/features/export/in
 import { design, FLAT_LAYOUT } from '../features/export/design.js';
 import { BLOG, RAILS } from '../features/export/image-designs.js';
 import { has } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import type { Loose } from './terraform/facts.js';
-import { resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 // Both designs in one region, because each run of a tool takes long.
@@ -41,7 +42,7 @@ if (has(TERRAFORM))
     test.each(LAYOUTS)('the %s layout connects the images', async (layout, decisions) => {
       const { files } = exportArchitecture(architecture, 'terraform', null, decisions);
       expect.soft(await checkFormat(new Map([[layout, files]]))).toMatchObject({ code: 0, stdout: '' });
-      const resources = await resourcesOfCase(`images ${layout}`, files);
+      const resources = await terraformResources(files);
       const all = (type: string): Loose[] => resources.filter((each) => each.type === type).map(({ values }) => values);
       const tasks = all('aws_ecs_task_definition').map((each): Loose => ({
         ...each,
@@ -76,7 +77,7 @@ if (has(TERRAFORM))
 
 test('The CDK connects the images', async () => {
   const project = writeProject('images', exportArchitecture(architecture, 'cdk').files, plan(architecture));
-  expect.soft(await checkTypes([project])).toMatchObject({ code: 0, stdout: '' });
+  if (isExhaustive) expect.soft(await checkTypes([project])).toMatchObject({ code: 0, stdout: '' });
   const { templates, error, said } = (await synthesise([project]))[0]!;
   expect([error, said]).toEqual([null, '']);
   const resources = templates.flatMap(({ Resources }) => Object.entries(Resources) as [string, Loose][]);
@@ -130,7 +131,7 @@ test('A standby has the references and the owner', async () => {
   expect.soft([error, said]).toEqual([null, '']);
   for (const pattern of [/"OwnerUid":"33"/g, /"ContainerPath":"\/srv"/g, /"Name":"DATABASE_URL"/g])
     expect.soft(textOf(templates).match(pattern)).toHaveLength(2);
-  if (!TERRAFORM.isMet) return;
+  if (!TERRAFORM.isMet || !isExhaustive) return;
   const { validate, plan: ran } = await checkTerraform(exportArchitecture(standby, 'terraform').files, 'plan');
   expect([validate.diagnostics, ran.code, ran.stdout.match(/.*"@level":"error".*/)]).toEqual([[], 0, null]);
 });

@@ -33,7 +33,7 @@ function mutated(kind: string, from: string | RegExp, to: string): KubernetesObj
   return objects;
 }
 
-describe('The check detects', () => {
+describe('The check detects', { tags: 'release' }, () => {
   test.each([
     ['an unknown kind', 'Deployment', '"kind":"Deployment"', '"kind":"Deployement"'],
     ['an unknown field', 'Deployment', '"terminationGracePeriodSeconds"', '"terminationGraceSeconds"'],

@@ -1,27 +1,23 @@
-/** The flat layout. Its local modules change addresses and nothing else: Terraform plans them against the state of the flat layout. */
+/** The flat layout. Its local modules change addresses and nothing else: they are planned against the state of the flat layout. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import { design, FLAT, FLAT_LAYOUT } from '../features/export/design.js';
 import { manifestOf, VARIED } from '../features/export/layout.js';
 import { has } from '../support/platform.js';
+import { sampled } from '../support/sample.js';
 import { designs } from './designs.js';
-import { checkFormat, filledIn } from './terraform/check.js';
-import { TERRAFORM, terraformRun, writeFiles, type TerraformRun } from './terraform/run.js';
+import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
+import { checkFormat, checkTerraform, filledIn } from './terraform/check.js';
+import { TERRAFORM } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
-
-interface Change {
-  readonly address: string;
-  readonly previous_address?: string;
-  readonly change: { readonly actions: string[]; readonly before: Record<string, unknown>; readonly after: Record<string, unknown> };
-}
 
 const architecture = await design(VARIED);
 const flat = exportArchitecture(architecture, 'terraform', FLAT);
 const modular = exportArchitecture(architecture, 'terraform', manifestOf({ ...flat, kept: { ...flat.kept!, modules: [] } }));
 
 const flatExports = new Map(
-  [{ name: 'varied', architecture }, ...(await designs())].map((each) => [
+  [{ name: 'varied', architecture }, ...sampled('flat exports', await designs(), 2, ({ name }) => name)].map((each) => [
     each.name,
     exportArchitecture(each.architecture, 'terraform', null, FLAT_LAYOUT).files,
   ]),
@@ -41,43 +37,27 @@ function comparable({ container_definitions: containers = '[]', ...values }: Rec
 }
 
 if (has(TERRAFORM)) {
-  let run: TerraformRun;
-  const terraform = async (...args: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await run.terraform(args[0]!, '-no-color', ...args.slice(1));
-    expect([code, stderr]).toEqual([0, '']);
-    return stdout;
-  };
-  const planOf = async ({ files }: Exported): Promise<Change[]> => {
-    writeFiles(run.folder, filledIn(files));
-    await terraform('get');
-    await terraform('plan', '-input=false', '-refresh=false', '-out=next');
-    return JSON.parse(await terraform('show', '-json', 'next')).resource_changes;
-  };
+  let folder: AppliedFolder;
+  const planOf = async ({ files }: Exported) => (await folder.plan(filledIn(files))).resource_changes;
 
   beforeAll(async () => {
-    run = await terraformRun(filledIn(flat.files), modular.files);
-    await terraform('init', '-input=false');
-    await terraform('apply', '-input=false', '-auto-approve');
+    folder = await appliedFolder(filledIn(flat.files), modular.files);
   });
-  afterAll(() => run.stop());
+  afterAll(() => folder.stop());
 
   test('both layouts have the same resources and values', async () => {
     const changes = await planOf(modular);
     expect(changes.filter((each) => each.previous_address)).toHaveLength(4 * 5 + 2 * 4);
-    expect(changes.map((each) => each.previous_address ?? each.address).sort()).toEqual(
-      run
-        .resources()
-        .map(({ address }) => address)
-        .sort(),
-    );
+    expect(changes.map((each) => each.previous_address ?? each.address).sort()).toEqual(folder.addresses().sort());
     for (const { address, change } of changes) expect(comparable(change.after), address).toEqual(comparable(change.before));
   });
 
-  test('modules are formatted, and pass the exported tests', async () => {
+  test('modules are formatted', async () => {
     expect(await checkFormat(new Map([...flatExports, ['moved', modular.files]]))).toMatchObject({ code: 0, stdout: '' });
-    writeFiles(run.folder, modular.files);
-    await terraform('get');
-    expect(await terraform('test')).toContain('1 passed');
+  });
+
+  test('modules pass the exported tests', { tags: 'release' }, async () => {
+    expect((await checkTerraform(modular.files)).test.stdout).toContain('1 passed');
   });
 
   test('a renamed service is moved along all its addresses', async () => {

@@ -1,21 +1,15 @@
-/** Terraform applies the modules, and plans them against the state of the flat layout. */
-import { expect, test } from 'vitest';
+/** The modules are planned against the state of the flat layout, and against those of earlier designs. */
+import { expect, onTestFinished, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import type { TerraformSettings } from '../../src/model/terraform-settings.js';
 import { design } from '../features/export/design.js';
 import { manifestOf } from '../features/export/layout.js';
 import { has } from '../support/platform.js';
 import { designs } from './designs.js';
-import { sampled } from '../support/sample.js';
-import {
-  differencesOfModules,
-  evaluatedDifferencesOfModules,
-  plannedChanges,
-  succeeded,
-  withApplied,
-  withExampleValues,
-} from './terraform/adoption.js';
-import { checkFormat } from './terraform/check.js';
+import { isExhaustive, sampled } from '../support/sample.js';
+import { changesIn, differencesOfModules, withExampleValues } from './terraform/adoption.js';
+import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
+import { checkFormat, checkTerraform } from './terraform/check.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const BEFORE = `
@@ -67,50 +61,44 @@ async function exported(text: string, last?: Exported, terraform: TerraformSetti
   return exportArchitecture(await design(text), 'terraform', last ? manifestOf(last) : null, { terraform });
 }
 
+/** Applies an export with its example values, for the running test. */
+async function applied(first: Exported, last: Exported, runsTerraform?: boolean): Promise<AppliedFolder> {
+  const folder = await appliedFolder(withExampleValues(first.files), last.files, runsTerraform);
+  onTestFinished(() => folder.stop());
+  return folder;
+}
+
 if (has(TERRAFORM)) {
   // Together they have every role. test/bench/terraform-modules/compare.ts takes all designs.
   const all = (await designs()).filter(({ name }) =>
     ['shop', 'traffic', 'events', 'stores', 'messages', 'aurora', 'closed'].includes(name),
   );
-  const modular = new Map(
-    all.map(({ name, architecture }) => [
-      name,
-      exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules' } }).files,
-    ]),
-  );
-  const histories = new Map<string, Exported[]>();
-  for (const layout of ['modules', 'flat'] as const) {
-    const first = await exported(BEFORE, undefined, { layout });
-    const edited = await exported(EDITED, await exported(BEFORE, first, { layout: 'modules' }));
-    histories.set(layout, [first, await exported(EDITED.replaceAll('jobs', 'tasks').replaceAll('api', 'backend'), edited)]);
-  }
-  const engines = await exported(ENGINES, undefined, { layout: 'modules' });
-  const otherEngines = await exported(OTHER_ENGINES.replace('events', 'log'), await exported(OTHER_ENGINES, engines));
 
-  // A pipeline keeps only its state. With two services, the flat layout has a local module.
-  const [fixed = '', scaled = ''] = [BEFORE, BEFORE.replace('replicas: 2', SCALING)].map(
-    (text) => `${text}\napp_server admin { replicas: 2 }`,
-  );
-  const fromEmptyFolders = [await exported(fixed, undefined, { layout: 'flat' }), await exported(fixed), await exported(scaled)];
-  const renamed = await exported(scaled.replaceAll('api', 'backend'), await exported(scaled, fromEmptyFolders[1]));
-
-  test('the root and the modules are formatted', async () => {
-    expect(await checkFormat(modular)).toMatchObject({ code: 0, stdout: '' });
+  test('the root and the modules are formatted', { tags: 'release' }, async () => {
+    const modular = all.map(
+      ({ name, architecture }) =>
+        [name, exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'modules' } }).files] as const,
+    );
+    expect(await checkFormat(new Map(modular))).toMatchObject({ code: 0, stdout: '' });
   });
 
-  test.each(all)('the evaluated modules of $name change no resource of the flat layout', ({ architecture }) => {
-    expect(evaluatedDifferencesOfModules(architecture)).toEqual([]);
+  test.each(all)('the evaluated modules of $name change no resource of the flat layout', async ({ architecture }) => {
+    expect(await differencesOfModules(architecture, ['new'], false)).toEqual([]);
   });
 
   test.each(sampled('adopted modules', all, 1, ({ name }) => name))(
     'the modules of $name change no resource of the flat layout',
+    { tags: 'release' },
     async ({ architecture }) => {
       expect(await differencesOfModules(architecture, ['new'])).toEqual([]);
     },
   );
 
   test('other engines and a removed topic keep the stores, and the secret and security group of a database', async () => {
-    const changes = await withApplied(engines.files, otherEngines.files, (run) => plannedChanges(run, otherEngines.files));
+    const engines = await exported(ENGINES, undefined, { layout: 'modules' });
+    const others = await exported(OTHER_ENGINES.replace('events', 'log'), await exported(OTHER_ENGINES, engines));
+    const folder = await applied(engines, others);
+    const changes = changesIn(await folder.plan(others.files));
     expect(changes.filter((each) => each.startsWith('forget')).sort()).toEqual([
       'forget aws_elasticache_replication_group.sessions-persistent-0',
       'forget aws_msk_topic.events-this-returns',
@@ -125,42 +113,55 @@ if (has(TERRAFORM)) {
     const built = await exported(storesWith(''), undefined, { layout: 'modules' });
     const released = await exported(storesWith('existing: on'), built);
     expect(released.losses).toEqual([]);
-    await withApplied(built.files, released.files, async (run) => {
-      const kept = run
-        .resources()
-        .filter(({ address }) => !/^module\.(?:shared|network|cluster|database_group|api)\b|^aws_elasticache_subnet_group/.test(address));
-      const changes = await plannedChanges(run, withExampleValues(released.files));
-      // A program reaches an existing table through the NAT gateway.
-      expect(changes.filter((each) => /^\S*delete/.test(each) && !each.includes(' module.api.'))).toEqual([
-        'delete module.network[0].aws_vpc_endpoint.gateway["dynamodb"]',
-      ]);
-      expect(changes.filter((each) => each.startsWith('forget')).sort()).toEqual(kept.map(({ address }) => `forget ${address}`).sort());
-    });
+    const folder = await applied(built, released);
+    const kept = folder
+      .addresses()
+      .filter((address) => !/^module\.(?:shared|network|cluster|database_group|api)\b|^aws_elasticache_subnet_group/.test(address));
+    const changes = changesIn(await folder.plan(withExampleValues(released.files)));
+    // A program reaches an existing table through the NAT gateway.
+    expect(changes.filter((each) => /^\S*delete/.test(each) && !each.includes(' module.api.'))).toEqual([
+      'delete module.network[0].aws_vpc_endpoint.gateway["dynamodb"]',
+    ]);
+    expect(changes.filter((each) => each.startsWith('forget')).sort()).toEqual(kept.map((address) => `forget ${address}`).sort());
   });
 
   test('exports into empty folders keep the resources of a flat state', async () => {
-    const [flat = [], same = [], edited = []] = fromEmptyFolders.map(({ files }) => files);
-    const emptied = flat.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
-    await withApplied(flat, edited, async (run) => {
-      expect(await plannedChanges(run, [...emptied, ...same])).toEqual([]);
-      await succeeded(run, 'apply', '-input=false', 'next');
-      for (const files of [edited, renamed.files])
-        expect((await plannedChanges(run, files)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
-    });
+    // A pipeline keeps only its state. With two services, the flat layout has a local module.
+    const [fixed = '', scaled = ''] = [BEFORE, BEFORE.replace('replicas: 2', SCALING)].map(
+      (text) => `${text}\napp_server admin { replicas: 2 }`,
+    );
+    const [flat, same, edited] = [await exported(fixed, undefined, { layout: 'flat' }), await exported(fixed), await exported(scaled)];
+    const renamed = await exported(scaled.replaceAll('api', 'backend'), await exported(scaled, same));
+    const emptied = flat.files.filter(({ path }) => path.endsWith('.tf')).map(({ path }) => ({ path, text: '' }));
+    const folder = await applied(flat, edited);
+    expect(changesIn(await folder.plan([...emptied, ...same.files]))).toEqual([]);
+    await folder.apply();
+    for (const { files } of [edited, renamed])
+      expect(changesIn(await folder.plan(files)).filter((each) => /^\S*delete/.test(each))).toEqual([]);
   });
 
-  test.each([...histories])('edits and renames keep the resources of a folder that started as %s', async (layout, [first, last]) => {
-    await withApplied(first!.files, last!.files, async (run) => {
-      if (layout === 'modules') expect(await succeeded(run, 'test')).toContain('1 passed');
-      const changes = await plannedChanges(run, last!.files);
-      // The alarms of a database get the number of their shard.
-      expect(changes.filter((each) => /^\S*(?:delete|forget)/.test(each) && !each.includes('alarm')).sort()).toEqual([
-        'delete module.spare.aws_sqs_queue_policy.dead_letters[0]',
-        'delete module.spare.aws_sqs_queue_policy.this',
-        'forget module.spare.aws_sqs_queue.dead_letters[0]',
-        'forget module.spare.aws_sqs_queue.this',
-      ]);
-      expect(changes).toContain('create module.orders.aws_db_instance.primary["2"]');
-    });
+  test('a folder with modules passes its own tests', { tags: 'release' }, async () => {
+    const { files } = await exported(BEFORE, undefined, { layout: 'modules', expose: ['tags'] });
+    expect((await checkTerraform(files)).test.stdout).toContain('1 passed');
+  });
+
+  // The flat folder gets every sort of move, so Terraform plans it in CI too.
+  test.each([
+    ['modules', isExhaustive],
+    ['flat', true],
+  ] as const)('edits and renames keep the resources of a folder that started as %s', async (layout, runsTerraform) => {
+    const first = await exported(BEFORE, undefined, { layout });
+    const edited = await exported(EDITED, await exported(BEFORE, first, { layout: 'modules' }));
+    const last = await exported(EDITED.replaceAll('jobs', 'tasks').replaceAll('api', 'backend'), edited);
+    const folder = await applied(first, last, runsTerraform);
+    const changes = changesIn(await folder.plan(last.files));
+    // The alarms of a database get the number of their shard.
+    expect(changes.filter((each) => /^\S*(?:delete|forget)/.test(each) && !each.includes('alarm')).sort()).toEqual([
+      'delete module.spare.aws_sqs_queue_policy.dead_letters[0]',
+      'delete module.spare.aws_sqs_queue_policy.this',
+      'forget module.spare.aws_sqs_queue.dead_letters[0]',
+      'forget module.spare.aws_sqs_queue.this',
+    ]);
+    expect(changes).toContain('create module.orders.aws_db_instance.primary["2"]');
   });
 }

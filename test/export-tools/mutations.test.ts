@@ -4,16 +4,16 @@ import { exportArchitecture, type ExportFile } from '../../src/features/export/i
 import { design } from '../features/export/design.js';
 import { checkTypes, synthesise, writeProject, type Synthesis } from './cdk/check.js';
 import { cloudFormationFacts } from './cdk/facts.js';
-import { appliedDesigns, designs, type Design } from './designs.js';
+import { designs, type Design } from './designs.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import { terraformFacts } from './terraform/facts.js';
 import { policyFindings } from './terraform/policy.js';
-import { resourcesOfCase, terraformResources, type TerraformCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM, type Ran } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { builtProblems, staticProblems } from './terraform/static-check.js';
 import { has } from '../support/platform.js';
-import { isExhaustive, sampled } from '../support/sample.js';
+import { sampled } from '../support/sample.js';
 
 const runsTerraform = has(TERRAFORM);
 const all = new Map((await designs()).map((design) => [design.name, design]));
@@ -32,7 +32,7 @@ function mutated(files: readonly ExportFile[], path: string, from: string | RegE
   });
 }
 
-describe('The parser and the schema detect', () => {
+describe('The parser and the schema detect', { tags: 'release' }, () => {
   test.each([
     ['invalid HCL syntax', moduleOf('load_balancer'), 'resource "aws_lb" "this" {', 'resource "aws_lb" "this" {{'],
     ['an unknown resource type', moduleOf('load_balancer'), 'resource "aws_lb" "this"', 'resource "aws_load_balancer" "this"'],
@@ -110,8 +110,11 @@ const CDN_VIOLATIONS: typeof VIOLATIONS = [
 ];
 
 if (runsTerraform) {
-  describe('Terraform detects', () => {
-    const terraform = exportArchitecture(all.get('first')!.architecture, 'terraform').files;
+  describe('Terraform detects', { tags: 'release' }, () => {
+    let terraform: readonly ExportFile[];
+    beforeAll(() => {
+      terraform = exportArchitecture(all.get('first')!.architecture, 'terraform').files;
+    });
     const check = (path: string, from: string | RegExp, to: string): ReturnType<typeof checkTerraform> =>
       checkTerraform(mutated(terraform, path, from, to), 'plan');
 
@@ -139,16 +142,15 @@ if (runsTerraform) {
       expect(validate.valid && plan.code === 0).toBe(false);
     });
 
-    if (isExhaustive)
-      test.concurrent('a module that differs from the design, and one with permanent changes', async () => {
-        const fewer = mutated(terraform, moduleOf('service'), /desired_count( +)= .*/, 'desired_count$1= 7');
-        const { test: own, again } = await checkTerraform(
-          mutated(fewer, moduleOf('shared'), '"Data at rest of ${var.prefix}"', 'timestamp()'),
-        );
-        expect(own.stdout).toMatch(/0 passed, 1 failed/);
-        expect(own.stderr).toContain('must start with');
-        expect(again.code).toBe(2);
-      });
+    test.concurrent('a module that differs from the design, and one with permanent changes', async () => {
+      const fewer = mutated(terraform, moduleOf('service'), /desired_count( +)= .*/, 'desired_count$1= 7');
+      const { test: own, again } = await checkTerraform(
+        mutated(fewer, moduleOf('shared'), '"Data at rest of ${var.prefix}"', 'timestamp()'),
+      );
+      expect(own.stdout).toMatch(/0 passed, 1 failed/);
+      expect(own.stderr).toContain('must start with');
+      expect(again.code).toBe(2);
+    });
 
     const refused = [
       ['a network without space for its subnets', 'variables.tf', '"10.0.0.0/16"', '"10.0.0.0/24"'],
@@ -169,14 +171,12 @@ if (runsTerraform) {
     let found: string;
 
     beforeAll(async () => {
-      const findings = async (name: TerraformCase, all: typeof VIOLATIONS, whole: readonly ExportFile[]): Promise<string> => {
+      const findings = async (all: typeof VIOLATIONS, whole: readonly ExportFile[]): Promise<string> => {
         const files = all.reduce((before, [, path, from, to]) => mutated(before, path, from, to), whole);
-        return policyFindings(await resourcesOfCase(name, files)).join('\n');
+        return policyFindings(await terraformResources(files)).join('\n');
       };
       const cdnExport = exportArchitecture(await design(CDN_DESIGN), 'terraform').files;
-      found = (
-        await Promise.all([findings('violations', VIOLATIONS, shop.terraform), findings('CDN violations', CDN_VIOLATIONS, cdnExport)])
-      ).join('\n');
+      found = (await Promise.all([findings(VIOLATIONS, shop.terraform), findings(CDN_VIOLATIONS, cdnExport)])).join('\n');
     });
 
     test.each([...VIOLATIONS, ...CDN_VIOLATIONS].map(([rule]) => rule))('%s', (rule) => {
@@ -226,17 +226,14 @@ const STANDBY_ERRORS: readonly (readonly [
 ];
 
 if (runsTerraform) {
-  describe('The facts of a standby region and of monitoring include', () => {
+  describe('The facts of a standby region and of monitoring include', { tags: 'release' }, () => {
     let whole: ReturnType<typeof terraformFacts>;
     let broken: ReturnType<typeof terraformFacts>;
 
     beforeAll(async () => {
       const { terraform } = all.get('standby')!;
       const files = STANDBY_ERRORS.reduce((before, [, , , path, from, to]) => mutated(before, path, from, to), [...terraform]);
-      const isApplied = (await appliedDesigns()).some(({ name }) => name === 'standby');
-      // The test of the exports needs everything about the first one.
-      if (isApplied) await checkTerraform(terraform);
-      const built = await Promise.all([terraformResources(terraform, isApplied), resourcesOfCase('standby errors', files)]);
+      const built = await Promise.all([terraformResources(terraform), terraformResources(files)]);
       [whole, broken] = built.map((resources) => terraformFacts(resources)) as [typeof whole, typeof broken];
     });
 
@@ -247,7 +244,7 @@ if (runsTerraform) {
   });
 }
 
-describe('The CDK detects', () => {
+describe('The CDK detects', { tags: 'release' }, () => {
   /** Errors in the export of the smallest design, each in a separate project. */
   const synthetic = [
     ['an invalid Fargate size', 'lib/app-stack.ts', 'cpu: 1024', 'cpu: 1000', 'Cpu'],

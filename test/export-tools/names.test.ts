@@ -4,7 +4,7 @@ import { RESERVED } from '../../src/catalogue/plan-parts/names.js';
 import { draftOf } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { designWith, SPECIMENS } from '../support/engines.js';
-import { checkTypes, synthesise, writeProject } from './cdk/check.js';
+import { checkTypes, synthesise, writeProject, type Project } from './cdk/check.js';
 
 const reserved = [...RESERVED];
 const bucket = SPECIMENS.find(({ kind }) => kind.name === 'object_storage')!;
@@ -15,27 +15,28 @@ const texts = {
   odd: designWith(new Map(named.filter((_, index) => index % 2 === 1))),
   buckets: designWith(new Map(['data', 'logs', 'app', 'archive_2025', 'old_files', 'files2'].map((name) => [name, bucket]))),
 };
-const drafts = new Map<string, ReturnType<typeof draftOf>>();
-for (const [name, text] of Object.entries(texts)) drafts.set(name, draftOf(await design(text, 'names.arch'), 'cdk', null, {}));
-const names = [...drafts.keys()];
-const projects = new Map(
-  names.map((name) => [name, writeProject(`names-${name}`, drafts.get(name)!.exported.files, drafts.get(name)!.plan!)]),
-);
 
-test('the projects compile', async () => {
-  expect(await checkTypes([...projects.values()])).toMatchObject({ stdout: '', stderr: '' });
+async function projectOf(name: keyof typeof texts): Promise<Project & { readonly code: string }> {
+  const { exported, plan } = draftOf(await design(texts[name], 'names.arch'), 'cdk', null, {});
+  return { ...writeProject(`names-${name}`, exported.files, plan!), code: exported.files.map(({ text }) => text).join('') };
+}
+
+test('the projects compile', { tags: 'release' }, async () => {
+  expect(await checkTypes(await Promise.all((['even', 'odd', 'buckets'] as const).map(projectOf)))).toMatchObject({
+    stdout: '',
+    stderr: '',
+  });
 });
 
-for (const name of names.filter((each) => each !== 'buckets'))
-  test(`the ${name} half of all kinds and engines is synthesised`, async () => {
-    const [{ error, said }] = await synthesise([projects.get(name)!]);
-    expect({ error, said }).toEqual({ error: null, said: '' });
-  });
+test.each(['even', 'odd'] as const)('the %s half of all kinds and engines is synthesised', { tags: 'release' }, async (name) => {
+  expect(await synthesise([await projectOf(name)])).toMatchObject([{ error: null, said: '' }]);
+});
 
 test('only an underscore changes in the name of an export', async () => {
-  const [{ error, said, templates }] = await synthesise([projects.get('buckets')!]);
+  const { code, ...project } = await projectOf('buckets');
+  const [{ error, said, templates }] = await synthesise([project]);
   expect({ error, said }).toEqual({ error: null, said: '' });
   for (const id of ['Data-2', 'Logs-2', 'App-2', 'Archive-2025', 'OldFiles', 'Files2'])
     expect(JSON.stringify(templates)).toContain(`"Export":{"Name":"names-prod-data-${id}Arn"}`);
-  expect(drafts.get('buckets')!.exported.files.some(({ text }) => text.includes("'Archive_2025'"))).toBe(true);
+  expect(code).toContain("'Archive_2025'");
 });

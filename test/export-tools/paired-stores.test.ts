@@ -2,11 +2,12 @@
 import { expect, test } from 'vitest';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 import { checkTypes, ownTests, synthesise, writeProject } from './cdk/check.js';
 import { Exports } from './designs.js';
 import { builtDifferences } from './terraform/built-differences.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
-import { isAppliedCase, resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 import { awsSchema } from './terraform/schema.js';
 import { staticProblems } from './terraform/static-check.js';
@@ -32,13 +33,13 @@ test('the module matches the schema of the provider', async () => {
 if (has(TERRAFORM))
   test('Terraform connects each copy with its source', async () => {
     expect((await checkFormat(new Map([['paired', terraform]]))).stdout).toBe('');
-    if (isAppliedCase('paired stores')) {
+    if (isExhaustive) {
       const { validate, again, test: own, resources } = await checkTerraform(terraform);
       expect(validate).toEqual({ valid: true, diagnostics: [] });
       expect([again.code, own.code]).toEqual([0, 0]);
       expect(builtDifferences(terraform, resources)).toEqual([]);
     }
-    const resources = await resourcesOfCase('paired stores', terraform);
+    const resources = await terraformResources(terraform);
     const all = (type: string) => resources.filter((each) => each.type === `aws_${type}`).map(({ values }) => values);
     expect(all('keyspaces_keyspace')).toMatchObject([{ replication_specification: [{ region_list: ['eu-west-1', 'us-east-1'] }] }]);
     expect(all('ebs_volume')).toHaveLength(2);
@@ -55,7 +56,7 @@ if (has(TERRAFORM))
 
 test('the CDK connects each copy with its source', async () => {
   const project = writeProject('paired', cdk, plan);
-  expect((await checkTypes([project])).stdout).toBe('');
+  if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');
   const [app, own] = await synthesise([project, ownTests(project)]);
   expect([app!.said, app!.error, own!.error]).toEqual(['', null, null]);
   const resources = app!.templates.flatMap(({ Resources }) => Object.values(Resources));

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ExportFile } from '../../src/features/export/index.js';
 import { has } from '../support/platform.js';
-import type { Design } from './designs.js';
+import { toolOptions, type Design } from './designs.js';
 import { differencesBetween, type Difference } from './parity/compare.js';
 import { comparedDesigns, stacksOf, stateOf } from './parity/deployments.js';
 import { resourcesOfState } from './parity/from-state.js';
@@ -82,16 +82,17 @@ if (has(TERRAFORM)) {
     return found.get(design)!;
   };
 
-  test.each(all)('both tools build the same system for $name', async (design) => {
-    expect(unexplained(await compared(design))).toEqual([]);
-  });
+  for (const design of all)
+    test(`both tools build the same system for ${design.name}`, design === small ? {} : toolOptions(design.name), async () => {
+      expect(unexplained(await compared(design))).toEqual([]);
+    });
 
   test('a search domain on burstable instances has no Auto-Tune, which AWS would refuse', async () => {
     const domain = (await stateOf(small)).find(({ type }) => type === 'aws_opensearch_domain');
     expect(domain?.configured).toMatchObject({ cluster_config: [{ instance_type: 't3.small.search' }], auto_tune_options: [] });
   });
 
-  describe('All designs together', () => {
+  describe('All designs together', { tags: 'release' }, () => {
     const differences: Difference[] = [];
     beforeAll(async () => {
       for (const design of all) differences.push(...(await compared(design)));

@@ -5,12 +5,12 @@ import type { Architecture } from '../../src/model/index.js';
 import { design } from '../features/export/design.js';
 import { marketplace, twoSystems } from '../features/export/parts.js';
 import { has } from '../support/platform.js';
-import { sampled } from '../support/sample.js';
+import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject, type Project, type Synthesis } from './cdk/check.js';
 import { checkFormat } from './terraform/check.js';
 import { evaluatedState } from './terraform/evaluated-state.js';
 import type { Resource } from './terraform/facts.js';
-import { isAppliedCase, resourcesOfCase, type TerraformCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM, terraformRun, writeFiles } from './terraform/run.js';
 
 const [whole, existing, market] = [await design(twoSystems()), await design(twoSystems('existing: on')), await marketplace()];
@@ -27,12 +27,12 @@ if (has(TERRAFORM)) {
     resources.filter((each) => each.type === `aws_${type}`).map(({ values }) => values);
 
   /** Applies the calls in the READMEs of all systems as one root module. */
-  async function applied(name: TerraformCase, architecture: Architecture): Promise<readonly Resource[]> {
+  async function applied(architecture: Architecture): Promise<readonly Resource[]> {
     const modules = new Map(architecture.systems!.map(({ id }) => [id, exportArchitecture(architecture, 'terraform', null, {}, id).files]));
     expect((await checkFormat(modules)).stdout).toBe('');
     const main = ['provider "aws" { region = "eu-west-1" }', ...[...modules.values()].map((files) => shown(files, 'hcl'))].join('\n');
     const root = [{ path: 'main.tf', text: main }, ...[...modules].flatMap(([id, files]) => within(id, files))];
-    if (!isAppliedCase(name)) return evaluatedState(root).resources;
+    if (!isExhaustive) return evaluatedState(root).resources;
     const run = await terraformRun(root);
     try {
       expect((await run.terraform('init', '-input=false', '-no-color')).stderr).toBe('');
@@ -46,7 +46,7 @@ if (has(TERRAFORM)) {
   describe('Terraform', () => {
     test('connects to existing and left-out components', async () => {
       const values = { path: 'locks.auto.tfvars.json', text: JSON.stringify({ locks_connection: LOCKS }) };
-      const resources = await resourcesOfCase('existing components', [...exportArchitecture(existing, 'terraform').files, values]);
+      const resources = await terraformResources([...exportArchitecture(existing, 'terraform').files, values]);
       expect(resources.filter(({ type }) => /^aws_(?:db|lb|msk|dynamodb|efs|docdb)/.test(type))).toEqual([]);
       expect(valuesOf(resources, 'vpc_security_group_egress_rule')).toContainEqual(
         expect.objectContaining({ cidr_ipv4: LOCKS.cidr, to_port: 2379 }),
@@ -59,7 +59,7 @@ if (has(TERRAFORM)) {
     });
 
     test('applies two systems that call each other', async () => {
-      const resources = await applied('two systems', whole);
+      const resources = await applied(whole);
       const web = valuesOf(resources, 'ecs_service').find(({ name }) => name === 'web')!;
       expect(valuesOf(resources, 'lb_target_group').map(({ arn }) => arn as string)).toContain(web.load_balancer[0].target_group_arn);
       const policies = JSON.stringify(valuesOf(resources, 'iam_role_policy'));
@@ -67,7 +67,7 @@ if (has(TERRAFORM)) {
       expect(policies).not.toContain('*/*');
     });
 
-    test.each(sampled('first steps', ['back', 'front'], 1))('applies the first step of %s without the other system', async (id) => {
+    test.each(['back', 'front'])('applies the first step of %s without the other system', { tags: 'release' }, async (id) => {
       const { files } = exportArchitecture(whole, 'terraform', null, {}, id);
       const call = shown(files, 'hcl').replace(/= module\..*/g, '= null');
       const text = `provider "aws" { region = "eu-west-1" }\n${call}\noutput "first" { value = module.${id}.first_step }`;
@@ -83,7 +83,7 @@ if (has(TERRAFORM)) {
     });
 
     test('applies the systems of the marketplace, with their own names and tags', async () => {
-      const resources = await applied('marketplace', market);
+      const resources = await applied(market);
       const named = resources.filter(({ values }) => String(values.name).includes('-prod'));
       expect(new Set(named.map(({ type, values }) => `${type} ${String(values.name)}`)).size).toBe(named.length);
       const projects = resources.flatMap(({ values }) => (values.tags ? [(values.tags as Record<string, string>).Project] : []));
@@ -151,7 +151,7 @@ describe('The CDK', () => {
     expect(JSON.stringify(first!.templates)).toContain('DbConnection');
   });
 
-  test('gives callers the same variables, rules and permissions across each border', async () => {
+  test('gives callers the same variables, rules and permissions across each border', { tags: 'release' }, async () => {
     const given = projectOf('parts-existing', existing);
     const examples = given.context.connections as Record<string, object>;
     const keyed = {

@@ -5,12 +5,12 @@ import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture, type ExportFile } from '../../src/features/export/index.js';
 import { composeVariables, kubernetesVariables } from '../features/export/containers.js';
 import { design } from '../features/export/design.js';
-import { has } from '../support/platform.js';
+import { has, needs } from '../support/platform.js';
 import { synthesise, writeProject, type Synthesis } from './cdk/check.js';
 import { PROGRAMS } from './program-designs.js';
 import { checkFormat, checkTerraform } from './terraform/check.js';
 import type { Loose, Resource } from './terraform/facts.js';
-import { resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const ARN = 'arn:aws:secretsmanager:us-east-1:123456789012:secret:own-AbCdEf';
@@ -116,12 +116,12 @@ const TOOLS = [
         {
           name: 'Terraform',
           released: /^aws_ssm_parameter/,
-          deploy: async () => inTerraform(await resourcesOfCase('programs', filesWith(SETTINGS))),
+          deploy: async () => inTerraform(await terraformResources(filesWith(SETTINGS))),
         },
         {
           name: 'Terraform in an earlier folder',
           released: /^aws_ssm_parameter/,
-          deploy: async () => inTerraform(await resourcesOfCase('programs in an earlier folder', filesWith(SETTINGS, EARLIER))),
+          deploy: async () => inTerraform(await terraformResources(filesWith(SETTINGS, EARLIER))),
         },
       ]
     : []),
@@ -188,12 +188,16 @@ if (has(TERRAFORM))
     expect(await checkFormat(new Map([['earlier', files]]))).toMatchObject({ code: 0, stdout: '' });
   });
 
-test('A generated name and a missing secret are refused', async () => {
-  const clash = { ...SETTINGS, web: { ...SETTINGS.web!, env: { ORDERS_PASSWORD: 'x' } } };
-  const both = { ...clash, mailer: { secrets: {} } };
+const clash = { ...SETTINGS, web: { ...SETTINGS.web!, env: { ORDERS_PASSWORD: 'x' } } };
+const both = { ...clash, mailer: { secrets: {} } };
+
+test('The CDK refuses a generated name and a missing secret', async () => {
   expect((await synthesised(clash)).error).toContain('sets ORDERS_PASSWORD');
   expect((await synthesised(both)).error).toContain('for SMTP_KEY');
-  if (!TERRAFORM.isMet) return;
+});
+
+test('Terraform refuses a generated name and a missing secret', { tags: 'release' }, async () => {
+  needs(TERRAFORM);
   const { stderr } = (await checkTerraform(filesWith(both), 'build')).plan;
   expect(stderr).toContain('that of a generated variable');
   expect(stderr).toContain('The design needs SMTP_KEY');

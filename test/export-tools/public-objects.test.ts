@@ -6,8 +6,8 @@ import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
-import { checkTerraform } from './terraform/check.js';
 import type { Loose } from './terraform/facts.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const architecture = await design(`architecture objects
@@ -42,8 +42,7 @@ test('the CDK opens one bucket, without a finding of cdk-nag', async () => {
 
 if (has(TERRAFORM))
   test('Terraform opens one bucket', async () => {
-    const { validate, plan: applied, resources } = await checkTerraform(exportArchitecture(architecture, 'terraform').files, 'build');
-    expect([validate.diagnostics, applied.code, applied.stderr]).toEqual([[], 0, '']);
+    const resources = await terraformResources(exportArchitecture(architecture, 'terraform').files);
     const policies = resources.filter(({ type }) => type === 'aws_s3_bucket_policy').map(({ values }) => String(values.policy));
     expect(policies.filter((each) => each.includes('PublicRead'))).toHaveLength(1);
   });

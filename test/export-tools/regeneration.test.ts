@@ -1,13 +1,12 @@
-/** A changed design keeps its existing resources: Terraform plans the new export with the state of the old one. */
-import { rmSync } from 'node:fs';
-import path from 'node:path';
+/** A changed design keeps its existing resources: the new export is planned with the state of the old one. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exportArchitecture, reconcile, type Exported } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { releasedManifest, sharded } from '../features/export/sharded.js';
+import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
 import { filledIn } from './terraform/check.js';
-import { resourcesOfCase } from './terraform/resources.js';
-import { TERRAFORM, terraformRun, writeFiles, type TerraformRun } from './terraform/run.js';
+import { terraformResources } from './terraform/resources.js';
+import { TERRAFORM } from './terraform/run.js';
 import { has } from '../support/platform.js';
 
 const BEFORE = `
@@ -30,39 +29,29 @@ const extended = exportArchitecture(await design(MORE), 'terraform', manifest);
 const withoutManifest = exportArchitecture(await design(RENAMED), 'terraform');
 
 /** The action of a plan for each resource that it changes. A plan leaves the state as it is, so all tests share one apply. */
-async function changes(run: TerraformRun, second: Exported): Promise<ReadonlyMap<string, string>> {
-  for (const { files } of [first, renamed, extended, withoutManifest])
-    for (const file of files) if (file.path.endsWith('.tf')) rmSync(path.join(run.folder, file.path), { force: true });
-  writeFiles(run.folder, filledIn(second.files));
-  await run.terraform('get');
-  const planned = await run.terraform('plan', '-input=false', '-no-color', '-refresh=false', '-out=next');
-  expect(planned.stderr).toBe('');
-  const { resource_changes: all } = JSON.parse((await run.terraform('show', '-json', 'next')).stdout) as {
-    resource_changes: { address: string; mode: string; change: { actions: string[] } }[];
-  };
-  return new Map(
-    all
-      .filter(({ mode, change }) => mode === 'managed' && change.actions[0] !== 'no-op')
-      .map((each) => [each.address, each.change.actions.join()]),
+async function changes(folder: AppliedFolder, second: Exported): Promise<ReadonlyMap<string, string>> {
+  const emptied = [first, renamed, extended, withoutManifest].flatMap(({ files }) =>
+    files.flatMap(({ path }) => (path.endsWith('.tf') ? { path, text: '' } : [])),
   );
+  const { resource_changes: all } = await folder.plan([...emptied, ...filledIn(second.files)]);
+  const actions = all.map(({ address, change }) => [address, change.actions.join()] as const);
+  return new Map(actions.filter(([, action]) => action !== 'no-op' && action !== 'read'));
 }
 
 if (has(TERRAFORM)) {
-  let run: TerraformRun;
+  let folder: AppliedFolder;
   beforeAll(async () => {
-    run = await terraformRun(filledIn(first.files), [...renamed.files, ...extended.files, ...withoutManifest.files]);
-    await run.terraform('init', '-input=false');
-    expect((await run.terraform('apply', '-auto-approve', '-input=false', '-no-color')).stderr).toBe('');
+    folder = await appliedFolder(filledIn(first.files), [...renamed.files, ...extended.files, ...withoutManifest.files]);
   });
-  afterAll(() => run.stop());
+  afterAll(() => folder.stop());
 
   test('renamed components are moved, without created or deleted resources', async () => {
-    const done = await changes(run, renamed);
+    const done = await changes(folder, renamed);
     expect([...done].filter(([, action]) => action !== 'update')).toEqual([]);
   });
 
   test('a second region and a third zone are added without deleted resources', async () => {
-    const done = await changes(run, extended);
+    const done = await changes(folder, extended);
     expect([...done].filter(([, action]) => action.includes('delete'))).toEqual([]);
     expect([...done].filter(([, action]) => action === 'create').map(([address]) => address)).toEqual(
       expect.arrayContaining([
@@ -79,7 +68,7 @@ if (has(TERRAFORM)) {
     ['a folder of version 0.2 that gets a shard', 10, '1 10 2 3 4 5 6 7 8 9 11'],
   ] as const)('hosts, read replicas and passwords of shards have one order in %s', async (_, before, order) => {
     const { files } = exportArchitecture(await sharded(11), 'terraform', before > 0 ? await releasedManifest(before) : null);
-    const resources = await resourcesOfCase(`shards after ${before}`, files);
+    const resources = await terraformResources(files);
     const task = resources.find(({ type }) => type === 'aws_ecs_task_definition')!;
     const [container] = JSON.parse(task.values.container_definitions as string) as [Record<string, Record<string, string>[]>];
     const variables = new Map([...container.environment!, ...container.secrets!].map((each) => [each.name, each.value ?? each.valueFrom]));
@@ -98,7 +87,7 @@ if (has(TERRAFORM)) {
   });
 
   test('without the manifest, renamed components would be replaced', async () => {
-    const done = await changes(run, withoutManifest);
+    const done = await changes(folder, withoutManifest);
     expect(done.get('module.orders.aws_db_instance.primary["1"]')).toBe('delete');
     expect(done.get('module.purchases.aws_db_instance.primary["1"]')).toBe('create');
   });

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { draftOf } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
-import { resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { TERRAFORM } from './terraform/run.js';
 
 const architecture = await design(`schedule backfill { count: 2M  concurrency: 1 }  schedule nightly { every: 1d  count: 30  jitter: 1h }
@@ -25,7 +26,7 @@ const commandsIn = (text: string): string[] => [...(text.match(/aws (?:ecs|lambd
 if (has(TERRAFORM))
   test('Terraform plans the runs', async () => {
     const { files } = draftOf(architecture, 'terraform', null, { terraform: { layout: 'modules', expose: ['tags'] } }).exported;
-    const resources = await resourcesOfCase('single runs', files);
+    const resources = await terraformResources(files);
     expect(JSON.stringify(resources)).toContain(OVERRIDES);
     expect(resources.filter(({ type }) => type === 'aws_scheduler_schedule')).toHaveLength(1);
     expect(commandsIn(files.find(({ path }) => path === 'outputs.tf')!.text)).toEqual(COMMANDS);
@@ -34,7 +35,7 @@ if (has(TERRAFORM))
 test('the CDK synthesises the runs', async () => {
   const { exported, plan } = draftOf(architecture, 'cdk', null, {});
   const project = writeProject('single-runs', exported.files, plan!);
-  expect((await checkTypes([project])).stdout).toBe('');
+  if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');
   const [result] = await synthesise([project]);
   expect(result).toMatchObject({ error: null, said: '' });
   const text = JSON.stringify(result!.templates);

@@ -6,8 +6,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { draftOf } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';
+import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';
-import { resourcesOfCase } from './terraform/resources.js';
+import { terraformResources } from './terraform/resources.js';
 import { run, TERRAFORM, writeFiles } from './terraform/run.js';
 
 const architecture = await design(`users u { rate: 1/s }  api_gateway door {}  schedule nightly { every: 1d }
@@ -30,7 +31,7 @@ if (has(TERRAFORM))
       terraform: { layout: 'modules', expose: ['tags'] },
     }).exported;
     expect(files.find((file) => file.path === 'terraform.tfvars.example')!.text).not.toContain('=');
-    const resources = await resourcesOfCase('stand-ins', files);
+    const resources = await terraformResources(files);
     expectStandIns(resources);
     if (process.platform === 'win32') return;
 
@@ -55,7 +56,7 @@ test('the CDK synthesises with the context as it is exported', async () => {
   const { exported, plan } = draftOf(architecture, 'cdk', null, { standIns: true });
   const { context } = JSON.parse(exported.files.find((file) => file.path === 'cdk.json')!.text) as { context: Record<string, unknown> };
   const project = { ...writeProject('stand-ins', exported.files, plan!), context };
-  expect((await checkTypes([project])).stdout).toBe('');
+  if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');
   const [result] = await synthesise([project]);
   expect(result).toMatchObject({ error: null, said: '' });
   expectStandIns(result!.templates);

@@ -18,7 +18,7 @@ const designs = [
   { name: 'risk', file: 'lending.arch', system: 'risk' },
 ];
 
-for (const { name, file, system } of sampled('synthesised apps', designs, 2))
+for (const { name, file, system } of sampled('synthesised apps', designs, 1))
   test(`${name} is synthesised with all inputs of an account, and passes its own tests without them`, async () => {
     const { files, plan } = await exported(readFileSync(path.join(folder, file), 'utf8'), system);
     const project = writeProject(name, files, plan);

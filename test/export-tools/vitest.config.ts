@@ -4,7 +4,7 @@ import { includedFiles } from '../../.config/scripts/test/test-files.mjs';
 import { TEST_TAGS } from '../../.config/scripts/test/test-tags.js';
 import { TEST_WORKERS } from '../../.config/scripts/test/test-workers.js';
 
-/** The tests of exports with Terraform and the CDK. One worker runs both tools at once, because each needs a core and a gigabyte. */
+/** The tests of exports with Terraform and the CDK. They have one worker, because its files share their results. */
 export default defineConfig({
   root: path.resolve(import.meta.dirname, '../..'),
   test: {

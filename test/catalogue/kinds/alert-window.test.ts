@@ -1,4 +1,4 @@
-// The expected times are calculated by hand. `test/export-tools/alert-times.test.ts` compares such times with those of Prometheus.
+// The expected times are calculated by hand. `test/export-tools/alert-times.release.test.ts` compares such times with those of Prometheus.
 import { describe, expect, test } from 'vitest';
 import { figure, simulated, solved, value } from './design.js';
 

@@ -11,8 +11,6 @@ type Mutate = (definition: Definition) => Definition;
 interface Mutation {
   readonly name: string;
   readonly application: Application;
-  /** A quick one also runs in the slow tier. */
-  readonly isQuick?: true;
   readonly mutate: Mutate;
   readonly fault: Omit<Fault, 'detail'> & { readonly detail: RegExp };
 }
@@ -33,21 +31,18 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'when all targets share one health path',
     application: mailman,
-    isQuick: true,
     mutate: (definition) => ({ ...definition, targetGroups: definition.targetGroups.map((group) => ({ ...group, healthPath: '/' })) }),
     fault: { type: 'unhealthy', subject: 'assets', detail: /GET \/ gets 403/ },
   },
   {
     name: 'when /tmp is a bind mount',
     application: mailman,
-    isQuick: true,
     mutate: inContainer('web', () => ({ tmpfs: [], volumes: ['/tmp'] })),
     fault: { type: 'ended', subject: 'web', detail: /No usable temporary directory/ },
   },
   {
     name: 'when the URL of a database has no TLS mode',
     application: mailman,
-    isQuick: true,
     mutate: inVariable('loader', 'DATABASE_URL', /\?sslmode=\w+/, ''),
     fault: { type: 'ended', subject: 'loader', detail: /no pg_hba.conf entry .* no encryption/ },
   },

@@ -3,8 +3,8 @@ import path from 'node:path';
 import { memoiseByObject } from '../../../src/base/index.js';
 import { design } from '../../features/export/design.js';
 import { synthesisedDesign } from '../cdk/check.js';
-import { appliedDesigns, designs, Exports, type Design } from '../designs.js';
-import { isAppliedCase, terraformResources } from '../terraform/resources.js';
+import { designs, Exports, type Design } from '../designs.js';
+import { terraformResources } from '../terraform/resources.js';
 import type { Resource } from '../terraform/facts.js';
 import type { Stack } from './intrinsics.js';
 
@@ -35,10 +35,7 @@ export async function comparedDesigns(): Promise<[Design, ...Design[]]> {
   return [new Exports('sign_in', await design(SIGN_IN, 'sign_in.arch')), ...others];
 }
 
-export const stateOf = memoiseByObject(async (compared: Design): Promise<readonly Resource[]> => {
-  const isApplied = OTHERS.includes(compared.name) ? (await appliedDesigns()).includes(compared) : isAppliedCase('sign-in');
-  return terraformResources(compared.terraform, isApplied);
-});
+export const stateOf = memoiseByObject(({ terraform }: Design): Promise<readonly Resource[]> => terraformResources(terraform));
 
 export async function stacksOf(compared: Design): Promise<Stack[]> {
   const { project, synthesis } = await synthesisedDesign(compared);

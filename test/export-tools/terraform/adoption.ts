@@ -1,29 +1,16 @@
-/** Compares the modules with the flat layout: Terraform applies that, and plans the modules against its state. */
+/** Compares the modules with the flat layout: they are planned against the state of that layout. */
 import { isDeepStrictEqual } from 'node:util';
 import { exportArchitecture, type ExportFile } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { manifestOf } from '../../features/export/layout.js';
+import { appliedFolder } from './applied-folder.js';
 import { filledIn } from './check.js';
-import { evaluatedPlan, type TerraformPlan } from './evaluated-plan.js';
-import { terraformRun, writeFiles, type TerraformRun } from './run.js';
+import type { TerraformPlan } from './evaluated-plan.js';
 
 type Values = Record<string, unknown>;
 
-export async function succeeded(run: TerraformRun, command: string, ...args: string[]): Promise<string> {
-  const { code, stdout, stderr } = await run.terraform(command, '-no-color', ...args);
-  if (code !== 0) throw new Error(`terraform ${command}: ${stderr || stdout}`);
-  return stdout;
-}
-
-/** The changes of resources and outputs that some files would make. */
-export async function plannedChanges(run: TerraformRun, files: readonly ExportFile[]): Promise<string[]> {
-  writeFiles(run.folder, files);
-  await succeeded(run, 'get');
-  await succeeded(run, 'plan', '-input=false', '-refresh=false', '-out=next');
-  return changesIn(JSON.parse(await succeeded(run, 'show', '-json', 'next')) as TerraformPlan);
-}
-
-function changesIn(plan: TerraformPlan): string[] {
+/** The changes of resources and outputs in a plan. */
+export function changesIn(plan: TerraformPlan): string[] {
   const resources = plan.resource_changes.flatMap(({ address, type, change: { actions, before, after } }) => {
     if (/create|delete|forget|read/.test(actions.join())) return `${actions.join()} ${address}`;
     return Object.keys(before).flatMap((name) => {
@@ -64,22 +51,6 @@ export function withExampleValues(files: readonly ExportFile[]): ExportFile[] {
   return filledIn(files).map((file) => (file.path === 'chosen.auto.tfvars' ? { ...file, text: file.text.replace(/^tags.*/m, '') } : file));
 }
 
-/** Applies some files with their example values. */
-export async function withApplied<T>(
-  files: readonly ExportFile[],
-  later: readonly ExportFile[],
-  use: (run: TerraformRun) => Promise<T>,
-): Promise<T> {
-  const run = await terraformRun(withExampleValues(files), later);
-  try {
-    await succeeded(run, 'init', '-input=false');
-    await succeeded(run, 'apply', '-input=false', '-auto-approve');
-    return await use(run);
-  } finally {
-    await run.stop();
-  }
-}
-
 /** The flat files, and those that are written over them. */
 function layoutsOf(architecture: Architecture): Record<'flat' | 'adopted' | 'new', readonly ExportFile[]> {
   const flat = exportArchitecture(architecture, 'terraform', null, { terraform: { layout: 'flat' } });
@@ -94,20 +65,18 @@ function layoutsOf(architecture: Architecture): Record<'flat' | 'adopted' | 'new
 }
 
 /** The changes of a folder that adopts the modules, and those of the shorter root of a new folder with the same moves. */
-export function differencesOfModules(
+export async function differencesOfModules(
   architecture: Architecture,
   forms: readonly ('adopted' | 'new')[] = ['adopted', 'new'],
+  runsTerraform = true,
 ): Promise<string[]> {
   const layouts = layoutsOf(architecture);
-  return withApplied(layouts.flat, layouts.adopted, async (run) => {
+  const folder = await appliedFolder(withExampleValues(layouts.flat), layouts.adopted, runsTerraform);
+  try {
     const changes: string[] = [];
-    for (const form of forms) changes.push(...(await plannedChanges(run, layouts[form])));
+    for (const form of forms) changes.push(...changesIn(await folder.plan(layouts[form])));
     return changes;
-  });
-}
-
-/** The changes of the form `new`, without Terraform. */
-export function evaluatedDifferencesOfModules(architecture: Architecture): string[] {
-  const layouts = layoutsOf(architecture);
-  return changesIn(evaluatedPlan(withExampleValues(layouts.flat), layouts.new));
+  } finally {
+    await folder.stop();
+  }
 }

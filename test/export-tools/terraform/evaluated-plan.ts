@@ -1,4 +1,4 @@
-/** The plan of a changed folder, from two evaluated states and the moves of its root module. */
+/** The plan of a changed folder, from two evaluated states and the `moved` and `removed` blocks of its root module. */
 import { isDeepStrictEqual } from 'node:util';
 import type { ExportFile } from '../../../src/features/export/files.js';
 import { evaluatedState } from './evaluated-state.js';
@@ -8,31 +8,42 @@ import type { Values } from './values.js';
 export interface TerraformPlan {
   readonly resource_changes: readonly {
     readonly address: string;
+    /** The address in the state, for a resource that moves. */
+    readonly previous_address?: string | undefined;
     readonly type: string;
     readonly change: { readonly actions: string[]; readonly before: Values; readonly after: Values };
   }[];
   readonly output_changes?: Record<string, { readonly actions: string[] }>;
 }
 
-/** Writes `later` over the applied files. Each resource that stays is listed as an update, with its values before and after. */
-export function evaluatedPlan(applied: readonly ExportFile[], later: readonly ExportFile[]): TerraformPlan {
-  const files = [...new Map([...applied, ...later].map((file) => [file.path, file])).values()];
-  const moves = [...rootOf(files).matchAll(/^moved \{\n +from = (.+)\n +to += (.+)/gm)].map(([, from, to]) => [from!, to!] as const);
+/** The files of a folder after `later` is written into it. */
+export function writtenOver(earlier: readonly ExportFile[], later: readonly ExportFile[]): ExportFile[] {
+  return [...new Map([...earlier, ...later].map((file) => [file.path, file])).values()];
+}
+
+/** Plans `files` against the state of `applied`. Each resource that stays is listed as an update, with its values before and after. */
+export function evaluatedPlan(applied: readonly ExportFile[], files: readonly ExportFile[]): TerraformPlan {
+  const moves = movesIn(rootOf(files));
+  const retained = rootOf(files).match(/(?<=^removed \{\n +from = ).+(?=\s+lifecycle \{\s+destroy = false)/gm) ?? [];
   const first = evaluatedState(applied);
-  const before = new Map(first.resources.map(({ address, values }) => [destinationOf(address, moves), values]));
+  const sources = new Map(first.resources.map((resource) => [destinationOf(resource.address, moves), resource]));
+  const before = new Map([...sources].map(([address, { values }]) => [address, values]));
   if (before.size < first.resources.length) throw new Error('two resources move to one address');
   const second = evaluatedState(files, before);
   const after = new Map(second.resources.map(({ address, values }) => [address, values]));
   const actionAt = (address: string): string => {
     if (!before.has(address)) return 'create';
-    return after.has(address) ? 'update' : 'delete';
+    if (after.has(address)) return 'update';
+    // A `removed` block names no instances.
+    return retained.some((from) => `${address.replace(/\[[^\]]*\]/g, '')}.`.startsWith(`${from}.`)) ? 'forget' : 'delete';
   };
   const kept = new Set(outputsOf(files));
   const changed = outputsOf(applied).filter((name) => kept.has(name) && !isDeepStrictEqual(first.output(name), second.output(name)));
   return {
     resource_changes: [...new Set([...before.keys(), ...after.keys()])].map((address) => ({
       address,
-      type: /\baws_\w+/.exec(address)![0],
+      previous_address: sources.get(address)?.address === address ? undefined : sources.get(address)?.address,
+      type: /\b(?:aws|terraform)_\w+/.exec(address)![0],
       change: { actions: [actionAt(address)], before: before.get(address) ?? {}, after: after.get(address) ?? {} },
     })),
     output_changes: Object.fromEntries(changed.map((name) => [name, { actions: ['update'] }])),
@@ -43,12 +54,24 @@ function rootOf(files: readonly ExportFile[]): string {
   return files.flatMap(({ path, text }) => (/^[^/]+\.tf$/.test(path) ? text : [])).join('\n');
 }
 
+type Move = readonly [from: string, to: string];
+
+/** Terraform also moves a resource that gets a `count` to its first instance, unless a `moved` block names that resource. */
+function movesIn(root: string): Move[] {
+  const written = [...root.matchAll(/^moved \{\n +from = (.+)\n +to += (.+)/gm)].map(([, from, to]): Move => [from!, to!]);
+  const named = new Set(written.flat().map((address) => address.replace(/\[[^\]]*\]$/, '')));
+  const counted = [...root.matchAll(/^resource "(\w+)" "([\w-]+)" \{\n(?:(?: .*)?\n)*? {2}count +=/gm)].map(
+    ([, type, name]) => `${type}.${name}`,
+  );
+  return [...written, ...counted.filter((address) => !named.has(address)).map((address): Move => [address, `${address}[0]`])];
+}
+
 function outputsOf(files: readonly ExportFile[]): string[] {
   return rootOf(files).match(/(?<=^output ")[^"]+/gm) ?? [];
 }
 
 /** Follows a chain of moves. A move with a key at either end moves one instance, and any other moves all. */
-function destinationOf(address: string, moves: readonly (readonly [from: string, to: string])[]): string {
+function destinationOf(address: string, moves: readonly Move[]): string {
   const move = moves.find(([from, to]) => `${address}.`.startsWith(`${from}.`) || (!to.endsWith(']') && address.startsWith(`${from}[`)));
   if (!move) return address;
   const others = moves.filter((each) => each !== move);

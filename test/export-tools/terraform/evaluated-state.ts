@@ -105,6 +105,7 @@ function argumentOf(written: Expression, scope: Scope): unknown {
   if (written.is === 'call' && written.name === 'cidrsubnet')
     return subnetOf(...(written.args.map((each) => evaluate(each, scope)) as [string, number, number]));
   const value = evaluate(written, scope);
+  if (typeof value === 'string' && /^⟦[^⟧]*`filebase64sha256`[^⟧]*⟧$/.test(value)) return `${'A'.repeat(43)}=`;
   return typeof value === 'string' ? value.replace(/(?:⟦[^⟧]*`(?:timestamp|formatdate|sha256)`[^⟧]*⟧)+/g, '20250101000000') : value;
 }
 

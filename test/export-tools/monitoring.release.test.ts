@@ -8,9 +8,8 @@ import { containerDesigns } from './container-designs.js';
 import { exportArchitecture, type ExportFile, type ExportTarget } from '../../src/features/export/index.js';
 import type { Architecture } from '../../src/model/index.js';
 import { has } from '../support/platform.js';
-import { isExhaustive } from '../support/sample.js';
 
-const tools = await debianTools();
+const tools = await debianTools('promtool', 'amtool', 'haproxy');
 
 const root = mkdtempSync(path.join(os.tmpdir(), 'monitoring-'));
 const architectures = new Map((await containerDesigns('monitoring')).map(({ name, architecture }) => [name, architecture] as const));
@@ -80,11 +79,10 @@ if (has({ what: 'promtool, amtool and haproxy', isMet: tools !== null })) {
       expect((await tools('promtool', ['check', 'rules', 'rules.yml'], folder)).code).not.toBe(0);
     });
 
-    if (isExhaustive)
-      test('a rule with a different threshold than its test', async () => {
-        const folder = broken('other-limit', 'monitoring', 'rules.yml', '>= 0.25', '>= 25');
-        expect((await tools('promtool', ['test', 'rules', 'rules.test.yml'], folder)).code).not.toBe(0);
-      });
+    test('a rule with a different threshold than its test', async () => {
+      const folder = broken('other-limit', 'monitoring', 'rules.yml', '>= 0.25', '>= 25');
+      expect((await tools('promtool', ['test', 'rules', 'rules.test.yml'], folder)).code).not.toBe(0);
+    });
 
     test('a route to an unknown receiver', async () => {
       const folder = broken('nobody', 'monitoring', 'alertmanager.yml', 'receiver: default', 'receiver: nobody');

@@ -9,7 +9,7 @@ import { has } from '../support/platform.js';
 import { sampled } from '../support/sample.js';
 import { debianTools } from './debian.js';
 
-const tools = await debianTools();
+const tools = await debianTools('promtool');
 const root = mkdtempSync(path.join(os.tmpdir(), 'alert-times-'));
 afterAll(() => {
   rmSync(root, { recursive: true, force: true });
