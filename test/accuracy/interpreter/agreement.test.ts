@@ -13,8 +13,8 @@ const REQUESTS = 2500;
 const EFFORT = { events: 2_000_000, duration: 200 };
 
 test.each([
-  ...sampled('interpreted designs', SEEDS, 3).map((seed) => ['design', seed, generateDesign(seed, [])] as const),
-  ...sampled('interpreted background work', SEEDS, 3).map((seed) => ['background work', seed, generateBackground(seed)] as const),
+  ...sampled('interpreted designs', SEEDS, 2).map((seed) => ['design', seed, generateDesign(seed, [])] as const),
+  ...sampled('interpreted background work', SEEDS, 1).map((seed) => ['background work', seed, generateBackground(seed)] as const),
 ])('solve and simulate agree with the interpreter on %s %d', async (_, __, design) => {
   // A design with long times has low rates, and `simulate` needs as many requests as the interpreter.
   const duration = Math.max(EFFORT.duration, REQUESTS / design.flows.reduce((sum, { rate }) => sum + rate, 0));

@@ -105,7 +105,7 @@ const CASES: Record<string, [Design, Record<string, number>]> = {
   ],
 };
 
-test.each(Object.entries(CASES))('the interpreter agrees with the theory of %s', (_, [design, expected]) => {
+test.each(Object.entries(CASES))('the interpreter agrees with the theory of %s', { tags: 'release' }, (_, [design, expected]) => {
   const estimates = measure(design, 4000);
   for (const [metric, exact] of Object.entries(expected)) {
     const { value, low, high } = estimates.find((each) => each.metric === metric)!;
@@ -119,7 +119,7 @@ test.each([{}, { timeout: 2 }, { to: server({ threads: 4 }) }])('an overloaded d
   expect(measure(at(1.1, call(server(), constant(1), options)), 1000)).toEqual([]);
 });
 
-test('a run is lengthened when its end cuts off the slowest requests', () => {
+test('a run is lengthened when its end cuts off the slowest requests', { tags: 'release' }, () => {
   const { value } = measure(at(300, random), 1000).find(({ metric }) => metric === 'p99')!;
   expect(value / Math.log(100)).toBeCloseTo(1, 1);
 });

@@ -39,7 +39,7 @@ const WINDOWS: [string, Design, WindowMetric, number][] = [
   ['waits during a run', withRun(query()), 'mean', 60],
 ];
 
-test.each(sampled('worst windows', WINDOWS, 1, ([name]) => name))('%s', async (_, design, metric, seconds) => {
+test.each(sampled('worst windows', WINDOWS, 1, ([name]) => name))('%s', { tags: 'release' }, async (_, design, metric, seconds) => {
   const estimate = worstWindow(design, metric, seconds, DURATION);
   const [low, high] = [0.9 * estimate.low, 1.1 * estimate.high];
   // The whole run meets the limit that the window breaks.

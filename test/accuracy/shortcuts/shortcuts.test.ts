@@ -4,16 +4,18 @@ import { design } from '../../features/export/design.js';
 import { compareShortcut, compareShortcuts, fullRun, METRICS } from './compare.js';
 import { largeDesign } from './large-design.js';
 import { randomScenario } from './random-scenario.js';
-import { sampled } from '../../support/sample.js';
 
-// In scenario 26, consumers near their limit prolong the recovery.
-test.each([...sampled('random shortcuts', [2, 3], 1), 26])('the shortcut of random scenario %d agrees with the full run', async (seed) => {
+async function expectAgreement(seed: number) {
   const architecture = await design(randomScenario(seed));
   const { values, verdicts } = compareShortcut(architecture, fullRun(architecture)) ?? expect.fail('no shortcut');
   expect(values.filter(({ isWithin }) => isWithin)).toHaveLength(2 * METRICS.length);
   expect(verdicts.filter(({ isWrong }) => isWrong)).toEqual([]);
   expect(verdicts.filter(({ passed }) => passed !== null).length).toBeGreaterThan(verdicts.length / 4);
-});
+}
+
+test('the shortcut agrees with the full run when consumers near their limit prolong the recovery', () => expectAgreement(26));
+
+test.each([2, 3])('the shortcut of random scenario %d agrees with the full run', { tags: 'release' }, expectAgreement);
 
 test('random scenario 1 has no shortcut, because its retries outlast the partition', async () => {
   const runs = compareShortcuts(await design(randomScenario(1)), { values: [], events: 0, seconds: 0 });
@@ -27,12 +29,9 @@ const LARGE_SCENARIOS = [
   ['day', 1 - 60 / 64 / 86_400],
 ] as const;
 
-test.each(sampled('large scenarios', LARGE_SCENARIOS, 1, ([name]) => name))(
-  'the scenario %s is decided at a million requests per second',
-  async (scenario, exact) => {
-    const [{ passed, ci }] = verdictsOf(await design(largeDesign(1e6)), { simulate: 'all', scenario }).expectations;
-    expect(passed).toBe(true);
-    expect(ci?.[0]).toBeLessThan(exact);
-    expect(ci?.[1]).toBeGreaterThan(exact);
-  },
-);
+test.each(LARGE_SCENARIOS)('the scenario %s is decided at a million requests per second', { tags: 'release' }, async (scenario, exact) => {
+  const [{ passed, ci }] = verdictsOf(await design(largeDesign(1e6)), { simulate: 'all', scenario }).expectations;
+  expect(passed).toBe(true);
+  expect(ci?.[0]).toBeLessThan(exact);
+  expect(ci?.[1]).toBeGreaterThan(exact);
+});
