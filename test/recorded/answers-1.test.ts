@@ -1,0 +1,3 @@
+import { ANSWERS, halfOf, testRecords } from './records.js';
+
+testRecords(halfOf(ANSWERS, 0));

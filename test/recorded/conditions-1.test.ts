@@ -1,0 +1,3 @@
+import { CONDITIONS, halfOf, testRecords } from './records.js';
+
+testRecords(halfOf(CONDITIONS, 0));

@@ -1,0 +1,3 @@
+import { EXPORTS, testRecords } from './records.js';
+
+testRecords(EXPORTS);

@@ -1,0 +1,3 @@
+import { REPORTS, halfOf, testRecords } from './records.js';
+
+testRecords(halfOf(REPORTS, 0));
