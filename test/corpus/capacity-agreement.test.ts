@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { design } from '../catalogue/kinds/design.js';
 import { sampled } from '../support/sample.js';
 import { comparedWithSimulation } from './capacity-uses.js';
-import { corpusDesigns } from './designs.js';
+import { corpusDesign, corpusDesigns, isCostlyDesign } from './designs.js';
 
 /** The resources whose use differs from the simulated one, by design. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -41,17 +41,15 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'pairs-3/index-expires-at-edge': ['overload'],
 };
 
-test.each(sampled('capacity uses', corpusDesigns(), 4, ({ name }) => name))(
-  'the uses of $name agree with a simulation',
-  async ({ name, text }) => {
+for (const { name, text } of sampled('capacity uses', corpusDesigns(), 4, (each) => each.name))
+  test(`the uses of ${name} agree with a simulation`, { tags: isCostlyDesign(name) ? ['release'] : [] }, async () => {
     const { uses, isOverloaded } = comparedWithSimulation(await design(text));
     const differing = uses.filter(({ agrees }) => !agrees).map((each) => each.name);
     const missed = isOverloaded.simulated && !isOverloaded.table ? ['overload'] : [];
     expect([...differing, ...missed].filter((each) => !EXCEPTIONS[name]?.includes(each))).toEqual([]);
-  },
-);
+  });
 
 test('a table that differs from the simulation is found', async () => {
-  const { uses } = comparedWithSimulation(await design(corpusDesigns().find(({ name }) => name === 'remedies/cache')?.text ?? ''));
+  const { uses } = comparedWithSimulation(await design(corpusDesign('remedies/cache').text));
   expect(new Set(uses.map(({ agrees }) => agrees))).toEqual(new Set([true, false]));
 });

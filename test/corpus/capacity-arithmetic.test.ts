@@ -4,6 +4,7 @@ import { capacityRowsOf } from '../../src/analysis/measure/index.js';
 import type { Architecture } from '../../src/model/index.js';
 import { design } from '../catalogue/kinds/design.js';
 import { givesValue } from '../support/printed-arithmetic.js';
+import { sampled } from '../support/sample.js';
 import { SHIPPED_DESIGNS, shippedDesign } from '../support/shipped-designs.js';
 import { corpusDesigns } from './designs.js';
 
@@ -29,10 +30,13 @@ function wrongRows(architecture: Architecture): string[] {
   ]);
 }
 
-test.each(corpusDesigns())('each printed calculation of $name gives its figure', async ({ text }) => {
-  expect(wrongRows(await design(text))).toEqual([]);
-});
+test.each(sampled('capacity arithmetic', corpusDesigns(), 50, ({ name }) => name))(
+  'each printed calculation of $name gives its figure',
+  async ({ text }) => {
+    expect(wrongRows(await design(text))).toEqual([]);
+  },
+);
 
-test.each(SHIPPED_DESIGNS)('each printed calculation of %s gives its figure', async (name) => {
+test.each(sampled('capacity arithmetic', SHIPPED_DESIGNS, 10))('each printed calculation of %s gives its figure', async (name) => {
   expect(wrongRows(await shippedDesign(name))).toEqual([]);
 });

@@ -23,6 +23,9 @@ export function corpusDesign(name: string): CorpusDesign {
 /** False for a draft that has errors of syntax, names or types on purpose. */
 export const isValidDesign = ({ answers }: CorpusDesign): boolean => answers.every(({ section }) => section !== AFTER_FIXES);
 
+/** True for a design of a set with high loads or many components. */
+export const isCostlyDesign = (name: string): boolean => /^(?:ordinary|round-\d|jobs|systems|options|remedies|risks)\//.test(name);
+
 export const corpusDesigns = (): CorpusDesign[] => corpusTexts().filter(isValidDesign);
 
 /** The valid and the invalid designs, sorted by name. */

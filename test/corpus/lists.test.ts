@@ -56,7 +56,7 @@ test('the lists of known misses have grown only with new designs', () => {
   expect(grown).toEqual([]);
 });
 
-test('a further or worse miss of a listed design is found, also after its commit and in a shallow clone', () => {
+test('a further or worse miss of a listed design is found, also after its commit and in a shallow clone', { tags: 'release' }, () => {
   needs(GIT);
   const cwd = mkdtempSync(path.join(tmpdir(), 'spandrel-misses-'));
   const settings = ['user.name=Test', 'user.email=test@example.com', 'commit.gpgsign=false'].flatMap((each) => ['-c', each]);

@@ -7,7 +7,7 @@ import { GENERATORS } from './index.js';
 import { withRunOptions } from './run-options.js';
 
 /** The cases of each generator in CI. */
-const SAMPLES: Readonly<Record<string, number>> = { omit: 40, 'omit-sound': 30, weaken: 3, bystander: 14 };
+const SAMPLES: Readonly<Record<string, number>> = { omit: 20, 'omit-sound': 12, weaken: 1, bystander: 8 };
 
 const ALL = corpusDesigns();
 const designs = sampled('designs of the generators', ALL, 30, ({ name }) => name);
