@@ -69,8 +69,8 @@ test.each(samplesOf('picture'))('A picture of $release gives its design back', a
 
 /** On AWS, programs get database users of their own. Kubernetes lacks the rate limit, and its earliest folders keep unencrypted volumes. */
 const ACCEPTED: Readonly<Partial<Record<string, string>>> = {
-  terraform: ' --accept-change store --no-simulate',
-  cdk: ' --accept-change store --no-simulate',
+  terraform: ' --accept-change store',
+  cdk: ' --accept-change store',
   kubernetes: ' --accept-missing entry,store',
 };
 
@@ -78,7 +78,7 @@ describe.each(EXPORT_TARGETS)('An export to %s', (target) => {
   test.each(samplesOf(target))('of $release is updated, and no file of it is taken for one that a person changed', async ({ files }) => {
     // Kubernetes lacks the rate limit of the design, and Compose has no TLS.
     const isPartial = target === 'kubernetes' || target === 'compose';
-    const command = `export ${target} site.arch -o ${target}${ACCEPTED[target] ?? ''}`;
+    const command = `export ${target} site.arch -o ${target} --no-simulate${ACCEPTED[target] ?? ''}`;
     const { exit, err } = await withoutThreads(() => workspace(files).spandrel(command));
     expect([exit, err]).toEqual([isPartial ? 4 : 0, expect.not.stringMatching(/changed|edited/)]);
   });
