@@ -42,7 +42,7 @@ describe('the tasks', () => {
     expect(TASK_IDS).toHaveLength(50);
   });
 
-  describe.each(TASK_IDS.filter((_, index) => isCampaign || index % 10 === 9))('%s', (id) => {
+  describe.each(TASK_IDS.filter((_, index) => isCampaign || index % 10 === 9))('%s', { tags: 'release' }, (id) => {
     test('is passed by its reference answer', async () => {
       const task = await readTask(id);
       for (const seed of isCampaign ? [1, 2, 3] : [1])

@@ -54,7 +54,10 @@ describe('the reference manual', () => {
     }
   });
 
-  test.each(['README.md', ...written.map((page) => `docs/${page}`)].flatMap(examples))(
+  // The examples on the page of a rule are the cases of test/features/checks/rules.test.ts.
+  const withOwnExamples = written.filter((page) => !/^rules\/.*\//.test(page));
+
+  test.each(['README.md', ...withOwnExamples.map((page) => `docs/${page}`)].flatMap(examples))(
     'the Arch examples of %s have no errors',
     async (_, text) => {
       const { architecture, findings } = await read(text);

@@ -7,7 +7,6 @@ import { workspace } from '../hosts/cli/run.js';
 import { withoutThreads } from '../features/optimize/threads.js';
 import { GIT, needs } from '../support/platform.js';
 import { shareRuns } from '../support/shared-runs.js';
-import { sampled } from '../support/sample.js';
 import { patternOf } from './output-pattern.js';
 import { pageRenewal } from './renewal.js';
 
@@ -36,16 +35,19 @@ const PAGES = [
   'concepts/guesses.md',
   'concepts/how-a-text-is-read.md',
   'reference/capacity.md',
-  ...sampled('guides', pagesIn('guides').filter(hasSteps), 2),
   ...pagesIn('kinds'),
 ];
 
-test.each(PAGES.filter(hasSteps))('each command of %s prints the output on the page', async (page) => {
+test.each(PAGES.filter(hasSteps))('each command of %s prints the output on the page', followPage);
+
+test.each(pagesIn('guides').filter(hasSteps))('each command of %s prints the output on the page', { tags: 'release' }, followPage);
+
+async function followPage(page: string): Promise<void> {
   needs(GIT);
   const text = readFileSync(new URL(page, DOCS), 'utf8').replaceAll('\r\n', '\n');
   const inputs = [...text.matchAll(/`(?!design\.arch)([\w.]+)`:\n\n```(?:arch|csv|json|yaml)\n([^`]*)/g)];
   await follow(page, 'design.arch', Object.fromEntries(inputs.map(([, name = '', content = '']) => [name, content])));
-});
+}
 
 /** Runs the steps of a page in a new folder with the files, and compares each output and exit code. `SPANDREL_RENEW=1` writes those that differ. */
 async function follow(page: string, designFile: string, files: Record<string, string> = {}): Promise<void> {
