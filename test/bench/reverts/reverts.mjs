@@ -38,7 +38,7 @@ function firstFailure(paths) {
   const files = all.filter((file) => paths.some((start) => file.startsWith(`test/${start}`)));
   const byScript = Map.groupBy(files, (file) => (file.startsWith('test/export-tools/') ? 'test:exports' : 'unit'));
   for (const [script, own] of [...byScript].sort(([a], [b]) => b.localeCompare(a))) {
-    const { status, stdout, stderr } = npm(script, '--tags-filter=!release', '--bail=1', '--reporter=dot', ...own);
+    const { status, stdout, stderr } = npm(script, '--tags-filter=!release', '--bail=1', '--reporter=dot', '--no-color', ...own);
     if (status === 0) continue;
     const failure = /FAIL +(.*)/.exec(stdout + stderr)?.[1];
     if (failure === undefined) throw new Error(`The tests did not run:\n${stdout}${stderr}`);
