@@ -10,6 +10,8 @@ const OF_API_SUITE = 'test/vscode/suite/';
 const IN_FIREFOX = 'test/browser/playground/';
 const RELEASE_ONLY = /\.release\.(?:test|ui)\.ts$/;
 
+/** These tests simulate or search whole designs. */
+const OF_WHOLE_DESIGNS = /^test\/(?:accuracy|corpus|recorded\/(?:conditions|reports))/;
 const OPENS_PAGES = /\b(?:newPage|panelTests|watchedPage)\b/;
 const STARTS_PROGRAMS = /child_process|\/(?:built|repository)\.js'|\bbundle\(/;
 /** Signs of a test that uses a host, runs whole verbs, or simulates. */
@@ -41,7 +43,7 @@ export const isTierOfCi = (tier) => tier === 'main' || tier === 'slow';
 /** The first tier that runs a file. */
 export function tierOf(file) {
   if (RELEASE_ONLY.test(file)) return 'release';
-  if (stepOf(file) !== 'unit' || startsPrograms(file)) return 'slow';
+  if (stepOf(file) !== 'unit' || OF_WHOLE_DESIGNS.test(file) || startsPrograms(file)) return 'slow';
   return TAKES_TIME.test(textOf(file)) ? 'slow' : 'main';
 }
 
