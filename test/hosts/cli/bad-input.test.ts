@@ -4,7 +4,6 @@ import { simulateArchitecture } from '../../../src/analysis/probe/simulation/sim
 import { solve } from '../../../src/queueing/solver/index.js';
 import { design } from '../../catalogue/kinds/design.js';
 import { network, plain, poisson, sequence, serve, station, exponential } from '../../queueing/network/build.js';
-import { isExhaustive } from '../../support/sample.js';
 import { workspace } from './run.js';
 
 const one = (rate: string, time: string): string => `users u { rate: ${rate} }\napp_server a { time: ${time} }\nflow f { u -> a }\n`;
@@ -49,8 +48,10 @@ describe('unreasonable designs get a clear answer', () => {
     expect(run.run?.events).toBeLessThan(100);
   });
 
-  if (isExhaustive)
-    test('a billion requests per second: a short simulation works, and an hour of bursts is rejected with the reason', async () => {
+  test(
+    'a billion requests per second: a short simulation works, and an hour of bursts is rejected with the reason',
+    { tags: 'release' },
+    async () => {
       const huge = await design(one('1000000k/s', 'exponential(10ms)'));
       const short = simulateArchitecture(huge, { scenario: null, seed: 1, replications: 1 });
       expect(short.error).toBeUndefined();
@@ -60,7 +61,8 @@ describe('unreasonable designs get a clear answer', () => {
       expect(simulateArchitecture(await design(one('1000000k/s  arrivals: bursty(scv: 2)', 'exponential(10ms)')), hour).error).toContain(
         'events',
       );
-    });
+    },
+  );
 
   test.each([
     ['a negative service time', 'exponential(-5ms)', 'main.arch:2'],
@@ -85,8 +87,10 @@ describe('unreasonable designs get a clear answer', () => {
     for (const { utilisation } of stations) expect(utilisation.value).toBeLessThan(0.1);
   });
 
-  if (isExhaustive)
-    test('a network of 100,000 stations is rejected when one request visits all of them, and solved when requests visit few', () => {
+  test(
+    'a network of 100,000 stations is rejected when one request visits all of them, and solved when requests visit few',
+    { tags: 'release' },
+    () => {
       const stations = Array.from({ length: 100_000 }, () => station());
       const all = network(poisson(1), sequence(...stations.map((_, at) => serve(at, exponential(1e-3)))), { stations });
       expect(solve(all, plain).error).toContain('steps');
@@ -96,5 +100,6 @@ describe('unreasonable designs get a clear answer', () => {
       );
       expect(few.error).toBeUndefined();
       expect(few.stations[99_999]?.utilisation.value).toBeCloseTo(0.1, 9);
-    });
+    },
+  );
 });

@@ -9,7 +9,6 @@ import { workspace } from './run.js';
 import { FULL_DEVICE, needs, POSIX } from '../../support/platform.js';
 import { withStore } from '../../support/store.js';
 import { nodeStore } from '../../../src/platform/store/node-store.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: exponential(10ms) }\nu -> a\n';
 const LOST = `${QUEUE}scenario lost "It dies" {\n  at 20s: fail a for 10s\n  duration: 60s\n  expect availability(default) >= 99%\n}\nexpect utilisation(a) < 90%\n`;
@@ -87,24 +86,23 @@ describe('report', () => {
   const store = nodeStore(null, 'test');
   const report = (options: string) => withStore(() => inProcess(`report queue.arch ${options}`), store);
 
-  if (isExhaustive)
-    test('has metrics for every aspect, with the limiting components and their places in the text', async () => {
-      const { exit, out: text, err } = spandrel('report queue.arch --format json');
-      expect([exit, err]).toEqual([0, '']);
-      const card = JSON.parse(text) as {
-        lines: {
-          aspect: string;
-          figures: { figure: { method: string } }[];
-          heldBackBy: { component: string; file: string; line: number }[];
-        }[];
-        faults: { fault: string }[];
-      };
-      expect(card.lines).toHaveLength(7);
-      expect(card.lines[0]?.heldBackBy[0]).toMatchObject({ component: 'a', file: 'queue.arch', line: 2 });
-      expect(card.faults.map(({ fault }) => fault)).toEqual(['fail a.replica(1)']);
-      // The same seed gives exactly the same report, also without threads.
-      expect((await report('--format json')).out).toBe(text);
-    });
+  test('has metrics for every aspect, with the limiting components and their places in the text', { tags: 'release' }, async () => {
+    const { exit, out: text, err } = spandrel('report queue.arch --format json');
+    expect([exit, err]).toEqual([0, '']);
+    const card = JSON.parse(text) as {
+      lines: {
+        aspect: string;
+        figures: { figure: { method: string } }[];
+        heldBackBy: { component: string; file: string; line: number }[];
+      }[];
+      faults: { fault: string }[];
+    };
+    expect(card.lines).toHaveLength(7);
+    expect(card.lines[0]?.heldBackBy[0]).toMatchObject({ component: 'a', file: 'queue.arch', line: 2 });
+    expect(card.faults.map(({ fault }) => fault)).toEqual(['fail a.replica(1)']);
+    // The same seed gives exactly the same report, also without threads.
+    expect((await report('--format json')).out).toBe(text);
+  });
 
   test('is written as text, Markdown and HTML', async () => {
     expect((await report('--details')).out).toContain('What holds it back');

@@ -9,7 +9,6 @@ import { thisComputer } from '../../../src/hosts/local-run/rehearsal/computer.js
 import { build } from '../../support/built.js';
 import { has } from '../../support/platform.js';
 import { workspace } from './run.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const guide = readFileSync(new URL('../../../docs/guides/rehearse-an-application.md', import.meta.url), 'utf8');
 const blocks = (language: string) => [...guide.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(([, text]) => text);
@@ -64,12 +63,11 @@ describe('the application of the guide', SLOW, () => {
     });
   });
 
-  if (isExhaustive)
-    test('crashes when its database restarts', async () => {
-      const { exit, crashes } = await rehearsed('notes.arch --scenario down --requests notes.http', { web: 'notes.mjs' });
-      expect(exit).toBe(2);
-      expect(crashes[0].log).toMatch(/^error: .*terminat/i);
-    });
+  test('crashes when its database restarts', { tags: 'release' }, async () => {
+    const { exit, crashes } = await rehearsed('notes.arch --scenario down --requests notes.http', { web: 'notes.mjs' });
+    expect(exit).toBe(2);
+    expect(crashes[0].log).toMatch(/^error: .*terminat/i);
+  });
 
   test('fails only during the outage after its fix, with the calls of the design', async () => {
     const { crashes, verdicts, differences, measured } = await rehearsed('notes.arch --scenario down --requests notes.http', {
@@ -80,13 +78,12 @@ describe('the application of the guide', SLOW, () => {
     expect(measured.timeline.series['flows.list.throughput'].slice(0, 3).some((answers) => answers > 0)).toBe(true);
   });
 
-  if (isExhaustive)
-    test('gets the slowed time for both of its statements', async () => {
-      const { unplayedFaults, verdicts } = await rehearsed('notes.arch --scenario slowed --requests notes.http', { web: 'fixed.mjs' });
-      expect(unplayedFaults).toEqual([]);
-      // A histogram has the values within 2%.
-      expect(verdicts[0].measured.value).toBeGreaterThan(0.98 * 2 * 20 * 0.005);
-    });
+  test('gets the slowed time for both of its statements', { tags: 'release' }, async () => {
+    const { unplayedFaults, verdicts } = await rehearsed('notes.arch --scenario slowed --requests notes.http', { web: 'fixed.mjs' });
+    expect(unplayedFaults).toEqual([]);
+    // A histogram has the values within 2%.
+    expect(verdicts[0].measured.value).toBeGreaterThan(0.98 * 2 * 20 * 0.005);
+  });
 });
 
 test('a command answers for a provider, in the time of the design', SLOW, async () => {

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
-import { isExhaustive } from '../../support/sample.js';
 
 const fixture = (name: string): string => readFileSync(new URL(`../../fixtures/searches/${name}.arch`, import.meta.url), 'utf8');
 
@@ -22,13 +21,12 @@ test.each([
   expect(outcome.json).toMatchObject({ gaps: [], partitions: [{ component: 'locks', cap: 'CP' }] });
 });
 
-if (isExhaustive)
-  test('explain does not combine the rewrite of a flow with an edit of its calls', async () => {
-    const { spandrel } = workspace({ 'a.arch': fixture('shared-functions') });
-    const { exit, out, err } = await withoutThreads(() => spandrel('explain a.arch --scenario incident --replications 1'));
-    expect(exit, err).toBe(0);
-    expect(out).not.toContain('internal error');
-    expect(out).toMatch(/1\. Set `concurrency_limit: \d+` on retriever -> cold_reader: holds/);
-    expect(out).toMatch(/2\. Set `concurrency_limit: \d+` on cold_reader: holds/);
-    expect(out).toContain('Give flow backfill a fleet of its own: cold_reader_backfill: holds');
-  });
+test('explain does not combine the rewrite of a flow with an edit of its calls', { tags: 'release' }, async () => {
+  const { spandrel } = workspace({ 'a.arch': fixture('shared-functions') });
+  const { exit, out, err } = await withoutThreads(() => spandrel('explain a.arch --scenario incident --replications 1'));
+  expect(exit, err).toBe(0);
+  expect(out).not.toContain('internal error');
+  expect(out).toMatch(/1\. Set `concurrency_limit: \d+` on retriever -> cold_reader: holds/);
+  expect(out).toMatch(/2\. Set `concurrency_limit: \d+` on cold_reader: holds/);
+  expect(out).toContain('Give flow backfill a fleet of its own: cold_reader_backfill: holds');
+});

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
 import { shareRuns } from '../../support/shared-runs.js';
-import { isExhaustive } from '../../support/sample.js';
 
 shareRuns();
 
@@ -38,13 +37,12 @@ test('optimize keeps the threads that the loss of a zone needs', async () => {
   expect((await spandrel('optimize threads.arch --headroom 1')).out).toMatch(/6 → 5/);
 });
 
-if (isExhaustive)
-  test('report has the verdicts and the exit code of solve', async () => {
-    const { exit, json } = await spandrel('solve spike.arch --format json');
-    const { expectations } = json as { expectations: unknown };
-    expect(exit).toBe(2);
-    expect(await spandrel('report spike.arch --format json --budget 1')).toMatchObject({ exit, json: { expectations } });
-  });
+test('report has the verdicts and the exit code of solve', { tags: 'release' }, async () => {
+  const { exit, json } = await spandrel('solve spike.arch --format json');
+  const { expectations } = json as { expectations: unknown };
+  expect(exit).toBe(2);
+  expect(await spandrel('report spike.arch --format json --budget 1')).toMatchObject({ exit, json: { expectations } });
+});
 
 test('report fits on a screen, and --details has the rest', async () => {
   const { out } = await spandrel('report spike.arch --budget 6');
