@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Runtime } from '../../src/api/runtime.js';
 import { Scheduler } from '../../src/api/scheduler.js';
@@ -6,10 +6,10 @@ import { Budget, OVER_BUDGET, type Task } from '../../src/base/budget.js';
 import { design } from '../catalogue/kinds/design.js';
 import { counting, withStore } from '../support/store.js';
 
-/** Its value is its share. */
+/** Its value is its share. Tasks take different numbers of turns, so they do not end in their order. */
 function task(name: string, least: number, cost: number): Task<number> {
   const run = async (share: Budget): Promise<number> => {
-    await sleep(cost % 7);
+    for (let turn = 0; turn <= cost % 7; turn++) await setImmediate();
     share.spend(Math.min(cost, share.left));
     return share.events;
   };

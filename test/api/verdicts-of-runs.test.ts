@@ -100,7 +100,7 @@ test('only large scenarios go to threads, which change neither the results nor t
         if (job.settings.scenario === 'outage') await second;
         const results = await runJob({}, job);
         ended.push(job.settings.scenario);
-        setTimeout(release);
+        setImmediate(release);
         return results;
       },
     };

@@ -53,6 +53,17 @@ function watching(cwd: string, args: string, terminal = false) {
   };
 }
 
+/** Returns a function that gives the first watcher of a folder from now on. */
+function spyOnWatchers(): () => fs.FSWatcher {
+  const watchFolder = vi.spyOn(fs, 'watch');
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    watchFolder.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return () => watchFolder.mock.results[0]?.value as fs.FSWatcher;
+}
+
 describe('--watch', () => {
   let stop: () => Promise<unknown> = () => Promise.resolve();
   afterEach(() => stop());
@@ -76,7 +87,7 @@ describe('--watch', () => {
     });
     const command = watching(cwd, 'solve main.arch --watch');
     stop = command.stop;
-    await vi.waitUntil(() => spies[1]?.mock.calls.length, { timeout: 20_000 });
+    await expect.poll(() => spies[1]).toHaveBeenCalled();
     expect(command.printed()).toMatch(/Metrics.*80\/s/s);
     writeFileSync(path.join(cwd, 'main.arch'), SOUND.replace('80/s', '40/s'));
     const output = await command.next();
@@ -106,7 +117,7 @@ describe('--watch', () => {
     writeFileSync(path.join(cwd, '.archrc.json'), '{ "checks": ');
     expect(await watch.next()).toContain('.archrc.json');
     expect(await watch.stop()).toBe(130);
-  }, 60_000);
+  });
 
   test('keeps its environment and its settings, also while the file lacks them', async () => {
     const text = 'let n = 1\napp_server a { replicas: n }\nenvironment staging {}\n';
@@ -116,7 +127,7 @@ describe('--watch', () => {
     expect(await watch.next()).toContain('spandrel: main.arch: ');
     writeFileSync(path.join(cwd, 'main.arch'), text);
     expect(await watch.next()).toContain('main (environment staging, n = 3)');
-  }, 60_000);
+  });
 
   test('continues after the file, or its folder, was deleted and created again', async () => {
     const { cwd } = workspace({ 'design/main.arch': SOUND });
@@ -136,34 +147,39 @@ describe('--watch', () => {
     writeFileSync(file, SOUND.replace('80/s', '60/s'));
     let last = '';
     while (!last.includes('60/s')) last = await watch.next();
-  }, 60_000);
+  });
 
   test('closes the watcher and runs again when Windows reports a deleted folder by its absolute path', async () => {
-    const watchFolder = vi.spyOn(fs, 'watch');
-    syncBuiltinESMExports();
-    onTestFinished(() => {
-      watchFolder.mockRestore();
-      syncBuiltinESMExports();
-    });
+    const firstWatcher = spyOnWatchers();
     const { cwd } = workspace({ 'main.arch': SOUND });
     const watch = watching(cwd, 'solve main.arch -w');
     stop = watch.stop;
     await watch.next();
-    const watcher = watchFolder.mock.results[0]?.value as fs.FSWatcher;
+    const watcher = firstWatcher();
     const close = vi.spyOn(watcher, 'close');
     watcher.emit('change', 'rename', path.toNamespacedPath(cwd));
     expect(close).toHaveBeenCalled();
     expect(await watch.next()).toContain('80/s');
-  }, 60_000);
+  });
 
   test('a picture that is written beside the file does not start a run', async () => {
     const { cwd } = workspace({ 'main.arch': SOUND });
+    const written = new Set<string | null>();
+    const own = fs.watch(cwd, (_, name) => written.add(name));
+    onTestFinished(() => own.close());
+    const firstWatcher = spyOnWatchers();
     const watch = watching(cwd, 'diagram main.arch -o main.svg --watch');
     stop = watch.stop;
     expect(await watch.next()).toContain('main.svg: 2 components');
-    const again = await Promise.race([watch.next(), new Promise((resolve) => setTimeout(resolve, 500, null))]);
-    expect(again).toBeNull();
-  }, 60_000);
+    await expect.poll(() => written).toContain('main.svg');
+    // A change that counts starts the timer of the next run.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    for (const name of written.difference(new Set(['main.arch']))) firstWatcher().emit('change', 'rename', name);
+    expect(vi.getTimerCount()).toBe(0);
+    firstWatcher().emit('change', 'change', 'main.arch');
+    expect(vi.getTimerCount()).toBe(1);
+  });
 
   test('clears the screen only in a terminal', async () => {
     const { cwd } = workspace({ 'main.arch': SOUND });
@@ -173,7 +189,7 @@ describe('--watch', () => {
       expect((await watch.next()).includes('\u001b[2J')).toBe(terminal);
       await watch.stop();
     }
-  }, 60_000);
+  });
 
   test('rejects standard input', async () => {
     expect(await watching(workspace().cwd, 'check - --watch').exit).toBe(64);

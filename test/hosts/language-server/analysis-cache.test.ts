@@ -36,9 +36,7 @@ function puppet() {
       lost('it fell');
     },
     killed: () => killed,
-    posted: async (count: number) => {
-      while (jobs.length < count) await new Promise((resolve) => setTimeout(resolve, 10));
-    },
+    posted: (count: number) => expect.poll(() => jobs.length).toBeGreaterThanOrEqual(count),
   };
 }
 

@@ -1,27 +1,21 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import type { CodeAction } from 'vscode-languageserver';
 import { applyEdits } from '../../../language/index.js';
-import { PAUSE } from '../../../src/hosts/language-server/confirmation/scheduler.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
 
 const CODE = 'expectation/condition';
 const uri = 'file:///design/main.arch';
 const UNTIMED = 'users u { rate: 50/s }\napp_server s { cores: 1  event_loop: on }\nu -> s\n';
 
 let server: Awaited<ReturnType<typeof serverInProcess>>;
+useFakeTimers();
 beforeAll(async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   server = await serverInProcess({ capabilities: {} }, { events: 1_000_000 });
-});
-afterAll(() => {
-  vi.useRealTimers();
 });
 
 async function simulate(text: string): Promise<void> {
   await server.write(uri, text);
-  vi.advanceTimersByTime(PAUSE);
-  await server.settle(uri);
-  server.jobs.shift()?.run();
+  (await server.afterPause(uri))?.run();
   await server.settle(uri);
   await vi.dynamicImportSettled();
   await server.settle(uri);

@@ -1,5 +1,5 @@
 // The simulations that the editor saves: those after an edit that no run reads, and those of parts that no expectation reaches.
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { verdictKey } from '../../../src/analysis/judge/index.js';
 import { work } from '../../../src/base/work.js';
 import { verdicts } from '../../../src/api/verdicts.js';
@@ -13,7 +13,9 @@ import { runPartsOf } from '../../../src/hosts/language-server/designs/run-parts
 import { runSubjectOf } from '../../../src/hosts/language-server/confirmation/run-subject.js';
 import { PAUSE } from '../../../src/hosts/language-server/confirmation/scheduler.js';
 import { design } from '../../catalogue/kinds/design.js';
-import { serverInProcess, type HeldJob } from './in-process.js';
+import { serverInProcess, useFakeTimers, type HeldJob } from './in-process.js';
+
+useFakeTimers();
 
 const BUDGET = { events: 400_000 };
 
@@ -34,9 +36,7 @@ scenario release "A release" {
 `;
   let server: Awaited<ReturnType<typeof serverInProcess>>;
   const simulated = async (): Promise<(string | null)[]> => {
-    vi.advanceTimersByTime(PAUSE);
-    await server.settle(URI);
-    const started = server.jobs.shift()?.run(structuredClone) ?? [];
+    const started = (await server.afterPause(URI))?.run(structuredClone) ?? [];
     await server.settle(URI);
     return started;
   };
@@ -44,15 +44,11 @@ scenario release "A release" {
   let before: Awaited<ReturnType<typeof shown>>;
 
   beforeAll(async () => {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     server = await serverInProcess({}, BUDGET);
     await server.write(URI, TEXT);
     expect(await simulated()).toEqual([null, 'release']);
     before = await shown();
     expect(before.isPending).toBe(false);
-  });
-  afterAll(() => {
-    vi.useRealTimers();
   });
 
   test.each([
@@ -146,8 +142,6 @@ test('the job of a large design has only the part that its expectations reach, a
   const uri = 'file:///design/large.arch';
   const groups = Array.from({ length: 45 }, (_, index) => `app_server a${index} { time: 10ms }  flow f${index} { u -> a${index} }`);
   const text = `users u { rate: 400/s }\n${groups.join('\n')}\nscenario s { duration: 20s  at 10s: fail a1  expect availability(f1) > 90% }`;
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  onTestFinished(() => void vi.useRealTimers());
   const server = await serverInProcess({}, BUDGET);
   await server.write(uri, text);
   vi.advanceTimersByTime(PAUSE);

@@ -97,7 +97,7 @@ test.each([true, false])('a client gets the sizes for an overload on request, if
   const { ask, connection, write } = await opened({ textDocument: { codeAction } });
   const text = 'users u { rate: 100/s }\napp_server a { replicas: 2  time: 70ms }\napp_server b { replicas: 2  time: 35ms }\nu -> a -> b\n';
   await write(uri, text);
-  await expect.poll(async () => JSON.stringify(await ask('codeAction', 1, 11)), { timeout: 20_000 }).toContain('replicas: 10');
+  await expect.poll(async () => JSON.stringify(await ask('codeAction', 1, 11))).toContain('replicas: 10');
   const [waits, computes, own, second] = await ask('codeAction', 1, 11);
   for (const { title } of [waits, computes]) expect(title).toMatch(/^Answer: /);
   expect(own.title).toContain('replicas: 10');

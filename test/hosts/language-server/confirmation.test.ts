@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { DiagnosticSeverity, type CodeAction } from 'vscode-languageserver';
 import { applyEdits } from '../../../language/index.js';
 import { summaryOfObjectives } from '../../../src/hosts/vscode/testing/objective-text.js';
@@ -7,11 +7,10 @@ import { NO_CHANGES, type WhatIfAnswer } from '../../../src/features/what-if/val
 import { VISIBILITY, type VisibilityParams } from '../../../src/protocol/confirmation.js';
 import type { ConfirmationProgress } from '../../../src/hosts/language-server/confirmation/job.js';
 import { THREAD_IDLE_TIME } from '../../../src/platform/workers/thread.js';
-import { PAUSE } from '../../../src/hosts/language-server/confirmation/scheduler.js';
 import { createVerdictStore, STORED_VERSIONS } from '../../../src/hosts/language-server/confirmation/verdict-store.js';
 import * as protocol from '../../../src/protocol/designs.js';
 import { design } from '../../catalogue/kinds/design.js';
-import { serverInProcess, type HeldJob } from './in-process.js';
+import { serverInProcess, useFakeTimers, type HeldJob } from './in-process.js';
 
 const QUEUE = 'users u { rate: 50/s }\napp_server a { cores: 1  time: exponential(10ms) }\nu -> a\n';
 /** The expectations are in lines 3 and 4. */
@@ -36,24 +35,11 @@ let server: Awaited<ReturnType<typeof serverInProcess>>;
 let uri = '';
 let files = 0;
 
-beforeAll(() => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-});
-afterAll(() => {
-  vi.useRealTimers();
-});
-
-/** Lets the pause pass, and returns the job that the thread has received. */
-async function afterPause(): Promise<HeldJob | undefined> {
-  await server.settle(uri);
-  vi.advanceTimersByTime(PAUSE);
-  await server.settle(uri);
-  return server.jobs.shift();
-}
+useFakeTimers();
 
 /** Runs the job of the next pause. Returns its simulations, or null without a job. */
 async function simulated(change?: Parameters<HeldJob['run']>[0]): Promise<(string | null)[] | null> {
-  const started = (await afterPause())?.run(change) ?? null;
+  const started = (await server.afterPause(uri))?.run(change) ?? null;
   await server.settle(uri);
   return started;
 }
@@ -247,7 +233,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
       await server.write(uri, limited('3s'));
       await server.write(uri, limited('30ms'));
       expect(isWarned()).toBe(false);
-      if (event === 'a pause') expect(await afterPause()).toBeUndefined();
+      if (event === 'a pause') expect(await server.afterPause(uri)).toBeUndefined();
       else await server.write('file:///design/opened.arch', QUEUE);
       await server.settle(uri);
       expect(isWarned()).toBe(true);
@@ -286,7 +272,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
 
   test('a keystroke stops the simulation, and the thread stays until it has been idle', async () => {
     await server.write(uri, STEADY);
-    const job = await afterPause();
+    const job = await server.afterPause(uri);
     const { started, killed } = server.threads;
     expect(job?.isCancelled()).toBe(false);
     await server.write(uri, STEADY.replace('50/s', '40/s'));
@@ -303,7 +289,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
     await server.write(uri, STEADY);
     expect(await simulated()).toBeNull();
     await show();
-    const job = await afterPause();
+    const job = await server.afterPause(uri);
     await show({ isFocused: false });
     await server.settle(uri);
     expect(job?.run()).toEqual([]);
@@ -358,7 +344,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
 
   test('a full run wins over a background simulation that ends later', async () => {
     await server.write(uri, STEADY);
-    const job = await afterPause();
+    const job = await server.afterPause(uri);
     await runInFull(null);
     job?.run(contradict);
     expect(await server.hover(uri, 3, 1)).toMatch(/The full run .+seed 7.+ confirms the solved 50%/);
@@ -373,7 +359,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
 
   test('a lost thread fails only its running simulation, which is not repeated', async () => {
     await server.write(uri, DESIGN);
-    (await afterPause())?.crash('dead');
+    (await server.afterPause(uri))?.crash('dead');
     expect(await simulated()).toEqual([null, 'brief']);
     expect(await server.hover(uri, 8, 3)).toContain('The background simulation failed: out of memory');
     await server.write(uri, `${DESIGN}// A comment\n`);
@@ -390,7 +376,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
     expect([hints[3], hints[8]]).toEqual(['≈ 50%, holds', undefined]);
     expect(Object.keys(server.failures(uri))).toEqual(['4']);
     await server.configure({ seed: 5 });
-    expect(await afterPause()).toMatchObject({ seed: 5, scenarios: [null, 'dead', 'brief'] });
+    expect(await server.afterPause(uri)).toMatchObject({ seed: 5, scenarios: [null, 'dead', 'brief'] });
   });
 });
 

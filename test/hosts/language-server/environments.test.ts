@@ -1,7 +1,7 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { CHOOSE_ENVIRONMENT, ENVIRONMENTS } from '../../../src/protocol/environments.js';
 import * as protocol from '../../../src/protocol/designs.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
 
 const DESIGN = `users u { rate: load }
 app_server a { time: 10ms  replicas: 4 }
@@ -19,12 +19,9 @@ let load = 40/s
 const uri = 'file:///environments/main.arch';
 let server: Awaited<ReturnType<typeof serverInProcess>>;
 
+useFakeTimers();
 beforeAll(async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   server = await serverInProcess({ initializationOptions: { environment: 'staging', reportsVisibility: true } });
-});
-afterAll(() => {
-  vi.useRealTimers();
 });
 
 async function choose(environment: string | null): Promise<void> {

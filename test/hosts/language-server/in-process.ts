@@ -1,5 +1,6 @@
 // A language server in the process of the test, whose background thread works when the test tells it to.
 import { PassThrough } from 'node:stream';
+import { beforeAll, vi } from 'vitest';
 import {
   createConnection,
   createProtocolConnection,
@@ -30,6 +31,7 @@ import {
   type ConfirmationJob,
   type ConfirmationProgress,
 } from '../../../src/hosts/language-server/confirmation/job.js';
+import { PAUSE } from '../../../src/hosts/language-server/confirmation/scheduler.js';
 import { nodeFiles } from '../../../src/hosts/language-server/files/node-files.js';
 import { nodeHistory } from '../../../src/hosts/language-server/review/node-history.js';
 import type { ServerHost } from '../../../src/hosts/language-server/server-host.js';
@@ -56,6 +58,14 @@ export interface HeldJob {
   run(change?: (progress: ConfirmationProgress) => ConfirmationProgress): (string | null)[];
   /** Ends the thread during a simulation. */
   crash(scenario: string | null): void;
+}
+
+/** Stops the timers of the servers of a file or a `describe`, so that a pause passes only when a test says so. Call this before other hooks. */
+export function useFakeTimers(): void {
+  beforeAll(() => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    return () => void vi.useRealTimers();
+  });
 }
 
 function noThread(): never {
@@ -273,6 +283,13 @@ export async function serverInProcess(
     announced,
     objectives,
     settle,
+    /** Lets the pause after an edit pass, and returns the job that the background thread has received. It needs `useFakeTimers`. */
+    afterPause: async (uri: string): Promise<HeldJob | undefined> => {
+      await settle(uri);
+      vi.advanceTimersByTime(PAUSE);
+      await settle(uri);
+      return jobs.shift();
+    },
     configure: (settings: object) => {
       simulation = settings;
       return connection.sendNotification('workspace/didChangeConfiguration', { settings: { arch: { simulation } } });

@@ -4,7 +4,7 @@ import { byRowId } from '../../../src/hosts/language-server/list/rows.js';
 import type { Finding } from '../../../src/model/index.js';
 import { FINDING_FIXES, ROWS, TEXT_ERRORS, TRIAL, type DesignRows, type FindingRow, type TrialResult } from '../../../src/protocol/list.js';
 import type { RepairsResult } from '../../../src/protocol/repairs.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
 
 const uri = 'file:///list.arch';
 const TEXT = `users u { rate: 10/s }
@@ -14,6 +14,8 @@ flow f { u -> api -> db }
 expect mean(f) < 1ms
 scenario dead { duration: 20s  at 5s: fail db for 5s  expect errors(f) < 1% }
 `;
+
+useFakeTimers();
 
 let server: Awaited<ReturnType<typeof serverInProcess>>;
 const rows = (): Promise<DesignRows | null> => server.connection.sendRequest(ROWS, { uri });
@@ -28,8 +30,7 @@ test('the rows have the verdicts of the solver, then those of the background, an
     scenarios: [{ name: 'dead', expectations: [{ state: 'pending', value: null }] }],
     assumedStructure: [{ components: ['db'], text: 'is PostgreSQL with one machine' }, { components: ['api'] }],
   });
-  await expect.poll(() => server.jobs.length).toBe(1);
-  server.jobs[0]?.run();
+  (await server.afterPause(uri))?.run();
   // The database is down for a quarter of the run.
   expect((await rows())?.scenarios[0]?.expectations).toMatchObject([{ state: 'fails', value: expect.stringMatching(/^2\d/) as string }]);
   await server.write(uri, `${TEXT}cache {`);
@@ -65,8 +66,7 @@ test('a pass that rests on an omitted fact has a question, whose answer has no p
     'users u { rate: 60/s }\napp_server api { replicas: 4  time: exponential(40ms)  cores: 1 }\nflow f { u -> api }\nexpect mean(f) < 70ms\n',
   );
   // The background tests the omitted facts.
-  await expect.poll(() => server.jobs.length).toBe(1);
-  server.jobs[0]?.run();
+  (await server.afterPause(uri))?.run();
   const questions = (await rows())?.findings.filter(({ type }) => type === 'question');
   expect(questions).toMatchObject([{ code: 'expectation/shared-queue' }]);
   const result = await server.connection.sendRequest<RepairsResult>(FINDING_FIXES, { uri, finding: questions?.[0]?.id });

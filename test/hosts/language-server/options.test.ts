@@ -5,7 +5,7 @@ import { work } from '../../../src/base/work.js';
 import { memoryStore } from '../../../src/platform/store/memory-store.js';
 import { PROGRESS, type ProgressParams } from '../../../src/protocol/designs.js';
 import { OPTIONS, PRINT_OPTIONS, type OptionsState, type PrintOptionsResult, type ShownOptions } from '../../../src/protocol/options.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
 import { optionsThread } from './options-thread.js';
 
 const [A, B, PART] = ['file:///options/a.arch', 'file:///options/b.arch', 'file:///options/part.arch'];
@@ -19,6 +19,7 @@ let request: CancellationTokenSource;
 let run = 0;
 let store: Store | null;
 
+useFakeTimers();
 beforeAll(async () => {
   store = setStore(null);
   editor = await serverInProcess({}, undefined, createPool);
@@ -32,7 +33,14 @@ afterAll(async () => {
   setStore(store);
 });
 
-const until = <T>(read: () => T) => vi.waitUntil(read, { timeout: 120_000, interval: 10 });
+/** Longer than the pause after an edit, and shorter than the patience with a cancelled job. In milliseconds. */
+const AFTER_TYPING = 1000;
+
+function until<T>(read: () => T) {
+  vi.advanceTimersByTime(AFTER_TYPING);
+  return vi.waitUntil(read, { timeout: 120_000, interval: 10 });
+}
+
 const utilisations = (state = states.at(-1)) => state?.shown?.words.rows[0]?.cells.map(({ figure }) => figure?.value?.toFixed(2));
 const print = (params: object): Promise<PrintOptionsResult> =>
   editor.connection.sendRequest(PRINT_OPTIONS, { run: String(run), ...params });
@@ -115,17 +123,12 @@ test('an edit cancels the running job without ending its thread, and none of its
 test('an unchanged text and another file start no work, and a second keystroke sends nothing', async () => {
   await compare();
   const { jobs } = thread;
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  try {
-    states = [];
-    await editor.write(A, server(20) + REST);
-    await editor.write('file:///options/other.arch', server(1));
-    expect(states).toEqual([]);
-    for (const time of [1, 12, 123]) await editor.write(A, server(time) + REST);
-    expect([states.length, thread.jobs]).toEqual([1, jobs]);
-  } finally {
-    vi.useRealTimers();
-  }
+  states = [];
+  await editor.write(A, server(20) + REST);
+  await editor.write('file:///options/other.arch', server(1));
+  expect(states).toEqual([]);
+  for (const time of [1, 12, 123]) await editor.write(A, server(time) + REST);
+  expect([states.length, thread.jobs]).toEqual([1, jobs]);
 });
 
 test('the document is Markdown alone, Markdown with pictures, or HTML', async () => {
@@ -155,6 +158,7 @@ test('a file with errors and a deleted file are named, and the other option stay
   expect([sources[0]?.heading.line, utilisations()]).toEqual([5, [undefined, '0.20']]);
   states = [];
   await editor.connection.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: A, type: 3 }] });
+  await editor.settle(B);
   expect((await complete()).words.preface).toEqual([expect.stringMatching(/a\.arch.*The file does not exist/)]);
   expect(utilisations()).toEqual([undefined, '0.20']);
 });

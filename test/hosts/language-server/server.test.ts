@@ -384,8 +384,7 @@ test('a scorecard of a large design does not block the server, and ends at once 
   const cancel = new CancellationTokenSource();
   const params: protocol.ReportParams = { uri: file, about: 'scorecard', seed: 1, run: 'large' };
   const long = client.connection.sendRequest(protocol.REPORT, params, cancel.token);
-  // The limit is the timeout of the test, because the speed of the machine varies.
-  while (!client.progress.some(({ run }) => run === 'large')) await new Promise((resolve) => setTimeout(resolve, 50));
+  await client.until(() => client.progress.some(({ run }) => run === 'large'), 'progress');
   // Threads run the simulations, so the server answers other requests meanwhile.
   await client.ask('textDocument/hover', { textDocument: { uri: file }, position: { line: 3, character: 8 } });
   const other = await client.ask<protocol.SimulateResult>(protocol.SIMULATE, {

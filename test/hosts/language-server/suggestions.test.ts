@@ -7,7 +7,9 @@ import { WorkerPool } from '../../../src/platform/workers/worker-pool.js';
 import { PROGRESS, type ProgressParams } from '../../../src/protocol/designs.js';
 import { REPAIRS, type Repair, type RepairsResult } from '../../../src/protocol/repairs.js';
 import { design } from '../../catalogue/kinds/design.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
+
+useFakeTimers();
 
 const URI = 'file:///design/main.arch';
 const TEXT =
@@ -89,9 +91,8 @@ scenario down { duration: 20s  at 5s: fail api  expect errors(f) < 20% }`,
     (await server.connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: URI } })).map(
       ({ range, command }) => `${range.start.line} ${command?.title}`,
     );
-  await expect.poll(() => server.jobs, { timeout: 30_000 }).toHaveLength(1);
-  server.jobs[0]?.run();
-  await expect.poll(lenses, { timeout: 30_000 }).toEqual(['1 $(play) Simulate', '2 $(play) Simulate', '2 Fix']);
+  (await server.afterPause(URI))?.run();
+  await expect.poll(lenses).toEqual(['1 $(play) Simulate', '2 $(play) Simulate', '2 Fix']);
   const link = `[Rehearse](command:arch.rehearse?${encodeURIComponent(JSON.stringify([{ uri: URI, scenario: 'calm' }]))})`;
   for (const column of [2, 10]) expect(await server.hover(URI, 1, column)).toContain(link);
 });
@@ -111,9 +112,7 @@ test('the quick fix of a rule gets its price only on request', async () => {
   expect(await titleOf(CodeActionTriggerKind.Automatic)).toBe('Set `replicas: 4` on api');
   expect(server.searches).toEqual([]);
   await titleOf(CodeActionTriggerKind.Invoked);
-  await expect
-    .poll(() => titleOf(CodeActionTriggerKind.Automatic), { timeout: 30_000 })
-    .toMatch(/^Set `replicas: 4` on api \(\+\$72[.\d]*\/mo\)$/);
+  await expect.poll(() => titleOf(CodeActionTriggerKind.Automatic)).toMatch(/^Set `replicas: 4` on api \(\+\$72[.\d]*\/mo\)$/);
   expect(server.searches).toHaveLength(1);
 });
 

@@ -8,13 +8,15 @@ import { ANSWER } from '../../../src/protocol/answers.js';
 import { CHOOSE_ENVIRONMENT } from '../../../src/protocol/environments.js';
 import { FINDING_FIXES, ROWS, type DesignRows } from '../../../src/protocol/list.js';
 import type { RepairsResult } from '../../../src/protocol/repairs.js';
-import { serverInProcess } from './in-process.js';
+import { serverInProcess, useFakeTimers } from './in-process.js';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'answers-'));
 const [uri, part] = ['main.arch', 'part.arch'].map((name) => pathToFileURL(path.join(folder, name)).href) as [string, string];
 const WEB = 'app_server web { workload: api_call  cores: 1 }\n';
 const REST = 'users u { rate: 20/s }\nflow f { u -> web }\nexpect mean(f) < 60ms\n';
 const fact = { component: 'web', property: 'time' };
+
+useFakeTimers();
 
 let server: Awaited<ReturnType<typeof serverInProcess>>;
 beforeAll(async () => {
@@ -33,8 +35,7 @@ test('a question has a field with its threshold, and an answer removes its row',
   const questions = async () =>
     (await server.connection.sendRequest<DesignRows>(ROWS, { uri })).findings.filter(({ field }) => field?.fact.property === 'time');
   await server.write(uri, WEB + REST);
-  await expect.poll(() => server.jobs.length).toBe(1);
-  server.jobs[0]?.run();
+  (await server.afterPause(uri))?.run();
   const threshold = expect.stringMatching(/^holds up to 2\dms$/) as string;
   expect(await questions()).toMatchObject([
     { field: { fact, threshold, examples: expect.arrayContaining(['21ms', '40% CPU at 150/s']) as string[] } },
@@ -127,8 +128,7 @@ test('the question for the timeout of users has a field', async () => {
     uri,
     'users u { rate: 1/s }\nexternal_service e { time: 5s  availability: 100% }\nflow f { u -> e }\nexpect errors(f) < 1%\n',
   );
-  await expect.poll(() => server.jobs.length).toBe(1);
-  server.jobs[0]?.run();
+  (await server.afterPause(uri))?.run();
   const { findings } = await server.connection.sendRequest<DesignRows>(ROWS, { uri });
   expect(findings.flatMap(({ field }) => field?.fact ?? [])).toEqual([{ component: 'u', property: 'timeout' }]);
 });

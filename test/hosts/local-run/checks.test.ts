@@ -35,13 +35,15 @@ async function checksOf(flow: string, text?: string, commands = ['web']) {
   return withChecks(architecture, planned, text === undefined ? undefined : { ...file, text });
 }
 
-/** `call` sends a byte through each tap. */
-type Program = (request: IncomingMessage, response: ServerResponse, call: () => void, count: number) => unknown;
+/** `call` sends a byte through each tap. It arrives after so many further reads of the taps. */
+type Program = (request: IncomingMessage, response: ServerResponse, call: (reads?: number) => void, count: number) => unknown;
 
 async function checked(flow: string, program: Program, text?: string, change = (probe: Probe): Probe => probe, commands?: string[]) {
   const { plan } = await checksOf(flow, text, commands);
-  let [bytes, count] = [0, 0];
-  const server = createServer((request, response) => void program(request, response, () => bytes++, ++count)).listen(0, '127.0.0.1');
+  let [reads, count] = [0, 0];
+  const arrivals: number[] = [];
+  const call = (later = 0): void => void arrivals.push(reads + later);
+  const server = createServer((request, response) => void program(request, response, call, ++count)).listen(0, '127.0.0.1');
   onTestFinished(() => server.close().closeAllConnections());
   await once(server, 'listening');
   const secrets = new Secrets();
@@ -52,7 +54,11 @@ async function checked(flow: string, program: Program, text?: string, change = (
       secrets,
       requests: new Requests(plan.samples?.calls, secrets),
       portOf: () => (server.address() as AddressInfo).port,
-      traffic: () => new Map(plan.taps.map(({ port }) => [port, { bytes, writes: 0 }])),
+      traffic: () => {
+        const bytes = arrivals.filter((at) => at <= reads).length;
+        reads++;
+        return new Map(plan.taps.map(({ port }) => [port, { bytes, writes: 0 }]));
+      },
     },
   );
 }
@@ -177,7 +183,7 @@ describe('the probe', () => {
 
   it('waits for an asynchronous call, but not for ever', async () => {
     const flow = 'people -> web ~> jobs ~> mailer';
-    expect(await checked(flow, (_, response, call) => [response.end(), setTimeout(call, 200)])).toBeNull();
+    expect(await checked(flow, (_, response, call) => [response.end(), call(15)])).toBeNull();
     const brief = (probe: Probe): Probe => ({ ...probe, calls: probe.calls.map((each) => ({ ...each, wait: 0.01 })) });
     expect(await checked(flow, (_, response) => response.end(), undefined, brief)).toMatchObject({ problem: { to: 'jobs', seen: 0 } });
     const ofWorker = await checked(

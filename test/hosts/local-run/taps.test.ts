@@ -7,7 +7,7 @@ import { amqpReader } from '../../../src/hosts/local-run/taps/amqp-reader.js';
 import { startTaps } from '../../../src/hosts/local-run/taps/index.js';
 
 const host = '127.0.0.1';
-const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 10_000, interval: 10 });
+const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 async function listen(server: net.Server, port = 0): Promise<number> {
   await once(server.listen(port, host), 'listening');
@@ -92,9 +92,13 @@ it('holds an answer for the designed time, but not before the warm-up', async ()
   const { taps, send, outcomes } = await tapped((_, response) => response.end('done'), ['stock'], { timing }, false);
   expect(await send()).toBe('done');
   taps.begin(performance.now());
-  const answer = send();
-  await eventually(() => expect(outcomes()).toEqual(['answered']));
-  expect(await Promise.race([answer, new Promise((resolve) => setTimeout(resolve, 100, 'held'))])).toBe('held');
+  const onAnswer = vi.fn();
+  // An answer that is not held arrives before a later call has been to the callee and back.
+  for (const answered of [['answered'], ['answered', 'answered']]) {
+    void send().then(onAnswer);
+    await eventually(() => expect(outcomes()).toEqual(answered));
+  }
+  expect(onAnswer).not.toHaveBeenCalled();
 });
 
 it('marks another protocol as unreadable', async () => {
