@@ -11,13 +11,13 @@ import { checkOutput, rewrite, save } from './save.js';
 import { STDIN } from '../../platform/files/standard-input.js';
 
 /** True when the output is the design itself, which these verbs may rewrite. */
-async function isDesign(output: string, input: Input, { cwd, inputs = [] }: Host): Promise<boolean> {
-  return (await inputAt(path.resolve(cwd, output), inputs)) === (input.label === STDIN ? STDIN : input.path);
+function isDesign(output: string, input: Input, { cwd, inputs = [] }: Host): boolean {
+  return inputAt(path.resolve(cwd, output), inputs) === (input.label === STDIN ? STDIN : input.path);
 }
 
 /** Like `checkOutput`, for `writeDesign`. */
 export async function checkDesignOutput(output: string, input: Input, host: Host): Promise<void> {
-  if (!(await isDesign(output, input, host))) await checkOutput(output, host);
+  if (!isDesign(output, input, host)) await checkOutput(output, host);
 }
 
 /** Refuses an output that would lose the files that the design reads. Call it while the command has read only the design. */
@@ -32,7 +32,7 @@ export function checkBeside(output: string, input: Input, { cwd, inputs = [] }: 
 }
 
 export async function writeDesign(output: string, text: string, input: Input, host: Host, terminal: Terminal): Promise<void> {
-  if (await isDesign(output, input, host)) {
+  if (isDesign(output, input, host)) {
     // A search can take minutes, in which a person may edit the file.
     const current = await readInput(output, host);
     if (current.text !== input.text) throw new CommandError(`${output} was changed during the search and is not overwritten`);

@@ -1,4 +1,5 @@
-import { lstat, mkdir, readFile, realpath, rm } from 'node:fs/promises';
+import { lstatSync, readFileSync, realpathSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { ExportFolder } from '../../features/export/index.js';
 import { comparableText } from '../../platform/files/encoding.js';
@@ -20,7 +21,7 @@ export function exportFolder(folder: string, inputs: Iterable<string> = []): Exp
     }
   };
   return {
-    read: (name) => present(folder, name, inputs),
+    read: (name) => Promise.resolve().then(() => present(folder, name, inputs)),
     write: (name, text) => put(name, (file) => writeOutput(file, text, inputs)),
     create: async (name, text) => {
       try {
@@ -35,22 +36,25 @@ export function exportFolder(folder: string, inputs: Iterable<string> = []): Exp
   };
 }
 
-/** The text of a file in the folder, or null when there is none. Rejects a link to a place outside the folder. */
-async function present(folder: string, name: string, inputs: Iterable<string>): Promise<string | null> {
+/**
+ * The text of a file in the folder, or null when there is none. Rejects a link to a place outside the folder. It is synchronous: an export reads
+ * hundreds of files one after the other, and a turn through Node's thread pool takes longer than each call.
+ */
+function present(folder: string, name: string, inputs: Iterable<string>): string | null {
   const file = path.join(folder, name);
   try {
-    const real = await realpath(file);
-    const root = await realpath(folder);
+    const real = realpathSync.native(file);
+    const root = realpathSync.native(folder);
     if (!real.startsWith(root + path.sep))
       throw new CommandError(`${name} is a link to a place outside the folder; nothing was written`, EXIT.conflict);
     // An export reads its files before it writes or removes one.
-    await refuseInput(file, inputs);
-    return comparableText(await readFile(real));
+    refuseInput(file, inputs);
+    return comparableText(readFileSync(real));
   } catch (error) {
     if (error instanceof CommandError) throw error;
     if (codeOf(error) === 'ENOENT') {
       // A write would follow a link to a missing file. A file that exists by now was written by another export at the same time.
-      if ((await lstat(file).catch(() => null))?.isSymbolicLink() === true)
+      if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true)
         throw new CommandError(`${name} is a link to a missing file; nothing was written`, EXIT.conflict);
       return null;
     }

@@ -22,7 +22,11 @@ export async function checkOutput(output: string, { cwd, inputs = [] }: Host): P
   const [folder, target] = await Promise.all([path.dirname(file), file].map((each) => stat(each).catch(() => null)));
   if (!folder?.isDirectory()) throw new CommandError(`${output} cannot be written: its folder does not exist`);
   if (target?.isDirectory()) throw new CommandError(`${output} is a directory`);
-  await refuseInput(file, inputs).catch(failureOf(output));
+  try {
+    refuseInput(file, inputs);
+  } catch (error) {
+    failureOf(output)(error);
+  }
 }
 
 function failureOf(label: string): (error: unknown) => never {

@@ -1,6 +1,5 @@
 // The guard between outputs and inputs. Every host saves its outputs here.
-import { fstatSync } from 'node:fs';
-import { realpath, stat } from 'node:fs/promises';
+import { fstatSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { OutputIsInput } from './error-text.js';
 import { replaceFile } from './write.js';
@@ -13,31 +12,31 @@ export async function writeOutput(
   inputs: Iterable<string>,
   before?: () => Promise<void>,
 ): Promise<void> {
-  await refuseInput(file, inputs);
+  refuseInput(file, inputs);
   await replaceFile(file, content, before);
 }
 
 /** @throws OutputIsInput when the file is one of the inputs */
-export async function refuseInput(file: string, inputs: Iterable<string>): Promise<void> {
-  const input = await inputAt(file, inputs);
+export function refuseInput(file: string, inputs: Iterable<string>): void {
+  const input = inputAt(file, inputs);
   if (input !== null) throw new OutputIsInput(path.basename(file), path.basename(input));
 }
 
-/** The first input that is the same file, also through a link or in another case. */
-export async function inputAt(file: string, inputs: Iterable<string>): Promise<string | null> {
-  const identity = await identityOf(file);
+/** The first input that is the same file, also through a link or in another case. It is synchronous, because an export asks for each of its files. */
+export function inputAt(file: string, inputs: Iterable<string>): string | null {
+  const identity = identityOf(file);
   if (identity === null) return null;
-  for (const input of inputs) if ((await identityOf(input)) === identity) return input;
+  for (const input of inputs) if (identityOf(input) === identity) return input;
   return null;
 }
 
 /** Null for a path without content that a write could destroy: a missing file, a folder, a pipe or a device. */
-async function identityOf(file: string): Promise<string | null> {
+function identityOf(file: string): string | null {
   try {
     // The file numbers of Windows have 64 bits, and some network drives have none.
-    const stats = file === STDIN ? fstatSync(0, { bigint: true }) : await stat(file, { bigint: true });
-    if (!stats.isFile()) return null;
-    return stats.ino === 0n ? await realpath(file) : `${stats.dev}:${stats.ino}`;
+    const stats = file === STDIN ? fstatSync(0, { bigint: true }) : statSync(file, { bigint: true, throwIfNoEntry: false });
+    if (!stats?.isFile()) return null;
+    return stats.ino === 0n ? realpathSync.native(file) : `${stats.dev}:${stats.ino}`;
   } catch {
     return null;
   }
