@@ -1,7 +1,13 @@
 // Connects the client of the official SDK to `spandrel mcp`.
-import { Client } from '@modelcontextprotocol/client';
+import { Client, type Transport } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { InMemoryTransport } from '@modelcontextprotocol/server';
+import { simulateJob } from '../../../src/api/simulate-in-process.js';
+import type { ToolJob } from '../../../src/hosts/mcp/jobs.js';
+import { runTool, type ToolHost } from '../../../src/hosts/mcp/run-tool.js';
+import { createServer, type ToolPool } from '../../../src/hosts/mcp/server.js';
 import type { Input, LineEdit, Output, ToolName } from '../../../src/hosts/mcp/schemas.js';
+import { setWriteGuard } from '../../../src/platform/files/uninterrupted.js';
 import { CLI } from '../../support/built.js';
 
 export interface Session {
@@ -12,10 +18,32 @@ export interface Session {
   readonly refusal: (name: ToolName, input: Record<string, unknown>) => Promise<string>;
 }
 
-export async function connect(cwd: string, options: ConstructorParameters<typeof Client>[1] = {}, env = process.env): Promise<Session> {
-  const client = new Client({ name: 'test', version: '1.0.0' }, options);
+/** Starts the built program, with its threads. */
+export function connect(cwd: string, options: ConstructorParameters<typeof Client>[1] = {}, env = process.env): Promise<Session> {
   // Without `env`, the SDK passes only a few variables, and the server would use the user's cache folder.
-  const transport = new StdioClientTransport({ command: process.execPath, args: [CLI, 'mcp'], cwd, env });
+  return sessionOn(new StdioClientTransport({ command: process.execPath, args: [CLI, 'mcp'], cwd, env }), options);
+}
+
+/** Runs the server and its tools in this thread, where their code is loaded and optimised already. */
+export async function connectInProcess(folder: string): Promise<Session> {
+  const host = {
+    manual: new URL('../../../docs/', import.meta.url),
+    simulate: async (job) => simulateJob(job, () => undefined),
+  } as ToolHost;
+  const run = async (job: ToolJob) => {
+    try {
+      return { type: 'done', result: structuredClone(await runTool(job, host)) };
+    } finally {
+      setWriteGuard(undefined);
+    }
+  };
+  const [near, far] = InMemoryTransport.createLinkedPair();
+  await createServer({ run } as unknown as ToolPool, [folder]).connect(far);
+  return sessionOn(near);
+}
+
+async function sessionOn(transport: Transport, options: ConstructorParameters<typeof Client>[1] = {}): Promise<Session> {
+  const client = new Client({ name: 'test', version: '1.0.0' }, options);
   await client.connect(transport, PATIENT);
   // The client learns the output schemas from the list.
   await client.listTools(undefined, PATIENT);

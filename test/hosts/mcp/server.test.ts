@@ -13,8 +13,7 @@ import { estate } from '../../bench/estate.mjs';
 import { RETRY_STORM } from '../../features/risks/weaknesses/designs.js';
 import { build, CLI } from '../../support/built.js';
 import { ROOT } from '../../support/bundle.js';
-import { applied, connect, PATIENT, type Session } from './client.js';
-import { isExhaustive } from '../../support/sample.js';
+import { applied, connect, connectInProcess, PATIENT, type Session } from './client.js';
 
 /** An M/M/1 queue at 80%: the mean is 1 / (100 − 80) s, and p99 is ln(100) times that. */
 const QUEUE = 'users u { rate: 80/s }\napp_server a { time: 10ms }\nu -> a\nexpect mean(default) < 40ms\n';
@@ -38,7 +37,7 @@ beforeAll(async () => {
   writeFileSync(path.join(outside, 'other.arch'), 'private_word x\n');
   writeFileSync(path.join(outside, 'times.csv'), 'private_word\n');
   symlinkSync(outside, path.join(workspace, 'linked'), 'junction');
-  mcp = await connect(workspace);
+  mcp = await connectInProcess(workspace);
 });
 
 afterAll(async () => {
@@ -101,6 +100,9 @@ describe('check', () => {
     const [finding] = (await mcp.call('check', { text })).findings;
     expect(finding?.fix?.table).toContain('100/s × 70ms = 7 of 10');
     expect(applied(text, finding?.fix?.edits ?? [])).toContain('replicas: 10');
+  });
+
+  test('sizes the draft of a large design', { tags: 'release' }, async () => {
     const draft = readFileSync(path.join(ROOT, 'test/corpus/designs/ordinary/adclicks.arch'), 'utf8').replaceAll(
       /(?:replicas|threads): \d+/g,
       '',
@@ -122,11 +124,11 @@ describe('check', () => {
     );
   });
 
-  test('answers about a large design in less than 2,000 tokens, and counts what it leaves out', async () => {
+  test('answers about a large design in less than 2,000 tokens, and counts what it leaves out', { tags: 'release' }, async () => {
     const tokens = new Tiktoken(ranks);
     const application = readFileSync(path.join(ROOT, 'examples/web_application.arch'), 'utf8');
     const lists = ['findings', 'components', 'assumed'] as const;
-    for (const text of [...(isExhaustive ? [estate(60)] : []), application, application.replaceAll('replicas', 'instances')]) {
+    for (const text of [estate(60), application, application.replaceAll('replicas', 'instances')]) {
       const answer = await mcp.call('check', { text });
       expect(tokens.encode(JSON.stringify(answer)).length).toBeLessThan(2000);
       for (const list of lists) if (answer.omitted?.[list]) expect(answer[list], list).not.toEqual([]);
@@ -284,22 +286,6 @@ describe('simulate', () => {
       scenario_verdicts: [expect.stringMatching(/^dies: .*fail at api/)],
     });
   });
-
-  test('reports progress, and cancelled calls free their threads', async () => {
-    const own = await connect(workspace, {}, WITHOUT_STORE);
-    onTestFinished(() => own.client.close());
-    // Both threads are taken, so the next call is answered only if a cancellation ends one.
-    const calls = [1, 2].map(async () => {
-      const cancel = new AbortController();
-      const onprogress = (): void => {
-        cancel.abort('enough');
-      };
-      const call = { name: 'simulate', arguments: { text: ENDLESS, scenario: 'day', replications: 1 } };
-      await expect(own.client.callTool(call, { ...PATIENT, signal: cancel.signal, onprogress })).rejects.toThrow('enough');
-    });
-    await Promise.all(calls);
-    expect((await own.call('check', { text: QUEUE })).valid).toBe(true);
-  });
 });
 
 describe('export', () => {
@@ -385,12 +371,6 @@ describe('refusals', () => {
     expect(await mcp.refusal(tool, input)).toContain(message);
   });
 
-  test('a text above the limit is refused with the limit, and the server goes on', async () => {
-    expect(await mcp.refusal('check', { text: ' '.repeat(6e6) })).toContain('The text is larger than 5 MiB');
-    await expect(mcp.call('check', { text: ' '.repeat(50e6) })).rejects.toThrow('The limit is 16 MiB for a request and 5 MiB for a design');
-    expect((await mcp.call('check', { text: QUEUE })).valid).toBe(true);
-  });
-
   test('a file outside of the workspace is refused, whether it exists or not', async () => {
     const files = ['../work-outside/other.arch', path.join(outside, 'other.arch'), 'linked/other.arch', 'linked/none.arch', '../none.arch'];
     for (const file of files) expect(await mcp.refusal('check', { file })).toBe(`${file} is outside the workspace (${workspace})`);
@@ -419,7 +399,43 @@ describe('refusals', () => {
   });
 });
 
-test('a client of the protocol version 2026-07-28 is served as well', async () => {
+describe('the program', () => {
+  let program: Session;
+  beforeAll(async () => {
+    program = await connect(workspace, {}, WITHOUT_STORE);
+  });
+  afterAll(() => program.client.close());
+
+  test('serves its working directory only, and finds the manual', async () => {
+    expect((await program.call('check', { file: 'queue.arch' })).valid).toBe(true);
+    expect(await program.refusal('check', { file: '../work-outside/other.arch' })).toContain('outside the workspace');
+    expect((await program.call('describe', { topic: 'guide' })).markdown).toMatch(/^# Spandrel/);
+  });
+
+  test('a text above the limit is refused with the limit, and the server goes on', async () => {
+    expect(await program.refusal('check', { text: ' '.repeat(6e6) })).toContain('The text is larger than 5 MiB');
+    await expect(program.call('check', { text: ' '.repeat(50e6) })).rejects.toThrow(
+      'The limit is 16 MiB for a request and 5 MiB for a design',
+    );
+    expect((await program.call('check', { text: QUEUE })).valid).toBe(true);
+  });
+
+  test('reports progress, and cancelled calls free their threads', async () => {
+    // Both threads are taken, so the next call is answered only if a cancellation ends one.
+    const calls = [1, 2].map(async () => {
+      const cancel = new AbortController();
+      const onprogress = (): void => {
+        cancel.abort('enough');
+      };
+      const call = { name: 'simulate', arguments: { text: ENDLESS, scenario: 'day', replications: 1 } };
+      await expect(program.client.callTool(call, { ...PATIENT, signal: cancel.signal, onprogress })).rejects.toThrow('enough');
+    });
+    await Promise.all(calls);
+    expect((await program.call('check', { text: QUEUE })).valid).toBe(true);
+  });
+});
+
+test('a client of the protocol version 2026-07-28 is served as well', { tags: 'release' }, async () => {
   const modern = await connect(workspace, { versionNegotiation: { mode: { pin: '2026-07-28' } } });
   onTestFinished(() => modern.client.close());
   expect(modern.client.getNegotiatedProtocolVersion()).toBe('2026-07-28');
