@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { interrupt, SHOP } from '../../bench/interrupted-writes.mjs';
+import { COMMANDS, interrupt, SHOP } from '../../bench/interrupted-writes.mjs';
 import { build, CLI } from '../../support/built.js';
 import { workspace } from './run.js';
 import { runs } from '../../support/campaign.js';
@@ -10,8 +10,60 @@ import { needs, POSIX } from '../../support/platform.js';
 
 beforeAll(build);
 
+/** A script that kills the program when it has written half of the first text with a mark. */
+const killedAt = (mark: string): string => `
+const files = require('node:fs/promises');
+const { open } = files;
+files.open = async (...args) => {
+  const handle = await open(...args);
+  const writeFile = handle.writeFile.bind(handle);
+  handle.writeFile = async (content) => {
+    if (!Buffer.from(content).includes(${JSON.stringify(mark)})) return writeFile(content);
+    await writeFile(content.slice(0, content.length >> 1));
+    process.kill(process.pid, 'SIGKILL');
+  };
+  return handle;
+};`;
+
+describe('a kill in the middle of a write', () => {
+  beforeEach(() => needs(POSIX));
+  function kill(cwd: string, args: readonly string[], mark: string): void {
+    const hook = path.join(workspace({ 'kill.cjs': killedAt(mark) }).cwd, 'kill.cjs');
+    const { signal, stderr } = spawnSync(process.execPath, ['--require', hook, CLI, ...args], { cwd, encoding: 'utf8' });
+    expect(signal, stderr).toBe('SIGKILL');
+  }
+
+  test.each(['format', 'fix'] as const)('of %s keeps the design', (name) => {
+    const { args, files } = COMMANDS[name];
+    const { cwd } = workspace(files);
+    kill(cwd, args, 'a comment');
+    expect(readFileSync(path.join(cwd, 'main.arch'), 'utf8')).toBe(files['main.arch']);
+  });
+
+  test('of an export keeps the old file, and the next export completes the folder', async () => {
+    const { args, files, change } = COMMANDS.export;
+    const [{ cwd, spandrel }, whole] = [workspace(files), workspace(change)];
+    const textsIn = (folder: string): Record<string, string> =>
+      Object.fromEntries(
+        readdirSync(path.join(folder, 'tf'), { recursive: true, withFileTypes: true })
+          .filter((entry) => entry.isFile() && !entry.name.startsWith('.spandrel'))
+          .map(({ parentPath, name }) => path.join(parentPath, name))
+          .map((file) => [path.relative(folder, file), readFileSync(file, 'utf8')]),
+      );
+    await spandrel(args);
+    const main = (): string => readFileSync(path.join(cwd, 'tf/main.tf'), 'utf8');
+    const before = main();
+    writeFileSync(path.join(cwd, 'shop.arch'), change['shop.arch']);
+    // The manifest is written first, and has this text with escaped quotes.
+    kill(cwd, args, 'module "api"');
+    expect(main()).toBe(before);
+    expect([(await spandrel(args)).exit, (await whole.spandrel(args)).exit]).toEqual([0, 0]);
+    expect(textsIn(cwd)).toEqual(textsIn(whole.cwd));
+  });
+});
+
 // `node test/bench/interrupted-writes.mjs` repeats this 100 times.
-test.each(['format', 'fix', 'export'] as const)('a kill during %s loses no data', async (name) => {
+test.each(['format', 'fix', 'export'] as const)('a kill at a random time during %s loses no data', { tags: 'release' }, async (name) => {
   expect((await interrupt([CLI], name, { times: runs(1, 2), seed: 7 })).problems).toEqual([]);
 });
 
