@@ -60,7 +60,7 @@ describe('a quick answer', () => {
     expect(saved && quickMethodText(saved)).toBe('estimated from rates, without simulating each request');
   });
 
-  test('leaves a limit within its error open, and bounds its further runs', async () => {
+  test('leaves a limit within its error open, and bounds its further runs', { tags: 'release' }, async () => {
     const { passed, results, events } = await staged(outage(100_000, 'expect availability(f) > 89.999%'), { type: 'quick' });
     expect(passed).toEqual([null]);
     expect(results.quick).toBeDefined();

@@ -17,6 +17,9 @@ import { withoutThreads } from '../features/optimize/threads.js';
 import { compare } from '../features/review/designs.js';
 import { workspace } from '../hosts/cli/run.js';
 import { editor } from '../language/services/editor.js';
+import { shareRuns } from '../support/shared-runs.js';
+
+shareRuns();
 
 const store = (body: string): string => `sql_database db { time: 1ms  ${body} }\nusers u { rate: 5/s }\nflow f { u -> db: read }\n`;
 

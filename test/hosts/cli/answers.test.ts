@@ -38,7 +38,7 @@ describe('an untested guess', () => {
   const untestedIn = ({ asked }: Awaited<ReturnType<typeof checked>>): unknown[] =>
     asked.flatMap(({ message, severity }) => (message.includes('holds, but the guess for this fact was not tested') ? severity : []));
 
-  test('fails the gate for questions, and is no finding below an error', async () => {
+  test('fails the gate for questions, and is no finding below an error', { tags: 'release' }, async () => {
     const gated = await checked(UNTESTED);
     expect([gated.exit, untestedIn(gated)]).toEqual([1, expect.arrayContaining(['error'])]);
     const asking = gated.asked.flatMap(({ range, related }) => [range, ...related.map((each) => each.range)]);

@@ -1,4 +1,4 @@
-/** Every engine of every kind passes through every verb that takes a design, and every export target. CI gives each verb a sample. */
+/** Every engine of every kind passes through every verb that takes a design, and every export target. A verb gets a sample. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -169,13 +169,17 @@ test('each verb has a test here, or takes no design', async () => {
 /** `simulate` takes every engine from its text to its metrics, and `ci` guards its data. Both are cheap. */
 const NEVER_SAMPLED = ['simulate', 'ci'];
 
+/** These verbs take seconds for a group. The recorded outputs have every kind in `check`, `solve`, Terraform and the CDK. */
+const LONG = ['check', 'solve', 'merge', 'calibrate', 'compare', 'import', 'export terraform', 'export cdk', 'explain'];
+const tagged = (verb: string) => ({ tags: LONG.includes(verb) ? ['release'] : [] });
+
 describe.each(GROUPS)('group %i of all kinds and engines', (group) => {
   const specimens = new Map(NAMED.filter((_, index) => index % GROUPS.length === group));
   const isChosen = (verb: string): boolean => NEVER_SAMPLED.includes(verb) || sampled(`engines of ${verb}`, GROUPS, 1).includes(group);
-  test.each(Object.keys(FOR_GROUPS).filter(isChosen))('%s', (verb) => FOR_GROUPS[verb](specimens));
+  for (const verb of Object.keys(FOR_GROUPS).filter(isChosen)) test(verb, tagged(verb), () => FOR_GROUPS[verb](specimens));
 
   if (isChosen('sizes'))
-    test('the sizes for an overload', async () => {
+    test('the sizes for an overload', { tags: 'release' }, async () => {
       const source = { uri: 'file:///a.arch', text: textOf(specimens, '200k/s') };
       const { findings, skipped } = await checkText(
         source,
@@ -205,5 +209,7 @@ const SMALL_DESIGNS = Array.from({ length: Math.ceil(SEARCHED.length / PER_SEARC
 });
 
 describe.each(Object.keys(SEARCHES))('%s', (verb) => {
-  test.each(sampled(`engines of ${verb}`, SMALL_DESIGNS, 1, ([name]) => name))('%s', (_, specimens) => SEARCHES[verb](specimens));
+  test.each(sampled(`engines of ${verb}`, SMALL_DESIGNS, 1, ([name]) => name))('%s', tagged(verb), (_, specimens) =>
+    SEARCHES[verb](specimens),
+  );
 });

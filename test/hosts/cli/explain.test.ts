@@ -90,7 +90,7 @@ describe('spandrel explain', () => {
   });
 
   // Half a million requests must accumulate, which takes seconds.
-  test('names an aborted run in its first line', async () => {
+  test('names an aborted run in its first line', { tags: 'release' }, async () => {
     const own = workspace({ 'a.arch': 'users u { rate: 50000/s } app_server a { time: 1s } u -> a' });
     const { out } = await own.spandrel('explain a.arch --duration 1m --replications 1 --quiet');
     expect(out).toMatch(/^Aborted by an overload after \S+s\. Latency of a/);

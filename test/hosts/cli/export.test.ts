@@ -2,7 +2,6 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { storedFiles } from '../../compatibility/stored.js';
-import { ROOT } from '../../support/bundle.js';
 import { symlink } from '../../support/platform.js';
 import { shareRuns } from '../../support/shared-runs.js';
 import { withStore } from '../../support/store.js';
@@ -10,8 +9,6 @@ import { workspace } from './run.js';
 
 shareRuns();
 
-// Each export would simulate the scenarios and the percentiles.
-const SHOP = readFileSync(path.join(ROOT, 'examples/shop.arch'), 'utf8').replace(/^scenario .+?^\}|^expect .+?$/gms, '');
 const SMALL_SHOP = 'users u  load_balancer lb  app_server api { replicas: 20 }  sql_database db  u -> lb -> api -> db';
 
 describe('export', () => {
@@ -46,7 +43,8 @@ describe('export', () => {
   });
 
   test('writes each file once', async () => {
-    const { spandrel } = workspace({ 'shop.arch': SHOP });
+    const orders = 'sql_database orders { replication_factor: 3  acks: 1  failover: { detect: 10s, promote: 15s } }';
+    const { spandrel } = workspace({ 'shop.arch': `users u  load_balancer lb  app_server api  ${orders}  u -> lb -> api -> orders` });
     const first = (await spandrel('export terraform shop.arch -o tf --format json')).json as { written: string[]; notes: string[] };
     expect(first.written).toContain('main.tf');
     expect(first.notes.length).toBeGreaterThan(0);
@@ -180,7 +178,7 @@ describe('export', () => {
   });
 
   test('writes a CDK project, and lists the supported targets', async () => {
-    const { spandrel } = workspace({ 'shop.arch': SHOP });
+    const { spandrel } = workspace({ 'shop.arch': SMALL_SHOP });
     const { json } = await spandrel('export cdk shop.arch -o cdk --format json');
     expect((json as { written: string[] }).written).toContain('package.json');
     expect(await spandrel('export teraform shop.arch -o x')).toMatchObject({

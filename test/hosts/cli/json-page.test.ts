@@ -43,13 +43,13 @@ const { spandrel } = workspace(
 /** Each command with the section of its output. rehearse.test.ts has `rehearse`, which starts processes. */
 const COMMANDS: readonly (readonly [command: string, section?: string])[] = [
   ['check shop.arch --baseline known.json'],
-  ['check shop.arch --fix-all --dry-run'],
+  ['check small.arch --fix-all --dry-run'],
   ['format shop.arch --check'],
   ['solve shop.arch --environment peak --set load=30/s'],
   ['solve shop.arch --all', 'simulate'],
   ['simulate shop.arch --scenario lost --replications 2', 'solve'],
   ['simulate shop.arch --all --replications 1 --duration 20s'],
-  ['report shop.arch'],
+  ['report small.arch'],
   ['explain slow.arch --duration 20s --replications 1'],
   ['optimize small.arch'],
   ['sweep small.arch --vary api.replicas=1..2'],
@@ -65,13 +65,16 @@ const COMMANDS: readonly (readonly [command: string, section?: string])[] = [
   ['rules cache/no-ttl'],
 ];
 
-test.each(COMMANDS.map(([command, section = command.split(' ')[0]]) => [command, section]))(
-  'the page has each field of `%s` below %s',
-  async (command, section) => {
-    const outcome = await withoutThreads(() => spandrel(`${command} --format json`));
-    expect(outcome.out, outcome.err).toMatch(/^\{/);
-    expect(undocumentedFields(section, outcome.json)).toEqual([]);
-  },
+async function expectDocumented(command: string, section = command.split(' ')[0]): Promise<void> {
+  const outcome = await withoutThreads(() => spandrel(`${command} --format json`));
+  expect(outcome.out, outcome.err).toMatch(/^\{/);
+  expect(undocumentedFields(section, outcome.json)).toEqual([]);
+}
+
+test.for(COMMANDS)('the page has each field of `%s`', ([command, section]) => expectDocumented(command, section));
+
+test.each(['check shop.arch --fix-all --dry-run', 'report shop.arch'])('the page has each field of `%s`', { tags: 'release' }, (command) =>
+  expectDocumented(command),
 );
 
 test('the page has each field of a merged sweep', async () => {

@@ -8,12 +8,13 @@ import {
   type PublishDiagnosticsParams,
 } from 'vscode-languageserver/node';
 import { build, CLI } from '../../support/built.js';
+import { sampled } from '../../support/sample.js';
 
 beforeAll(build);
 
 const URI = 'file:///design/main.arch';
 
-test.each(['lsp --stdio', 'lsp'])(
+test.each(sampled('starts of the server', ['lsp --stdio', 'lsp'], 1))(
   'spandrel %s runs the language server until the editor ends the session',
   async (args) => {
     const child = spawn(process.execPath, [CLI, ...args.split(' ')], { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -39,5 +40,4 @@ test.each(['lsp --stdio', 'lsp'])(
     await client.sendNotification('exit');
     expect(await ended).toBe(0);
   },
-  60_000,
 );

@@ -95,7 +95,7 @@ describe('an output that is passed on', () => {
     'explain --duration 20s --format svg',
     'simulate --duration 20s --traces out.json',
     'simulate --duration 20s --shard 1/1 -o out.json',
-    'report --format html',
+    'report --format html --budget 1',
     'diff b.arch --format html',
     'diff b.arch --format markdown',
   ])('has no absolute path: %s', async (args) => {

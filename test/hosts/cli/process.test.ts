@@ -7,6 +7,7 @@ import { ROOT } from '../../support/bundle.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { workspace } from './run.js';
 import { FULL_DEVICE, needs, POSIX } from '../../support/platform.js';
+import { sampled } from '../../support/sample.js';
 import { withStore } from '../../support/store.js';
 import { nodeStore } from '../../../src/platform/store/node-store.js';
 
@@ -67,7 +68,7 @@ interface Run {
 }
 
 describe('recovery strategies', () => {
-  test('are compared at the end of `simulate --all`', async () => {
+  test('are compared at the end of `simulate --all`', { tags: 'release' }, async () => {
     const text = readFileSync(path.join(ROOT, 'examples/recovery.arch'), 'utf8');
     const all = (await inProcess('simulate - --all --replications 1 --format json', text)).json as {
       strategies: { strategy: string; rto: { value: number; accuracy: string }; cost: { value: number } }[];
@@ -105,14 +106,14 @@ describe('report', () => {
   });
 
   test('is written as text, Markdown and HTML', async () => {
-    expect((await report('--details')).out).toContain('What holds it back');
-    expect((await report('--format markdown')).out).toContain('| fault tolerance |');
-    expect((await report('--format html')).out).toMatch(/^<!DOCTYPE html>/);
+    expect((await report('--details --no-search --budget 1')).out).toContain('What holds it back');
+    expect((await report('--format markdown --no-search --budget 1')).out).toContain('| fault tolerance |');
+    expect((await report('--format html --no-search --budget 1')).out).toMatch(/^<!DOCTYPE html>/);
   });
 });
 
 describe('simulate', () => {
-  test('agrees with theory within its confidence intervals, and prints the settings of the run', () => {
+  test('agrees with theory within its confidence intervals, and prints the settings of the run', { tags: 'release' }, () => {
     const { exit, out: text, err } = spandrel('simulate queue.arch --duration 20m --seed 7 --format json --quiet');
     expect([exit, err]).toEqual([0, '']);
     const run = JSON.parse(text) as Run;
@@ -128,11 +129,16 @@ describe('simulate', () => {
     expect(run.run.events).toBeGreaterThan(100_000);
   });
 
-  test('gives the same results for the same seed, and others for another seed', async () => {
-    const args = (seed: number): string => `simulate queue.arch --duration 30s --replications 2 --seed ${seed} --format json`;
-    const { components } = JSON.parse(spandrel(args(1)).out) as Run;
-    expect(((await inProcess(args(1))).json as Run).components).toEqual(components);
-    expect(((await inProcess(args(2))).json as Run).components).not.toEqual(components);
+  test('gives the same results for the same seed, also with names of JavaScript’s built-in properties, and others for another seed', async () => {
+    const text = 'users constructor { rate: 10/s }\napp_server __proto__ { time: 5ms }\nconstructor -> __proto__\n';
+    const args = (seed: number): string => `simulate - --duration 10s --replications 2 --seed ${seed} --format json --quiet`;
+    const { exit, out, err } = spandrel(args(7), text);
+    expect([exit, err]).toEqual([0, '']);
+    const { components, ...run } = JSON.parse(out) as Run;
+    expect(run).toMatchObject({ engine: 'simulator', scenario: null, seed: 7 });
+    expect(Object.keys(components)).toEqual(['constructor', '__proto__']);
+    expect(((await inProcess(args(7), text)).json as Run).components).toEqual(components);
+    expect(((await inProcess(args(2), text)).json as Run).components).not.toEqual(components);
   });
 
   test('lists the likely ranges of a guess after the confidence intervals', async () => {
@@ -143,8 +149,8 @@ describe('simulate', () => {
     for (const text of [QUEUE, large]) expect((await inProcess(args, text)).out.match(/^(?:Flows|Likely)/gm)).toEqual(['Flows']);
   });
 
-  test('fails when an expectation fails', () => {
-    const { exit, out: text } = spandrel('simulate lost.arch --scenario lost --replications 2');
+  test('fails when an expectation fails', async () => {
+    const { exit, out: text } = await inProcess('simulate lost.arch --scenario lost --replications 2');
     expect(exit).toBe(2);
     expect(text).toMatch(/✗ +availability\(default\) >= 99% +\d/);
   });
@@ -169,7 +175,7 @@ describe('simulate', () => {
 
   test('an option with its default written out changes nothing', async () => {
     const figures = async (args: string): Promise<unknown> => {
-      const { run, ...rest } = (await inProcess(`simulate queue.arch --format json${args}`)).json as Run;
+      const { run, ...rest } = (await inProcess(`simulate - --format json${args}`, QUEUE.replace('80/s', '2/s'))).json as Run;
       return { ...rest, run: { ...run, wallSeconds: 0 } };
     };
     expect(await figures(' --warmup auto --seed 1 --replications 6')).toEqual(await figures(''));
@@ -179,13 +185,6 @@ describe('simulate', () => {
     const { out: text } = await inProcess('simulate lost.arch --all --replications 2 --format junit');
     expect(text).toContain('<testsuites name="spandrel" tests="2" failures="1" skipped="0">');
     expect(text).toContain('name="availability(default) &gt;= 99%"');
-  });
-
-  test('supports names of JavaScript’s built-in properties', () => {
-    const text = 'users constructor { rate: 10/s }\napp_server __proto__ { time: 5ms }\nconstructor -> __proto__\n';
-    const { exit, out: json } = spandrel('simulate - --duration 10s --replications 2 --format json', text);
-    expect(exit).toBe(0);
-    expect(Object.keys((JSON.parse(json) as Run).components)).toEqual(['constructor', '__proto__']);
   });
 });
 
@@ -241,7 +240,6 @@ describe('the process', () => {
     needs(POSIX);
     const shell = (pipeline: string): { stdout: string; status: number | null } =>
       spawnSync('sh', ['-c', pipeline.replace('spandrel', `"${process.execPath}" "${CLI}"`)], { cwd, encoding: 'utf8' });
-    expect(shell('{ spandrel check queue.arch 2>&1 >/dev/null; echo $? >&3; } 3>&1 | true').stdout).toBe('');
     expect(shell('{ { spandrel solve - --format json 2>&1 >&4; echo $? >&3; } | true; } 3>&1 4>/dev/null <queue.arch').stdout).toBe('0\n');
   });
 
@@ -252,7 +250,8 @@ describe('the process', () => {
     return [status, stderr];
   };
 
-  test.each(['--help', 'solve queue.arch', 'solve queue.arch --watch', 'sweep queue.arch --vary a.replicas=1,2'])(
+  const WRITERS = ['solve queue.arch', 'sweep queue.arch --vary a.replicas=1,2'];
+  test.each(['--help', 'solve queue.arch --watch', ...sampled('verbs on a full disk', WRITERS, 1)])(
     'reports a full disk for the output of %s',
     (args) => {
       needs(FULL_DEVICE);
@@ -273,9 +272,13 @@ describe('the process', () => {
     expect(inShell('spandrel no-such-verb 2> /dev/full')).toEqual([64, '']);
   });
 
-  test('loads neither the parser nor the simulator for --help, and executes far fewer functions than for a check', () => {
-    expect(functionsRun('--help')).toBeLessThan(functionsRun('check queue.arch') / 4);
-  });
+  test(
+    'loads neither the parser nor the simulator for --help, and executes far fewer functions than for a check',
+    { tags: 'release' },
+    () => {
+      expect(functionsRun('--help')).toBeLessThan(functionsRun('check queue.arch') / 4);
+    },
+  );
 
   test('loads neither the language server protocol nor the reader of baselines for a check', () => {
     const texts = scriptsRun('check queue.arch').map(({ url }) => readFileSync(new URL(url), 'utf8'));

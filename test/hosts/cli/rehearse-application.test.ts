@@ -69,7 +69,7 @@ describe('the application of the guide', SLOW, () => {
     expect(crashes[0].log).toMatch(/^error: .*terminat/i);
   });
 
-  test('fails only during the outage after its fix, with the calls of the design', async () => {
+  test('fails only during the outage after its fix, with the calls of the design', { tags: 'release' }, async () => {
     const { crashes, verdicts, differences, measured } = await rehearsed('notes.arch --scenario down --requests notes.http', {
       web: 'fixed.mjs',
     });
@@ -86,7 +86,7 @@ describe('the application of the guide', SLOW, () => {
   });
 });
 
-test('a command answers for a provider, in the time of the design', SLOW, async () => {
+test('a command answers for a provider, in the time of the design', { tags: 'release' }, async () => {
   const { exit, measured } = await rehearsed('mirror.arch --duration 3s', { upstream: 'mirror.mjs', mirror: 'mirror.mjs' });
   expect([exit, measured.flows.resolve.errors.value]).toEqual([0, 0]);
   expect(measured.flows.resolve.p50.value).toBeGreaterThan(0.98 * 0.2);

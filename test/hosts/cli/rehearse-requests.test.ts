@@ -63,7 +63,7 @@ beforeAll(() => build(), 300_000);
 
 test.each(sampled('rehearsed logins', ['proxy.arch', 'direct.arch'], 1))(
   'a sample with a login reaches the replicas of %s',
-  SLOW,
+  { tags: 'release' },
   async (file) => {
     const { exit, json } = await rehearse(`${file} --requests http/a.http --json`);
     expect(json).toMatchObject({
@@ -91,7 +91,7 @@ test('a service that skips its call has a document without verdicts', SLOW, asyn
   expect(exit).toBe(2);
 });
 
-test('a crash fails a rehearsal without expectations', SLOW, async () => {
+test('a crash fails a rehearsal without expectations', { tags: 'release' }, async () => {
   const { exit, json, err } = await rehearse('alone.arch --json', 'dies');
   expect(json).toMatchObject({
     failedProbe: null,

@@ -7,7 +7,7 @@ const { spandrel } = workspace({
   'a.arch': `users u { rate: 10/s }
 app_server api { time: 1ms }
 flow f { u -> api }
-scenario s { duration: 2s  at 1s: delay u -> api by 10ms  at 1s: surge u to 2x }
+scenario s { duration: 1s  at 0.5s: delay u -> api by 10ms  at 0.5s: surge u to 2x }
 scenario lacking { duration: 1m  at 1s: delay u -> api by 10ms  expect mean(f) < 1m }
 `,
 });
@@ -16,7 +16,7 @@ test('real processes give the documented JSON, and a fault that is not played fa
   await build();
   const outcome = await spandrel('rehearse a.arch --scenario s --json --quiet');
   expect(outcome).toMatchObject({ exit: 2, err: expect.stringContaining('is not played') });
-  expect(outcome.json).toMatchObject({ elapsed: 2, refusal: null });
+  expect(outcome.json).toMatchObject({ elapsed: 1, refusal: null });
   expect(undocumentedFields('rehearse', outcome.json)).toEqual([]);
 });
 

@@ -44,7 +44,7 @@ test('report has the verdicts and the exit code of solve', { tags: 'release' }, 
   expect(await spandrel('report spike.arch --format json --budget 1')).toMatchObject({ exit, json: { expectations } });
 });
 
-test('report fits on a screen, and --details has the rest', async () => {
+test('report fits on a screen, and --details has the rest', { tags: 'release' }, async () => {
   const { out } = await spandrel('report spike.arch --budget 6');
   expect(out).toMatch(/^Without a fault\n +1 .*p99\(f\)/ms);
   expect(out.split('\n').length).toBeLessThanOrEqual(40);

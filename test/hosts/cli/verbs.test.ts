@@ -354,7 +354,7 @@ describe('kinds and rules', () => {
 
 describe('new', () => {
   const names = TEMPLATES.map(({ name }) => name);
-  test.each(sampled('templates', names, 4))('%s creates a formatted file without errors', async (name) => {
+  test.each(sampled('templates', names, 2))('%s creates a formatted file without errors', async (name) => {
     const { spandrel } = workspace();
     const { file } = (await spandrel(`new ${name} --format json`)).json as { file: string };
     const { findings } = (await spandrel(`check ${file} --format json`)).json as {

@@ -11,6 +11,7 @@ import { solve } from '../../../src/queueing/solver/index.js';
 import { deltaEncoder, deltaDecoder } from '../../../src/platform/workers/architecture-delta.js';
 import { CASES } from '../../features/checks/cases.js';
 import { Workspace } from '../../language/workspace/workspace.js';
+import { runs } from '../../support/campaign.js';
 
 const FILE = 'main.arch';
 
@@ -170,7 +171,7 @@ test('after any edit, the results equal those of a newly loaded design', async (
         compared++;
       }
     }),
-    { numRuns: 16, seed: 6 },
+    { numRuns: runs(6, 100), seed: 6 },
   );
-  expect(compared).toBeGreaterThan(40);
+  expect(compared).toBeGreaterThan(2.5 * runs(6, 100));
 });

@@ -107,7 +107,7 @@ test('simulates in a thread, and ends a cancelled run', async () => {
   expect(await long).not.toMatchObject({ ok: true });
 });
 
-test('solves and simulates a what-if', async () => {
+test('solves and simulates a what-if', { tags: 'release' }, async () => {
   const whatIf = (values: object) =>
     request<WhatIfAnswer>('arch/whatIf', { values: { ...NO_CHANGES, ...values }, revision: null, refines: true });
   const api = ({ outcome }: WhatIfAnswer) => outcome?.graph?.nodes.find(({ id }) => id === 'api');
@@ -116,7 +116,7 @@ test('solves and simulates a what-if', async () => {
   expect(api(slow)?.measured?.utilisation).toBeCloseTo(0.75, 1);
 });
 
-test('compares with a file that a thread reads from the client', async () => {
+test('compares with a file that a thread reads from the client', { tags: 'release' }, async () => {
   const result = await request<CompareResult>('arch/compare', { view: null, base: { file: 'memory:/design/old.arch' } });
   expect(JSON.stringify('review' in result ? result.review.tables : result)).toContain('20/s');
 });

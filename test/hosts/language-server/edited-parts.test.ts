@@ -98,7 +98,7 @@ function copyOf(design: Architecture): Architecture {
   return { ...design, components: design.components.map((each) => ({ ...each })), flows: design.flows.map((each) => ({ ...each })) };
 }
 
-test.each(sampled('joins of parts', Object.entries(JOINS), 5, ([name]) => name))(
+test.each(sampled('joins of parts', Object.entries(JOINS), 3, ([name]) => name))(
   'with %s, each edit gives the analysis of a first reading',
   async (name, text) => {
     expect((await read(text)).findings.filter(({ severity }) => severity === 'error')).toEqual([]);

@@ -6,6 +6,7 @@ import {
   createProtocolConnection,
   StreamMessageReader,
   StreamMessageWriter,
+  type CodeAction,
   type CodeLens,
   type ConfigurationParams,
   type Diagnostic,
@@ -318,6 +319,12 @@ export async function serverInProcess(
           .map(({ range, message }) => [range.start.line, message]),
       ),
     diagnostics: (uri: string) => diagnostics.get(uri) ?? [],
+    actions: (uri: string, diagnostic: Diagnostic) =>
+      connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
+        textDocument: { uri },
+        range: diagnostic.range,
+        context: { diagnostics: [diagnostic] },
+      }),
     codes: (uri: string) => (diagnostics.get(uri) ?? []).map(({ code }) => code),
     /** The labels of the inlay hints, by line. */
     hints: async (uri: string) => {

@@ -8,6 +8,7 @@ import { TRIAL, type TrialResult } from '../../../src/protocol/list.js';
 import { ADD_SCENARIO, RISK_FIX, type RiskFixResult } from '../../../src/protocol/risks.js';
 import { RETRY_STORM } from '../../features/risks/weaknesses/designs.js';
 import type { Client } from './client.js';
+import { serverInProcess } from './in-process.js';
 import { QUEUE, serverBundles, SHOP } from './process.js';
 import { sharedServer } from './shared-server.js';
 import { independentRuns } from '../../support/independent-runs.js';
@@ -15,7 +16,7 @@ import { independentRuns } from '../../support/independent-runs.js';
 independentRuns();
 
 const { server } = serverBundles();
-const { shared, own, newFile } = sharedServer(server);
+const { shared, newFile } = sharedServer(server);
 let client: Client;
 let file: string;
 beforeEach(() => {
@@ -91,14 +92,14 @@ describe('a language server process', () => {
   });
 
   test('a client with a preview gets a command for a fix that costs money, and its facts on request', async () => {
-    client = await own(server, null, { initializationOptions: { previewsFixes: true } });
-    await client.open(file, 'users u { rate: 100/s }\napp_server a { replicas: 2  time: 70ms }\nu -> a\n');
-    const finding = client.diagnostics(file).find(({ code }) => code === 'load/overload') ?? expect.unreachable();
-    const actions = await client.actions(file, finding);
+    const editor = await serverInProcess({ initializationOptions: { previewsFixes: true } });
+    await editor.write(file, 'users u { rate: 100/s }\napp_server a { replicas: 2  time: 70ms }\nu -> a\n');
+    const finding = editor.diagnostics(file).find(({ code }) => code === 'load/overload') ?? expect.unreachable();
+    const actions = await editor.actions(file, finding);
     for (const name of ['Size for this load', 'replicas: 10']) {
       const { edit, command } = actions.find(({ title }) => title.includes(name)) ?? expect.unreachable();
       expect([edit, command?.command]).toEqual([undefined, 'arch.previewFix']);
-      expect(await client.connection.sendRequest('arch/fixPreview', command?.arguments?.[0])).toMatchObject({
+      expect(await editor.connection.sendRequest('arch/fixPreview', command?.arguments?.[0])).toMatchObject({
         previews: [
           {
             edit: { changes: { [file]: [{ newText: '10' }] } },
@@ -110,10 +111,10 @@ describe('a language server process', () => {
   });
 
   test('a fix that adds a component names the command that shows it, for a client that has the command', async () => {
-    client = await own(server, null, { initializationOptions: { revealsStatements: true } });
-    await client.open(file, 'app_server s\nmessage_queue q\nworker w\ns -> q\nq -> w\nusers u { rate: 1/s }\nu -> s\n');
-    const finding = client.diagnostics(file).find(({ code }) => code === 'queue/no-dead-letter') ?? expect.unreachable();
-    const action = (await client.actions(file, finding)).find(({ title }) => title.includes('q_dead'));
+    const editor = await serverInProcess({ initializationOptions: { revealsStatements: true } });
+    await editor.write(file, 'app_server s\nmessage_queue q\nworker w\ns -> q\nq -> w\nusers u { rate: 1/s }\nu -> s\n');
+    const finding = editor.diagnostics(file).find(({ code }) => code === 'queue/no-dead-letter') ?? expect.unreachable();
+    const action = (await editor.actions(file, finding)).find(({ title }) => title.includes('q_dead'));
     expect(action?.command).toMatchObject({
       command: protocol.REVEAL_COMMAND,
       arguments: [{ uri: file, line: 'message_queue q_dead { in: q  engine: kafka }' }],
@@ -244,11 +245,11 @@ describe('a language server process', () => {
   });
 
   test('a request for a diagram waits until the text has been read', async () => {
-    client = await own(server);
-    void client.connection.sendNotification('textDocument/didOpen', {
+    const editor = await serverInProcess({});
+    void editor.connection.sendNotification('textDocument/didOpen', {
       textDocument: { uri: file, languageId: 'arch', version: 1, text: QUEUE },
     });
-    const { graph } = await client.ask<protocol.DiagramResult>(protocol.DIAGRAM, { uri: file, view: null });
+    const { graph } = await editor.connection.sendRequest<protocol.DiagramResult>(protocol.DIAGRAM, { uri: file, view: null });
     expect(graph?.nodes).toHaveLength(2);
   });
 
@@ -376,7 +377,7 @@ test('a scorecard has no fix until one row is asked for, and the scenario of a c
   });
 });
 
-test('a scorecard of a large design does not block the server, and ends at once when it is cancelled', async () => {
+test('a scorecard of a large design does not block the server, and ends at once when it is cancelled', { tags: 'release' }, async () => {
   client = await shared();
   const small = newFile();
   await client.open(small, QUEUE);

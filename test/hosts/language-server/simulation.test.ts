@@ -11,7 +11,6 @@ import { sharedServer } from './shared-server.js';
 import { runs } from '../../support/campaign.js';
 import { independentRuns } from '../../support/independent-runs.js';
 import { withLikelyRanges } from '../../../src/analysis/probe/ranges/solve-ranges.js';
-import { isExhaustive } from '../../support/sample.js';
 
 independentRuns();
 
@@ -93,9 +92,7 @@ describe('a simulation', () => {
     expect(short.ok).toBe(true);
   });
 
-  // The shop fills its caches first, which takes millions of events.
-  const LARGE = Object.entries({ 'many events': BUSY, ...(isExhaustive && { 'the shop': SHOP }) });
-  test.each(LARGE)('of %s has the same results as in the calling thread', async (_, text) => {
+  async function expectResultsOfCallingThread(text: string): Promise<void> {
     client = await shared();
     await client.open(file, text);
     const settings = { seed: 3, duration: 4, replications: 2 };
@@ -105,7 +102,11 @@ describe('a simulation', () => {
     const { components, flows } = withLikelyRanges(architecture, simulateArchitecture(architecture, { scenario: null, ...settings }));
     expect(result.results.components).toEqual(JSON.parse(JSON.stringify(components)));
     expect(result.results.flows).toEqual(JSON.parse(JSON.stringify(flows)));
-  });
+  }
+
+  test('of many events has the same results as in the calling thread', () => expectResultsOfCallingThread(BUSY));
+  // The shop fills its caches first, which takes millions of events.
+  test('of the shop has the same results as in the calling thread', { tags: 'release' }, () => expectResultsOfCallingThread(SHOP));
 
   test('several simulations run in parallel', async () => {
     client = await shared();

@@ -57,15 +57,19 @@ describe.runIf(process.platform === 'linux')('the processes of a rehearsal', () 
     expect(existsSync(api.cwd)).toBe(false);
   });
 
-  test.each([
+  const ENDS = [
     ['SIGINT host', 'node server.cjs'],
     ['SIGTERM host', 'node server.cjs'],
     ['SIGKILL host', 'node server.cjs'],
     ['SIGKILL runner', 'node server.cjs'],
     ['SIGKILL runner, SIGKILL host', 'npm start'],
     ['SIGKILL guard, SIGKILL host', 'node server.cjs'],
-    ['SIGSTOP runner, SIGKILL host', 'node server.cjs'],
-  ])('end after %s, with a paused `%s`', async (signals, own) => {
+  ];
+  test.each(ENDS)('end after %s, with a paused `%s`', expectEnd);
+  // The guard gives a stopped runner some seconds.
+  test('end after SIGSTOP runner, SIGKILL host', { tags: 'release' }, () => expectEnd('SIGSTOP runner, SIGKILL host', 'node server.cjs'));
+
+  async function expectEnd(signals: string, own: string): Promise<void> {
     const { folder, plan, seen, child } = newSite({ actions: PAUSE, commands: { own } });
     const host = spawn(process.execPath, [path.join(dist, 'host.cjs'), dist, folder, JSON.stringify(plan)], {
       detached: true,
@@ -83,7 +87,7 @@ describe.runIf(process.platform === 'linux')('the processes of a rehearsal', () 
     for (const [signal, name] of signals.split(', ').map((each) => each.split(' '))) process.kill(targets[name], signal);
     await expect.poll(() => alive(tree)).toEqual([]);
     expect(existsSync(cwd)).toBe(false);
-  });
+  }
 
   test('end at the time limit', async () => {
     const { end, seen } = rehearse({ duration: 0, commands: { own: 'sleep 600' } }, 1);

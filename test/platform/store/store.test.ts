@@ -57,6 +57,16 @@ describe('a folder of runs', () => {
     expect(store.read('key')).toEqual(VALUE);
   });
 
+  test('ignores a damaged entry', () => {
+    const folder = filled();
+    const [file] = runsIn(folder);
+    const whole = fs.readFileSync(file);
+    for (const damaged of [Buffer.from(whole).fill(7, 20, 24), whole.subarray(0, -1), Buffer.of()]) {
+      fs.writeFileSync(file, damaged);
+      expect(readFrom(folder)).toBeUndefined();
+    }
+  });
+
   test('ignores a renamed entry', () => {
     const folder = newFolder();
     const cache = new CacheFolder(folder, '.run', { files: 9, bytes: 99 });
@@ -88,7 +98,8 @@ test('the store of a browser returns copies, and is bounded', () => {
   expect(['a', 'b', 'c'].map((key) => store.read(key))).toEqual([new Uint8Array(100), undefined, new Uint8Array(100)]);
 });
 
-test('the command prints the same without a store, beside another process, from the store, and with damaged entries', async () => {
+/** A function that runs the command with a store of its own, and the identities of the stored files. */
+async function commandWithStore() {
   await build();
   const cwd = newFolder();
   fs.writeFileSync(path.join(cwd, 'a.arch'), 'users u { rate: 50/s }\napp_server s { time: 10ms }\nu -> s\n');
@@ -97,14 +108,23 @@ test('the command prints the same without a store, beside another process, from 
     return (await promisify(execFile)(process.execPath, [CLI, 'simulate', 'a.arch', '--duration', '20s', '--format', 'json'], { cwd, env }))
       .stdout;
   };
-  const inodes = () => runsIn(cwd).map((file) => fs.statSync(file).ino);
-  const expected = await simulate('off');
-  expect(runsIn(cwd)).toEqual([]);
-  expect(await Promise.all([simulate(), simulate()])).toEqual([expected, expected]);
+  return { cwd, simulate, inodes: () => runsIn(cwd).map((file) => fs.statSync(file).ino) };
+}
+
+test('the command stores its runs, and prints the same from the store', async () => {
+  const { simulate, inodes } = await commandWithStore();
+  const expected = await simulate();
   const written = inodes();
   expect(written.length).toBeGreaterThan(6);
   expect(await simulate()).toBe(expected);
   expect(inodes()).toEqual(written);
+});
+
+test('the command prints the same without a store, beside another process, and with damaged entries', { tags: 'release' }, async () => {
+  const { cwd, simulate } = await commandWithStore();
+  const expected = await simulate('off');
+  expect(runsIn(cwd)).toEqual([]);
+  expect(await Promise.all([simulate(), simulate()])).toEqual([expected, expected]);
   for (const file of runsIn(cwd)) fs.writeFileSync(file, fs.readFileSync(file).fill(7, 20, 24));
   expect(await simulate()).toBe(expected);
 });

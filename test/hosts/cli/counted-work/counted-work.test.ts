@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../../src/analysis/judge/solve.js';
 import { run } from '../../../../src/hosts/cli/program.js';
 import { design as designOf } from '../../../catalogue/kinds/design.js';
@@ -10,7 +10,6 @@ import { withoutThreads } from '../../../features/optimize/threads.js';
 import { build, CLI } from '../../../support/built.js';
 import { counting, withStore } from '../../../support/store.js';
 import { workspace } from '../run.js';
-import { sampled } from '../../../support/sample.js';
 import { isRenewing, missesOf, RENEW, writeBounds } from './bounds.js';
 import { DESIGNS, earlier, FILES, ON_DESIGNS, OTHERS, reworded, SWEEP, TINY } from './cases.js';
 
@@ -20,10 +19,12 @@ const ADVICE = `Remove the new work, or renew the bounds: ${RENEW}`;
 /** The exit codes of a verb that has done its work. */
 const ANSWERS = [0, 1, 2, 4];
 
-/** A sample of the entries of a table. A renewal takes all of them. */
-function entriesOf(matrix: string, table: Readonly<Record<string, string>>, count: number): [string, string][] {
-  return sampled(matrix, Object.entries(table), isRenewing ? Infinity : count, ([name]) => name);
-}
+/** These verbs search, which takes seconds on any design. */
+const SEARCHES = ['calibrate', 'compare', 'ci'];
+/** CI counts the bytes of the most frequent commands. */
+const FREQUENT = ['check', 'solve', 'help'];
+
+const inCiIf = (isCheap: boolean) => ({ tags: isCheap ? [] : ['release'] });
 
 /** A folder with the inputs of a command. */
 async function folderFor(name: string, text: string): Promise<string> {
@@ -71,9 +72,11 @@ test('every verb of the program has a command in cases.ts', async () => {
   expect(new Set(Object.values(COMMANDS).map((command) => command.split(' ')[0]))).toEqual(new Set(verbs));
 });
 
-describe.each(Object.entries(ON_DESIGNS))('%s', (name, command) => {
-  const designs = entriesOf(`work of ${name}`, DESIGNS, 1);
-  test.each(designs)('stays within its bounds on the design %s, and simulates nothing twice', async (design, text) => {
+const CASES = Object.entries(ON_DESIGNS).flatMap((command) => Object.entries(DESIGNS).map((design) => [...command, ...design]));
+
+for (const [name, command, design, text] of CASES) {
+  const options = inCiIf(design === 'chain' && !SEARCHES.includes(name));
+  test(`${name} stays within its bounds on the design ${design}, and simulates nothing twice`, options, async () => {
     const cwd = await folderFor(name, text);
     await withStore(async () => {
       const { solves, events } = await workOf(command, cwd);
@@ -84,20 +87,21 @@ describe.each(Object.entries(ON_DESIGNS))('%s', (name, command) => {
       expect.soft((await workOf(command, cwd)).events, 'events after a changed title, owner, image and comment').toBe(0);
     });
   });
-});
+}
 
-test.each(entriesOf('loaded bytes', COMMANDS, 8))('%s stays within its bound of loaded bytes', async (name, command) => {
-  await build();
-  const args = ['--require', path.join(import.meta.dirname, 'loaded-bytes.cjs'), CLI, ...command.split(' ')];
-  // With the real budget, the search takes too long.
-  if (name === 'report' || name === 'ci') args.push('--no-search');
-  const env = { ...process.env, SPANDREL_STORE: 'off', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '' };
-  const { status, stderr } = spawnSync(process.execPath, args, { cwd: await folderFor(name, TINY), env, input: '', encoding: 'utf8' });
-  expect(ANSWERS, stderr).toContain(status);
-  const bytes = Number(/^loaded (\d+) bytes$/m.exec(stderr)?.[1]);
-  expect(bytes, stderr).toBeGreaterThan(0);
-  expect(missesOf(name, { 'loaded KiB': Math.ceil(bytes / 1024) }), ADVICE).toEqual([]);
-});
+for (const [name, command] of Object.entries(COMMANDS))
+  test(`${name} stays within its bound of loaded bytes`, inCiIf(FREQUENT.includes(name)), async () => {
+    await build();
+    const args = ['--require', path.join(import.meta.dirname, 'loaded-bytes.cjs'), CLI, ...command.split(' ')];
+    // With the real budget, the search takes too long.
+    if (name === 'report' || name === 'ci') args.push('--no-search');
+    const env = { ...process.env, SPANDREL_STORE: 'off', GITHUB_ACTIONS: '', GITHUB_STEP_SUMMARY: '' };
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: await folderFor(name, TINY), env, input: '', encoding: 'utf8' });
+    expect(ANSWERS, stderr).toContain(status);
+    const bytes = Number(/^loaded (\d+) bytes$/m.exec(stderr)?.[1]);
+    expect(bytes, stderr).toBeGreaterThan(0);
+    expect(missesOf(name, { 'loaded KiB': Math.ceil(bytes / 1024) }), ADVICE).toEqual([]);
+  });
 
 afterAll(() => {
   const columns = Object.keys(DESIGNS).flatMap((design) => [`${design} solves`, `${design} events`]);
