@@ -53,14 +53,17 @@ describe('an aborted run', () => {
   });
 });
 
-test.each(['', 'users v { rate: 1/s }  app_server other  flow g { v -> other }'])(
-  'optimize writes nothing when a scenario cannot be simulated %#',
-  async (unreached) => {
-    // No shortcut skips the starts of a schedule.
-    const ticks = '\nschedule tick { every: 1m  count: 2 }\nflow ticks { tick -> web }\n';
-    const { spandrel } = workspace({ 'long.arch': POOL.replace('duration: 10s', 'duration: 10000d') + ticks + unreached }, 1e5);
-    const { out, err, exit } = await withoutThreads(() => spandrel('optimize long.arch -o cheaper.arch'));
-    expect([out, err, exit]).toEqual([expect.stringMatching(/^long {2}No edit can be verified\. Scenario slowdown could not be/), '', 1]);
-    expect((await spandrel('check cheaper.arch')).err).toContain('does not exist');
-  },
+async function expectNothingWritten(unreached: string): Promise<void> {
+  // No shortcut skips the starts of a schedule.
+  const ticks = '\nschedule tick { every: 1m  count: 2 }\nflow ticks { tick -> web }\n';
+  const { spandrel } = workspace({ 'long.arch': POOL.replace('duration: 10s', 'duration: 10000d') + ticks + unreached });
+  const { out, err, exit } = await withoutThreads(() => spandrel('optimize long.arch -o cheaper.arch'));
+  expect([out, err, exit]).toEqual([expect.stringMatching(/^long {2}No edit can be verified\. Scenario slowdown could not be/), '', 1]);
+  expect((await spandrel('check cheaper.arch')).err).toContain('does not exist');
+}
+
+test('optimize writes nothing when a scenario cannot be simulated', () => expectNothingWritten(''));
+
+test('optimize writes nothing either for a part that this scenario does not reach', { tags: 'release' }, () =>
+  expectNothingWritten('users v { rate: 1/s }  app_server other  flow g { v -> other }'),
 );

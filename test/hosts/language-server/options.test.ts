@@ -36,14 +36,23 @@ afterAll(async () => {
 /** Longer than the pause after an edit, and shorter than the patience with a cancelled job. In milliseconds. */
 const AFTER_TYPING = 1000;
 
+const poll = <T>(read: () => T) => vi.waitUntil(read, { timeout: 120_000, interval: 10 });
+
 function until<T>(read: () => T) {
   vi.advanceTimersByTime(AFTER_TYPING);
-  return vi.waitUntil(read, { timeout: 120_000, interval: 10 });
+  return poll(read);
 }
 
 const utilisations = (state = states.at(-1)) => state?.shown?.words.rows[0]?.cells.map(({ figure }) => figure?.value?.toFixed(2));
-const print = (params: object): Promise<PrintOptionsResult> =>
-  editor.connection.sendRequest(PRINT_OPTIONS, { run: String(run), ...params });
+
+/** The layout engine uses timers, which advance while a test polls. */
+async function print(params: object): Promise<PrintOptionsResult> {
+  const result = editor.connection.sendRequest<PrintOptionsResult>(PRINT_OPTIONS, { run: String(run), ...params });
+  const onEnd = vi.fn();
+  result.then(onEnd, onEnd);
+  await poll(() => onEnd.mock.calls.length);
+  return result;
+}
 
 function complete(): Promise<ShownOptions> {
   return until(() => {

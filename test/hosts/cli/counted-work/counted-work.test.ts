@@ -20,7 +20,7 @@ const ADVICE = `Remove the new work, or renew the bounds: ${RENEW}`;
 const ANSWERS = [0, 1, 2, 4];
 
 /** These verbs search, which takes seconds on any design. */
-const SEARCHES = ['calibrate', 'compare', 'ci'];
+const SEARCHES = ['report', 'calibrate', 'compare', 'ci'];
 /** CI counts the bytes of the most frequent commands. */
 const FREQUENT = ['check', 'solve', 'help'];
 
