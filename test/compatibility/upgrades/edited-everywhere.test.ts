@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { README } from '../../../src/features/export/files.js';
 import { design } from '../../features/export/design.js';
-import { exportOver, optionsFor, recordOf, RELEASES } from './folders.js';
+import { exportOver, recordOf, RELEASES } from './folders.js';
 import { weakenings } from './weakenings.js';
 
 const ATTRIBUTES = '* text=auto eol=lf\n';
@@ -37,7 +37,7 @@ function attributesOf(before: ReadonlyMap<string, string>): unknown {
 }
 
 describe.each(FOLDERS)('The folder $name of $release', (folder) => {
-  test('keeps an edit at the end of each file', optionsFor(folder.release), async () => {
+  test('keeps an edit at the end of each file', async () => {
     // These exports are not judged, so their README lacks its last section.
     const { files, before, count, lost, exportAgain } = await edited(folder, (line, lines, file) => line === (file === README ? 1 : lines));
     const { exported, comparison, isWritten } = await exportAgain(true);
@@ -51,7 +51,7 @@ describe.each(FOLDERS)('The folder $name of $release', (folder) => {
     if (folder.release === RELEASES.at(-1)) expect(comparison.marked.map(({ path }) => path)).toEqual([]);
   });
 
-  test('loses no edit where the export changes the same lines', optionsFor(folder.release), async () => {
+  test('loses no edit where the export changes the same lines', async () => {
     // Version 0.1 stored no texts. The search for one ends at its limit in each file with many edits, so only two files get them.
     const isEdited = (file: string): boolean => folder.release !== '0.1' || /^(?:README\.md|data\.tf|lib\/data-stack\.ts)$/.test(file);
     const { files, before, lost, exportAgain } = await edited(folder, (line, _, file) => line % 7 === 0 && isEdited(file));

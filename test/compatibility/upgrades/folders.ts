@@ -9,9 +9,6 @@ import { releasesIn } from '../stored.js';
 /** The releases that have a record, the oldest first. */
 export const RELEASES = releasesIn(import.meta.dirname);
 
-/** The options of the tests of a release. The folders of 0.5 have the form of those of 0.4, so CI leaves them out. */
-export const optionsFor = (release: string) => ({ tags: release === '0.5' ? ['release'] : [] });
-
 /** `modules` is Terraform with `"layout": "modules"`. */
 export type FolderName = 'terraform' | 'modules' | 'cdk' | 'compose' | 'kubernetes';
 

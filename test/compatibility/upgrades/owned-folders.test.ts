@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { MANIFEST } from '../../../src/features/export/index.js';
 import { design } from '../../features/export/design.js';
-import { exportOver, optionsFor, recordOf, RELEASES, type FolderName } from './folders.js';
+import { exportOver, recordOf, RELEASES, type FolderName } from './folders.js';
 import { weakenings, type Texts } from './weakenings.js';
 
 /** The text replaces the match in the first file that has one. */
@@ -102,7 +102,7 @@ async function folderOf(release: string, name: FolderName) {
 describe.each(RELEASES)('An owned folder of %s', (release) => {
   const names = Object.keys(recordOf(`portal/${release}`)).filter((name) => name !== 'design') as FolderName[];
 
-  test.each(names)('for %s has nothing replaced, lost or weaker', optionsFor(release), async (name) => {
+  test.each(names)('for %s has nothing replaced, lost or weaker', async (name) => {
     const { files, exportAgain } = await folderOf(release, name);
     // Version 0.1 stored no texts, and the merge recovers one from edits in two places.
     const edited = EDITS[name].slice(0, release === '0.1' && name === 'compose' ? 2 : undefined).map(([pattern, at, text]) => {
