@@ -8,7 +8,7 @@ import { main, root, say, step, Stop } from '../say.mjs';
 
 const CODE_SERVER = '4.151.0'; // Contains VS Code 1.151.
 // That version of VS Code needs Node 24. The packages of the platforms do not all have the same releases.
-const NODE = '24.18.0 - 24.21.0';
+const NODE = '24.18.1 - 24.24.1';
 const REVISION = 2; // Increase this number when the steps below change.
 
 export const hostFolder = process.env.VSCODE_HOST_DIR ?? path.join(root, '.vscode-test', 'host');
