@@ -117,12 +117,12 @@ export async function send(page: Page, messages: readonly unknown[]): Promise<vo
   // The messages of VS Code are JSON, in which no two objects are identical. A text is also much faster to send than objects.
   await page.evaluate((json) => {
     const all = JSON.parse(json) as unknown[];
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve } = Promise.withResolvers();
     let unread = all.length;
     window.addEventListener('message', function count() {
       if (--unread > 0) return;
       window.removeEventListener('message', count);
-      resolve();
+      resolve(null);
     });
     for (const message of all) window.postMessage(message, '*');
     return promise;
