@@ -27,6 +27,7 @@ jobs:
           node-version: '26'
       - uses: hashicorp/setup-terraform@v4
         with:
+          # The oldest version that the exports accept.
           terraform_version: '~1.11'
           terraform_wrapper: false
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus prometheus-alertmanager haproxy
