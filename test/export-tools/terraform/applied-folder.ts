@@ -30,7 +30,7 @@ function evaluatedFolder(first: readonly ExportFile[]): AppliedFolder {
     addresses: () => evaluatedState(applied).resources.map(({ address }) => address),
     plan: async (files) => evaluatedPlan(applied, (written = writtenOver(written, files))),
     apply: async () => void (applied = written),
-    stop: async () => {},
+    stop: () => Promise.resolve(),
   };
 }
 

@@ -24,7 +24,7 @@ export function writtenOver(earlier: readonly ExportFile[], later: readonly Expo
 /** Plans `files` against the state of `applied`. Each resource that stays is listed as an update, with its values before and after. */
 export function evaluatedPlan(applied: readonly ExportFile[], files: readonly ExportFile[]): TerraformPlan {
   const moves = movesIn(rootOf(files));
-  const retained = rootOf(files).match(/(?<=^removed \{\n +from = ).+(?=\s+lifecycle \{\s+destroy = false)/gm) ?? [];
+  const retained = rootOf(files).match(/(?<=^removed \{\n +from = )\S+(?=\s+lifecycle \{\s+destroy = false)/gm) ?? [];
   const first = evaluatedState(applied);
   const sources = new Map(first.resources.map((resource) => [destinationOf(resource.address, moves), resource]));
   const before = new Map([...sources].map(([address, { values }]) => [address, values]));
