@@ -10,8 +10,8 @@ const OF_API_SUITE = 'test/vscode/suite/';
 const IN_FIREFOX = 'test/browser/playground/';
 const RELEASE_ONLY = /\.release\.(?:test|ui)\.ts$/;
 
-/** These tests simulate or search whole designs. */
-const OF_WHOLE_DESIGNS = /^test\/(?:accuracy|corpus|recorded\/(?:conditions|reports))/;
+/** The tests of the layers below the features, and the recorded answers and exports. */
+const OF_CORE = /^test\/(?:base|model|language|queueing|catalogue|analysis|recorded(?!\/(?:conditions|reports)))\//;
 const OPENS_PAGES = /\b(?:newPage|panelTests|watchedPage)\b/;
 const STARTS_PROGRAMS = /child_process|\/(?:built|repository)\.js'|\bbundle\(/;
 /** Signs of a test that uses a host, runs whole verbs, or simulates. */
@@ -43,8 +43,8 @@ export const isTierOfCi = (tier) => tier === 'main' || tier === 'slow';
 /** The first tier that runs a file. */
 export function tierOf(file) {
   if (RELEASE_ONLY.test(file)) return 'release';
-  if (stepOf(file) !== 'unit' || OF_WHOLE_DESIGNS.test(file) || startsPrograms(file)) return 'slow';
-  return TAKES_TIME.test(textOf(file)) ? 'slow' : 'main';
+  const isShort = OF_CORE.test(file) && stepOf(file) === 'unit' && !startsPrograms(file) && !TAKES_TIME.test(textOf(file));
+  return isShort ? 'main' : 'slow';
 }
 
 /** The files of some steps in a tier. The tier `release` has all. */

@@ -19,7 +19,7 @@ export const AREAS = [
   { subject: 'The report', folders: ['src/features/risks'], suites: ['reports', 'first-fix', 'weaken'] },
   {
     subject: 'An export',
-    folders: ['src/catalogue/aws-plan', 'src/catalogue/aws-resources', 'src/catalogue/plan', 'src/features/export'],
+    folders: ['src/catalogue/aws-plan', 'src/catalogue/aws-resources', 'src/catalogue/plan', 'src/features/export', `${RECORDS}/exports`],
     suites: ['exports'],
     tests: ['test/export-tools'],
   },

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { root, say } from '../../say.mjs';
 import { allTestFiles, stepOf } from '../test-files.mjs';
 import { CASES_STEP, corpusStep, namedSteps, STEPS, withFiles } from '../test-steps.mjs';
+import { areasOf } from './areas.mjs';
 import { filesChangedSince } from './changed-files.mjs';
 import { readImportGraph } from './import-graph.mjs';
 import { selectTests } from './selection.mjs';
@@ -16,11 +17,14 @@ export async function stepsOfDiff(revision, names) {
   say(`Files that differ from ${revision}: ${changed.length}`);
   if (changed.length === 0) return [];
   const { nearest, others, suites } = selectTests(changed, { graph: await readImportGraph(), tests: allTestFiles(), stepOf, textOf });
+  const changesExports = areasOf(changed).suites.includes('exports');
   const filesByStep = Map.groupBy(others, stepOf);
   const steps = STEPS.flatMap((step) => {
     const files = filesByStep.get(step.name);
     if (step.count && !files) return [];
-    return step.takesFiles ? withFiles(step, 'affected', files) : { ...step, tier: 'affected' };
+    // Terraform applies every export only in the release tier.
+    const tier = step.name === 'exports' && changesExports ? 'release' : 'affected';
+    return step.takesFiles ? withFiles(step, tier, files) : { ...step, tier };
   });
   if (nearest.length > 0) steps.push(withFiles(CASES_STEP, 'release', nearest));
   if (suites.length > 0) steps.push({ ...corpusStep(suites), tier: 'affected' });
