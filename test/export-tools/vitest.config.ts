@@ -17,6 +17,7 @@ export default defineConfig({
     maxConcurrency: 2,
     ...TEST_TAGS,
     ...TEST_WORKERS,
+    hideSkippedTests: true,
     reporters: ['default', 'json', './.config/scripts/test/test-times.mjs'],
     outputFile: { json: 'out/test/exports.json' },
   },

@@ -12,7 +12,13 @@ const TIMES = './.config/scripts/test/test-times.mjs';
 const script = (name, inPackage = name) => ({ name, command: ['npm', 'run', '--silent', inPackage] });
 
 function vitest(name, config = '.config/vitest.config.ts', ...options) {
-  const reporters = ['--reporter=default', '--reporter=json', `--reporter=${TIMES}`, `--outputFile.json=${reportOf(name)}`];
+  const reporters = [
+    '--reporter=default',
+    '--hideSkippedTests',
+    '--reporter=json',
+    `--reporter=${TIMES}`,
+    `--outputFile.json=${reportOf(name)}`,
+  ];
   const command = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '-c', config, ...reporters, ...options];
   return { name, command, count: countVitest, takesFiles: true };
 }
