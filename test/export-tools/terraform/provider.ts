@@ -57,7 +57,6 @@ interface Wire {
 }
 type Request = Record<string, Wire> & { type_name: string; raw_state: { json: Buffer }; private: Buffer };
 
-// @msgpack/msgpack stays at 3.1.3: later releases refuse the key `constructor`, which is a valid name of a tag.
 const read = (value: Wire | null | undefined): Values | null => (value?.msgpack?.length ? (decode(value.msgpack) as Values) : null);
 const write = (value: unknown): Wire => ({ msgpack: Buffer.from(encode(value)) });
 
