@@ -137,7 +137,7 @@ describe('accessibility of the panel', () => {
     await page.locator('[role=status]', { hasText: 'Online shop: 11 components, 9 connections, 1 with problems' }).waitFor();
   });
 
-  test('forced colours mode uses only system colours', async () => {
+  test('forced colours mode uses only system colours', { tags: 'release' }, async () => {
     const page = await open();
     await page.emulateMedia({ forcedColors: 'active' });
     await draw(page, randomGraph(10, 1));

@@ -95,7 +95,7 @@ describe('adding a component', () => {
     expect(await edits(page)).toEqual([{ edit: 'add', kind: 'cache', place: 'virginia', after: sure(SHOP_GRAPH.nodes.at(-1)).id }]);
   });
 
-  test('moves the focus to it as soon as it is drawn', async () => {
+  test('moves the focus to it as soon as it is drawn', { tags: 'release' }, async () => {
     const page = await shop();
     await tell(page, { type: 'made', component: 'new_cache' });
     await draw(page, { ...SHOP_GRAPH, nodes: [...SHOP_GRAPH.nodes, nodeOf('new_cache', { parent: 'virginia' })] });
@@ -147,7 +147,7 @@ describe('connecting two components', () => {
 });
 
 describe('changing a component', () => {
-  test('edits the title in place (F2, Enter); Escape and an unchanged title do nothing', async () => {
+  test('edits the title in place (F2, Enter); Escape and an unchanged title do nothing', { tags: 'release' }, async () => {
     const page = await shop();
     await node(page, 'Storefront').focus();
     await page.keyboard.press('F2');

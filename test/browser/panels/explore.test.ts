@@ -189,7 +189,7 @@ describe('navigation', () => {
     await expect.poll(counts).toEqual([0, 2]);
   });
 
-  test('the menu item for curved lines changes the diagram and the setting', async () => {
+  test('the menu item for curved lines changes the diagram and the setting', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const lines = (): Promise<(string | null)[]> =>
@@ -205,7 +205,7 @@ describe('navigation', () => {
     await expect.poll(lines).toEqual(straight);
   });
 
-  test('selecting a view requests it by name', async () => {
+  test('selecting a view requests it by name', { tags: 'release' }, async () => {
     const page = await open();
     await tell(page, {
       type: 'diagram',
@@ -220,7 +220,7 @@ describe('navigation', () => {
     expect(await heard(page)).toContainEqual({ type: 'view', view: 'data_only' });
   });
 
-  test('a double click or a key collapses and expands a place', async () => {
+  test('a double click or a key collapses and expands a place', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     const place = sure(SHOP_GRAPH.nodes.find(({ container }) => container));
@@ -246,7 +246,7 @@ describe('the playback of a run', () => {
     components: [{ id: 'api', utilisation: [0.2, 0.3, 1, 1, 0.2], queue: [0, 0, 40, 80, 0], down: [0, 0, 0, 5, 0] }],
   };
 
-  test('opens at the time of a failure', async () => {
+  test('opens at the time of a failure', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await tell(page, { type: 'course', course, isNew: true, at: 20 });
@@ -295,7 +295,7 @@ describe('the playback of a run', () => {
     expect(await slider.getAttribute('aria-valuetext')).toBe('not shown');
   });
 
-  test('gives way to the calculated metrics after an edit, unless the user has chosen a time', async () => {
+  test('gives way to the calculated metrics after an edit, unless the user has chosen a time', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await tell(page, { type: 'course', course, isNew: true });
@@ -324,7 +324,7 @@ describe('the playback of a run', () => {
   });
 });
 
-test('the boundary of a system is tinted and names its owner, and a managed service says so', async () => {
+test('the boundary of a system is tinted and names its owner, and a managed service says so', { tags: 'release' }, async () => {
   const page = await open();
   const boundary = nodeOf('pay', { kind: 'system', container: true, machines: null, system: { id: 'pay', owner: 'red' } });
   await draw(page, { ...SHOP_GRAPH, nodes: [boundary, nodeOf('api', { parent: 'pay', isManaged: true })], edges: [] });

@@ -98,7 +98,7 @@ test('the keyboard stays in the list when a fix removes its row', async () => {
   expect(await page.locator(':focus .title').allTextContents()).toEqual([ORDER[1]]);
 });
 
-test('a low list shows "Find risks" and its last row, which cover no row that has the focus', async () => {
+test('a low list shows "Find risks" and its last row, which cover no row that has the focus', { tags: 'release' }, async () => {
   await show(ROWS);
   await wear(page, 'light');
   await post(page, { type: 'obstacles', state: { type: 'checked', obstacles: [] }, isCurrent: true });
@@ -141,7 +141,7 @@ test('a sketch has only its next step, with the fix of its invitation', async ()
   expect(await heardFrom(page)).toContainEqual({ type: 'findFixes', subject: { finding: 'load' } });
 });
 
-test('a command opens its row, and a run keeps the verdict of its head and leaves with its scenario', async () => {
+test('a command opens its row, and a run keeps the verdict of its head and leaves with its scenario', { tags: 'release' }, async () => {
   await show(ROWS);
   await post(page, { type: 'open', target: { row: 'checklist' } });
   expect(await opened()).toEqual(['db has no backup']);

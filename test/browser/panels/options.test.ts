@@ -67,7 +67,7 @@ test('the content keeps a margin to the edge of the panel', async () => {
   expect((await page.locator('header').boundingBox())?.x).toBeGreaterThanOrEqual(12);
 });
 
-test('headings, cells, the switch and the buttons send their messages', async () => {
+test('headings, cells, the switch and the buttons send their messages', { tags: 'release' }, async () => {
   await show();
   for (const name of ['kafka', '$1', 'Copy Markdown', 'Save Markdown…', 'Save HTML…']) await page.getByRole('button', { name }).click();
   await page.getByRole('switch').click();

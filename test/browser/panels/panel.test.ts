@@ -102,33 +102,37 @@ describe('the panel', () => {
     await page.waitForFunction(() => document.querySelector('[aria-current]') === null);
   });
 
-  test('supports keyboard navigation: arrow keys along edges, Enter for the source, plus, minus and 0 to zoom', async () => {
-    const page = await open();
-    await draw(page, { ...SHOP_GRAPH, direction: 'right' });
-    await withSheet(page);
-    await heard(page);
-    expect(await page.locator('[tabindex="0"]').count()).toBe(1);
-    await node(page, 'Shoppers').focus();
-    const visited: (string | null)[] = [];
-    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) {
-      await page.keyboard.press(key);
-      visited.push(await page.evaluate(() => document.activeElement?.querySelector('.title')?.textContent ?? null));
-    }
-    expect(visited).toEqual(['shop.example', 'Entry', 'Storefront', 'Shop API', 'Storefront']);
-    await page.keyboard.press('Enter');
-    expect(await heard(page)).toEqual([{ type: 'reveal', component: 'web' }]);
-    const before = await scale(page);
-    await page.keyboard.press('+');
-    expect(await scale(page)).toBeCloseTo(before * 1.25, 5);
-    await page.keyboard.press('-');
-    expect(await scale(page)).toBeCloseTo(before, 5);
-    await page.keyboard.press('+');
-    await page.keyboard.press('0');
-    expect(await scale(page)).toBeCloseTo(before, 5);
-    expect(await page.locator('[tabindex="0"]').count()).toBe(1);
-  });
+  test(
+    'supports keyboard navigation: arrow keys along edges, Enter for the source, plus, minus and 0 to zoom',
+    { tags: 'release' },
+    async () => {
+      const page = await open();
+      await draw(page, { ...SHOP_GRAPH, direction: 'right' });
+      await withSheet(page);
+      await heard(page);
+      expect(await page.locator('[tabindex="0"]').count()).toBe(1);
+      await node(page, 'Shoppers').focus();
+      const visited: (string | null)[] = [];
+      for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) {
+        await page.keyboard.press(key);
+        visited.push(await page.evaluate(() => document.activeElement?.querySelector('.title')?.textContent ?? null));
+      }
+      expect(visited).toEqual(['shop.example', 'Entry', 'Storefront', 'Shop API', 'Storefront']);
+      await page.keyboard.press('Enter');
+      expect(await heard(page)).toEqual([{ type: 'reveal', component: 'web' }]);
+      const before = await scale(page);
+      await page.keyboard.press('+');
+      expect(await scale(page)).toBeCloseTo(before * 1.25, 5);
+      await page.keyboard.press('-');
+      expect(await scale(page)).toBeCloseTo(before, 5);
+      await page.keyboard.press('+');
+      await page.keyboard.press('0');
+      expect(await scale(page)).toBeCloseTo(before, 5);
+      expect(await page.locator('[tabindex="0"]').count()).toBe(1);
+    },
+  );
 
-  test('is panned by dragging and zoomed by the wheel, and a drag does not count as a click', async () => {
+  test('is panned by dragging and zoomed by the wheel, and a drag does not count as a click', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await withSheet(page);
@@ -195,7 +199,7 @@ describe('a changed architecture', () => {
     expect(after.y).toBeCloseTo(before.y, 0);
   });
 
-  test('with errors keeps the last valid diagram and shows a notice', async () => {
+  test('with errors keeps the last valid diagram and shows a notice', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await draw(page, SHOP_GRAPH, { stale: true });
@@ -213,7 +217,7 @@ describe('a changed architecture', () => {
     await page.locator('[role=status]', { hasText: /^1 error in line 3\. This is the last valid diagram/ }).waitFor();
   });
 
-  test('without components shows the reason for the empty panel', async () => {
+  test('without components shows the reason for the empty panel', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await tell(page, { type: 'empty', message: 'shop.arch has no components to draw yet.' });
@@ -279,14 +283,14 @@ describe('a changed architecture', () => {
     expect(await page.locator('.card').count()).toBe(20);
   });
 
-  test('without a layout engine is shown in plain rows', async () => {
+  test('without a layout engine is shown in plain rows', { tags: 'release' }, async () => {
     const page = await open({ worker: '/nowhere.js' });
     await draw(page, SHOP_GRAPH);
     await page.locator('.note.notice', { hasText: 'plain rows' }).first().waitFor();
     expect(await page.locator('.card').count()).toBe(10);
   });
 
-  test('of another document is fitted into the panel', async () => {
+  test('of another document is fitted into the panel', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     for (let i = 0; i < 5; i++) await page.keyboard.press('+');
@@ -321,7 +325,7 @@ describe('a restored panel', () => {
     expect(await node(closed, 'Shop API').count()).toBe(0);
   });
 
-  test('stores the document and the view', async () => {
+  test('stores the document and the view', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, SHOP_GRAPH);
     await page.waitForFunction(() => window.kept !== undefined);

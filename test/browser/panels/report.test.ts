@@ -85,7 +85,7 @@ test('the scorecard has a verdict for each quality, links to components by title
   expect(await page.locator('img').count()).toBe(0);
 });
 
-test('a measured design has the table of its faults', async () => {
+test('a measured design has the table of its faults', { tags: 'release' }, async () => {
   await show(scorecard);
   expect(await page.getByRole('columnheader').allTextContents()).toEqual(['Fault', 'Place an order (order) ']);
   // The design does not state the replicas of api.
@@ -147,7 +147,7 @@ test('the recovery comparison marks the current and the cheapest strategy, and w
   expect(await page.getByText('The line on a bar').count()).toBe(0);
 });
 
-test('a measurement can be stopped, and a report says when it is outdated or has failed', async () => {
+test('a measurement can be stopped, and a report says when it is outdated or has failed', { tags: 'release' }, async () => {
   await show(scorecard, { content: null, ratio: 0.4 });
   await page.getByRole('button', { name: 'Stop' }).click();
   expect(await lastMessage()).toEqual({ type: 'stop' });
@@ -220,7 +220,7 @@ test('all reports fit into 320 pixels and have no axe violations in any theme', 
   }
 });
 
-test('the scorecard lists systems with their cost, and the cost by owner', async () => {
+test('the scorecard lists systems with their cost, and the cost by owner', { tags: 'release' }, async () => {
   const text = 'users u { rate: 1/s }  system shop { owner: "red"  system pay { app_server api { cost: $10/mo } } }\nu -> api';
   const summary = systemSummaryOf(solveArchitecture(await design(text)));
   await show(scorecard.about === 'scorecard' ? { ...scorecard, card: { ...scorecard.card, ...summary } } : scorecard);

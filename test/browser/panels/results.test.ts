@@ -163,16 +163,20 @@ describe('the marks and the actions of an answer', () => {
     results: { ...run.results, ...more, expectations: [{ ...run.results.expectations[0]!, ...changes }] },
   });
 
-  test('a verdict that is not known offers its edits and more replications, and simulates no edit in advance', async () => {
-    const page = await open();
-    await showRun(page, withVerdict({ passed: null, withinInterval: true }));
-    await expect.poll(() => heard(page)).toContainEqual({ type: 'findFixes', subject: { run: '1', expectation: 0 } });
-    expect(await page.locator('.fixes').count()).toBe(0);
-    await offer(page, { fixes: [{ ...REPAIR, holds: null, price: '' }] });
-    await page.getByRole('group', { name: 'Ways to a verdict' }).getByRole('button', { name: 'Apply' }).click();
-    await page.getByRole('button', { name: 'Simulate 32 Replications' }).click();
-    expect(await heard(page)).toEqual([{ type: 'applyFix', title: REPAIR.title }, { type: 'more' }]);
-  });
+  test(
+    'a verdict that is not known offers its edits and more replications, and simulates no edit in advance',
+    { tags: 'release' },
+    async () => {
+      const page = await open();
+      await showRun(page, withVerdict({ passed: null, withinInterval: true }));
+      await expect.poll(() => heard(page)).toContainEqual({ type: 'findFixes', subject: { run: '1', expectation: 0 } });
+      expect(await page.locator('.fixes').count()).toBe(0);
+      await offer(page, { fixes: [{ ...REPAIR, holds: null, price: '' }] });
+      await page.getByRole('group', { name: 'Ways to a verdict' }).getByRole('button', { name: 'Apply' }).click();
+      await page.getByRole('button', { name: 'Simulate 32 Replications' }).click();
+      expect(await heard(page)).toEqual([{ type: 'applyFix', title: REPAIR.title }, { type: 'more' }]);
+    },
+  );
 
   test('a failure without a known cause says nothing about one', async () => {
     const page = await open();
@@ -311,7 +315,7 @@ describe('the row of a run', () => {
     expect(await page.getByRole('list', { name: 'Summary' }).textContent()).toMatch(/it recovered at 2[01]s/);
   });
 
-  test('reports the failures and links to their source', async () => {
+  test('reports the failures and links to their source', { tags: 'release' }, async () => {
     const page = await open();
     await show(page);
     expect(await rowHead(page, /^fails dead availability\(order\) > 99% 7\d/).count()).toBe(1);
@@ -386,7 +390,7 @@ describe('the row of a run', () => {
     });
   });
 
-  test('compares two runs', async () => {
+  test('compares two runs', { tags: 'release' }, async () => {
     const page = await open();
     await show(page);
     await heard(page);
@@ -402,7 +406,7 @@ describe('the row of a run', () => {
     expect(await page.locator('.fault.of-base').count()).toBe(0);
   });
 
-  test('shows the faults and the lines of a compared run with other faults and another time step', async () => {
+  test('shows the faults and the lines of a compared run with other faults and another time step', { tags: 'release' }, async () => {
     const page = await open();
     const faults = other.results.faults.map((fault) => ({ ...fault, text: 'fail api', at: 25 }));
     await show(page, {
@@ -431,7 +435,7 @@ describe('the row of a run', () => {
     expect(await partial.count()).toBe(0);
   });
 
-  test('marks a run as outdated until another one is shown, and offers to run again', async () => {
+  test('marks a run as outdated until another one is shown, and offers to run again', { tags: 'release' }, async () => {
     const page = await open();
     await show(page);
     await tell(page, { type: 'outdated', isOutdated: true });
@@ -475,7 +479,7 @@ describe('the row of a run', () => {
     expect(hostile.filter((each) => !text.includes(each))).toEqual([]);
   });
 
-  test('stores its run and its open row, and opens that row after a restart without a simulation', async () => {
+  test('stores its run and its open row, and opens that row after a restart without a simulation', { tags: 'release' }, async () => {
     const page = await open();
     await showRun(page, run);
     const kept = await page.evaluate(() => window.kept);
@@ -544,38 +548,42 @@ test('endpoints have a table, with the likely range of a guess', { tags: 'releas
   expect(await page.getByRole('table', { name: 'Endpoints' }).count()).toBe(0);
 });
 
-test('a quick answer shows charts, verdicts and the fix in turn, names its method and offers the full run', async () => {
-  const page = await open();
-  const shortcut = { scale: 1, sampleEvents: 0, simulatedTime: 1, distortion: 0, faultError: 0, fluid: true } as const;
-  const results = { ...run.results, quick: { fullSeconds: 130 }, run: run.results.run && { ...run.results.run, shortcut } };
-  const progress = { type: 'running', scenario: 'dead', title: 'dead', ratio: 0.2, flows: [], titles: [] } as const;
-  await tell(page, { type: 'rows', rows: rowsOf(results) });
-  await tell(page, { type: 'open', target: { row: 'run', scenario: 'dead' } });
-  await tell(page, progress);
-  await tell(page, { type: 'preview', results: { ...results, expectations: [] } });
-  const charts = page.getByRole('region', { name: 'Preliminary charts' });
-  await charts.locator('svg').first().waitFor();
-  const expectations = results.expectations.map((each) => {
-    const { why: _, cause: __, ...verdict } = each;
-    return verdict;
-  });
-  await tell(page, {
-    type: 'run',
-    run: { ...run, isEarly: true, results: { ...results, expectations } },
-    base: null,
-    others: [],
-    runs: [],
-  });
-  await tell(page, { ...progress, isExplaining: true });
-  await page.getByText('further runs are searching for it').waitFor();
-  expect([await charts.count(), await heard(page)]).toEqual([0, [{ type: 'ready' }]]);
-  await showRun(page, { ...run, results });
-  await page.getByRole('button', { name: 'Simulate in Full' }).click();
-  expect(await page.getByRole('note').textContent()).toContain(
-    'Quick answer, estimated from rates, without simulating each request. The full run takes about 2 minutes.',
-  );
-  expect(await heard(page)).toEqual([{ type: 'findFixes', subject: { run: '1', expectation: 0 } }, { type: 'full' }]);
-});
+test(
+  'a quick answer shows charts, verdicts and the fix in turn, names its method and offers the full run',
+  { tags: 'release' },
+  async () => {
+    const page = await open();
+    const shortcut = { scale: 1, sampleEvents: 0, simulatedTime: 1, distortion: 0, faultError: 0, fluid: true } as const;
+    const results = { ...run.results, quick: { fullSeconds: 130 }, run: run.results.run && { ...run.results.run, shortcut } };
+    const progress = { type: 'running', scenario: 'dead', title: 'dead', ratio: 0.2, flows: [], titles: [] } as const;
+    await tell(page, { type: 'rows', rows: rowsOf(results) });
+    await tell(page, { type: 'open', target: { row: 'run', scenario: 'dead' } });
+    await tell(page, progress);
+    await tell(page, { type: 'preview', results: { ...results, expectations: [] } });
+    const charts = page.getByRole('region', { name: 'Preliminary charts' });
+    await charts.locator('svg').first().waitFor();
+    const expectations = results.expectations.map((each) => {
+      const { why: _, cause: __, ...verdict } = each;
+      return verdict;
+    });
+    await tell(page, {
+      type: 'run',
+      run: { ...run, isEarly: true, results: { ...results, expectations } },
+      base: null,
+      others: [],
+      runs: [],
+    });
+    await tell(page, { ...progress, isExplaining: true });
+    await page.getByText('further runs are searching for it').waitFor();
+    expect([await charts.count(), await heard(page)]).toEqual([0, [{ type: 'ready' }]]);
+    await showRun(page, { ...run, results });
+    await page.getByRole('button', { name: 'Simulate in Full' }).click();
+    expect(await page.getByRole('note').textContent()).toContain(
+      'Quick answer, estimated from rates, without simulating each request. The full run takes about 2 minutes.',
+    );
+    expect(await heard(page)).toEqual([{ type: 'findFixes', subject: { run: '1', expectation: 0 } }, { type: 'full' }]);
+  },
+);
 
 test.each(['light', 'dark'] as const)(
   'a rehearsal goes from live charts to both verdicts, and keeps the focus (%s)',

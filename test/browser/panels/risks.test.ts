@@ -66,18 +66,22 @@ test('the row has the sections and the cells of the view, each outcome in words,
   expect((await heardFrom(page)).map(({ type }) => type)).toEqual(['ready']);
 });
 
-test.each([HALF_WIDTH, 1100])('cells fill in and no row moves, also under a new line above the table: %i pixels', async (width) => {
-  await show(risks(tableCard(0), RUNNING), width);
-  const places = await tops();
-  expect(places).toHaveLength(5);
-  await post(page, risks(tableCard(3), RUNNING));
-  expect((await cellTexts()).map(([, second]) => second)).toEqual(['down', 'ok', 'down', '…', '…']);
-  expect(await tops()).toEqual(places);
-  await cell('machine lost, proxy', 'sync').focus();
-  await post(page, risks(tableCard()));
-  await page.getByRole('button', { name: 'loses 12 writes' }).waitFor();
-  for (const [index, top] of (await tops()).entries()) expect(Math.abs(top - (places[index] ?? NaN))).toBeLessThan(1);
-});
+test.each([HALF_WIDTH, 1100])(
+  'cells fill in and no row moves, also under a new line above the table: %i pixels',
+  { tags: 'release' },
+  async (width) => {
+    await show(risks(tableCard(0), RUNNING), width);
+    const places = await tops();
+    expect(places).toHaveLength(5);
+    await post(page, risks(tableCard(3), RUNNING));
+    expect((await cellTexts()).map(([, second]) => second)).toEqual(['down', 'ok', 'down', '…', '…']);
+    expect(await tops()).toEqual(places);
+    await cell('machine lost, proxy', 'sync').focus();
+    await post(page, risks(tableCard()));
+    await page.getByRole('button', { name: 'loses 12 writes' }).waitFor();
+    for (const [index, top] of (await tops()).entries()) expect(Math.abs(top - (places[index] ?? NaN))).toBeLessThan(1);
+  },
+);
 
 test('a stopped measurement has no headline, and its open cells are not measured', async () => {
   await show(risks(tableCard(1), RUNNING));
@@ -117,7 +121,7 @@ test('a cell replays its own scenario, and its row searches a fix, draws it and 
   ]);
 });
 
-test('the search waits for the measurement, ends with its row, and can be stopped and repeated', async () => {
+test('the search waits for the measurement, ends with its row, and can be stopped and repeated', { tags: 'release' }, async () => {
   const searched = async (): Promise<unknown[]> => (await heard('findFix')).map(({ risk }) => risk);
   const [nfs, loss] = ['machine/nfs', 'data/lost_writes/db'];
   await show(risks(tableCard(3), RUNNING));
@@ -145,7 +149,7 @@ test('a changed design is neither replayed nor searched', async () => {
   expect((await heardFrom(page)).map(({ type }) => type)).toEqual(['ready', 'again']);
 });
 
-test('the table is one tab stop, and the arrow keys reach every button and bring it into sight', async () => {
+test('the table is one tab stop, and the arrow keys reach every button and bring it into sight', { tags: 'release' }, async () => {
   await show(risks(tableCard()), 360);
   await page.getByRole('button', { name: 'loses 12 writes' }).focus();
   for (const [key, target] of [
@@ -209,7 +213,7 @@ test('a shared page has the table, and a cell opens its scenario and the fix tha
   await shared.close();
 });
 
-test('the details repeat no row of the checklist, and a search without a fix says how to go on', async () => {
+test('the details repeat no row of the checklist, and a search without a fix says how to go on', { tags: 'release' }, async () => {
   const card = tableCard();
   const advice = (id: string, title: string) => riskRow({ id, title, class: 'advice', harm: 'advice', file: '', line: 1 });
   const rows = [advice('finding/sql/no-backup/0', 'db has no backup'), advice('aspect/efficiency', 'The machines are idle')];

@@ -6,7 +6,7 @@ import { THEMES } from './themes.js';
 const { open, draw } = panelTests();
 
 describe('a saved picture', () => {
-  test('has the colours of the panel as constants, and no CSS variables or panel attributes', async () => {
+  test('has the colours of the panel as constants, and no CSS variables or panel attributes', { tags: 'release' }, async () => {
     const page = await open({ theme: 'dark' });
     await draw(page, SHOP_GRAPH);
     await heard(page);

@@ -46,7 +46,7 @@ test('the count of expectations leads to each failing or unknown one, and shows 
   await page.locator('.objectives').waitFor({ state: 'detached' });
 });
 
-test('an error is a link to its line, in an empty panel and on the valid part', async () => {
+test('an error is a link to its line, in an empty panel and on the valid part', { tags: 'release' }, async () => {
   const page = await open();
   await tell(page, { type: 'status', errors: [ERROR], objectives: [] });
   await tell(page, { type: 'empty', message: 'shop.arch cannot be drawn.' });
@@ -57,7 +57,7 @@ test('an error is a link to its line, in an empty panel and on the valid part', 
   expect(await heard(page)).toEqual([39, 39].map((line) => ({ type: 'line', file: URI, line })));
 });
 
-test('a comparison of runs replaces that with a commit, and ends with either × or with Escape', async () => {
+test('a comparison of runs replaces that with a commit, and ends with either × or with Escape', { tags: 'release' }, async () => {
   const page = await open();
   await draw(page, SHOP_GRAPH);
   const shown: ShownReview = { against: 'HEAD', review: { outcome: 'neutral', verdict: 'Nothing breaks', consequence: null, tables: [] } };

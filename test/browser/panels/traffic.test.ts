@@ -68,7 +68,7 @@ describe('moving requests', () => {
     expect(await painted(page)).toBe(first);
   });
 
-  test('are not available without known rates', async () => {
+  test('are not available without known rates', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, { ...GRAPH, edges: [edgeOf('web', 'db')] });
     await choose(page, 'View…');
@@ -144,7 +144,7 @@ describe('metrics in the diagram', () => {
     expect(await node(page, 'web').locator('.metric').textContent()).toBe('p99 12ms');
   });
 
-  test('of two runs differ second by second when the slider moves', async () => {
+  test('of two runs differ second by second when the slider moves', { tags: 'release' }, async () => {
     const page = await open();
     await draw(page, GRAPH);
     const run = (utilisation: readonly number[]): RunPlayback => ({
@@ -166,7 +166,7 @@ describe('metrics in the diagram', () => {
   });
 });
 
-test('the hover card has the likely range of a guess', async () => {
+test('the hover card has the likely range of a guess', { tags: 'release' }, async () => {
   const page = await open();
   await draw(page, {
     ...GRAPH,
