@@ -41,7 +41,7 @@ describe('structure before machines', () => {
     expect((await findings(ARCHIVER)).map(({ code }) => code)).toContain('queue/batch-only-fetches');
   });
 
-  test('parcel scans get batches, and partitions only for their other consumers', async () => {
+  test('parcel scans get batches, and partitions only for their other consumers', { tags: 'release' }, async () => {
     const [best] = await sizings(PARCELS);
     expect(best.text).toMatch(/partitions: 24[\s\S]*status: write\n[\s\S]*archive: write \{ batch: 500/);
     expect(best.price).toBeLessThan(500);

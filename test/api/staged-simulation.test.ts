@@ -67,7 +67,7 @@ describe('a quick answer', () => {
     expect(events).toBeLessThan(15e6);
   });
 
-  test('comes from a part of the requests when the fluid model lacks the fault', async () => {
+  test('comes from a part of the requests when the fluid model lacks the fault', { tags: 'release' }, async () => {
     const { passed, results } = await staged(outage(100_000, 'expect availability(f) > 50%').replace('fail a', 'partition u from a'), {
       type: 'quick',
     });
@@ -81,7 +81,7 @@ describe('a quick answer', () => {
     expect(quickMethodText(results)).toBe('measured in 3 replications of the whole system');
   });
 
-  test('gives way to a full run of a few seconds when it has an open verdict', async () => {
+  test('gives way to a full run of a few seconds when it has an open verdict', { tags: 'release' }, async () => {
     const { results, early } = await staged(outage(18_000, 'expect errors(f) == 0% until 10s'), { type: 'quick' }, {}, { replications: 1 });
     expect(early[0].stage).toBe('charts');
     expect([results.quick, results.run?.shortcut]).toEqual([undefined, undefined]);

@@ -30,7 +30,7 @@ describe.each([
   const count = (machines: number): string => String(machines - uncounted);
   const setting = (machines: number): string => `${name}: ${count(machines)}`;
 
-  test('is optimized in its spelling, and kept by either name', async () => {
+  test('is optimized in its spelling, and kept by either name', { tags: uncounted ? [] : ['release'] }, async () => {
     const { text, answer } = await optimized(store(setting(6)));
     expect(text).toContain(setting(3));
     expect(answer.edits[0]?.sizes).toContainEqual(expect.objectContaining({ name, from: count(6), to: count(3) }));

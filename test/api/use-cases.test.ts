@@ -44,7 +44,7 @@ test('sweep in one thread gives the points of the command', async () => {
   expect(await printed('sweep a.arch --vary api.replicas=1,2 --scenario peak')).toMatchObject(plain(swept));
 });
 
-test('compare in one thread gives the review of the command', async () => {
+test('compare in one thread gives the review of the command', { tags: 'release' }, async () => {
   const [before, after] = [versionOf(await open(sourceOf(DESIGN))), versionOf(await open(sourceOf(SLOW, 'b.arch')))];
   const { review } = await compare(before, after, { scenarios: true, file: 'b.arch', label: (uri) => uri.slice('file:///'.length) });
   expect(review.comparison?.simulated).toEqual(['peak']);

@@ -89,7 +89,7 @@ test('a run that exceeds the budget passes nothing', async () => {
   expect(runs.slice(1).flatMap(({ expectations }) => expectations)).toMatchObject(Array(2).fill({ passed: null, overBudget: true }));
 });
 
-test('only large scenarios go to threads, which change neither the results nor their order', () =>
+test('only large scenarios go to threads, which change neither the results nor their order', { tags: 'release' }, () =>
   withStore(async () => {
     const ended: unknown[] = [];
     let release = (): void => undefined;
@@ -112,7 +112,8 @@ test('only large scenarios go to threads, which change neither the results nor t
     expect(calls.slice(-4)).toEqual(['verdicts 1', 'run 1', 'verdicts 2', 'run 2']);
     // Another budget has its own answer, and uses the stored runs.
     expect((await followed(large, { budget: 1e12 })).runs).toEqual(runs);
-  }));
+  }),
+);
 
 test('an edit that leaves the network as it is solves nothing', async () => {
   const solvesOf = async (text: string): Promise<number> => (await counting(async () => solve(await design(text)).findings)).solves;

@@ -154,7 +154,7 @@ describe('an overload by a time that may be a response time', () => {
     expect(out).not.toContain(SHARE_QUESTION);
   });
 
-  test('asks in `explain`, and the first answer makes the expectation hold', async () => {
+  test('asks in `explain`, and the first answer makes the expectation hold', { tags: 'release' }, async () => {
     const { spandrel } = project(DASHBOARD, {});
     expect((await spandrel('explain main.arch --duration 5s')).out).toMatch(/needs a processor\?\n( +Answer: .*\n)+ +Look the fact up/);
     const { json } = await spandrel('explain main.arch --duration 5s --format json');

@@ -166,17 +166,31 @@ test('each verb has a test here, or takes no design', async () => {
   expect(new Set([...out.matchAll(/^ {2}([a-z][\w-]*) /gm)].map(([, verb]) => verb))).toEqual(new Set([...tested, ...WITHOUT_DESIGN]));
 });
 
-/** `simulate` takes every engine from its text to its metrics, and `ci` guards its data. Both are cheap. */
+/** `simulate` takes every engine from its text to its metrics, and `ci` guards its data. */
 const NEVER_SAMPLED = ['simulate', 'ci'];
 
 /** These verbs take seconds for a group. The recorded outputs have every kind in `check`, `solve`, Terraform and the CDK. */
-const LONG = ['check', 'solve', 'merge', 'calibrate', 'compare', 'import', 'export terraform', 'export cdk', 'explain'];
-const tagged = (verb: string) => ({ tags: LONG.includes(verb) ? ['release'] : [] });
+const LONG = [
+  'check',
+  'solve',
+  'merge',
+  'calibrate',
+  'compare',
+  'import',
+  'export terraform',
+  'export cdk',
+  'export compose',
+  'diagram',
+  'explain',
+  'report',
+];
+/** CI simulates one group. */
+const tagged = (verb: string, group?: number) => ({ tags: LONG.includes(verb) || (verb === 'simulate' && group !== 1) ? ['release'] : [] });
 
 describe.each(GROUPS)('group %i of all kinds and engines', (group) => {
   const specimens = new Map(NAMED.filter((_, index) => index % GROUPS.length === group));
   const isChosen = (verb: string): boolean => NEVER_SAMPLED.includes(verb) || sampled(`engines of ${verb}`, GROUPS, 1).includes(group);
-  for (const verb of Object.keys(FOR_GROUPS).filter(isChosen)) test(verb, tagged(verb), () => FOR_GROUPS[verb](specimens));
+  for (const verb of Object.keys(FOR_GROUPS).filter(isChosen)) test(verb, tagged(verb, group), () => FOR_GROUPS[verb](specimens));
 
   if (isChosen('sizes'))
     test('the sizes for an overload', { tags: 'release' }, async () => {

@@ -38,7 +38,7 @@ describe('spandrel explain', () => {
     expect((await workspace({ 'orders.arch': design }).spandrel(command)).out).toMatch(patternOf(output));
   });
 
-  test('prints the edits of the manual, and gives them as JSON', async () => {
+  test('prints the edits of the manual, and gives them as JSON', { tags: 'release' }, async () => {
     const { design, command, output } = exampleOf('report.md');
     const own = workspace({ 'staff.arch': design });
     const words = `${command} ${SHORT}`;

@@ -84,7 +84,7 @@ test('completes an export, and releases its lock', async () => {
   expect(names('cut')).toEqual(names('whole'));
 });
 
-test('ends the judgement of an export, whose README says so', () => {
+test('ends the judgement of an export, whose README says so', { tags: 'release' }, () => {
   // Only a simulation has a progress bar.
   const { cwd, err } = interrupted(
     'export terraform a.arch -o tf',
@@ -98,7 +98,7 @@ test('ends the judgement of an export, whose README says so', () => {
   expect(readFileSync(path.join(cwd, 'tf/README.md'), 'utf8')).toContain('was not judged as deployed');
 });
 
-test('does not wait for the lock of another export', () => {
+test('does not wait for the lock of another export', { tags: 'release' }, () => {
   const lock = { 'tf/.spandrel.lock': JSON.stringify({ machine: hostname(), process: process.pid }) };
   const { cwd } = interrupted('export terraform a.arch -o tf', 'at(files, "link", /\\.lock$/, interrupt);', lock);
   expect(readdirSync(path.join(cwd, 'tf'))).toEqual(['.spandrel.lock']);

@@ -53,8 +53,6 @@ const COMMANDS: readonly (readonly [command: string, section?: string])[] = [
   ['explain slow.arch --duration 20s --replications 1'],
   ['optimize small.arch'],
   ['sweep small.arch --vary api.replicas=1..2'],
-  ['calibrate small.arch load.csv'],
-  ['compare small.arch slow.arch --size'],
   ['diff small.arch slow.arch'],
   ['diff small.arch shop.arch'],
   ['diagram small.arch -o small.svg'],
@@ -73,9 +71,12 @@ async function expectDocumented(command: string, section = command.split(' ')[0]
 
 test.for(COMMANDS)('the page has each field of `%s`', ([command, section]) => expectDocumented(command, section));
 
-test.each(['check shop.arch --fix-all --dry-run', 'report shop.arch'])('the page has each field of `%s`', { tags: 'release' }, (command) =>
-  expectDocumented(command),
-);
+test.each([
+  'check shop.arch --fix-all --dry-run',
+  'report shop.arch',
+  'calibrate small.arch load.csv',
+  'compare small.arch slow.arch --size',
+])('the page has each field of `%s`', { tags: 'release' }, (command) => expectDocumented(command));
 
 test('the page has each field of a merged sweep', async () => {
   await spandrel('sweep small.arch --vary api.replicas=1..2 --shard 1/1 -o part.json');

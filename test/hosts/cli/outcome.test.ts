@@ -46,7 +46,9 @@ function run(line: string, design: string, files: Record<string, string> = {}, b
 const lastLine = ({ err }: Outcome): string | undefined => err.trimEnd().split('\n').at(-1);
 
 describe.each(['solve a.arch', 'simulate a.arch --all --duration 10s', 'report a.arch --no-search'])('%s', (line) => {
-  test('exits with 0 when everything holds', async () => {
+  const long = { tags: line.startsWith('report') ? ['release'] : [] };
+
+  test('exits with 0 when everything holds', long, async () => {
     expect((await run(line, HOLDS + CALM)).exit).toBe(0);
   });
 
@@ -60,7 +62,7 @@ describe.each(['solve a.arch', 'simulate a.arch --all --duration 10s', 'report a
     expect((await run(`${line} --no-fail`, design)).exit).toBe(0);
   });
 
-  test('exits with 1 for an error of the design, and with 0 for --no-fail', async () => {
+  test('exits with 1 for an error of the design, and with 0 for --no-fail', long, async () => {
     const outcome = await run(`${line} --format json`, OVERLOADED);
     expect([outcome.exit, lastLine(outcome)]).toEqual([1, '✗ 1 error in the design: load/overload at a.arch:2']);
     expect(outcome.json).toMatchObject({ outcome: { passed: false, reasons: [{ type: 'error', code: 'load/overload', line: 2 }] } });
@@ -70,7 +72,7 @@ describe.each(['solve a.arch', 'simulate a.arch --all --duration 10s', 'report a
 });
 
 describe('solve', () => {
-  test('exits with 2 for a failure on a guess, and for an overload that breaks an expectation', async () => {
+  test('exits with 2 for a failure on a guess, and for an overload that breaks an expectation', { tags: 'release' }, async () => {
     const guessed = await run('solve a.arch', ON_GUESS);
     expect([guessed.exit, lastLine(guessed)]).toEqual([2, '? 1 expectation fails on a guess']);
     expect((await run('solve a.arch', `${OVERLOADED}expect errors(buy) < 1%`)).exit).toBe(2);
@@ -123,7 +125,7 @@ describe('solve', () => {
     });
   });
 
-  test('--all adds the environments', async () => {
+  test('--all adds the environments', { tags: 'release' }, async () => {
     const design = HOLDS + SLOW_STAGING;
     expect((await run('solve a.arch', design)).exit).toBe(0);
     const all = await run('solve a.arch --all', design);

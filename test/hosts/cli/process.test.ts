@@ -105,7 +105,7 @@ describe('report', () => {
     expect((await report('--format json')).out).toBe(text);
   });
 
-  test('is written as text, Markdown and HTML', async () => {
+  test('is written as text, Markdown and HTML', { tags: 'release' }, async () => {
     expect((await report('--details --no-search --budget 1')).out).toContain('What holds it back');
     expect((await report('--format markdown --no-search --budget 1')).out).toContain('| fault tolerance |');
     expect((await report('--format html --no-search --budget 1')).out).toMatch(/^<!DOCTYPE html>/);
@@ -173,7 +173,7 @@ describe('simulate', () => {
     expect([await seconds('0'), await seconds('0s'), await seconds('7s')]).toEqual([0, 0, 7]);
   });
 
-  test('an option with its default written out changes nothing', async () => {
+  test('an option with its default written out changes nothing', { tags: 'release' }, async () => {
     const figures = async (args: string): Promise<unknown> => {
       const { run, ...rest } = (await inProcess(`simulate - --format json${args}`, QUEUE.replace('80/s', '2/s'))).json as Run;
       return { ...rest, run: { ...run, wallSeconds: 0 } };
@@ -195,7 +195,7 @@ describe('the process', () => {
     expect(JSON.parse(text)).toMatchObject({ engine: 'solver' });
   });
 
-  test('rejects standard input above the size limit', () => {
+  test('rejects standard input above the size limit', { tags: 'release' }, () => {
     const { exit, err } = spandrel('check -', ' '.repeat(6 * 2 ** 20));
     expect(exit).toBe(64);
     expect(err).toBe('spandrel: <stdin> is larger than 5 MiB, the most that is read\n');
@@ -219,7 +219,7 @@ describe('the process', () => {
     });
   });
 
-  test('prints no error when the reader closes the pipe early', () => {
+  test('prints no error when the reader closes the pipe early', { tags: 'release' }, () => {
     needs(POSIX);
     const { stderr, status } = spawnSync('sh', ['-c', `"${process.execPath}" "${CLI}" kinds --format json | head -c 10`], {
       cwd,
@@ -228,7 +228,7 @@ describe('the process', () => {
     expect([stderr, status]).toEqual(['', 0]);
   });
 
-  test('keeps its exit code when the reader closes the pipe early', () => {
+  test('keeps its exit code when the reader closes the pipe early', { tags: 'release' }, () => {
     needs(POSIX);
     const lines = 'cache c { ttl: 250mz }\n'.repeat(3000);
     const script = `{ "${process.execPath}" "${CLI}" check - ; echo $? >&3; } 3>&2 2>/dev/null | head -1`;
@@ -280,13 +280,13 @@ describe('the process', () => {
     },
   );
 
-  test('loads neither the language server protocol nor the reader of baselines for a check', () => {
+  test('loads neither the language server protocol nor the reader of baselines for a check', { tags: 'release' }, () => {
     const texts = scriptsRun('check queue.arch').map(({ url }) => readFileSync(new URL(url), 'utf8'));
     const marks = ['lb/no-health-check', 'textDocument/didOpen', 'is not a baseline'];
     expect(marks.filter((mark) => texts.some((text) => text.includes(mark)))).toEqual(['lb/no-health-check']);
   });
 
-  test('compiles no module of Node for a check', () => {
+  test('compiles no module of Node for a check', { tags: 'release' }, () => {
     const env = { ...process.env, NODE_OPTIONS: '', NODE_DEBUG_NATIVE: 'CODE_CACHE' };
     const { stderr } = spawnSync(process.execPath, [CLI, 'check', 'queue.arch'], { cwd, env, encoding: 'utf8' });
     expect(stderr).toContain('no errors');

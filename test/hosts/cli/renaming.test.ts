@@ -71,27 +71,31 @@ const PROPERTIES_PER_KIND = 4;
 const KINDS = shuffled([...propertiesOf(catalogue).keys()], 0);
 
 // The designs share out the kinds of the library.
-test.each(sampled('renamed designs', DESIGNS, 1))('the generated design %i has the same outputs with other names', async (turn) => {
-  const parts = KINDS.filter((_, at) => at % DESIGNS.length === turn).map((kind, at) => {
-    const values = shuffled(valuesFor(catalogue, kind), at)
-      .filter(([name]) => !FIXED.has(name))
-      .slice(0, PROPERTIES_PER_KIND);
-    const body = values.map(([name, texts]) => `${name}: ${shuffled(texts, at)[0]}`).join('  ');
-    const text = alone(catalogue, kind, [body])
-      .replace(`\n${body} }`, () => ` ${body} }`)
-      .replace('flow walk', '\nflow walk');
-    const lines = text.replace(/\b(?:f_)?it\b/g, (name) => name + at).split('\n');
-    return { lines, names: [`it${at}`, `f_it${at}`], properties: values.map(([name]) => name) };
-  });
-  const text = `${[...new Set(parts.flatMap(({ lines }) => lines))].join('\n')}
+test.each(sampled('renamed designs', DESIGNS, 1))(
+  'the generated design %i has the same outputs with other names',
+  { tags: 'release' },
+  async (turn) => {
+    const parts = KINDS.filter((_, at) => at % DESIGNS.length === turn).map((kind, at) => {
+      const values = shuffled(valuesFor(catalogue, kind), at)
+        .filter(([name]) => !FIXED.has(name))
+        .slice(0, PROPERTIES_PER_KIND);
+      const body = values.map(([name, texts]) => `${name}: ${shuffled(texts, at)[0]}`).join('  ');
+      const text = alone(catalogue, kind, [body])
+        .replace(`\n${body} }`, () => ` ${body} }`)
+        .replace('flow walk', '\nflow walk');
+      const lines = text.replace(/\b(?:f_)?it\b/g, (name) => name + at).split('\n');
+      return { lines, names: [`it${at}`, `f_it${at}`], properties: values.map(([name]) => name) };
+    });
+    const text = `${[...new Set(parts.flatMap(({ lines }) => lines))].join('\n')}
     expect p99(walk) < 1ms
     scenario rehearsal { duration: 20s  at 5s: fail program for 5s  expect errors(walk) < 1% }`;
-  // A message is most likely to confuse a name with a property of the design.
-  const properties = parts.flatMap((each) => each.properties).filter((name) => name.length > 'metrics'.length);
-  const words = shuffled([...new Map([...WORDS, ...properties].map((word) => [twinOf(word), word])).values()], turn);
-  const names = new Map([...NAMES, ...parts.flatMap((each) => each.names)].map((name, at) => [name, words[at] ?? `${name}_budget`]));
-  expect(await expectSameOutputs(text, names)).toMatch(/exit 2$/);
-});
+    // A message is most likely to confuse a name with a property of the design.
+    const properties = parts.flatMap((each) => each.properties).filter((name) => name.length > 'metrics'.length);
+    const words = shuffled([...new Map([...WORDS, ...properties].map((word) => [twinOf(word), word])).values()], turn);
+    const names = new Map([...NAMES, ...parts.flatMap((each) => each.names)].map((name, at) => [name, words[at] ?? `${name}_budget`]));
+    expect(await expectSameOutputs(text, names)).toMatch(/exit 2$/);
+  },
+);
 
 test('a note that names a component does not hide the setting of that name', async () => {
   const text = `users people { rate: 5/s }  api_gateway door { scaling: { min: 2 } }  cache hot  function run

@@ -10,16 +10,16 @@ app_server api { replicas: 2 }
 key_value_store locks { engine: zookeeper }
 flow save { people -> api -> locks: write }`;
 
-test.each([
-  ['alone', ZOOKEEPER, 1e6],
-  ['behind probes', fixture('lock-service'), 8e6],
-])('report partitions ZooKeeper %s', async (_, text, budget) => {
+async function expectPartition(text: string, budget: number): Promise<void> {
   const outcome = await withoutThreads(() =>
     workspace({ 'a.arch': text }, budget).spandrel('report a.arch --no-search --no-fail --format json'),
   );
   expect(outcome.exit, outcome.err).toBe(0);
   expect(outcome.json).toMatchObject({ gaps: [], partitions: [{ component: 'locks', cap: 'CP' }] });
-});
+}
+
+test('report partitions ZooKeeper alone', () => expectPartition(ZOOKEEPER, 1e6));
+test('report partitions ZooKeeper behind probes', { tags: 'release' }, () => expectPartition(fixture('lock-service'), 8e6));
 
 test('explain does not combine the rewrite of a flow with an edit of its calls', { tags: 'release' }, async () => {
   const { spandrel } = workspace({ 'a.arch': fixture('shared-functions') });

@@ -70,7 +70,7 @@ test('an edit of tags keeps the stored verdicts', async () => {
   expect(await keyOf('tagged: [a]')).toBe(await keyOf(''));
 });
 
-test('the JSON of a report has each tag with its elements', async () => {
+test('the JSON of a report has each tag with its elements', { tags: 'release' }, async () => {
   const text =
     'tag a "A" { color: red }\nusers u { rate: 1/s }\ncache c { tagged: [a] }\nbox b { tagged: [a] }\nu -> c { tagged: [a] }\nb ..> c { tagged: [a] }';
   const { spandrel } = workspace({ 'main.arch': text }, 200_000);

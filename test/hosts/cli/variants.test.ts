@@ -88,7 +88,7 @@ describe('--environment and --set', () => {
     expect((await own.spandrel('sweep team.arch --vary n=1 --vary b.replicas=2')).err).toContain('b.replicas and n, which is its value');
   });
 
-  test('parts of one variant merge into a run that can be opened, and parts of two do not', async () => {
+  test('parts of one variant merge into a run that can be opened, and parts of two do not', { tags: 'release' }, async () => {
     const shard = (index: number, options: string): Promise<unknown> =>
       withoutThreads(() =>
         spandrel(`simulate shop.arch --duration 2s --warmup 0 --replications 2 --shard ${index}/2 -o ${index}.json ${options}`),
@@ -175,7 +175,7 @@ describe('check with environments', () => {
     expect([codes(json, 'cache/no-ttl'), codes(json, 'load/overload')]).toEqual([['base'], [['staging']]]);
   });
 
-  test('accepts the finding of an environment only in that environment', async () => {
+  test('accepts the finding of an environment only in that environment', { tags: 'release' }, async () => {
     const { spandrel, cwd } = workspace({ 'shop.arch': CACHED });
     await spandrel('check shop.arch --baseline b.json --update-baseline');
     for (const options of ['', ' --environment staging', ' --environment production'])
@@ -200,7 +200,7 @@ describe('check with environments', () => {
     expect(readFileSync(path.join(cwd, 'shop.arch'), 'utf8')).toBe(needed);
   });
 
-  test('needs --fix-all for a safe fix that changes an environment without the finding', async () => {
+  test('needs --fix-all for a safe fix that changes an environment without the finding', { tags: 'release' }, async () => {
     const base = 'users u { rate: 1/s }\nload_balancer lb\napp_server api { replicas: 2 }\nu -> lb -> api\n';
     const fixed = async (environment: string, option: string): Promise<number> => {
       const { out } = await workspace({ 'a.arch': `${base}environment other {}\n${environment}\n` }).spandrel(

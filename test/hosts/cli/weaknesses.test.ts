@@ -49,6 +49,6 @@ test.each([
   expect([exit, text]).toEqual([0, expect.stringMatching(out)]);
 });
 
-test('diff --simulate is silent about a weakness that a renamed component had before', async () => {
+test('diff --simulate is silent about a weakness that a renamed component had before', { tags: 'release' }, async () => {
   expect((await spandrel('diff storm.arch renamed.arch --simulate --format json')).out).toMatch(/"weaknesses": \[\]/);
 });

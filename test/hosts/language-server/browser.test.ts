@@ -91,12 +91,12 @@ test('reads imports from the files of the client, below the folder of the design
   expect((await request<DiagramResult>('arch/diagram', { uri, view: null })).errors[0]?.message).toContain('is outside the open folders');
 });
 
-test('simulates a scenario in the background', async () => {
+test('simulates a scenario in the background', { tags: 'release' }, async () => {
   const verdicts = async () => (await request<ObjectivesResult>('arch/objectives', {})).scenarios[0]?.objectives;
   await expect.poll(verdicts).toMatchObject([{ engine: 'simulator', verdict: 'holds' }]);
 });
 
-test('simulates in a thread, and ends a cancelled run', async () => {
+test('simulates in a thread, and ends a cancelled run', { tags: 'release' }, async () => {
   const run = { scenario: null, seed: 1, replications: 2, run: 'a' };
   const done = await request<SimulateResult>('arch/simulate', { ...run, duration: 100 });
   // 40/s × 100 ms over eight workers.

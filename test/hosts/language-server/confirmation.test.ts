@@ -167,7 +167,7 @@ describe('in an editor that reports its visible designs', () => {
     expect(warnings).toEqual([expect.stringMatching(/^The fix breaks availability\(f\) >= 60% in scenario two_down: 100% before, 3\d/)]);
   });
 
-  test('hovers have the simulated values that overrule the solver', async () => {
+  test('hovers have the simulated values that overrule the solver', { tags: 'release' }, async () => {
     // The product form gives 49 ms.
     await server.write(
       uri,
@@ -335,14 +335,14 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
     expect(await server.hover(uri, 5, 12)).toContain('The full run');
   });
 
-  test('a scenario that stays undecided lets the next one run first', async () => {
+  test('a scenario that stays undecided lets the next one run first', { tags: 'release' }, async () => {
     const scenario = (name: string, limit: string) =>
       `scenario ${name} { duration: 500s  at 0s: fail 50% of a  expect availability(default) > ${limit} }\n`;
     await server.write(uri, QUEUE.replace('50/s', '100/s') + scenario('close', '50%') + scenario('clear', '10%'));
     expect(await simulated()).toEqual(['close', 'clear', 'close']);
   });
 
-  test('a full run wins over a background simulation that ends later', async () => {
+  test('a full run wins over a background simulation that ends later', { tags: 'release' }, async () => {
     await server.write(uri, STEADY);
     const job = await server.afterPause(uri);
     await runInFull(null);
@@ -367,7 +367,7 @@ flow f { u -> a }\nflow g { one -> a }\nexpect mean(f) < 40ms\n`,
     expect(await status()).toBe('1 expectation fails, 1 holds · 1 scenario is not known, 1 holds');
   });
 
-  test('the settings turn the simulation off, and choose its seed', async () => {
+  test('the settings turn the simulation off, and choose its seed', { tags: 'release' }, async () => {
     await server.write(uri, DESIGN);
     await simulated();
     await server.configure({ background: false });

@@ -108,7 +108,7 @@ test.each(sampled('joins of parts', Object.entries(JOINS), 3, ([name]) => name))
   },
 );
 
-test('beside the design of each rule, each edit gives the analysis of a first reading', async () => {
+test('beside the design of each rule, each edit gives the analysis of a first reading', { tags: 'release' }, async () => {
   let partial = 0;
   for (const [index, [, , wrong]] of seededSample(
     'edited parts',

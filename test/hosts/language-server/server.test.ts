@@ -160,7 +160,7 @@ describe('a language server process', () => {
     expect(codes()).toEqual(expect.arrayContaining(['wrong-dimension 1', 'syntax 2', 'cache/no-ttl 3']));
   });
 
-  test('a finding disappears after a fix elsewhere, when the design has been solved again', async () => {
+  test('a finding disappears after a fix elsewhere, when the design has been solved again', { tags: 'release' }, async () => {
     client = await shared();
     const calls = Array.from({ length: 60 }, (_, index) => `app_server a${index} { replicas: 2 }\nu -> a${index}`).join('\n');
     const text = `users u { rate: 80/s }\napp_server slow { time: exponential(20ms) }\n${calls}\nu -> slow\n`;
@@ -253,7 +253,7 @@ describe('a language server process', () => {
     expect(graph?.nodes).toHaveLength(2);
   });
 
-  test('finds the diagram node for a position in the text, and the reverse', async () => {
+  test('finds the diagram node for a position in the text, and the reverse', { tags: 'release' }, async () => {
     client = await shared();
     await client.open(file, SHOP);
     const lines = SHOP.split('\n');
@@ -348,34 +348,38 @@ describe('a scorecard', () => {
   });
 });
 
-test('a scorecard has no fix until one row is asked for, and the scenario of a cell runs and is appended once', async () => {
-  client = await shared();
-  await client.open(file, RETRY_STORM);
-  const report = await client.ask<protocol.ReportResult>(protocol.REPORT, { uri: file, about: 'scorecard', seed: 1, run: 'table' });
-  if (!report.ok || report.content.about !== 'scorecard') throw new Error('There is no scorecard');
-  const { card, extent, hash } = report.content;
-  const tested = ({ risks }: typeof card): string[] => risks.flatMap(({ id, fix }) => (fix?.isTested ? id : []));
-  expect([extent, hash, tested(card)]).toEqual(['summary', report.hash, []]);
-  expect(JSON.stringify(client.progress.filter(({ run }) => run === 'table'))).toContain('"outcome":"pending"');
-  const risk = card.risks.find(({ covers }) => covers.includes('weakness/retry-storm/api'))?.id;
-  const params = { uri: file, hash, card, risk, seed: 1, run: 'search' };
-  expect(await client.ask(RISK_FIX, { ...params, hash: 'other' })).toMatchObject({ ok: false });
-  const result = await client.ask<RiskFixResult>(RISK_FIX, params);
-  if (!result.ok) throw new Error(result.error);
-  expect([tested(result.card), result.searched]).toEqual([[risk], { uri: file, text: RETRY_STORM }]);
-  expect(client.progress.some(({ run }) => run === 'search')).toBe(true);
-  const scenario = card.table?.rows.find(({ id }) => id === 'hang/api')?.cells.find(isHarmfulCell)?.scenario ?? '';
-  const name = scenario.split(' ')[1] ?? '';
-  const run = await client.ask<TrialResult>(TRIAL, { uri: file, scenario: name, added: scenario, edit: {}, seed: 1, replications: 2 });
-  expect(run.ok && run.results.expectations.map(({ passed }) => passed)).toContain(false);
-  const edit = { range: { start: { line: 3, character: 0 } }, newText: `\n${scenario}\n` };
-  expect(await client.ask(ADD_SCENARIO, { uri: file, scenario })).toMatchObject({ edit: { changes: { [file]: [edit] } } });
-  await client.change(file, RETRY_STORM + edit.newText);
-  expect(await client.ask(ADD_SCENARIO, { uri: file, scenario })).toEqual({
-    ok: false,
-    error: `The design already has the scenario ${name}.`,
-  });
-});
+test(
+  'a scorecard has no fix until one row is asked for, and the scenario of a cell runs and is appended once',
+  { tags: 'release' },
+  async () => {
+    client = await shared();
+    await client.open(file, RETRY_STORM);
+    const report = await client.ask<protocol.ReportResult>(protocol.REPORT, { uri: file, about: 'scorecard', seed: 1, run: 'table' });
+    if (!report.ok || report.content.about !== 'scorecard') throw new Error('There is no scorecard');
+    const { card, extent, hash } = report.content;
+    const tested = ({ risks }: typeof card): string[] => risks.flatMap(({ id, fix }) => (fix?.isTested ? id : []));
+    expect([extent, hash, tested(card)]).toEqual(['summary', report.hash, []]);
+    expect(JSON.stringify(client.progress.filter(({ run }) => run === 'table'))).toContain('"outcome":"pending"');
+    const risk = card.risks.find(({ covers }) => covers.includes('weakness/retry-storm/api'))?.id;
+    const params = { uri: file, hash, card, risk, seed: 1, run: 'search' };
+    expect(await client.ask(RISK_FIX, { ...params, hash: 'other' })).toMatchObject({ ok: false });
+    const result = await client.ask<RiskFixResult>(RISK_FIX, params);
+    if (!result.ok) throw new Error(result.error);
+    expect([tested(result.card), result.searched]).toEqual([[risk], { uri: file, text: RETRY_STORM }]);
+    expect(client.progress.some(({ run }) => run === 'search')).toBe(true);
+    const scenario = card.table?.rows.find(({ id }) => id === 'hang/api')?.cells.find(isHarmfulCell)?.scenario ?? '';
+    const name = scenario.split(' ')[1] ?? '';
+    const run = await client.ask<TrialResult>(TRIAL, { uri: file, scenario: name, added: scenario, edit: {}, seed: 1, replications: 2 });
+    expect(run.ok && run.results.expectations.map(({ passed }) => passed)).toContain(false);
+    const edit = { range: { start: { line: 3, character: 0 } }, newText: `\n${scenario}\n` };
+    expect(await client.ask(ADD_SCENARIO, { uri: file, scenario })).toMatchObject({ edit: { changes: { [file]: [edit] } } });
+    await client.change(file, RETRY_STORM + edit.newText);
+    expect(await client.ask(ADD_SCENARIO, { uri: file, scenario })).toEqual({
+      ok: false,
+      error: `The design already has the scenario ${name}.`,
+    });
+  },
+);
 
 test('a scorecard of a large design does not block the server, and ends at once when it is cancelled', { tags: 'release' }, async () => {
   client = await shared();

@@ -124,7 +124,7 @@ describe('a simulation', () => {
     expect(client.isAlive()).toBe(true);
   });
 
-  test('returns an error when its thread crashes, and the server continues', async () => {
+  test('returns an error when its thread crashes, and the server continues', { tags: 'release' }, async () => {
     const other = folder({ 'simulation-thread.cjs': 'process.exit(3)' });
     const dist = path.dirname(server);
     for (const name of ['server.cjs', 'modules']) cpSync(path.join(dist, name), path.join(other, name), { recursive: true });
@@ -145,7 +145,7 @@ describe('a simulation', () => {
   });
 });
 
-test('the server keeps working when the editor rejects its requests', async () => {
+test('the server keeps working when the editor rejects its requests', { tags: 'release' }, async () => {
   client = await own(server, null, { capabilities: { workspace: { configuration: true, codeLens: { refreshSupport: true } } } });
   const rejected = new Set<string>();
   for (const method of ['client/registerCapability', 'workspace/configuration', 'workspace/codeLens/refresh']) {

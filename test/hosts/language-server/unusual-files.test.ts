@@ -61,7 +61,7 @@ describe('unusual file contents', () => {
     expect(client.logged).toEqual([]);
   });
 
-  test('a file of 50 MB is rejected with a message', async () => {
+  test('a file of 50 MB is rejected with a message', { tags: 'release' }, async () => {
     const uri = newFile();
     await client.open(uri, 'cache c { ttl: 5m }\n'.repeat(2_600_000));
     expect(client.diagnostics(uri).map(({ code }) => code)).toEqual(['too-large']);

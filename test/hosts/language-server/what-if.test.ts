@@ -198,7 +198,7 @@ expect mean(f) < 18ms
     expect((await settle({ sizes: [['api.replicas', '4']] })).limit?.load).toBe(7);
   });
 
-  test('a verdict that formulas do not settle is unknown until it is simulated', async () => {
+  test('a verdict that formulas do not settle is unknown until it is simulated', { tags: 'release' }, async () => {
     await server.configure({ background: true });
     const { ask, settle } = await open(
       'users u { rate: 10/s  shape: steps(every: 10s, factors: [1x, 3x]) }\napp_server a { time: 10ms  concurrency: 1 }\nu -> a\nexpect mean(default) < 20ms',

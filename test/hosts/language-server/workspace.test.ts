@@ -121,7 +121,7 @@ describe('a workspace', () => {
     expect(client.diagnostics(main).filter(({ severity }) => severity === 1)).toMatchObject([{ message: 'Unknown name `nobody`' }]);
   });
 
-  test('an unreadable file or a folder with the ending .arch does not stop the server', async () => {
+  test('an unreadable file or a folder with the ending .arch does not stop the server', { tags: 'release' }, async () => {
     const root = folder({ 'main.arch': QUEUE, 'folder.arch/inner.arch': 'cache c\n' });
     writeFileSync(path.join(root, 'large.arch'), Buffer.alloc(21 * 2 ** 20, 32));
     const client = await serverIn(root);
@@ -147,7 +147,7 @@ describe('the server process', () => {
     expect(JSON.stringify(client.diagnostics(main))).not.toContain('secret_thing');
   });
 
-  test('an import reads and follows a file of the repository outside of the open folder', async () => {
+  test('an import reads and follows a file of the repository outside of the open folder', { tags: 'release' }, async () => {
     const text = 'import "../../shared/platform.arch"\nservice shop\n';
     const root = folder({ '.git/HEAD': '', 'shared/platform.arch': 'kind service extends app_server {}\n', 'teams/shop/shop.arch': text });
     const didChangeWatchedFiles = { dynamicRegistration: true, relativePatternSupport: true };

@@ -63,7 +63,7 @@ describe('check', () => {
     expect(answer.assumed).toContain('a: default replicas: 1, concurrency: 1');
   });
 
-  test('lists each demand beside its limit, also in an environment', async () => {
+  test('lists each demand beside its limit, also in an environment', { tags: 'release' }, async () => {
     const { capacity } = await mcp.call('check', { text: `${QUEUE}environment busy { u { rate: 90/s } }\n` });
     expect(capacity).toMatchObject([
       { resource: 'a cpu', when: 'busy', use: '90%', state: 'tight' },
@@ -81,7 +81,7 @@ describe('check', () => {
     for (const { edits } of answers) expect(await asked(applied(text, edits))).toBeUndefined();
   });
 
-  test('gives edits that remove their findings', async () => {
+  test('gives edits that remove their findings', { tags: 'release' }, async () => {
     let text = FIRST.replaceAll('\n', '\r\n').replace('replicas', 'replicsa');
     for (let round = 0; round < 5; round++) {
       const [finding] = (await mcp.call('check', { text })).findings;
@@ -182,7 +182,7 @@ describe('what_if and compare', () => {
     );
   });
 
-  test('what_if sets flags and single fields of records', async () => {
+  test('what_if sets flags and single fields of records', { tags: 'release' }, async () => {
     const text = `${QUEUE}sql_database db\napp_server b { scaling: { min: 2  max: 9 } }\na -> db\na -> b\n`;
     const set = [
       { component: 'db', property: 'backup', value: true },
@@ -195,7 +195,7 @@ describe('what_if and compare', () => {
       expect(changed).toContain(part);
   });
 
-  test('what_if replaces lines of a file with CRLF, and text of an import', async () => {
+  test('what_if replaces lines of a file with CRLF, and text of an import', { tags: 'release' }, async () => {
     const text = `import "parts/db.arch"\n${QUEUE}a -> db\n`.replaceAll('\n', '\r\n');
     const replace = [
       { old: 'a -> db\n', new: 'a -> db\nexpect cost() < $1/mo\n' },
@@ -269,7 +269,7 @@ describe('simulate', () => {
     expect(Math.abs(parseFloat(expectations[0]?.value ?? '') - 75)).toBeLessThan(1);
   });
 
-  test('check lists weaknesses on request, each with a scenario that fails', async () => {
+  test('check lists weaknesses on request, each with a scenario that fails', { tags: 'release' }, async () => {
     const { weaknesses: [storm] = [], risks, summary } = await mcp.call('check', { text: RETRY_STORM, weaknesses: true });
     expect(risks?.find(({ text }) => text.startsWith('Spreads or does not end: '))?.fix?.edits).toEqual(storm?.fix?.edits);
     expect(summary).toMatch(/Tried \d+ faults/);
@@ -289,7 +289,7 @@ describe('simulate', () => {
 });
 
 describe('export', () => {
-  test('lists the files and returns one, without writing', async () => {
+  test('lists the files and returns one, without writing', { tags: 'release' }, async () => {
     const before = readdirSync(workspace);
     const { files, text } = await mcp.call('export', {
       text: FIRST,
@@ -412,7 +412,7 @@ describe('the program', () => {
     expect((await program.call('describe', { topic: 'guide' })).markdown).toMatch(/^# Spandrel/);
   });
 
-  test('a text above the limit is refused with the limit, and the server goes on', async () => {
+  test('a text above the limit is refused with the limit, and the server goes on', { tags: 'release' }, async () => {
     expect(await program.refusal('check', { text: ' '.repeat(6e6) })).toContain('The text is larger than 5 MiB');
     await expect(program.call('check', { text: ' '.repeat(50e6) })).rejects.toThrow(
       'The limit is 16 MiB for a request and 5 MiB for a design',
@@ -420,7 +420,7 @@ describe('the program', () => {
     expect((await program.call('check', { text: QUEUE })).valid).toBe(true);
   });
 
-  test('reports progress, and cancelled calls free their threads', async () => {
+  test('reports progress, and cancelled calls free their threads', { tags: 'release' }, async () => {
     // Both threads are taken, so the next call is answered only if a cancellation ends one.
     const calls = [1, 2].map(async () => {
       const cancel = new AbortController();
@@ -467,7 +467,7 @@ test('an unknown version in a later request and invalid JSON get errors, and the
 test.each([
   ['2025-06-18', -32002],
   ['2026-07-28', -32602],
-])('a missing resource has the error code of version %s', async (protocolVersion, code) => {
+])('a missing resource has the error code of version %s', { tags: 'release' }, async (protocolVersion, code) => {
   const server = spawn(process.execPath, [CLI, 'mcp'], { cwd: workspace, stdio: ['pipe', 'pipe', 'ignore'] });
   onTestFinished(() => void server.kill());
   const answers = createInterface({ input: server.stdout })[Symbol.asyncIterator]();

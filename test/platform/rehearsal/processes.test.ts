@@ -7,6 +7,7 @@ import type { Action, RehearsalPlan } from '../../../src/features/rehearsal/plan
 import { birthOf } from '../../../src/hosts/local-run/process-table.js';
 import { exposedPorts } from '../../../src/hosts/local-run/rehearsal/exposure.js';
 import { nodeRehearsalRunner } from '../../../src/platform/rehearsal/node-runner.js';
+import { sampled } from '../../support/sample.js';
 import { alive, buildDist, isPaused, newSite, treeOf } from './site.js';
 
 const BOTH = ['api', 'own'];
@@ -47,7 +48,7 @@ describe.runIf(process.platform === 'linux')('the processes of a rehearsal', () 
     };
   }
 
-  test('end with the plan, even when they are paused or ignore SIGTERM', async () => {
+  test('end with the plan, even when they are paused or ignore SIGTERM', { tags: 'release' }, async () => {
     const own = '(setsid sleep 600 & echo $! > daemon); STUBBORN=1 node server.cjs';
     const { end, seen, child, folder } = rehearse({ duration: 0.3, actions: PAUSE, commands: { own } });
     expect(await end).toBe('played');
@@ -65,7 +66,7 @@ describe.runIf(process.platform === 'linux')('the processes of a rehearsal', () 
     ['SIGKILL runner, SIGKILL host', 'npm start'],
     ['SIGKILL guard, SIGKILL host', 'node server.cjs'],
   ];
-  test.each(ENDS)('end after %s, with a paused `%s`', expectEnd);
+  test.each(sampled('ends of a rehearsal', ENDS, 2))('end after %s, with a paused `%s`', expectEnd);
   // The guard gives a stopped runner some seconds.
   test('end after SIGSTOP runner, SIGKILL host', { tags: 'release' }, () => expectEnd('SIGSTOP runner, SIGKILL host', 'node server.cjs'));
 
@@ -89,7 +90,7 @@ describe.runIf(process.platform === 'linux')('the processes of a rehearsal', () 
     expect(existsSync(cwd)).toBe(false);
   }
 
-  test('end at the time limit', async () => {
+  test('end at the time limit', { tags: 'release' }, async () => {
     const { end, seen } = rehearse({ duration: 0, commands: { own: 'sleep 600' } }, 1);
     expect(await end).toMatch(/time limit/);
     expect(seen('api').filter(({ pid }) => birthOf(pid))).toEqual([]);
