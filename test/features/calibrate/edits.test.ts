@@ -146,7 +146,7 @@ describe('places', () => {
   });
 });
 
-test('latencies under load in `empirical` become a short distribution with the service time', async () => {
+test('latencies under load in `empirical` become a short distribution with the service time', { tags: 'release' }, async () => {
   const latencies = Array.from({ length: 200 }, (_, index) => `${(-25 * Math.log((index + 0.5) / 200)).toFixed(2)}ms`);
   const { text } = await calibrated(`users u { rate: 160/s }\napp_server a { time: empirical("a.csv") }\nu -> a\n`, await read(TABLE), {
     imports: { 'a.csv': latencies.join('\n') },
@@ -171,7 +171,7 @@ describe('the times of statements', () => {
     expect((await calibrated(text, source)).calibration.verdict).toBe('agrees');
   });
 
-  test('separate the database from its caller in a fit', async () => {
+  test('separate the database from its caller in a fit', { tags: 'release' }, async () => {
     // The latencies are those of 5 ms and 20 ms without waiting.
     const { text } = await calibrated(DESIGN, [await read('rate,mean (ms)\n0.2,25\n'), production(statements('read', 0.02))]);
     expect(text).toContain('time: { read: 20ms, write: 3ms }');
@@ -187,7 +187,7 @@ test('no address, query string or token reaches the design, also not from the na
   expect(text).not.toMatch(/203\.|db8|abcdef|token|s3cr3t|ada|\?/);
 });
 
-test('requests that fail at once are no load in the fit', async () => {
+test('requests that fail at once are no load in the fit', { tags: 'release' }, async () => {
   const log = await read(shopLog(1, { rate: 110, failures: 0.3, requests: 12_000 }));
   const { fit } = (await calibrated(SHOP.replace('40ms', 'assumed 10ms'), log)).calibration;
   const [low, high] = fit!.values.find(({ name }) => name === 'time')!.interval;
@@ -257,7 +257,7 @@ describe('the options of a call', () => {
     expect((await calibrated(SHOP, await read(log))).text).not.toContain('errors');
   });
 
-  test('get the network time and the origin of the failures from traces', async () => {
+  test('get the network time and the origin of the failures from traces', { tags: 'release' }, async () => {
     const traces = Array.from({ length: 200 }, (_, index) => {
       const status = { 'http.status_code': index % 5 === 0 ? '500' : '200', 'sampler.type': 'const' };
       return otlp(index, [
@@ -295,6 +295,7 @@ describe('a traced call', () => {
 
   test.each(sampled('calibrated retries', ['errors: 10%', 'errors: 10%, retries: 3'], 1))(
     'with %s gets its retries and the errors of its attempts',
+    { tags: 'release' },
     async (options) => {
       const source = await traced(RETRIED);
       const { text } = await calibrated(design(options), source);

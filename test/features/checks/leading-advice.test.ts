@@ -88,7 +88,7 @@ test.each([
     'completion_p95(job) < 20m',
     /visibility_timeout: [12]\dm/,
   ],
-])('a job that outlasts the timeout of %s gets a longer one first', async (_name, design, expectation, written) => {
+])('a job that outlasts the timeout of %s gets a longer one first', { tags: 'release' }, async (_name, design, expectation, written) => {
   const text = `users u { rate: 1/min }\n${design}\nexpect ${expectation}`;
   const { problems } = await suggest({ uri: 'file:///main.arch', text }, { read: () => undefined, list: () => [] }, { events: 3e6 });
   const [fix] = problems[0]?.fixes ?? [];

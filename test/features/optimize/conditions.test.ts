@@ -14,7 +14,7 @@ test.each([
   expect(expectationConditions(architecture.expectations, open, { words: '', type: 'objective' })[0]?.text).toContain(words);
 });
 
-test('a flow that only shares a cache with a worker does not limit its size', async () => {
+test('a flow that only shares a cache with a worker does not limit its size', { tags: 'release' }, async () => {
   const text = `users u { rate: 20/s }  app_server api { time: 1ms }  message_queue q { partitions: 48 }  cache board
     worker w { replicas: 6  threads: 8  time: 192ms }
     flow upload { u -> api -> q: publish  q ~> w  w -> board: write }  flow ranks { u -> api -> board: read }

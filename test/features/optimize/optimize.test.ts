@@ -27,7 +27,7 @@ const sizesOf = ({ edits }: Answer): string[] =>
   edits.flatMap(({ component, sizes }) => sizes.map(({ name, to }) => `${component}.${name} ${to}`));
 const obstaclesOf = ({ obstacles }: Answer): string => obstacles.map(({ type, text }) => `${type}: ${text}`).join('\n');
 
-test('the bill of a provider does not hide the savings of more and smaller machines', async () => {
+test('the bill of a provider does not hide the savings of more and smaller machines', { tags: 'release' }, async () => {
   const sizesAt = async (price: string): Promise<string[]> => {
     const text = `users u { rate: 37/s }  web_server web { replicas: 2  concurrency: 8  time: 200ms }
       external_service sms { time: 1ms  price: ${price} per request }  flow f { u -> web -> sms }`;
@@ -127,7 +127,7 @@ describe('the gates', () => {
     expect(edits[0]?.effects[0]).toMatch(/^utilisation 1[78]% → 5[23]%/);
   });
 
-  test('the remaining replicas carry the load after the loss of a zone', async () => {
+  test('the remaining replicas carry the load after the loss of a zone', { tags: 'release' }, async () => {
     const { answer } = await optimized(service('replicas: 12  in: r', 'region r "us-east-1" { zones: 2 }\nexpect p99(default) < 2s'));
     // The loss of one of 2 zones leaves 2 of 5 replicas.
     expect(sizesOf(answer)).toEqual(['api.replicas 6']);
@@ -143,7 +143,7 @@ describe('the gates', () => {
     expect(after.answer.edits[0]?.sizes[0]?.limit).toContain('no expectation allows that');
   });
 
-  test('an edit that passes solver and checks and breaks a scenario is taken back, and the others stay', async () => {
+  test('an edit that passes solver and checks and breaks a scenario is taken back, and the others stay', { tags: 'release' }, async () => {
     const text = `users u { rate: 40/s }
 load_balancer lb { health_check: { interval: 10s, failures: 3 } }
 web_server web { replicas: 10  concurrency: 1  time: 2ms }
@@ -165,7 +165,7 @@ expect p99(default) < 1s
     expect((await simulated(proposal, { scenario: 'lost', seed: 99 })).expectations[0]?.passed).toBe(true);
   });
 
-  test('consumers keep up with headroom, with their partitions and the calls for which they wait', async () => {
+  test('consumers keep up with headroom, with their partitions and the calls for which they wait', { tags: 'release' }, async () => {
     const { answer } = await optimized(consumers(12), { keep: ['jobs', 'db'] });
     // A message takes 103 ms in all. At 30/s, a consumer with 4 of 12 partitions gets 10/s.
     expect(sizesOf(answer)).toEqual(['w.replicas 4']);
@@ -181,7 +181,7 @@ expect p99(default) < 1s
     ]);
   });
 
-  test('an edit that adds a finding is not proposed, unless the rule is off', async () => {
+  test('an edit that adds a finding is not proposed, unless the rule is off', { tags: 'release' }, async () => {
     const text = service('replicas: 12', 'expect p99(default) < 2s\nscenario sale { load: u * 3  duration: 1s }');
     const { answer } = await optimized(text);
     expect(answer.edits[0]?.sizes[0]).toMatchObject({ to: '7', limit: expect.stringContaining('(scenario/overload)') as string });
@@ -297,7 +297,7 @@ describe('obstacles', () => {
     ]);
   });
 
-  test('consumers that their partitions limit get more, or are named when these are kept', async () => {
+  test('consumers that their partitions limit get more, or are named when these are kept', { tags: 'release' }, async () => {
     expect(sizesOf((await optimized(consumers(2))).answer).join()).toContain('jobs.partitions');
     const { answer } = await optimized(consumers(2), { keep: ['jobs.partitions'] });
     expect([answer.verdict, obstaclesOf(answer)]).toEqual([
@@ -359,7 +359,7 @@ describe('obstacles', () => {
     expect(value(await solved(text), 'flows.default.p99')).toBeLessThan(0.52);
   });
 
-  test('a component without a price is named and left alone', async () => {
+  test('a component without a price is named and left alone', { tags: 'release' }, async () => {
     const { answer } = await optimized(
       service('replicas: 12', 'sql_database db { replicas: 5  instance: "db.q9.large" }\napi -> db\nexpect p99(default) < 2s'),
     );

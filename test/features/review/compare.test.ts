@@ -115,7 +115,7 @@ describe('a higher cost', () => {
     expect(texts(larger).join()).toContain('most at `db` (postgres db.m7g.large → postgres db.r7g.xlarge)');
   });
 
-  it('is summarised with what it buys', async () => {
+  it('is summarised with what it buys', { tags: 'release' }, async () => {
     const slow = edited(SYSTEM, '10ms', '28ms');
     const { verdict, consequence } = summaryOf(await review(slow, edited(slow, 'replicas: 3', 'replicas: 9')));
     expect(verdict).toMatch(/the change costs \+\$.*, meets 1 more expectation/);
@@ -129,7 +129,7 @@ describe('edits', () => {
     expect(edits).toMatchObject([{ name: 'api', change: 'changed', line: 3, properties: [{ name: 'replicas', before: '3', after: '4' }] }]);
   });
 
-  it('name only the changed field of a record', async () => {
+  it('name only the changed field of a record', { tags: 'release' }, async () => {
     const { edits } = await change('max: 12', 'max: 9', example('scaling.arch'));
     expect(edits[0]?.properties).toEqual([{ name: 'scaling.max', before: '12', after: '9' }]);
   });
@@ -177,6 +177,7 @@ describe('edits', () => {
 
   it.each(['three_regions.arch', 'observability.arch', 'social_network.arch'])(
     'do not include new names for everything in %s',
+    { tags: 'release' },
     async (file) => {
       const before = await design(example(file));
       const { components, flows, scenarios } = before.architecture;

@@ -65,18 +65,22 @@ if (has(GIT)) {
     expect(await marks({ commit: 'none' })).toBe('The commit cannot be read: the repository has no commit none.');
   });
 
-  test('a comparison uses formulas at once and simulates on request, until the next comparison cancels that', async () => {
-    const calm = 'users u { rate: 5/s }\napp_server s { time: 10ms }\nflow f { u -> s }\nexpect mean(f) < 30ms\n';
-    write('calm.arch', calm);
-    await client.change(uri, calm.replace('5/s', '5/s  shape: spike(to: 15x, at: 10s, lasts: 1s)'));
-    const compare = (simulate?: true): Promise<CompareResult> =>
-      client.ask<CompareResult>(COMPARE, { uri, base: { file: uriOf('calm.arch') }, view: null, simulate });
-    const cancelled = compare(true);
-    expect(await compare()).toMatchObject({ needsSimulation: true, review: { verdict: expect.stringContaining('is undecided') } });
-    expect(await compare(true)).toMatchObject({ needsSimulation: false, review: { verdict: expect.not.stringContaining('undecided') } });
-    expect(await cancelled).toEqual({ error: 'The comparison was cancelled.' });
-    await client.change(uri, MAIN);
-  });
+  test(
+    'a comparison uses formulas at once and simulates on request, until the next comparison cancels that',
+    { tags: 'release' },
+    async () => {
+      const calm = 'users u { rate: 5/s }\napp_server s { time: 10ms }\nflow f { u -> s }\nexpect mean(f) < 30ms\n';
+      write('calm.arch', calm);
+      await client.change(uri, calm.replace('5/s', '5/s  shape: spike(to: 15x, at: 10s, lasts: 1s)'));
+      const compare = (simulate?: true): Promise<CompareResult> =>
+        client.ask<CompareResult>(COMPARE, { uri, base: { file: uriOf('calm.arch') }, view: null, simulate });
+      const cancelled = compare(true);
+      expect(await compare()).toMatchObject({ needsSimulation: true, review: { verdict: expect.stringContaining('is undecided') } });
+      expect(await compare(true)).toMatchObject({ needsSimulation: false, review: { verdict: expect.not.stringContaining('undecided') } });
+      expect(await cancelled).toEqual({ error: 'The comparison was cancelled.' });
+      await client.change(uri, MAIN);
+    },
+  );
 
   test('a comparison names an import that the commit cannot give', async () => {
     write('kinds.arch', `version https://git-lfs.github.com/spec/v1\noid sha256:${'a'.repeat(64)}\nsize 9\n`);

@@ -27,7 +27,7 @@ scenario day { duration: 24h  at 1h: fail web for ${outage}  expect availability
 `;
   const { spandrel } = workspace({ 'old.arch': day('1m'), 'new.arch': day('12h') });
 
-  it('is in the first line and in the JSON, and does not pass', () =>
+  it('is in the first line and in the JSON, and does not pass', { tags: 'release' }, () =>
     withStore(async () => {
       const diff = (options: string): ReturnType<typeof spandrel> =>
         withoutThreads(() => spandrel(`diff old.arch new.arch --no-search ${options}`));
@@ -38,7 +38,8 @@ scenario day { duration: 24h  at 1h: fail web for ${outage}  expect availability
         exit: 0,
         json: { files: [{ gaps: [{ cause: 'not-simulated', scenario: 'day', blocks: ['objective', 'metric'] }] }] },
       });
-    }));
+    }),
+  );
 
   it('is named without --simulate, and passes then', async () => {
     const { out, exit } = await spandrel('diff old.arch new.arch --fail-on breaking');

@@ -55,7 +55,7 @@ describe('the command', () => {
   });
 });
 
-it('ci confirms every expectation, unless an option turns that off', async () => {
+it('ci confirms every expectation, unless an option turns that off', { tags: 'release' }, async () => {
   const { spandrel, write } = repository({ 'queue.arch': queue(5) });
   write('queue.arch', queue(80));
   const engine = async (option: string): Promise<string | undefined> =>

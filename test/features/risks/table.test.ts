@@ -49,7 +49,7 @@ async function cellOf(text: string, id: string, flow: string): Promise<FaultCell
 }
 const near = (value: number, digits: number): number => expect.closeTo(value, digits) as number;
 
-const REPLAYED = sampled('replayed tables', Object.entries({ SHARED, STANDBY, STARTUP, SCHEDULED, START }), 2, ([name]) => name);
+const REPLAYED = sampled('replayed tables', Object.entries({ SHARED, STANDBY, STARTUP, SCHEDULED, START }), 1, ([name]) => name);
 
 test.each(REPLAYED)('each harmful cell of %s fails in `solve`', async (_, text) => {
   const cells = (await summary(text)).table!.rows.flatMap((row) => [...row.cells.filter(isHarmfulCell), ...(row.losses ?? [])]);

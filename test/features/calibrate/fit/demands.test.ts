@@ -78,13 +78,13 @@ test('right written times stay', async () => {
 
 const BUSY = { app: ['utilisation'], db: ['utilisation'] } as const;
 
-test('an unwritten concurrency is found with the times', async () => {
+test('an unwritten concurrency is found with the times', { tags: 'release' }, async () => {
   const truth = await design(known('concurrency: 4'));
   const levels = [10, 24].map((rate) => simulatedLevel(truth, levelAt(rate), 1, BUSY));
   expect((await recovered(guessed(''), levels)).values.find(({ name }) => name === 'concurrency')?.value).toBe(4);
 });
 
-test('the throughput of closed users is their load', async () => {
+test('the throughput of closed users is their load', { tags: 'release' }, async () => {
   const closed = (text: string): string => text.replace('rate: 1/s', 'count: 1  think: 1s');
   const truth = await design(closed(known()));
   await recovered(

@@ -93,7 +93,7 @@ describe('the layout', () => {
     expect((await layout(calm, elk)).geometry).toEqual((await layout(shop, elk)).geometry);
   });
 
-  test('lays out only the changed places after an edit', async () => {
+  test('lays out only the changed places after an edit', { tags: 'release' }, async () => {
     const graph = randomGraph(40, 3);
     const places = new Set<string>();
     const counting = {
@@ -175,7 +175,7 @@ describe('random graphs', () => {
     );
   }
 
-  test('of any shape never throw, and have finite positions and a drawing', async () => {
+  test('of any shape never throw, and have finite positions and a drawing', { tags: 'release' }, async () => {
     const name = fc.constantFrom('a', 'b', 'c', 'd', '__proto__', 'constructor', '', 'é\u0000', '<b>');
     const node = fc.record({
       id: name,

@@ -88,7 +88,7 @@ describe.each(['down', 'right'] as const)('two regions, %swards', (direction) =>
   });
 });
 
-test('regions with any contents and edges between them have no overlaps', async () => {
+test('regions with any contents and edges between them have no overlaps', { tags: 'release' }, async () => {
   for (let seed = 1; seed <= runs(2, 100); seed++) {
     const one = randomGraph(6 + (seed % 14), seed);
     const copy = (id: string): DiagramNode[] => [

@@ -93,7 +93,7 @@ describe('a pin', async () => {
   });
 });
 
-test('random pins leave no overlap, no card outside its frame and no edge through a card', async () => {
+test('random pins leave no overlap, no card outside its frame and no edge through a card', { tags: 'release' }, async () => {
   for (let seed = 1; seed <= runs(2, 40); seed++) {
     const [automatic, random] = [await layout(randomGraph(16, seed), elk), seeded(seed)];
     const { nodes } = automatic.graph;

@@ -82,7 +82,7 @@ describe.each([
   });
 });
 
-test('tiles of generated graphs with nested places have no overlapping cards, frames, lines or labels', async () => {
+test('tiles of generated graphs with nested places have no overlapping cards, frames, lines or labels', { tags: 'release' }, async () => {
   const [count, faults]: [number, string[]] = [runs(4, 150), []];
   for (let seed = 1; seed <= count; seed++) {
     const graph = randomGraph(12 + ((5 * seed) % 19), seed);

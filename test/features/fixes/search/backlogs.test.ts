@@ -24,7 +24,7 @@ const outage = (expectation: string, call = ''): string => `users u { rate: 20/s
   worker w { replicas: 3  threads: 4  time: 100ms }  app_server store { replicas: 3  time: 100ms }
   flow f { u -> q ~> w -> store ${call} }  scenario s { duration: 4m  at 20s: fail store for 60s  expect ${expectation} }`;
 
-test('a slow recovery gets capacity for its backlog, in the consumers and their callee at once', async () => {
+test('a slow recovery gets capacity for its backlog, in the consumers and their callee at once', { tags: 'release' }, async () => {
   const { fixes } = await recordOf(outage('recovery_time(f) < 120s'));
   expect(fixSummaryOf(fixes[0]!)).toMatch(/^Set .* on (?:w|store) and .* on (?:w|store): holds/);
 });

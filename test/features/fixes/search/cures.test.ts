@@ -43,7 +43,7 @@ test('the JSON of a scenario has one item for each failure, with the same fixes'
   expect(mean.edits[0].value).toBeLessThan(p95.edits[0].value!);
 });
 
-test('a timeout that is too long for a small pool gets a bulkhead, and room for it', async () => {
+test('a timeout that is too long for a small pool gets a bulkhead, and room for it', { tags: 'release' }, async () => {
   const { fixes, advice } = await problemOf(shared('{ timeout: 5s }', 'slow maps by 30x for 1m').replace('workers: 12', 'workers: 4'));
   expect([fixes[0].effect, advice]).toEqual(['cures', null]);
   expect(fixes[0].title).toMatch(/concurrency_limit|timeout/);
@@ -75,7 +75,7 @@ test('a name with a long TTL gets a short one', async () => {
   expect(fixes[0]).toMatchObject({ title: expect.stringContaining('`ttl: 60s`'), effect: 'cures' });
 });
 
-test('a surge that lasts gets autoscaling before spare machines', async () => {
+test('a surge that lasts gets autoscaling before spare machines', { tags: 'release' }, async () => {
   const { fixes } =
     await problemOf(`users u { rate: 11/s }  app_server api { replicas: 2  cores: 1  wait: 0s  time: 100ms }  flow f { u -> api }
     scenario s { duration: 270s  at 20s: surge u to 2.2x  expect p95(f) < 1s after 210s }`);
@@ -245,7 +245,7 @@ test('a message that outlasts its visibility timeout gets a longer one among its
   expect((await problemOf(text, null)).fixes.map(({ title }) => title)).toContain('Set `visibility_timeout: 60s` on q');
 });
 
-test('the requests that meet a lost replica make no trade-off of its replacement', async () => {
+test('the requests that meet a lost replica make no trade-off of its replacement', { tags: 'release' }, async () => {
   const text = `users u { rate: 70/s }  load_balancer lb { health_check: { interval: 5s, failures: 2 } }
     app_server api { replicas: 4  cores: 1  wait: 0s  time: 40ms }  flow f { u -> lb -> api }
     scenario s { duration: 3m  at 20s: fail api.replica(1)  at 40s: fail api.replica(2)  expect p95(f) < 600ms }`;

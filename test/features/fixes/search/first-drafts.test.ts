@@ -43,7 +43,7 @@ test('a timeout in front of an overload is blamed on the overload', async () => 
   expect(risks.filter((row) => row.class === 'failing').map(({ component }) => component)).toEqual(['api']);
 });
 
-test('a table that runs out of burst capacity is not blamed on a fault elsewhere', async () => {
+test('a table that runs out of burst capacity is not blamed on a fault elsewhere', { tags: 'release' }, async () => {
   const { risks } = await rated(`users u { rate: 10/s }  function api  cache top
     key_value_store orders { engine: dynamodb  read_capacity: 5/s  write_capacity: 2/s }
     flow look { share: 50%  u -> api -> top: read }  flow buy { share: 50%  u -> api -> orders: write }`);
@@ -53,7 +53,7 @@ test('a table that runs out of burst capacity is not blamed on a fault elsewhere
   ]);
 });
 
-test('reads from replicas are no fix for the objective of a flow that writes', async () => {
+test('reads from replicas are no fix for the objective of a flow that writes', { tags: 'release' }, async () => {
   const { riskFixes = [] } = await reported(`users u { rate: 10/s }  sql_database db { engine: mysql  replication_factor: 2  acks: all }
     flow look { share: 50%  u -> db: read }  flow save { share: 50%  u -> db: write }  expect availability(save) > 99.9%`);
   expect(riskFixes.map(({ title }) => title).join()).not.toContain('read_from');

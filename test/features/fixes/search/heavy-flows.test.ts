@@ -59,7 +59,7 @@ test('more consumers only outlast a hung dependency, and a timeout with a backof
   for (const { title, effect } of others) if (/`threads: \d\d`/.test(title)) expect(effect).toBe('outlasts');
 });
 
-test('jobs with one attempt get more of them, and no second queue hides their loss', async () => {
+test('jobs with one attempt get more of them, and no second queue hides their loss', { tags: 'release' }, async () => {
   const text = `${JOBS.replace('engine: redis', 'engine: redis  max_receives: 1')}
     users v { rate: 1/s }  flow other { v -> jobs: publish ~> sender }
     scenario s { duration: 3m  at 10s: fail sms for 30s  expect lost_messages(jobs) < 1 }`;

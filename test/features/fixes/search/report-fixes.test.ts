@@ -24,7 +24,7 @@ test('one server and one database each get a second machine, which saves what th
   expect(db.saved[0].secondsPerYear).toBeCloseTo(errorBudget[0].secondsPerYear - after.errorBudget[0].secondsPerYear, -1);
 });
 
-test('a fix that breaks the limit of the cost says so', async () => {
+test('a fix that breaks the limit of the cost says so', { tags: 'release' }, async () => {
   const { riskFixes = [] } = await reported('users u { rate: 1/s }  sql_database db  flow f { u -> db: read }  expect cost() < $250/mo');
   expect(riskFixes[0]).toMatchObject({ effect: 'trades', sideEffects: ['breaks cost() < $250/mo'] });
 });
@@ -83,6 +83,7 @@ const FIRST_FIXES = [
 
 test.each(sampled('first fixes', FIRST_FIXES, 1, ([title]) => title))(
   'report and explain both begin with: %s',
+  { tags: 'release' },
   async (title, text, scenario) => {
     expect((await reported(text)).expectationFixes).toMatchObject([{ scenario, title }]);
     expect(await explained(text, scenario)).toBe(title);
@@ -114,7 +115,7 @@ const REMEDIES: Record<string, RegExp> = {
 };
 const WEAKNESSES = sampled('fixes of weaknesses', WEAK_DESIGNS, 1, ({ id }) => id);
 
-test.each(WEAKNESSES)('the weakness $id gets its remedy', async ({ id, text }) => {
+test.each(WEAKNESSES)('the weakness $id gets its remedy', { tags: 'release' }, async ({ id, text }) => {
   const card = await rated(text);
   const prefix = id.split('/').slice(0, 2).join('/');
   const rows = card.risks.flatMap((row) => (row.covers.some((each) => each.startsWith(`weakness/${prefix}`)) ? row.id : []));

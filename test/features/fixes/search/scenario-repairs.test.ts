@@ -26,7 +26,7 @@ const FLEET =
 const MAPS = `${API}external_service maps { time: 80ms  availability: 100% }  flow f { u -> api -> maps }`;
 const JOBS = `${API}message_queue q { engine: sqs }  external_service mail { time: 200ms  availability: 100% }\n`;
 
-test('a recovery time gets its repair when the first run has too few replications for a verdict', async () => {
+test('a recovery time gets its repair when the first run has too few replications for a verdict', { tags: 'release' }, async () => {
   const text = `users u { rate: 100/s }  app_server api { time: 1ms }  sql_database db { replicas: 1 }  flow f { u -> api -> db: write }
     ${during('fail db.primary', 'recovery_time(f) < 45s')}`;
   expect(fixSummaryOf((await problemOf(text)).fixes[0]!)).toMatch(/^Set `engine: aurora_postgres`/);
@@ -111,6 +111,7 @@ const REPAIRS = [
 
 test.each(sampled('repairs of scenarios', REPAIRS, 1, ([name]) => name))(
   'the first repair of %s holds with another seed',
+  { tags: 'release' },
   async (_, text, expected) => {
     const { fixes } = await problemOf(text);
     expect(fixes.map(fixSummaryOf).join('\n')).toMatch(expected);
@@ -131,7 +132,7 @@ test('the advice for a partition does not blame the work', { tags: 'release' }, 
   expect((await problemOf(late, 2e5)).advice).toContain('outlast the fault');
 });
 
-test('a timeout that fails the slow requests of the scenario is not offered', async () => {
+test('a timeout that fails the slow requests of the scenario is not offered', { tags: 'release' }, async () => {
   const { fixes } = await problemOf(MAPS + during('slow maps by 10x', 'p99(f) < 1s'));
   expect(fixes.filter(({ title }) => title.includes('timeout') && !/fall back|optional/.test(title))).toEqual([]);
 });
@@ -150,7 +151,7 @@ test('a missing health check is that of its rule when the scenario has the time 
   expect(fixes[0]?.title).toBe('Set `health_check: { interval: 10s, failures: 3 }` on lb');
 });
 
-test('a retry storm gets the same first repair from its rule, its scenario and its weakness', async () => {
+test('a retry storm gets the same first repair from its rule, its scenario and its weakness', { tags: 'release' }, async () => {
   const scenario = 'scenario s { duration: 4m  at 20s: pause api for 15s  expect recovery_time(page) < 90s }';
   const title = (await findings(RETRY_STORM)).find(({ code }) => code === 'flows/retry-storm')?.fixes[0]?.title;
   expect(title).toContain('retry_budget: 10%');
@@ -159,7 +160,7 @@ test('a retry storm gets the same first repair from its rule, its scenario and i
   expect(weaknesses?.find(({ mechanism }) => mechanism === 'retry-storm')?.remedies?.[0]?.title).toBe(title);
 });
 
-test('the fix of a surge also sizes the consumers that the bottleneck has shielded', async () => {
+test('the fix of a surge also sizes the consumers that the bottleneck has shielded', { tags: 'release' }, async () => {
   const { fixes } = await problemOf(`users u { rate: 40/s }  app_server api { replicas: 3  cores: 1  wait: 0s  time: 50ms }
     message_queue q { partitions: 48 }  worker w { replicas: 6  time: 100ms  threads: 8 }  flow f { u -> api { timeout: 10s } -> q: publish ~> w }
     ${during('surge u to 3x', 'errors(f) < 1%  expect oldest_age(q) < 30s')}`);
@@ -171,7 +172,7 @@ test('the fix of a surge also sizes the consumers that the bottleneck has shield
   });
 });
 
-test('instances without a connection get a pooler', async () => {
+test('instances without a connection get a pooler', { tags: 'release' }, async () => {
   const { fixes } = await problemOf(`users u { rate: 40/s }  function api { time: constant(500ms) }
     sql_database db { connections: 15  time: 1ms }  flow f { u -> api -> db: read }  scenario s { duration: 1m  expect errors(f) < 1% }`);
   expect(fixes[0]?.title).toContain('pooler: on');

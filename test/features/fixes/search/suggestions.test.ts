@@ -92,7 +92,7 @@ test('an overloaded draft gets the size with a reserve first, and a smaller one 
   expect(await countsIn(`${text}expect cost() < $${budget}/mo`)).toEqual(['5', '3']);
 });
 
-test('an edit names the expectation that it breaks, and follows those that break none', async () => {
+test('an edit names the expectation that it breaks, and follows those that break none', { tags: 'release' }, async () => {
   const text = `users u { rate: 44/s }\napp_server app { concurrency: 4  time: 1ms  connection_pool: 2 }
     sql_database db { time: 40ms  concurrency: 32 }\nflow f { u -> app -> db: read }\nexpect mean(f) < 80ms\n`;
   const { fixes } = await problemOf(`${text}expect cost() < $${Math.ceil((await solved(text)).whole.cost?.value ?? 0) + 5}/mo`);
@@ -117,7 +117,7 @@ test('a timeout that cuts off usual answers is not offered, and the advice names
   expect(problemAdviceText(suggestion)).toMatch(/more machines do not shorten the work of fraud/);
 });
 
-test('calls on consecutive lines become a parallel block', async () => {
+test('calls on consecutive lines become a parallel block', { tags: 'release' }, async () => {
   const parts =
     'users u { rate: 1/s }\napp_server api { time: 1ms }\napp_server a { time: constant(50ms) }\napp_server b { time: constant(50ms) }\n';
   const text = `${parts}flow f {\n  u -> api\n  api -> a // first\n  api -> b\n}\nexpect mean(f) < 80ms`;
@@ -125,7 +125,7 @@ test('calls on consecutive lines become a parallel block', async () => {
   expect(applyEdits(text, first?.replacements ?? [])).toContain('  u -> api\n  parallel {\n    api -> a // first\n    api -> b\n  }\n}');
 });
 
-test('a region moves to its users', async () => {
+test('a region moves to its users', { tags: 'release' }, async () => {
   const text = `region r "eu-west-1"\nusers u { rate: 5/s  from: { oceania: 100% } }\napp_server api { in: r  time: 5ms }
     flow f { u -> api }\nexpect p50(f) < 100ms`;
   const [first] = (await problemOf(text)).fixes;
@@ -153,7 +153,7 @@ test('an expectation of a scenario gets edits that are simulated in it', async (
   });
 });
 
-test('the first edit for a surge adds capacity, and no waiting time', async () => {
+test('the first edit for a surge adds capacity, and no waiting time', { tags: 'release' }, async () => {
   const { fixes } = await problemOf(
     `users fans { rate: 6/s }
     app_server api { replicas: 2  cores: 1  wait: 0s  time: 100ms }
@@ -180,7 +180,7 @@ test('a spike that comes before autoscaling gets a higher minimum', async () => 
 
 const searchIn = (text: string): Promise<ProblemRecord> => problemOf(text, { scenario: 's', events: 5e5 });
 
-test('the first repair sizes every overloaded component that the requests wait for', async () => {
+test('the first repair sizes every overloaded component that the requests wait for', { tags: 'release' }, async () => {
   const last = await searchIn(`users u { rate: 2/s } app_server a { time: 200ms } app_server b { time: 400ms }
     message_queue q { engine: sqs } worker w { time: 1s } flow f { u -> a -> b  a ~> q -> w }
     scenario s { duration: 60s  at 9s: surge u to 5x for 30s  expect p90(f) < 4s }`);
@@ -203,7 +203,7 @@ const outage = (database: string, fault: string, limit: string): string => `regi
   sql_database db { in: r  ${database} } flow f { u -> db: write }
   scenario s { duration: 5m  at 30s: fail ${fault}  expect availability(f) > ${limit} }`;
 
-test('the loss of a zone needs other zones and a standby', async () => {
+test('the loss of a zone needs other zones and a standby', { tags: 'release' }, async () => {
   const last = await searchIn(outage('zone: 1  replication_factor: 1', 'r.zone(1)', '70%'));
   expect(last.fixes[0]).toMatchObject({ title: 'Spread db over all zones, and set `replication_factor: 2` on db', effect: 'cures' });
 });
@@ -214,7 +214,7 @@ test('no replica outlasts the loss of all machines', async () => {
   expect(last.advice).toMatch(/no replica helps.*`fail db.primary`/);
 });
 
-test('a failover gets no shorter than that of the managed service', async () => {
+test('a failover gets no shorter than that of the managed service', { tags: 'release' }, async () => {
   const last = await searchIn(outage('replicas: 1  failover: { detect: 100s, promote: 20s }', 'db.primary', '95%'));
   const times = [
     ...last.fixes
@@ -227,25 +227,26 @@ test('a failover gets no shorter than that of the managed service', async () => 
   expect(last.advice).toContain('needs about 1m');
 });
 
-test('the lag during the outage of its consumer leads to a window', async () => {
+test('the lag during the outage of its consumer leads to a window', { tags: 'release' }, async () => {
   const last = await searchIn(`users u { rate: 5/s } message_queue q { engine: sqs } worker w { time: 50ms } flow f { u ~> q -> w }
     scenario s { duration: 60s  at 9s: fail w for 30s  expect lag(q) < 5 }`);
   expect(last.advice).toMatch(/while w is down.*`after`/);
 });
 
-test.each([
+for (const [metric, option, calls] of [
   ['duplicate_effects', 'idempotency_key: on', 'api -> db: write { timeout: 10ms, retries: 2 }'],
   ['lost_updates', 'conditional: on', 'api -> db: read { record: rows }  api -> db: write { record: rows }'],
   ['missed_own_writes', 'read_from: primary', 'api -> db: write { record: rows }  api -> db: read { record: rows }'],
-])('`%s == 0` gets the edit `%s` in every flow', async (metric, option, calls) => {
-  const { fixes } = await problemOf(`dataset rows { objects: 20 } users u { rate: 20/s } app_server api
+])
+  test(`\`${metric} == 0\` gets the edit \`${option}\` in every flow`, { tags: metric === 'lost_updates' ? [] : 'release' }, async () => {
+    const { fixes } = await problemOf(`dataset rows { objects: 20 } users u { rate: 20/s } app_server api
     sql_database db { holds: rows  replicas: 1  read_from: replicas }
     flow f { u -> api  ${calls} } flow g { u -> api  ${calls} } expect ${metric}(db) == 0%`);
-  expect(fixes.find(({ title }) => title.includes(option))).toMatchObject({
-    outcome: { verdicts: [{ after: { passed: true } }] },
-    changes: { length: 2 },
+    expect(fixes.find(({ title }) => title.includes(option))).toMatchObject({
+      outcome: { verdicts: [{ after: { passed: true } }] },
+      changes: { length: 2 },
+    });
   });
-});
 
 test.each([
   ['mail', false],

@@ -10,19 +10,23 @@ const TEXT = `users u { rate: 4/s }  load_balancer lb  app_server api { threads:
   flow browse { u -> lb -> api -> memo: read on miss -> db: read }  flow order { u -> lb -> api  api -> pay  api -> db: write }
   expect p99(browse) < 1s`;
 
-test('a summary has the first rows of the whole report, and prints no line that changes', { timeout: 240_000 }, async () => {
-  const solved = solve(await design(TEXT));
-  const starts: string[][] = [];
-  const summary = await scorecard(solved, { extent: 'summary', onPartial: (card) => starts.push(sectionLines(card)) });
-  const whole = await scorecard(solved, { extent: 'whole' });
-  const shown = ({ risks }: Scorecard): string[] => risks.flatMap(({ id, section }) => (section === 'advice' ? [] : id));
-  expect(shown(summary)).toContain('hang/pay');
-  expect(shown(whole).slice(0, shown(summary).length)).toEqual(shown(summary));
-  expect([summary.growth, whole.growth?.steps.length]).toEqual([null, 4]);
-  expect(summary.budget.spent).toBeLessThan(whole.budget.spent);
-  expect(starts.at(-1)?.join(' ')).toContain('Load limit');
-  for (const start of starts) expect(sectionLines(summary).slice(0, start.length)).toEqual(start);
-});
+test(
+  'a summary has the first rows of the whole report, and prints no line that changes',
+  { tags: 'release', timeout: 240_000 },
+  async () => {
+    const solved = solve(await design(TEXT));
+    const starts: string[][] = [];
+    const summary = await scorecard(solved, { extent: 'summary', onPartial: (card) => starts.push(sectionLines(card)) });
+    const whole = await scorecard(solved, { extent: 'whole' });
+    const shown = ({ risks }: Scorecard): string[] => risks.flatMap(({ id, section }) => (section === 'advice' ? [] : id));
+    expect(shown(summary)).toContain('hang/pay');
+    expect(shown(whole).slice(0, shown(summary).length)).toEqual(shown(summary));
+    expect([summary.growth, whole.growth?.steps.length]).toEqual([null, 4]);
+    expect(summary.budget.spent).toBeLessThan(whole.budget.spent);
+    expect(starts.at(-1)?.join(' ')).toContain('Load limit');
+    for (const start of starts) expect(sectionLines(summary).slice(0, start.length)).toEqual(start);
+  },
+);
 
 // One consumer needs 60s for the run, and the events wait behind it. With two queues and two workers, they do not.
 test.each([

@@ -55,7 +55,7 @@ describe('the scorecard of an M/M/1 queue', () => {
     for (const { figures } of queue.lines) for (const { figure } of figures) expect(figure.method).not.toBe('');
   });
 
-  test('scalability: the p99 is ln 100 / (μ − λ), which is 200 ms at 77 of 100 requests per second', async () => {
+  test('scalability: the p99 is ln 100 / (μ − λ), which is 200 ms at 77 of 100 requests per second', { tags: 'release' }, async () => {
     const reliable = await card(RELIABLE);
     const breaks = (100 - Math.log(100) / 0.2) / 50;
     expect(Math.abs((scored(reliable, 'scalability', /^load/).value ?? 0) / breaks - 1)).toBeLessThan(0.02);
@@ -295,7 +295,7 @@ describe('verdicts', () => {
     expect(verdict(overloaded, 'fault tolerance')).toContain('fails even without a fault');
   });
 
-  test('an expectation that fails at the stated load leaves no headroom, and a missed budget fails', async () => {
+  test('an expectation that fails at the stated load leaves no headroom, and a missed budget fails', { tags: 'release' }, async () => {
     const strict = await card(`${QUEUE.replace('200ms', '50ms')}\nexpect cost() < $50/mo`);
     expect(verdict(strict, 'scalability')).toMatch(
       /^bad \| no headroom \| `p99\(f\) < 50ms` already fails at the stated load, with (?:92|91\.\d)ms: in requests near p99, waiting in the queue of s .*\)\. Without this expectation, the load limit is (1\.99|2)×/,

@@ -55,7 +55,7 @@ describe('completion in a component', () => {
     expect(await accepted('cache c { evi<|>xyz }', 'eviction')).toBe('cache c { eviction: lru }');
   });
 
-  test('inserts valid placeholders for every property, unless a value is left for the author to type', async () => {
+  test('inserts valid placeholders for every property, unless a value is left for the author to type', { tags: 'release' }, async () => {
     const kinds = ['users', 'dns', 'load_balancer', 'web_server', 'app_server', 'cache', 'sql_database', 'dataset', 'region'];
     // A job needs a cluster on which it runs.
     const design = `${DESIGN}hadoop_cluster cluster\n`;

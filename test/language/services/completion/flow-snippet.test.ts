@@ -52,7 +52,7 @@ test('the path follows connections, and keeps the flow that expectations name', 
   await architecture(text);
 });
 
-test('the design is valid, whichever components it has', async () => {
+test('the design is valid, whichever components it has', { tags: 'release' }, async () => {
   const others = [
     'schedule name { every: 1h }',
     'function service',

@@ -121,7 +121,7 @@ describe('the snippet of a component', () => {
     },
   );
 
-  test('answers no guess, except with a default of the runtime that the author named', async () => {
+  test('answers no guess, except with a default of the runtime that the author named', { tags: 'release' }, async () => {
     const answered: string[] = [];
     for (const { kind, text } of components) {
       const written = propertiesIn(text);
@@ -177,7 +177,7 @@ describe('the snippet of a property', () => {
     expect(properties.filter(({ name, snippet }) => name !== 'scaling' && statesFigure(plainText(snippet)))).toEqual([]);
   });
 
-  test('turns no verdict green', { timeout: 600_000 }, async () => {
+  test('turns no verdict green', { tags: 'release', timeout: 600_000 }, async () => {
     const cases = sampled(
       'completed properties',
       properties.filter(({ snippet }) => !EMPTY_STOP.test(snippet)),
