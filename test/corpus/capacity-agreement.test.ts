@@ -49,7 +49,7 @@ for (const { name, text } of sampled('capacity uses', corpusDesigns(), 4, (each)
     expect([...differing, ...missed].filter((each) => !EXCEPTIONS[name]?.includes(each))).toEqual([]);
   });
 
-test('a table that differs from the simulation is found', async () => {
+test('a table that differs from the simulation is found', { tags: 'release' }, async () => {
   const { uses } = comparedWithSimulation(await design(corpusDesign('remedies/cache').text));
   expect(new Set(uses.map(({ agrees }) => agrees))).toEqual(new Set([true, false]));
 });

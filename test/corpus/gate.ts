@@ -22,18 +22,14 @@ const SAMPLES: Readonly<Record<string, number>> = {
   promises: 3,
   'first-fix': 2,
 };
-/** The number of these cases that CI runs, beside those of the set `aimed`. solved-answers.test.ts has the solved steady states. */
-const IN_CI: Readonly<Record<string, number>> = { scenarios: 16, fixes: Infinity, remedies: 1, sizing: 1, exports: 1, questions: 2 };
-/** This design of `aimed` simulates for longer than all others together. */
-const LONG_AIMED = 'aimed/reserved';
+/** The designs of `aimed` that simulate for seconds. */
+const LONG_AIMED = ['aimed/reserved', 'aimed/open-beside-closed'];
 
 const titleOf = ({ design, name }: CorpusCase): string => `${design} [${name}]`;
 
-function casesOfCi(suite: string, cases: readonly CorpusCase[]): CorpusCase[] {
-  if (suite !== 'steady' && suite !== 'scenarios') return sampled(`corpus ${suite}`, cases, IN_CI[suite] ?? 0, titleOf);
-  const aimed = cases.filter(({ group, design }) => group === 'aimed' && design !== LONG_AIMED);
-  const small = cases.filter(({ group, design }) => group !== 'aimed' && !isCostlyDesign(design));
-  return [...aimed, ...sampled(`corpus ${suite}`, small, IN_CI[suite] ?? 0, titleOf)];
+/** CI also has the solved steady states of all sets, in solved-answers.test.ts. */
+function isInCi(suite: string, { group, design }: CorpusCase): boolean {
+  return suite === 'fixes' || (['steady', 'scenarios'].includes(suite) && group === 'aimed' && !LONG_AIMED.includes(design));
 }
 
 /** Declares a test for every second case, so that two workers share the corpus. */
@@ -49,10 +45,9 @@ export async function corpusGate(half: 0 | 1): Promise<void> {
     const always = cases.filter(({ design }) => ['steady', 'scenarios'].includes(suite.name) && !isCostlyDesign(design));
     const others = cases.filter((each) => !always.includes(each));
     const chosen = [...always, ...sampled(`corpus ${suite.name}`, others, SAMPLES[suite.name] ?? Infinity, titleOf)];
-    const ofCi = casesOfCi(suite.name, chosen);
     for (const each of chosen) {
       if (count++ % 2 !== half) continue;
-      test(`${suite.name}: ${titleOf(each)}`, { tags: ofCi.includes(each) ? [] : ['release'] }, async () => {
+      test(`${suite.name}: ${titleOf(each)}`, { tags: isInCi(suite.name, each) ? [] : ['release'] }, async () => {
         expect(deviations(known, each, await each.run()), `The list is test/corpus/misses/${suite.name}.txt`).toEqual([]);
       });
     }

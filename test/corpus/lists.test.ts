@@ -16,7 +16,7 @@ import { requireValidAnswers } from './valid-answers.js';
 /** The suites that every design with such answers must join. */
 const COMPLETE = ['steady', 'scenarios', 'fixes', 'reports', 'faults'];
 
-test('the answers fit their designs', async () => {
+test('the answers fit their designs', { tags: 'release' }, async () => {
   for (const each of corpusDesigns()) await expect(requireValidAnswers(each)).resolves.toBeUndefined();
 });
 

@@ -1,7 +1,6 @@
 // The list of all records, and the test that compares one with its file.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { isCostlyDesign } from '../corpus/designs.js';
 import { withStore } from '../support/store.js';
 import { answerText } from './answer-text.js';
 import { conditionText } from './condition-text.js';
@@ -40,7 +39,7 @@ const SETS = Map.groupBy(ANSWERED, ({ name }) => name.replace(/^corpus\//, '').s
 export const CONDITIONS: readonly OutputRecord[] = [...SETS].map(([set, designs]) => ({
   file: `conditions/${set}.txt`,
   print: () => conditionText(designs),
-  isLong: set === 'examples' || isCostlyDesign(`${set}/`),
+  isLong: set !== 'aimed',
 }));
 
 export const EXPORTS: readonly OutputRecord[] = COVERING.flatMap((design) =>

@@ -15,7 +15,7 @@ const EFFORT = { events: 2_000_000, duration: 200 };
 test.each([
   ...sampled('interpreted designs', SEEDS, 2).map((seed) => ['design', seed, generateDesign(seed, [])] as const),
   ...sampled('interpreted background work', SEEDS, 1).map((seed) => ['background work', seed, generateBackground(seed)] as const),
-])('solve and simulate agree with the interpreter on %s %d', async (_, __, design) => {
+])('solve and simulate agree with the interpreter on %s %d', { tags: 'release' }, async (_, __, design) => {
   // A design with long times has low rates, and `simulate` needs as many requests as the interpreter.
   const duration = Math.max(EFFORT.duration, REQUESTS / design.flows.reduce((sum, { rate }) => sum + rate, 0));
   const comparisons = await compare(design, measure(design, REQUESTS).flatMap(limitsAround), {

@@ -13,7 +13,9 @@ async function expectAgreement(seed: number) {
   expect(verdicts.filter(({ passed }) => passed !== null).length).toBeGreaterThan(verdicts.length / 4);
 }
 
-test('the shortcut agrees with the full run when consumers near their limit prolong the recovery', () => expectAgreement(26));
+test('the shortcut agrees with the full run when consumers near their limit prolong the recovery', { tags: 'release' }, () =>
+  expectAgreement(26),
+);
 
 test.each([2, 3])('the shortcut of random scenario %d agrees with the full run', { tags: 'release' }, expectAgreement);
 

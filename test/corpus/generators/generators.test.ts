@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { isExhaustive, sampled } from '../../support/sample.js';
 import type { CorpusCase } from '../case.js';
-import { corpusDesigns } from '../designs.js';
+import { corpusDesigns, isCostlyDesign } from '../designs.js';
 import { deviations, knownMisses } from '../known-misses.js';
 import { GENERATORS } from './index.js';
 import { withRunOptions } from './run-options.js';
 
-/** The cases of each generator in CI. */
+/** The cases of each generator outside of the release tier. CI runs those of small designs. */
 const SAMPLES: Readonly<Record<string, number>> = { omit: 20, 'omit-sound': 12, weaken: 1, bystander: 8 };
 
 const ALL = corpusDesigns();
@@ -31,7 +31,7 @@ for (const generator of GENERATORS) {
     });
 
     for (const each of sampled(generator.name, cases.filter(isAffordable), SAMPLES[generator.name], titleOf))
-      test(titleOf(each), { timeout: 600_000 }, async () => {
+      test(titleOf(each), { tags: isCostlyDesign(each.design) ? ['release'] : [] }, async () => {
         expect(deviations(known, each, await each.run())).toEqual([]);
       });
   });

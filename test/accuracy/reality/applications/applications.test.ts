@@ -62,7 +62,7 @@ flow second { share: 50%  clients -> api }`;
   for (const { measured, simulated } of await replay(text, { requests, seconds: 60 })) expect(simulated).toBeCloseTo(measured.value, 2);
 });
 
-test('the fit of MediaWiki finds the processor times of its routes, with few solves', async () => {
+test('the fit of MediaWiki finds the processor times of its routes, with few solves', { tags: 'release' }, async () => {
   const measurement = readMeasurement('mediawiki');
   const sources = await attempt(...Object.values(sourcesOf(measurement)));
   if ('error' in sources) throw new Error(sources.error);
@@ -76,4 +76,4 @@ test('the fit of MediaWiki finds the processor times of its routes, with few sol
     if (component === 'app') expect(Math.abs(value / workers.mean - 1), operation).toBeLessThan(0.2);
     else expect([interval[0] < store.mean, store.mean < interval[1]], operation).toEqual([true, true]);
   }
-}, 120_000);
+});

@@ -44,7 +44,7 @@ test.each([
   `${FAILS}remedy | 10ms => 1ms`,
   '[surge]\noffered(u) | 95/s..105/s',
   '[after fixes]\ndesign | fails',
-])('the gate passes %j', { tags: 'release' }, async (lines) => {
+])('the gate passes %j', async (lines) => {
   expect(await gate(lines)).toEqual([0]);
 });
 
@@ -85,7 +85,7 @@ test('a listed miss passes only while it occurs with its kind', async () => {
   expect(await gate('mean(f) < 1s | fails', 'steady | mean(f) < 1s | open verdict')).toEqual([1, 'wrong pass']);
 });
 
-test('the command exits with the code of the runner, which is 1 without a case', { tags: 'release' }, () => {
+test('the command exits with the code of the runner, which is 1 without a case', () => {
   const args = [...TYPESCRIPT, path.join(import.meta.dirname, 'run.ts'), '--suites', 'reports', '--sets', 'pairs'];
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stdout]).toEqual([1, expect.stringContaining('Cases: 0.')]);
@@ -94,7 +94,7 @@ test('the command exits with the code of the runner, which is 1 without a case',
 test.each([
   ['aimed/open-beside-closed', []],
   ['aimed/queue-length', ['--scenario', 'stopped']],
-])('a run of %s that ends at its verdicts has those of the whole command', { tags: 'release' }, async (name, options) => {
+])('a run of %s that ends at its verdicts has those of the whole command', async (name, options) => {
   const verdicts = async (until?: 'verdicts') => {
     const { json } = await runCommand(['solve', ...options], corpusDesign(name).text, until);
     return (json as { expectations: { passed: boolean; value: number }[] }).expectations.map(({ passed, value }) => [passed, value]);
@@ -166,7 +166,7 @@ test.each([
   expect([...errors, ...answerErrors(answers, await design(TEXT), TEXT)][0]).toContain(error);
 });
 
-test('the aid for drafts completes, validates answers, and hides an overload', { tags: 'release' }, () => {
+test('the aid for drafts completes, validates answers, and hides an overload', () => {
   const { file } = corpusDesign('ordinary/salesrank-draft');
   const assist = (...args: string[]) =>
     execFileSync(process.execPath, [path.join(import.meta.dirname, 'assist/assist.mjs'), ...args], { encoding: 'utf8' });
