@@ -15,7 +15,7 @@ shareRuns();
 const AUTHOR = ['-c', 'user.name=Reader', '-c', 'user.email=reader@example.com'];
 const GIT_ENVIRONMENT = { PATH: process.env['PATH'], GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
 
-test('each command of the tutorial prints the output on the page', async () => {
+test('each command of the tutorial prints the output on the page', { tags: 'release' }, async () => {
   const steps = tutorialSteps();
   expect([...new Set(steps.map(({ section }) => section))]).toEqual([1, 2, 3, 4, 5, 6, 7]);
   await follow('start/tutorial.md', 'start.arch');
@@ -30,17 +30,13 @@ test('the design of the README has the capacity, the outage, the fix and the exp
 const DOCS = new URL('../../docs/', import.meta.url);
 const pagesIn = (folder: string): string[] => readdirSync(new URL(folder, DOCS)).map((file) => `${folder}/${file}`);
 const hasSteps = (page: string): boolean => tutorialSteps(page).length > 0;
-const PAGES = [
-  'start/your-own-system.md',
-  'concepts/guesses.md',
-  'concepts/how-a-text-is-read.md',
-  'reference/capacity.md',
-  ...pagesIn('kinds'),
-];
+const PAGES = ['start/your-own-system.md', 'concepts/how-a-text-is-read.md', 'reference/capacity.md', ...pagesIn('kinds')];
 
 test.each(PAGES.filter(hasSteps))('each command of %s prints the output on the page', followPage);
 
-test.each(pagesIn('guides').filter(hasSteps))('each command of %s prints the output on the page', { tags: 'release' }, followPage);
+const LONG_PAGES = ['concepts/guesses.md', ...pagesIn('guides')];
+
+test.each(LONG_PAGES.filter(hasSteps))('each command of %s prints the output on the page', { tags: 'release' }, followPage);
 
 async function followPage(page: string): Promise<void> {
   needs(GIT);
