@@ -179,7 +179,7 @@ export function isApplied(name: string): boolean {
 }
 
 /** The designs that CI gives to the real tools, once for all test files. */
-const IN_CI = ['shop', 'hostile', 'stores', 'messages', 'closed'];
+const IN_CI = ['shop', 'hostile', 'closed'];
 
 /** The options of a test that gives a design to a real tool. */
 export function toolOptions(name: string): { tags: string[] } {

@@ -183,7 +183,7 @@ if (has(TERRAFORM)) {
       expect(services.api).toMatchObject({ scaling: { min: 8, max: 60, target: 60 }, behind: [], name: 'api' });
     });
 
-    test('are equally small with both exports in a small environment', async () => {
+    test('are equally small with both exports in a small environment', { tags: 'release' }, async () => {
       const project = writeProject('shop-small', design.cdk, design.plan);
       const files = [...design.terraform, { path: 'small.auto.tfvars', text: 'small = true\n' }];
       if (isExhaustive) expect((await checkTerraform(files)).again.code).toBe(0);

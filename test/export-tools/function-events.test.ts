@@ -34,7 +34,7 @@ const architecture = await design(`architecture handlers
     resize ~> done ~> mailer { envelope: on }
   }`);
 
-test('the CDK builds them, without a finding of cdk-nag', async () => {
+test('the CDK builds them, without a finding of cdk-nag', { tags: 'release' }, async () => {
   const project = writeProject('handlers', exportArchitecture(architecture, 'cdk').files, plan(architecture));
   const { error, said, templates } = (await synthesise([project]))[0]!;
   expect([error, said]).toEqual([null, '']);

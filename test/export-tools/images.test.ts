@@ -105,7 +105,7 @@ test('The CDK connects the images', async () => {
   });
 });
 
-test('A standby has the references and the owner', async () => {
+test('A standby has the references and the owner', { tags: 'release' }, async () => {
   const standby = await design(`
     users people { rate: 1/s }
     dns site

@@ -9,7 +9,7 @@ import { run } from './terraform/run.js';
 const LIBRARY = 'src/features/export/cdk/library';
 
 describe('The CDK library', () => {
-  test('compiles against aws-cdk-lib', async () => {
+  test('compiles against aws-cdk-lib', { tags: 'release' }, async () => {
     const compiler = path.resolve('node_modules/typescript/bin/tsc');
     const { code, stdout } = await run(process.execPath, [compiler, '-p', LIBRARY, '--pretty', 'false'], process.cwd());
     expect(stdout).toBe('');

@@ -54,7 +54,7 @@ if (has(TERRAFORM))
     ]);
   });
 
-test('the CDK connects each copy with its source', async () => {
+test('the CDK connects each copy with its source', { tags: 'release' }, async () => {
   const project = writeProject('paired', cdk, plan);
   if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');
   const [app, own] = await synthesise([project, ownTests(project)]);

@@ -82,7 +82,7 @@ if (has(TERRAFORM)) {
       }
     });
 
-    test('applies the systems of the marketplace, with their own names and tags', async () => {
+    test('applies the systems of the marketplace, with their own names and tags', { tags: 'release' }, async () => {
       const resources = await applied(market);
       const named = resources.filter(({ values }) => String(values.name).includes('-prod'));
       expect(new Set(named.map(({ type, values }) => `${type} ${String(values.name)}`)).size).toBe(named.length);
@@ -144,7 +144,7 @@ describe('The CDK', () => {
     };
   }
 
-  test('synthesises the first step of a system without the other one', async () => {
+  test('synthesises the first step of a system without the other one', { tags: 'release' }, async () => {
     const back = projectOf('parts-first', whole, 'back');
     const [first] = await synthesise([{ ...back, context: { ...back.context, connections: {}, firstStep: 'true' } }]);
     expect(first!.error).toBeNull();

@@ -32,7 +32,7 @@ if (has(TERRAFORM))
     expect(commandsIn(files.find(({ path }) => path === 'outputs.tf')!.text)).toEqual(COMMANDS);
   });
 
-test('the CDK synthesises the runs', async () => {
+test('the CDK synthesises the runs', { tags: 'release' }, async () => {
   const { exported, plan } = draftOf(architecture, 'cdk', null, {});
   const project = writeProject('single-runs', exported.files, plan!);
   if (isExhaustive) expect((await checkTypes([project])).stdout).toBe('');

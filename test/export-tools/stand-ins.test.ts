@@ -52,7 +52,7 @@ if (has(TERRAFORM))
     expect(new Set(JSON.stringify(resources).match(/[\w.-]+\/[\w-]+-stand-in:[\w-]+/g))).toEqual(new Set(pushed));
   });
 
-test('the CDK synthesises with the context as it is exported', async () => {
+test('the CDK synthesises with the context as it is exported', { tags: 'release' }, async () => {
   const { exported, plan } = draftOf(architecture, 'cdk', null, { standIns: true });
   const { context } = JSON.parse(exported.files.find((file) => file.path === 'cdk.json')!.text) as { context: Record<string, unknown> };
   const project = { ...writeProject('stand-ins', exported.files, plan!), context };

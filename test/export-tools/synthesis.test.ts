@@ -19,7 +19,7 @@ const designs = [
 ];
 
 for (const { name, file, system } of sampled('synthesised apps', designs, 1))
-  test(`${name} is synthesised with all inputs of an account, and passes its own tests without them`, async () => {
+  test(`${name} is synthesised with all inputs of an account, and passes its own tests without them`, { tags: 'release' }, async () => {
     const { files, plan } = await exported(readFileSync(path.join(folder, file), 'utf8'), system);
     const project = writeProject(name, files, plan);
     for (const { error, said } of await synthesise([inAccount(project, plan), ownTests(project)]))

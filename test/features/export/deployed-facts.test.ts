@@ -9,6 +9,7 @@ import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design, example } from './design.js';
 import { everything } from './every.js';
 import { notesOf, only, planned } from './planned.js';
+import { sampled } from '../../support/sample.js';
 
 async function deployed(text: string) {
   const architecture = await design(text);
@@ -22,14 +23,17 @@ const INFRASTRUCTURE = `instance spot scaling managed zones zone iops bandwidth 
   dashboards alerts_to remote_write method jobs to follows cores queue tags max_request_size health_path one_replica_of acu retention
   mount_path max_shards_per_node evaluated_by runbook group_by attached_to silences inhibit store max_streams`.split(/\s+/);
 
-test.each([0, 1, 2])('the deployed design of every kind lacks only settings of infrastructure, with values %d', async (turn) => {
-  const architecture = await design(everything((await example('first.arch')).catalogue, turn));
-  const removed = deployedDesign(architecture, plan(architecture)).changes.filter(({ value }) => value === undefined);
-  expect(removed.length).toBeGreaterThan(20);
-  expect(removed.flatMap(({ component, property }) => (INFRASTRUCTURE.includes(property) ? [] : `${component.id}.${property}`))).toEqual(
-    [],
-  );
-});
+test.each(sampled('values of deployed facts', [0, 1, 2], 1))(
+  'the deployed design of every kind lacks only settings of infrastructure, with values %d',
+  async (turn) => {
+    const architecture = await design(everything((await example('first.arch')).catalogue, turn));
+    const removed = deployedDesign(architecture, plan(architecture)).changes.filter(({ value }) => value === undefined);
+    expect(removed.length).toBeGreaterThan(20);
+    expect(removed.flatMap(({ component, property }) => (INFRASTRUCTURE.includes(property) ? [] : `${component.id}.${property}`))).toEqual(
+      [],
+    );
+  },
+);
 
 test('consumers of Kafka keep their limit of deliveries', async () => {
   const { components } = await deployed(

@@ -107,7 +107,7 @@ test('a migration task gets the image and the variables of the server, and asks 
   expect(await titlesOf(text.replace('worker migrate_db {', '$& command: ["migrate"] '))).toEqual([]);
 });
 
-test('the task of a schedule does not get the command of the server', async () => {
+test('the task of a schedule does not get the command of the server', { tags: 'release' }, async () => {
   const source = `${SERVER}sql_database db { migration: manual }\nschedule s { every: 1h }\nflow purge { s -> api -> db: write }\n`;
   const { text, remaining } = await fixed(source, false);
   expect(text.match(/"serve"/g)).toHaveLength(1);

@@ -131,7 +131,7 @@ describe('An existing component', () => {
     expect(regions[0]!.databases).toHaveLength(1);
   });
 
-  test('leaves no reference to its resources, whatever names it', async () => {
+  test('leaves no reference to its resources, whatever names it', { tags: 'release' }, async () => {
     const all = await design(`region a "eu-west-1"  region b "us-east-1"  users u { rate: 1/s }
       dns names "shop.com" { in: a }  cdn edge { in: a }  waf wall { in: a }  load_balancer lb { in: a }  api_gateway door { in: a }
       app_server web { in: a }  function fn { in: a }  object_storage blobs { in: a }  schedule nightly { every: 1d }

@@ -51,7 +51,7 @@ test('all services and functions call a module, with maps of their variables', a
   expect(compute).toContain('ORDERS_PASSWORD = "${aws_secretsmanager_secret.orders__user_api.arn}:password::"');
 });
 
-test('both layouts are imported as the same design', async () => {
+test('both layouts are imported as the same design', { tags: 'release' }, async () => {
   const architecture = await design(VARIED);
   const [flat, modular] = [FLAT, null].map((previous) => {
     const { files } = exportArchitecture(architecture, 'terraform', previous, FLAT_LAYOUT);

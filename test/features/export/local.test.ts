@@ -9,6 +9,7 @@ import { parse } from 'yaml';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import type { LocalSystem } from '../../../src/features/export/local/processes.js';
 import { design } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 async function exported(text: string, shrink = 1) {
   const { files, warnings } = exportArchitecture(await design(text), 'compose', null, { shrink });
@@ -123,11 +124,17 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     await expect(answer()).rejects.toThrow('fetch failed');
   });
 
-  test.each([
-    ['as `npm start` has it', 'inherit', {}],
-    ['in a group of its own', 'ignore detached', {}],
-    ['that the start has not seen', 'inherit', { descendants: undefined }],
-  ])('shows and stops the child of a killed process, %s', async (_, options, fields) => {
+  test.each(
+    sampled(
+      'children of a killed process',
+      [
+        ['as `npm start` has it', 'inherit', {}],
+        ['in a group of its own', 'ignore detached', {}],
+        ['that the start has not seen', 'inherit', { descendants: undefined }],
+      ],
+      1,
+    ),
+  )('shows and stops the child of a killed process, %s', async (_, options, fields) => {
     const { record, amend, answer, port, run, free } = await folder();
     await free();
     run('start', `wrapper.cjs ${options}`);
@@ -139,7 +146,7 @@ describe.skipIf(process.platform === 'win32')('the script', () => {
     await expect(answer()).rejects.toThrow('fetch failed');
   });
 
-  test('replaces such a child at the next start, and a kill of the group ends the replica', async () => {
+  test('replaces such a child at the next start, and a kill of the group ends the replica', { tags: 'release' }, async () => {
     const { record, answer, run, free } = await folder();
     await free();
     run('start', 'wrapper.cjs inherit');

@@ -9,6 +9,7 @@ import { shellCommand } from '../../../src/features/export/compose/shell.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { exportOver } from '../../compatibility/upgrades/folders.js';
 import { has } from '../../support/platform.js';
+import { sampled } from '../../support/sample.js';
 import { built } from './built/index.js';
 import { design } from './design.js';
 
@@ -155,22 +156,28 @@ const SCALE = `${UPDATE} --desired-count 2`;
 
 if (has({ what: 'a POSIX shell', isMet: process.platform !== 'win32' }))
   describe('the script', () => {
-    test.each([
-      ['sql_database db', {}, PROMOTE],
-      ['document_database db', CLUSTER, `docdb ${DETACH}`],
-      ['graph_database db', CLUSTER, `neptune ${DETACH}`],
-      ['file_storage db', FILES, END],
-      [
-        'file_storage db',
-        { ...FILES, 'describe-file-systems': ['DISABLED', 'update-file-system-protection', 'ENABLED'] },
-        'efs update-file-system-protection --file-system-id fs-copy --replication-overwrite-protection ENABLED',
-      ],
-      [
-        'key_value_store db { engine: redis  replication_factor: 2 }',
-        CACHE,
-        'elasticache disassociate-global-replication-group --global-replication-group-id world --replication-group-id copy --replication-group-region eu-central-1',
-      ],
-    ])('makes %s writable before it starts tasks, and only once', async (store, answers, command) => {
+    test.each(
+      sampled(
+        'promoted stores',
+        [
+          ['sql_database db', {}, PROMOTE],
+          ['document_database db', CLUSTER, `docdb ${DETACH}`],
+          ['graph_database db', CLUSTER, `neptune ${DETACH}`],
+          ['file_storage db', FILES, END],
+          [
+            'file_storage db',
+            { ...FILES, 'describe-file-systems': ['DISABLED', 'update-file-system-protection', 'ENABLED'] },
+            'efs update-file-system-protection --file-system-id fs-copy --replication-overwrite-protection ENABLED',
+          ],
+          [
+            'key_value_store db { engine: redis  replication_factor: 2 }',
+            CACHE,
+            'elasticache disassociate-global-replication-group --global-replication-group-id world --replication-group-id copy --replication-group-region eu-central-1',
+          ],
+        ],
+        2,
+      ),
+    )('makes %s writable before it starts tasks, and only once', async (store, answers, command) => {
       const run = await account(standby(store), { ...ANSWERS, ...answers });
       expect(run('west prod --check')).toEqual({ status: 0, stderr: '', changes: [] });
       expect(run()).toEqual({ status: 0, stderr: '', changes: [command, SCALE] });
@@ -221,7 +228,7 @@ if (has({ what: 'a POSIX shell', isMet: process.platform !== 'win32' }))
         ],
       };
 
-      test.each(['load_balancer', 'api_gateway'])('behind a %s last, and only once', async (entry) => {
+      test.each(sampled('entries of a takeover', ['load_balancer', 'api_gateway'], 1))('behind a %s last, and only once', async (entry) => {
         const run = await account(named(entry), DNS);
         expect(run('west prod --check')).toEqual({ status: 0, stderr: '', changes: [] });
         expect(run()).toEqual({ status: 0, stderr: '', changes: [PROMOTE, SCALE, DELETE] });

@@ -43,11 +43,15 @@ test.each(Object.entries(DESIGNS))('every call of %s is traced', (_, architectur
   expect(untraced(architecture)).toEqual([]);
 });
 
-test('the examples lack only the volume of a managed store, and entries for servers that users call directly', async () => {
-  const calls: string[] = [];
-  for (const name of ALL_EXAMPLES) calls.push(...untraced(await example(name)).map((call) => `${name} ${call}`));
-  expect(calls.filter((call) => !call.endsWith(': entry'))).toEqual(['storage.arch index volume: way']);
-});
+test(
+  'the examples lack only the volume of a managed store, and entries for servers that users call directly',
+  { tags: 'release' },
+  async () => {
+    const calls: string[] = [];
+    for (const name of ALL_EXAMPLES) calls.push(...untraced(await example(name)).map((call) => `${name} ${call}`));
+    expect(calls.filter((call) => !call.endsWith(': entry'))).toEqual(['storage.arch index volume: way']);
+  },
+);
 
 test.each([
   ['front', 'records', '"on":"cdn"', ['site edge: record']],

@@ -57,7 +57,7 @@ test('A stand-in emits the series that the dashboard and the rules query', async
   expect(text).toContain(`${SERIES.lag}{component="q"} 7`);
 });
 
-test('Its sampled traces give the design back to the import and the calibration', async () => {
+test('Its sampled traces give the design back to the import and the calibration', { tags: 'release' }, async () => {
   const traces = (await observed(600, { OTEL_TRACES_SAMPLER_ARG: '0.5' })).traces.join('\n');
   const disk = { kind: (path) => (path === 'traces.jsonl' ? 'file' : null), list: () => [], chunks: () => [traces], read: () => undefined };
   const { text } = importDesign({ paths: ['traces.jsonl'], design: '-' }, { disk });

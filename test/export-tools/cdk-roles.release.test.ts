@@ -22,7 +22,6 @@ const chosen = (await designs()).filter(({ name }) => isCampaign || ['shop', 'tr
 
 test.each(sampled('layouts of the CDK', chosen, 1, ({ name }) => name))(
   '$name has the same templates in both layouts',
-  { tags: 'release' },
   async ({ name, plan }) => {
     const [flat, short] = await synthesise([projectOf(`${name}-flat`, plan, { layout: 'flat' }), projectOf(`${name}-short`, plan, {})]);
     expect(flat!.error).toBeNull();
@@ -30,7 +29,7 @@ test.each(sampled('layouts of the CDK', chosen, 1, ({ name }) => name))(
   },
 );
 
-test('the stacks compile in the flat layout, and with only the interface of each role', { tags: 'release' }, async () => {
+test('the stacks compile in the flat layout, and with only the interface of each role', async () => {
   const constructs = Object.fromEntries([...ROLES].map(([role, { file }]) => [role, { source: `./lib/own/${file}.ts` }]));
   const own = Object.entries(CONSTRUCTS).map(([file, text]) => ({ path: `lib/own/${file}.ts`, text }));
   const projects = chosen.flatMap(({ name, plan }) => [
