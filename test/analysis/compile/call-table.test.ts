@@ -42,7 +42,7 @@ describe('the table of calls', () => {
     sql_database db  message_queue q
     flow f { u -> edge -> door -> api  api -> db: read  10% { api -> db: write }  repeat 2 { 5% { api ~> q } } }`;
 
-  test('has the rates of the network, in which each kind routes the calls itself', async () => {
+  test('has the rates of the network, in which each kind routes the calls itself', { tags: 'release' }, async () => {
     for (const text of [SHOP, MIXED, ...Array.from({ length: 40 }, (_, seed) => randomDesignWithAdditions(seed))]) {
       const compiled = compileDesign(await design(text));
       const offered = steadyStateLoad(compiled.network);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { simulated, value } from '../../catalogue/kinds/design.js';
 import { expectNear, expectSameKernels, run, simulatorOf } from '../measure/scenarios/run.js';
 import { BOUNDED_QUEUE, cobham, finiteQueue, oneQueue, twoPriorities, twoQueues, WAIT_FOR_JOB } from './job-designs.js';
+import { sampled } from '../../support/sample.js';
 
 const steady = (text: string, duration = 4000) => simulated(text, { duration, replications: 2 });
 
@@ -81,12 +82,15 @@ describe('priorities have the waits of Cobham', () => {
 });
 
 describe('backoff', () => {
-  test.each(['redis', 'rabbitmq  prefetch: 1', 'sqs'])('doubles and frees the consumer with %s', async (engine) => {
-    const queue = `engine: ${engine}  backoff: 10s  max_receives: 3`;
-    const results = await steady(oneQueue({ queue, call: 'await: on', delivery: 'errors: 50%', consumers: 10 }));
-    expectNear(results, 'flows.f.refused', 1 / 8, 0.005);
-    expectNear(results, 'flows.f.mean', (4 * 0.1 + 2 * 10.2 + 30.3) / 7, 0.15);
-  });
+  test.each(sampled('job queues', ['redis', 'rabbitmq  prefetch: 1', 'sqs'], 1))(
+    'doubles and frees the consumer with %s',
+    async (engine) => {
+      const queue = `engine: ${engine}  backoff: 10s  max_receives: 3`;
+      const results = await steady(oneQueue({ queue, call: 'await: on', delivery: 'errors: 50%', consumers: 10 }));
+      expectNear(results, 'flows.f.refused', 1 / 8, 0.005);
+      expectNear(results, 'flows.f.mean', (4 * 0.1 + 2 * 10.2 + 30.3) / 7, 0.15);
+    },
+  );
 });
 
 describe('delay', () => {

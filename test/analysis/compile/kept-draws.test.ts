@@ -106,7 +106,7 @@ describe.each([
           0.2,
         ],
       ],
-      2,
+      1,
     ),
   )('retries need the same %s', async (_, steps, more, errors) => {
     const results = await run(shop(`${RETRIED}  ${steps}`, more, rate), options);
@@ -117,6 +117,7 @@ describe.each([
 
   test.each(sampled(`queues in ${method}`, ['kafka  partitions: 4', 'sqs  max_receives: 100', 'rabbitmq'], 1))(
     'a message of %s waits for the provider of its branch',
+    { tags: 'release' },
     async (engine) => {
       const text = `users scanners { rate: 20/s }
       app_server ingest { replicas: 2  time: 2ms }

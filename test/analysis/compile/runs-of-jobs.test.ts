@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { verdicts } from '../../../src/api/verdicts.js';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { design, findings, repaired, simulated, solved, value } from '../../catalogue/kinds/design.js';
+import { sampled } from '../../support/sample.js';
 
 const outcomes = ({ expectations }: Pick<RunResults, 'expectations'>): (boolean | null)[] => expectations.map(({ passed }) => passed);
 const judged = async (text: string): Promise<(boolean | null)[]> =>
@@ -20,14 +21,20 @@ const live = (queue = 'q', options = ''): string =>
   `users u { rate: 1/s }  app_server web { time: 1ms }  flow live { u -> web -> ${queue}: publish { await: on${options} } ~> w }\n`;
 const beside = (priority: string): string => `message_queue v { engine: redis  priority: ${priority} }  ${live('v')}`;
 
-test.each([
-  ['are awaited', 600 / 4, bulk({ job: 'await: on' }) + live()],
-  ['are awaited by a few callers', 600 / 3, bulk({ run: 'concurrency: 8', job: 'await: on' }) + live()],
-  ['have a low priority', 600 / 3, bulk({ job: 'priority: low' }) + live()],
-  ['go before another queue', 600 / 4, bulk({}) + beside('low')],
-  ['are delayed', 300 + 600 / 4, bulk({ job: 'delay: 5m' }) + live()],
-  ['are retried', 600 + 60 + 120, bulk({ run: 'jitter: 10m', queue: 'backoff: 1m  max_receives: 3', errors: 30 })],
-])('a run whose jobs %s takes %d s in both engines', async (_, seconds, text) => {
+test.each(
+  sampled(
+    'runs of jobs',
+    [
+      ['are awaited', 600 / 4, bulk({ job: 'await: on' }) + live()],
+      ['are awaited by a few callers', 600 / 3, bulk({ run: 'concurrency: 8', job: 'await: on' }) + live()],
+      ['have a low priority', 600 / 3, bulk({ job: 'priority: low' }) + live()],
+      ['go before another queue', 600 / 4, bulk({}) + beside('low')],
+      ['are delayed', 300 + 600 / 4, bulk({ job: 'delay: 5m' }) + live()],
+      ['are retried', 600 + 60 + 120, bulk({ run: 'jitter: 10m', queue: 'backoff: 1m  max_receives: 3', errors: 30 })],
+    ],
+    2,
+  ),
+)('a run whose jobs %s takes %d s in both engines', async (_, seconds, text) => {
   for (const results of [await solved(text), await played(text)]) expect(ratio(results, MAKESPAN, seconds)).toBeCloseTo(1, 1);
 });
 

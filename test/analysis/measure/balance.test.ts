@@ -17,12 +17,18 @@ const gapOf = ({ waitingAtStart, entered, endedTwice, ...ends }: MessageAccount)
   Math.abs(Object.values(ends).reduce((rest, each) => rest - each, waitingAtStart + entered + endedTwice));
 
 describe('generated designs', () => {
-  test.each([
-    ['kernel', 100, 1, 0, undefined],
-    ['sampled periods', 4, 15, 0.02, { scale: 1, sampleEvents: 1000 }],
-    ['scaled system', 3, 15, 0.02, { scale: 2, sampleEvents: 1000 }],
-    ['fluid model', 2, 1, 1e-9, { scale: 1, sampleEvents: 1000, fluid: true }],
-  ] as const)('balance in the %s', async (_, count, minutes, samplingError, shortcut) => {
+  test.each(
+    sampled(
+      'balance',
+      [
+        ['kernel', 100, 1, 0, undefined],
+        ['sampled periods', 4, 15, 0.02, { scale: 1, sampleEvents: 1000 }],
+        ['scaled system', 3, 15, 0.02, { scale: 2, sampleEvents: 1000 }],
+        ['fluid model', 2, 1, 1e-9, { scale: 1, sampleEvents: 1000, fluid: true }],
+      ] as const,
+      2,
+    ),
+  )('balance in the %s', async (_, count, minutes, samplingError, shortcut) => {
     const seen = new Set<string>();
     const terms = shortcut ? ['waitingAtStart', 'processed', 'waiting'] : [...ACCOUNT_TERMS];
     const all = await queueDesigns(1, runs(count), minutes);

@@ -44,7 +44,7 @@ describe('the calls into a component add up to its arrivals', () => {
       await expectBalanceInBothEngines(randomDesignWithAdditions(seed));
   });
 
-  test('for each kind that can be called, behind retries and before a fallback', async () => {
+  test('for each kind that can be called, behind retries and before a fallback', { tags: 'release' }, async () => {
     let called = 0;
     for (const { name } of (await design('')).catalogue.kinds) {
       const text = around(`${name} x`);

@@ -164,7 +164,7 @@ describe('Writing the deployment into the text changes no metric, bill or export
     ),
   });
 
-  test.each(sampled('written deployments', placed, 8, ({ name }) => name))('$name', async ({ name, properties }) => {
+  test.each(sampled('written deployments', placed, 2, ({ name }) => name))('$name', async ({ name, properties }) => {
     const engines = properties
       .find((each) => each.name === 'engine')
       ?.type.split(' | ')

@@ -70,7 +70,7 @@ describe('a client that asks a function for all pictures at once', () => {
     expect((await played(studyApp(pictures), scenario)).expectations).toMatchObject([{ passed: true }]);
   });
 
-  test('gets one finding, whose fix works', async () => {
+  test('gets one finding, whose fix works', { tags: 'release' }, async () => {
     const found = aboutLimits(await findings(studyApp(150)));
     expect(found.map(({ severity, code }) => `${severity} ${code}`)).toEqual(['warning function/too-many-connections']);
     expect(found[0]?.message).toMatch(/need 1[56]\d connections .*deck.*db accepts at most 112/);

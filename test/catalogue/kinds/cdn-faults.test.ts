@@ -39,7 +39,7 @@ describe.each(['full', 'fluid'] as const)('in a %s run', (shortcut) => {
         // A cycle takes 160 s, and objects that were fetched in its last 30 s are left on average.
         [`${EVEN}  ttl: 60s  stale_if_error: 60s`, '', 30 / 160],
       ],
-      4,
+      2,
     ),
   )('a CDN with `%s` in the second minute without its origin %s', async (cdn, fault, availability) => {
     const value = await measured(cdn, `duration: 3m  at 1m: fail origin  ${fault}  expect availability(look) > 99% after 2m`);

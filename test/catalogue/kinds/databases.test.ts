@@ -298,17 +298,21 @@ describe('random machine failures (`mtbf`)', () => {
       ],
       1,
     ),
-  )('%s: a leader that fails every 5 hours is unavailable for the failover time', async (kind, store, failover, votes) => {
-    // Sometimes the old leader is repaired first: 600 s × (1 − e^(−failover / 600 s)) on average. 160 failures in 800 hours vary by 8 %.
-    const gap = 600 * (1 - Math.exp(-failover / 600));
-    const run = await simulated(LED(kind, store), { duration: 720_000, warmup: 0, replications: 4 });
-    // Members that vote are also unavailable while two of the three are down.
-    const down = 600 / 18_600;
-    const noMajority = votes ? 3 * down ** 2 - 2 * down ** 3 : 0;
-    const missed = value(run, 'components.x.unavailable') / (gap / (18_000 + gap) + noMajority);
-    expect(missed).toBeGreaterThan(0.75);
-    expect(missed).toBeLessThan(1.3);
-  });
+  )(
+    '%s: a leader that fails every 5 hours is unavailable for the failover time',
+    { tags: 'release' },
+    async (kind, store, failover, votes) => {
+      // Sometimes the old leader is repaired first: 600 s × (1 − e^(−failover / 600 s)) on average. 160 failures in 800 hours vary by 8 %.
+      const gap = 600 * (1 - Math.exp(-failover / 600));
+      const run = await simulated(LED(kind, store), { duration: 720_000, warmup: 0, replications: 4 });
+      // Members that vote are also unavailable while two of the three are down.
+      const down = 600 / 18_600;
+      const noMajority = votes ? 3 * down ** 2 - 2 * down ** 3 : 0;
+      const missed = value(run, 'components.x.unavailable') / (gap / (18_000 + gap) + noMajority);
+      expect(missed).toBeGreaterThan(0.75);
+      expect(missed).toBeLessThan(1.3);
+    },
+  );
 
   test('without a replica, it is unavailable until the repair', async () => {
     const run = await simulated(LED('sql_database', 'replicas: 0'), { duration: 720_000, warmup: 0, replications: 4 });

@@ -85,7 +85,7 @@ describe('an expectation is unknown where the result can be wrong by factors', (
     expect(expectation).toMatchObject({ passed: null, reason: expect.stringContaining(reason) as string });
   });
 
-  test('a run that was aborted during an overload', async () => {
+  test('a run that was aborted during an overload', { tags: 'release' }, async () => {
     const run = await simulated(
       `users u { rate: 3k/s }
        app_server s { replicas: 20  time: 3ms  concurrency: 8 }

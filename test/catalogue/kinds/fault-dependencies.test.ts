@@ -39,7 +39,7 @@ function run(architecture: Architecture, name: string, { metrics }: KindDeclarat
   );
 }
 
-test.each(sampled('kinds without a dependency', measuredKinds, 12, ({ name }) => name))(
+test.each(sampled('kinds without a dependency', measuredKinds, 5, ({ name }) => name))(
   'each metric of $name changes or opens when a dependency is down',
   async (kind) => {
     // Scans would overload the stores without any fault.

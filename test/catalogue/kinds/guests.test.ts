@@ -152,7 +152,7 @@ describe('a cache in a service', () => {
       ] as const,
       1,
     ),
-  )('agrees with three separate copies, where a write does: %s', async (onWrite, processes, policy, write) => {
+  )('agrees with three separate copies, where a write does: %s', { tags: 'release' }, async (onWrite, processes, policy, write) => {
     const text = copies(processes, policy, write);
     const { hits, stale } = threeCopies(onWrite);
     const flushed = `${text} scenario s { duration: 10m  at 1s: flush c }`;

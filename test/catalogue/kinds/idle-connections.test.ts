@@ -32,7 +32,7 @@ describe('idle connections of pools', () => {
     expect(await errors(design(`${callers} ${flows}`))).toBeGreaterThan(2 * loss(12, 8));
   });
 
-  test('reject nothing when the pools fit, or behind a pooler', async () => {
+  test('reject nothing when the pools fit, or behind a pooler', { tags: 'release' }, async () => {
     expect(await errors(design(replicas('10s', 4)))).toBeLessThan(1e-3);
     expect(await errors(design(replicas('10s'), 'pooler: on'))).toBeLessThan(1e-3);
   });

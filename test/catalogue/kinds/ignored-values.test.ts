@@ -39,7 +39,7 @@ test.each(
   sampled(
     'kinds with ignored values',
     kinds.filter(({ abstract, lineage }) => !abstract && lineage.includes('component')),
-    12,
+    3,
     ({ name }) => name,
   ),
 )('each property of $name that needs an engine or another property is reported without it', async (kind) => {

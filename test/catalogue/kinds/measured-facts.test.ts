@@ -5,6 +5,7 @@ import { sizeRangesOf } from '../../../src/catalogue/kinds/registry.js';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { SimulationSettings } from '../../../src/analysis/measure/scenarios/prepared-run.js';
 import { design, figure, findings, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 const ENGINES: readonly [string, Partial<SimulationSettings>][] = [
   ['kernel', {}],
@@ -49,20 +50,26 @@ describe('a stated hit ratio', () => {
   // The missing share of the hits falls as 10^(−t / warm_up), so an empty cache loses those of warm_up / ln 10 seconds.
   const REFILL = 30 / Math.LN10;
 
-  test.each([
-    ['', 'flush c', REFILL],
-    ['', 'flush 50% of c', REFILL / 2],
-    ['shards: 2', 'flush c.shard(1)', REFILL / 2],
-    ['shards: 4', 'fail c for 20s', 20 + REFILL],
-    ['shards: 2  engine: memcached', 'fail c.shard(1) for 20s', (20 + REFILL) / 2],
-    ['', 'stress c.memory to 50% for 20s', (20 + REFILL) / 2],
-    // Half of the entries expire, evenly over the outage.
-    ['ttl: 40s', 'fail db for 20s', 20 / 4 + REFILL / 2],
-    ['ttl: 1h', 'fail db for 20s', 0],
-    ['replication_factor: 2', 'fail c.replica(1) for 40s', 0],
-    // Only a miss that succeeds brings a value back.
-    ['', 'flush c  at 10s: fail db for 20s', 20 + REFILL],
-  ])('with `%s`, `%s` loses the hits of about %i seconds, and opens no verdict', async (more, fault, seconds) => {
+  test.each(
+    sampled(
+      'measured facts',
+      [
+        ['', 'flush c', REFILL],
+        ['', 'flush 50% of c', REFILL / 2],
+        ['shards: 2', 'flush c.shard(1)', REFILL / 2],
+        ['shards: 4', 'fail c for 20s', 20 + REFILL],
+        ['shards: 2  engine: memcached', 'fail c.shard(1) for 20s', (20 + REFILL) / 2],
+        ['', 'stress c.memory to 50% for 20s', (20 + REFILL) / 2],
+        // Half of the entries expire, evenly over the outage.
+        ['ttl: 40s', 'fail db for 20s', 20 / 4 + REFILL / 2],
+        ['ttl: 1h', 'fail db for 20s', 0],
+        ['replication_factor: 2', 'fail c.replica(1) for 40s', 0],
+        // Only a miss that succeeds brings a value back.
+        ['', 'flush c  at 10s: fail db for 20s', 20 + REFILL],
+      ],
+      2,
+    ),
+  )('with `%s`, `%s` loses the hits of about %i seconds, and opens no verdict', async (more, fault, seconds) => {
     for (const [, settings] of ENGINES) {
       const results = await run(aside(`warm_up: 30s  ${more}`), `at 10s: ${fault}\nexpect errors(f) < 60%`, settings);
       expect(Math.abs(value(results, 'components.c.hit_ratio') - 0.8 * (1 - seconds / 100))).toBeLessThan(0.01);
@@ -70,13 +77,19 @@ describe('a stated hit ratio', () => {
     }
   });
 
-  test.each([
-    ['cdn c { hit_ratio: 80%  warm_up: 30s }', 'flush c', REFILL],
-    ['cdn c { hit_ratio: 80%  ttl: 30s }', 'flush c', REFILL],
-    ['cdn c { hit_ratio: 80%  ttl: 30s  stale_if_error: 1m }', 'fail db for 20s', 0],
-    ['cache c { hit_ratio: 80%  ttl: 30s }', 'skew c by 15s', REFILL / 2],
-    ['api_gateway c { cache: { hit_ratio: 80%, ttl: 40s, warm_up: 30s } }', 'fail db for 20s', 20 / 4 + REFILL / 2],
-  ])('`%s` refills after `%s`', async (cache, fault, seconds) => {
+  test.each(
+    sampled(
+      'measured facts',
+      [
+        ['cdn c { hit_ratio: 80%  warm_up: 30s }', 'flush c', REFILL],
+        ['cdn c { hit_ratio: 80%  ttl: 30s }', 'flush c', REFILL],
+        ['cdn c { hit_ratio: 80%  ttl: 30s  stale_if_error: 1m }', 'fail db for 20s', 0],
+        ['cache c { hit_ratio: 80%  ttl: 30s }', 'skew c by 15s', REFILL / 2],
+        ['api_gateway c { cache: { hit_ratio: 80%, ttl: 40s, warm_up: 30s } }', 'fail db for 20s', 20 / 4 + REFILL / 2],
+      ],
+      2,
+    ),
+  )('`%s` refills after `%s`', async (cache, fault, seconds) => {
     const { metrics } = (await run(`${STORE}${cache}\nflow f { u -> c -> db: read }`, `at 10s: ${fault}`)).components.c!;
     expect(Math.abs((metrics.hit_ratio ?? metrics.cache_hit_ratio)!.value! - 0.8 * (1 - seconds / 100))).toBeLessThan(0.01);
   });
@@ -208,12 +221,18 @@ describe('users in a region', () => {
     flow f { u -> d -> a
       d -> b }`;
 
-  test.each([
-    ['in: west', 'routing: latency'],
-    ['from: west', 'routing: latency'],
-    ['in: east  from: west', 'routing: latency'],
-    ['in: india', 'routing: geolocation  locations: { asia: b, default: a }'],
-  ])('with `%s` and `%s`, they reach the west, and the east after its loss', async (users, routing) => {
+  test.each(
+    sampled(
+      'measured facts',
+      [
+        ['in: west', 'routing: latency'],
+        ['from: west', 'routing: latency'],
+        ['in: east  from: west', 'routing: latency'],
+        ['in: india', 'routing: geolocation  locations: { asia: b, default: a }'],
+      ],
+      2,
+    ),
+  )('with `%s` and `%s`, they reach the west, and the east after its loss', async (users, routing) => {
     expect(value(await solved(world(users, routing)), 'components.b.throughput')).toBeCloseTo(50, 6);
     expect(verdicts(await run(world(users, routing), 'at 10s: fail west\nexpect throughput(a) > 40/s after 60s'))).toEqual([true]);
   });

@@ -53,7 +53,7 @@ test.each(
       ['lag: 20ms', true],
       ['lag: 10ms', false],
     ],
-    2,
+    1,
   ),
 )('with `%s`, a rule reports the losses of a partition that the design has not accepted, and the search does not', async (more, loses) => {
   const text = written('sql_database', more);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../src/model/index.js';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { figure, findings, repaired, simulated, solved, value } from './design.js';
+import { sampled } from '../../support/sample.js';
 
 /** 50 messages per second. With the default time of 100 ms they keep 5 consumers busy. */
 const jobs = (queue: string, worker: string, more = ''): string =>
@@ -42,7 +43,7 @@ function expectWithinInterval(run: RunResults, place: string, expected: number):
 }
 
 describe('competing consumers', () => {
-  test.each(['sqs', 'rabbitmq  prefetch: 1'])('of %s are M/M/c', async (engine) => {
+  test.each(sampled('queue consumers', ['sqs', 'rabbitmq  prefetch: 1'], 1))('of %s are M/M/c', async (engine) => {
     const run = await simulated(jobs(`engine: ${engine}`, 'time: 100ms  replicas: 7'), { duration: 1000, replications: 6 });
     expectWithinInterval(run, 'components.q.lag_time', 0.1 * erlangWait(7, 5));
     expectWithinInterval(run, 'components.q.lag', 5 * (1 + erlangWait(7, 5)));
@@ -61,7 +62,7 @@ describe('competing consumers', () => {
 });
 
 describe('each thread of a worker is a consumer', () => {
-  test.each(['threads: 8', 'workers: 2  threads: 4', 'workers: 8  concurrency: 1'])(
+  test.each(sampled('queue consumers', ['threads: 8', 'workers: 2  threads: 4', 'workers: 8  concurrency: 1'], 1))(
     '%s is M/M/8 when only a call takes time',
     async (size) => {
       const text = calling(size).replace('20ms', '1us').replace('80ms', '120ms').replace('sqs', 'sqs  time: constant(0s)');

@@ -47,7 +47,7 @@ scenario s {
         [REDIS, 'pause q', 60],
         ['message_queue bus { engine: kafka }  message_queue q { in: bus }', 'pause bus', 60],
       ],
-      3,
+      1,
     ),
   )('%s delivers nothing after `%s` for %d s', async (queue, fault, silence) => {
     const [during, after, age] = await measured(queue, fault);

@@ -317,7 +317,7 @@ describe('name resolution with a limit for each network interface', () => {
     expect errors(lookups) < 0.01%
     quota dns { of: vpc_resolver  limit: ${limit} per client }`;
 
-  test('the hourly job exceeds it, and the lookups of all hosts fail', async () => {
+  test('the hourly job exceeds it, and the lookups of all hosts fail', { tags: 'release' }, async () => {
     const text = resolution('1024/s');
     const [row] = await rowsOf(text);
     expect(row).toMatchObject({ when: { type: 'run', name: 'labelling' }, state: 'exceeded', limit: { value: 1024 } });

@@ -210,7 +210,7 @@ describe.each(sampled('stores with regional copies', STORES, 8, ([engine]) => en
     },
   );
 
-  test('has the same recovery point with a written copy as with a derived one', async () => {
+  test('has the same recovery point with a written copy as with a derived one', { tags: 'release' }, async () => {
     const text = planned('warm_standby', `${kind} y { in: west  follows: x  ${properties} }`);
     const [written, derived] = [await solved(text), await solved(planned('warm_standby'))];
     // Written members of MongoDB vote, so a majority of 3 + 3 includes one of them.

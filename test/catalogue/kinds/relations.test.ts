@@ -32,7 +32,7 @@ function drawn(architecture: Architecture): unknown {
 const terraform = (architecture: Architecture): unknown =>
   exportArchitecture(architecture, 'terraform').files.filter(({ path }) => path.endsWith('.tf'));
 
-test.each(sampled('relations', relations, 25))('the component in %s.%s takes part without a second statement', async (owner, property) => {
+test.each(sampled('relations', relations, 10))('the component in %s.%s takes part without a second statement', async (owner, property) => {
   const kind = components.findLast(({ name, abstract, extends: parent }) => !abstract && (name === owner || parent === owner));
   const cases = relationCases(components.find(({ name, abstract }) => name === owner && !abstract)?.name ?? kind?.name ?? owner);
   const found = cases[`${owner}.${property}`] ?? cases[property];

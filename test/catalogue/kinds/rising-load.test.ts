@@ -60,7 +60,7 @@ function capacityOf(network: Network): number {
   return light / Math.max(...(own.length > 0 ? own : all));
 }
 
-test.each(sampled('rising loads', CASES, 4, ([name, engine]) => `${name} ${engine}`))(
+test.each(sampled('rising loads', CASES, 1, ([name, engine]) => `${name} ${engine}`))(
   'the errors of %s %s do not fall from 0.1 to 100 times its capacity',
   async (name, engine, kind) => {
     for (let seed = 0; seed < runs(3, 40); seed++) {

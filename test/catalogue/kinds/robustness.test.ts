@@ -6,7 +6,6 @@ import { simulateArchitecture } from '../../../src/analysis/probe/simulation/sim
 import { networkProblem } from '../../../src/queueing/network/index.js';
 import { design, figure, solved } from './design.js';
 import { runs } from '../../support/campaign.js';
-import { isExhaustive } from '../../support/sample.js';
 
 describe('an unreasonable design is solved without an error', () => {
   test.each([
@@ -118,7 +117,7 @@ const text = fc
     return `region r "us-east-1"\nregion s "eu-west-1" { zones: 1 }\nregion q "nowhere"\nusers u { ${load}  ${from} }\n${components.join('\n')}\nflow f {\n  u -> c0\n  ${lines.join('\n  ')}\n}\nscenario x { load: u * 2  at 0.05s: fail c0  at 0.1s: flush c0  at 0.1s: fail r.zone(1) for 0.1s }`;
   });
 
-test('random designs are solved, checked and simulated without an exception or NaN', async () => {
+test('random designs are solved, checked and simulated without an exception or NaN', { tags: 'release' }, async () => {
   await fc.assert(
     fc.property(text, async (written) => {
       const architecture = await design(written);
@@ -139,6 +138,6 @@ test('random designs are solved, checked and simulated without an exception or N
         }
       }
     }),
-    { numRuns: isExhaustive ? runs(8, 300) : 3, seed: 1 },
+    { numRuns: runs(8, 300), seed: 1 },
   );
 });

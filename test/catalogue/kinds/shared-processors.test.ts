@@ -112,7 +112,7 @@ describe('threads that share CPUs', () => {
     const server = 'threads: 6  replicas: 2  timeout: 2s  drop_cancelled: on';
 
     test.each(
-      sampled(`faults of processors called as ${way}`, ['fail s.replica(1)', 'fail s', 'pause s.replica(1)', 'slow s.replica(1) by 5x'], 2),
+      sampled(`faults of processors called as ${way}`, ['fail s.replica(1)', 'fail s', 'pause s.replica(1)', 'slow s.replica(1) by 5x'], 1),
     )('return to their latency after %s', async (fault) => {
       const text = mixed(server, 20, way);
       const calm = await run(text, 1500, 'at 10s: slow s by 1x for 1s');

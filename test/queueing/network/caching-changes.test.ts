@@ -27,7 +27,7 @@ test.each(
       ['removals without a TTL', { entries: 2000, ttl: null }, 'invalidate', 200, 0.02],
       ['writes to a store that is too small for all keys', { entries: 300, ttl: 60 }, 'put', 100, 0.1],
     ] as const,
-    2,
+    1,
   ),
 )('hit ratio, entries and expirations match the simulation for %s', (_, own, mode, rate, within) => {
   const of = changed(own, mode, rate);

@@ -119,7 +119,7 @@ describe('WebAssembly and TypeScript give the same results, bit for bit', () => 
   });
 
   const evictions: readonly CacheStore['eviction'][] = ['lru', 'lfu', 'fifo', 'random', 'ttl_only', 'none'];
-  test.each(evictions)('with a store with eviction %s that is flushed once', (eviction) => {
+  test.each(evictions)('with a store with eviction %s that is flushed once', { tags: 'release' }, (eviction) => {
     const lookup: ProgramStep = { do: 'lookup', store: 0, hit: delay(constant(0.001)), miss: serve(0, exponential(0.001)) };
     const step = sequence(lookup, { do: 'choose', choices: [{ probability: 0.1, step: { do: 'put', store: 0, mode: 'invalidate' } }] });
     const experiment: NetworkExperiment = { load: [1], disruptions: [during(5, null, { effect: 'flush', store: 0 })] };
@@ -236,7 +236,7 @@ describe('WebAssembly and TypeScript give the same results, bit for bit', () => 
     same(network(poisson(100), body, { replicaSets }), experiment);
   });
 
-  test('with random networks', async () => {
+  test('with random networks', { tags: 'release' }, async () => {
     await fc.assert(
       fc.property(design, fc.array(disruption, { maxLength: 3 }), (of, disruptions) => {
         same(of, { load: [1], disruptions }, 5);
@@ -254,7 +254,7 @@ describe('WebAssembly and TypeScript give the same results, bit for bit', () => 
     );
   });
 
-  test('with random sources, load shapes and coalesced cache misses', async () => {
+  test('with random sources, load shapes and coalesced cache misses', { tags: 'release' }, async () => {
     await fc.assert(
       fc.property(loadedDesign, fc.array(disruption, { maxLength: 2 }), (of, disruptions) => {
         same(of, { load: of.sources.map(() => 1), disruptions }, 4);

@@ -16,7 +16,7 @@ test.each(
   sampled(
     'followed requests',
     (await queueDesigns(7, runs(40), 1)).map((text, index) => [index, text] as const),
-    10,
+    4,
     ([index]) => String(index),
   ),
 )('the followed requests agree with the counts of their messages under faults, in both kernels: design %i', async (_, text) => {

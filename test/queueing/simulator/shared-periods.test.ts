@@ -47,7 +47,7 @@ function compared(
   return { shared, repeated };
 }
 
-test('random networks have the same measurements in both, and the same whole run', async () => {
+test('random networks have the same measurements in both, and the same whole run', { tags: 'release' }, async () => {
   await fc.assert(
     fc.property(guardedDesign, fc.array(guardedDisruption, { maxLength: 3 }), (network, disruptions) => {
       const { shared, repeated } = compared(network, { load: [1], disruptions }, [3, 1.37], 6.0137);

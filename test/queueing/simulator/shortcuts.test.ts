@@ -28,6 +28,7 @@ import {
   store,
   valueOf,
 } from '../network/build.js';
+import { sampled } from '../../support/sample.js';
 
 const short = (
   of: Network,
@@ -64,7 +65,7 @@ describe('a sampled run', () => {
     expect(month / day).toBeLessThan(1.5);
   });
 
-  test('counts only the simulated requests as evidence of no errors', () => {
+  test('counts only the simulated requests as evidence of no errors', { tags: 'release' }, () => {
     const found = short(queue(50), disrupted(down(2 * DAY_SECONDS, 1)), DAY_SECONDS);
     const simulated = 6 * 50 * DAY_SECONDS * factsOf(found).simulatedTime;
     expect(1 - (found.flows[0].availability.ci?.[0] ?? 1)).toBeGreaterThan(3 / simulated);
@@ -75,7 +76,7 @@ describe('a sampled run', () => {
     agrees(found.periods?.[0].measurements.flows[0].availability, 0.75);
   });
 
-  test('skips no part of a slowly growing backlog', () => {
+  test('skips no part of a slowly growing backlog', { tags: 'release' }, () => {
     const found = short(queue(50), disrupted(during(1000, null, { effect: 'surge', source: 0, factor: 2.1 })), 3000);
     // 5/s for 2,000 s are 10,000 requests at the end, and half of that during two thirds of the run.
     agrees(found.stations[0].queueLength, 10_000 / 3);
@@ -104,13 +105,13 @@ describe('a sampled run', () => {
     expect(p99.ci?.[1]).toBeCloseTo(2.01, 1);
   });
 
-  test('skips nothing while one replica of many is overloaded', () => {
+  test('skips nothing while one replica of many is overloaded', { tags: 'release' }, () => {
     const many = network(poisson(100), serve(0, exponential(0.05)), { stations: [station({ replicas: 10, queueing: 'per_replica' })] });
     const found = short(many, disrupted(during(0, null, { effect: 'slow', station: 0, replicas: [0], factor: 2.5 })), 1000);
     expect(factsOf(found).simulatedTime).toBe(1);
   });
 
-  test('lets the entries of a cache expire while their source is down', () => {
+  test('lets the entries of a cache expire while their source is down', { tags: 'release' }, () => {
     const cached = network(poisson(2000), lookup(serve(0, constant(1e-4))), {
       stations: [station()],
       stores: [store({ keys: 20_000, entries: 20_000, ttl: 190, popularity: { type: 'uniform' } })],
@@ -167,7 +168,7 @@ describe('a sampled run', () => {
     expect(factsOf(found).simulatedTime).toBeLessThan(0.3);
   });
 
-  test('skips nothing where a run of timeouts could start a retry collapse', () => {
+  test('skips nothing where a run of timeouts could start a retry collapse', { tags: 'release' }, () => {
     const timeWith = (retries: number): number =>
       factsOf(
         short(
@@ -214,7 +215,7 @@ describe('a scaled system', () => {
     agrees(short(primary, nothing, 60, 100).stations[0].queueLength, 300_000);
   });
 
-  test.each([0.7, 1, 1.2])('keeps the hit ratio of a cache with the Zipf exponent %d', (exponent) => {
+  test.each(sampled('shortcuts', [0.7, 1, 1.2], 1))('keeps the hit ratio of a cache with the Zipf exponent %d', (exponent) => {
     const cache = store({ keys: 5e6, entries: 5e5, ttl: 20, popularity: { type: 'zipf', exponent } });
     const found = short(network(poisson(200_000), lookup(delay(constant(1e-4))), { stores: [cache] }), nothing, 60, 100);
     // Che's approximation has an error of its own.

@@ -123,7 +123,7 @@ test('a design has the same results after a series of edits as in a new solver',
   expect(solved(now)).toEqual(fresh()(now));
 });
 
-test('results do not depend on the networks that were solved before', () => {
+test('results do not depend on the networks that were solved before', { tags: 'release' }, () => {
   const networks = Array.from({ length: 40 }, (_, seed) => randomNetwork(seed + 1));
   const before = networks.map((each) => solved(each));
   for (const [index, each] of networks.entries()) {

@@ -59,7 +59,7 @@ function expectAsWhole(network: Network, name = ''): void {
 const FOLDERS = ['examples', 'test/corpus/designs/systems'];
 const FILES = FOLDERS.flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith('.arch') ? `${folder}/${name}` : [])));
 
-test('behind another part, each design has the measurements of a whole solution', async () => {
+test('behind another part, each design has the measurements of a whole solution', { tags: 'release' }, async () => {
   let divided = 0;
   const files = seededSample('solver parts', FILES, isExhaustive ? FILES.length : 8, (file) => file);
   for (const file of files) {

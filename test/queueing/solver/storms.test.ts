@@ -28,7 +28,7 @@ describe('the solver describes a retry storm when the design is in it for most o
         ['separate queues, each of which overloads the others', retried(300, 0.25, 3, 4, 'random'), true],
         ['balanced queues', retried(300, 0.25, 3, 4, 'least_connections'), false],
       ] as const,
-      3,
+      2,
       ([name]) => name,
     ),
   )('%s', (_, of, storms) => {

@@ -109,7 +109,7 @@ test('hedging sends a second request after `hedge_after` and lowers the 99th per
   expect(Math.abs(formula / value(hedged, 'flows.f.p99') - 1)).toBeLessThan(0.15);
 });
 
-test('a request holds its thread until its own calls return', async () => {
+test('a request holds its thread until its own calls return', { tags: 'release' }, async () => {
   const text = (threads: string): string => `users u { rate: 50/s }
     app_server a { time: constant(1us)  ${threads} } app_server s { replicas: 100  time: exponential(100ms) } flow f { u -> a -> s }`;
   // M/M/c with c = 6 and a = 5 erlangs: P(wait) = 0.5875, W = 0.1 · 0.5875 / (6 − 5).

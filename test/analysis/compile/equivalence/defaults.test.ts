@@ -180,7 +180,7 @@ const VALID: Case[] = [];
 for (const subject of sampled('surroundings of defaults', VARIED, 8, ({ title }) => title)) if (await isValid(subject)) VALID.push(subject);
 
 describe('no written default changes a result in silence', () => {
-  test.each([...sampled('plain defaults', PLAIN, 20, ({ title }) => title), ...VALID])('$title', async (subject) => {
+  test.each([...sampled('plain defaults', PLAIN, 6, ({ title }) => title), ...VALID])('$title', async (subject) => {
     expect(await silentDefaults(subject)).toEqual([]);
   });
 });

@@ -14,7 +14,7 @@ describe.each(SEEDS)('more load removes no overload, seed %i', (seed) => {
     sampled(
       'overloaded kinds',
       SUBJECTS.filter(({ kind }) => isCalled(kind)),
-      12,
+      3,
       ({ title }) => title,
     ),
   )('$title', async (subject) => {

@@ -37,7 +37,7 @@ async function expectEqualAnswers(before: Answer, seed: number, names = ALL): Pr
 }
 
 describe.each(SEEDS)('equivalent designs have equal answers, seed %i', (seed) => {
-  test.each(sampled('rewritten kinds', SUBJECTS, 12, ({ title }) => title))('$title', async (subject) => {
+  test.each(sampled('rewritten kinds', SUBJECTS, 2, ({ title }) => title))('$title', async (subject) => {
     const before = await answerTo(await designFor(subject, seed));
     const applied = await expectEqualAnswers(before, seed);
     if (seed > 0) return;
@@ -60,6 +60,7 @@ describe.each(SEEDS)('equivalent designs have equal answers, seed %i', (seed) =>
 
 test.each(SUBJECTS.filter(({ kind }) => kind.properties.some(({ name }) => name === 'max_record_size')))(
   'both names of a size meet the limits of $title',
+  { tags: 'release' },
   async ({ kind, engine }) => {
     const dataset = kind.properties.find(({ type }) => type === 'dataset')?.name;
     const text = `dataset d { objects: 10  object_size: 20MiB } users u { rate: 1/s } app_server s

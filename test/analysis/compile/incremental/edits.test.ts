@@ -6,7 +6,6 @@ import type { RunResults } from '../../../../src/catalogue/contracts/metrics/res
 import type { Architecture } from '../../../../src/model/index.js';
 import { Workspace } from '../../../language/workspace/workspace.js';
 import { freshModuleLoader } from '../../../support/fresh-module.js';
-import { isExhaustive } from '../../../support/sample.js';
 
 const loadAnalysis = await freshModuleLoader<{ solveArchitecture: typeof solveArchitecture }>('src/analysis/judge/solve.ts');
 
@@ -56,7 +55,7 @@ async function shop(): Promise<Workspace> {
   return workspace;
 }
 
-test('the solver gives exactly the same results after a series of edits as for a newly loaded design', async () => {
+test('the solver gives exactly the same results after a series of edits as for a newly loaded design', { tags: 'release' }, async () => {
   const workspace = await shop();
   solveArchitecture(read(workspace));
   let kept = 0;
@@ -66,7 +65,7 @@ test('the solver gives exactly the same results after a series of edits as for a
     const design = read(workspace);
     kept += design.components.filter((component) => before.has(component)).length;
     const results = solveArchitecture(design);
-    if (isExhaustive ? index % 4 === 2 : index % 8 === 6) expect(results, `${from} → ${to}`).toEqual(await anew(workspace.text(FILE)));
+    if (index % 4 === 2) expect(results, `${from} → ${to}`).toEqual(await anew(workspace.text(FILE)));
   }
   // Most components must be reused between edits. Otherwise this test does not cover incremental results.
   expect(kept).toBeGreaterThan(7 * EDITS.length);

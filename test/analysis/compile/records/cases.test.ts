@@ -62,7 +62,7 @@ describe('reordered changes', () => {
     OUTBOX,
     `transaction db { api -> q: publish { record: rows, outbox: db }  api -> db: ${write()} }`,
     'api -> q: publish { record: rows }',
-  ])('come from a thread pool behind a partition: %s', async (start) => {
+  ])('come from a thread pool behind a partition: %s', { tags: 'release' }, async (start) => {
     expectTheory(await followed(copied(POOL, '', start), 150), 'copy.diverged_writes', OVERTAKEN);
     expectNone(await followed(copied(POOL, 'conditional: newer', start), 20), 'copy.diverged_writes');
   });

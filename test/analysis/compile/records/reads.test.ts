@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { figure, solved, value } from '../../../catalogue/kinds/design.js';
 import { anomaly, BASE, exampleOf, expectNone, expectTheory, FAST, followed } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 const REPLICAS = `sql_database db { holds: rows  replicas: 2  read_from: replicas  lag: constant(500ms)  ${FAST} }\n`;
 const APART = 'users r { rate: 100/s } users w { rate: 100/s } flow look { r -> api -> db: read } flow edit { w -> api -> db: write }';
@@ -89,7 +90,7 @@ describe('a cache whose keys are read 4 times a second and written every 20 s', 
   const PRIMARY = '{ read_from: primary }';
 
   // A lookup comes within the lag and before the next write. Its value stays until the TTL or that write.
-  test.each(['none', 'lock'])('keeps what a miss loads from a replica, with `stampede: %s`', async (stampede) => {
+  test.each(sampled('reads', ['none', 'lock'], 1))('keeps what a miss loads from a replica, with `stampede: %s`', async (stampede) => {
     const text = cached(`consistency: invalidate  stampede: ${stampede}`, '', BOTH);
     const stale = (4 / 4.05) * (1 - Math.exp(-4.05 * 0.5)) * (1 - Math.exp(-0.5));
     const results = await followed(text, 150);

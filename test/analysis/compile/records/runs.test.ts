@@ -32,7 +32,7 @@ test('both kernels count every anomaly alike, bit for bit', { tags: 'release' },
   expect(new Set(seen?.map(({ metric }) => metric)).size).toBe(6);
 });
 
-test('both kernels run the repairs alike through crashes and pauses', async () => {
+test('both kernels run the repairs alike through crashes and pauses', { tags: 'release' }, async () => {
   const architecture =
     await design(`${BASE} users u { rate: 100/s } cache locks external_service psp { time: 100ms } sql_database db sql_database copy
     flow f { u -> api -> locks: write { record: rows, lock: 200ms, timeout: 150ms }  api -> db: read { record: rows }  api -> psp: write { record: rows }

@@ -73,7 +73,7 @@ describe('a burst of long sessions', () => {
     expect(expectations[0]?.why).toContain('a new replica of nodes serves only after 7m');
   });
 
-  test('a simulated burst has the same cause', async () => {
+  test('a simulated burst has the same cause', { tags: 'release' }, async () => {
     const [lag] = (await runOf(SESSIONS, 'duration: 40m  at 10m: run a  at 10m: run b  expect lag(pending) < 5')).expectations;
     expect(lag?.why).toContain(
       'a and b need 240 places of nodes at once, and 80 of 480 are free; a new replica of nodes serves only after 7m',

@@ -40,7 +40,7 @@ async function whyOf(text: string, scenario: string | null = null): Promise<stri
   return withSimulatedCauses(architecture, verdictsOf(architecture, { simulate: 'undecided', scenario }), FEW).expectations[0]?.why;
 }
 
-test.each(sampled('planted causes', readdirSync(FOLDER), 8))('the sentence names the cause of %s', async (file) => {
+test.each(sampled('planted causes', readdirSync(FOLDER), 2))('the sentence names the cause of %s', async (file) => {
   expect(await whyOf(readFileSync(path.join(FOLDER, file), 'utf8'))).toMatch(SENTENCES[path.basename(file, '.arch')] ?? expect.fail());
 });
 

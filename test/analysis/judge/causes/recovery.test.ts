@@ -31,7 +31,7 @@ test.each(
       ['rpo(plan) < 1m', RESTORED, '`strategy: pilot_light` on plan'],
       ['rpo(plan) < 1ms', system('1/s') + plan('pilot_light'), 'acks: all` on west.db'],
     ],
-    2,
+    1,
   ),
 )('%s has a fix', async (expectation, text, fix) => {
   const source = { uri: 'file:///design.arch', text: `${text}expect ${expectation}` };

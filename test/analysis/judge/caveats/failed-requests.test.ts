@@ -104,7 +104,7 @@ describe('a simulated percentile', () => {
     expect(window?.failedRequests?.share).toBeCloseTo(10 / 40, 1);
   });
 
-  test('takes only a limit on the errors of the same time', async () => {
+  test('takes only a limit on the errors of the same time', { tags: 'release' }, async () => {
     const limits = ['p99(buy) < 5s', 'p99(buy) < 5s after 50s', 'p99(buy) < 5s in any 1m', 'errors(buy) < 30%'];
     const { expectations } = verdictsOf(await design(outage(...limits)), { simulate: 'all', scenario: 'outage' });
     expect(outcomesOf(expectations)).toEqual([true, false, false, true]);

@@ -42,7 +42,7 @@ test('a deadlock before the first answer fails, and one user less holds', async 
   expect(outcomes(await run(deadlock(4, '1us'), '', LIMITS))).toEqual([true]);
 });
 
-test('a late deadlock meets no limit outside of a scenario', async () => {
+test('a late deadlock meets no limit outside of a scenario', { tags: 'release' }, async () => {
   const architecture = await design(`${deadlock(5, '300ms')}\n${LIMITS.map((limit) => `expect ${limit}`).join('\n')}`);
   expect(verdictsOf(architecture, { simulate: 'undecided' }).expectations.filter(({ passed }) => passed)).toEqual([]);
 });

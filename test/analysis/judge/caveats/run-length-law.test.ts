@@ -54,7 +54,7 @@ function withScenario(architecture: Architecture, written: Scenario, duration?: 
   };
 }
 
-test.for(sampled('run length', CASES, 3, ({ name }) => name))(
+test.for(sampled('run length', CASES, 1, ({ name }) => name))(
   'a longer run turns no verdict about recovery: $name',
   { timeout: 300_000 },
   async ({ name: title, text, scenario: name }, { skip }) => {

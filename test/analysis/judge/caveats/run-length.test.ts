@@ -198,21 +198,27 @@ describe('other times of a reaction', () => {
     alertmanager m { receiver: "team" } prometheus p { scrapes: [api]  alerts_to: m }
     alert slow_api { when: mean(f) > 300ms  window: 5m  for: 2m  notify: "team" }`;
 
-  test.each([
-    [
-      'failover_time',
-      CLINIC.replace('backup: on', 'failover: { detect: 10s, promote: 90s }'),
-      PRIMARY_LOST,
-      'failover_time(db) < 3m',
-      true,
-    ],
-    ['yellow_time', SEARCH, 'at 60s: fail x.replica(1)', 'yellow_time(x) < 90s', false],
-    ['red_time', SEARCH, 'at 60s: fail x', 'red_time(x) < 90s', false],
-    ['leaderless_time', ETCD, 'at 60s: fail x.replica(1)\nat 60s: fail x.replica(2)', 'leaderless_time(x) < 90s', false],
-    ['rto', REGIONS, 'at 60s: fail east', 'rto(plan) < 30m', true],
-    ['makespan', BATCH, 'at 60s: run job', 'makespan(job) < 5m', true],
-    ['detection_time', ALERT, 'at 60s: slow api by 6x', 'detection_time(slow_api) < 10m', true],
-  ])('%s is open in a short run, and decided without a duration', async (_, text, events, expectation, passed) => {
+  test.each(
+    sampled(
+      'run length',
+      [
+        [
+          'failover_time',
+          CLINIC.replace('backup: on', 'failover: { detect: 10s, promote: 90s }'),
+          PRIMARY_LOST,
+          'failover_time(db) < 3m',
+          true,
+        ],
+        ['yellow_time', SEARCH, 'at 60s: fail x.replica(1)', 'yellow_time(x) < 90s', false],
+        ['red_time', SEARCH, 'at 60s: fail x', 'red_time(x) < 90s', false],
+        ['leaderless_time', ETCD, 'at 60s: fail x.replica(1)\nat 60s: fail x.replica(2)', 'leaderless_time(x) < 90s', false],
+        ['rto', REGIONS, 'at 60s: fail east', 'rto(plan) < 30m', true],
+        ['makespan', BATCH, 'at 60s: run job', 'makespan(job) < 5m', true],
+        ['detection_time', ALERT, 'at 60s: slow api by 6x', 'detection_time(slow_api) < 10m', true],
+      ],
+      2,
+    ),
+  )('%s is open in a short run, and decided without a duration', async (_, text, events, expectation, passed) => {
     const body = `${events}\nexpect ${expectation}`;
     const [short] = (await run(body, text, 120)).expectations;
     expect(short).toMatchObject({ passed: null, decidingDuration: expect.any(Number) });

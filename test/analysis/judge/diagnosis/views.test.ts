@@ -33,7 +33,7 @@ test.each(
       ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills its replicas/i, LOCK_SERVICE],
       ['liveness-restarts/nodes', 'pause locks for 60s', /the liveness probe of nodes kills/i, LOCK_SERVICE.replace('zookeeper', 'etcd')],
     ],
-    2,
+    1,
     ([id, , , text]) => id + text,
   ),
 )('%s is the only weakness of `%s`, and its scenario fails with the same cause', async (id, fault, sentence, text) => {

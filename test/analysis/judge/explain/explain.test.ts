@@ -65,6 +65,7 @@ describe('the split of a latency', () => {
   // In design 7096, a call times out while it waits for a quorum.
   test.each([...new Set([7096, ...Array.from({ length: runs(6, 400) }, (_, index) => 7000 + index)])])(
     'adds up to the latency that a simulation measures, in random design %i',
+    { tags: 'release' },
     async (seed) => {
       const architecture = await design(randomDesignWithAdditions(seed));
       const settings = { scenario: null, seed, replications: 1, duration: 3, warmup: 1 };

@@ -45,7 +45,7 @@ describe.each(sampled('carried backlogs', ['engine: kafka  partitions: 4', 'engi
       expect(time).toBeLessThan(0.1);
     });
 
-    test('grows by the excess of a surge', async () => {
+    test('grows by the excess of a surge', { tags: 'release' }, async () => {
       const { agrees, time } = await sampledRun(queue, 'surge u to 3x for 1h');
       agrees('lag', 90_000);
       agrees('lag_time', 600);
@@ -64,7 +64,7 @@ test('a backlog does not delay another group', async () => {
   (await sampledRun('partitions: 4', undefined, 'q ~> audit')).agrees('lag', 90_000);
 });
 
-test('a backlog expires at its retention', async () => {
+test('a backlog expires at its retention', { tags: 'release' }, async () => {
   (await sampledRun('engine: sqs  retention: 50m')).agrees('lost_messages', 60_000);
 });
 

@@ -79,7 +79,7 @@ describe('arithmetic', () => {
     near(components.c.metrics.hit_ratio, 0.9, 0.005);
   });
 
-  test('a period has the same values beside another one', async () => {
+  test('a period has the same values beside another one', { tags: 'release' }, async () => {
     const late = 'expect p99(f) < 1s after 100s';
     const [alone, second] = [await resultsFor(surge('', late)), await resultsFor(surge('', `expect p99(f) < 1s after 50s  ${late}`))];
     expect(second.periods![1].flows.f.mean.value).toBe(alone.periods![0].flows.f.mean.value);
@@ -140,13 +140,13 @@ describe('arithmetic', () => {
     cache c { entry_size: 1KB  popularity: uniform  ${settings} }  external_service origin { time: constant(500ms)  availability: 100% }
     flow f { u -> api -> c: read\n on miss -> origin }  scenario s { duration: 10m  at 5m: ${fault} }`;
 
-  test('a cache with half its memory has half its hits', async () => {
+  test('a cache with half its memory has half its hits', { tags: 'release' }, async () => {
     const hits = async (fault: string) =>
       (await resultsFor(cached('keys: 1M  capacity: 800MB  ttl: 30d', fault))).components.c.metrics.hit_ratio;
     near(await hits('stress c.memory to 50%'), 0.75 * (await hits('slow api by 2x')).value!);
   });
 
-  test('the values of a cache outlast their origin by half a TTL', async () => {
+  test('the values of a cache outlast their origin by half a TTL', { tags: 'release' }, async () => {
     near((await resultsFor(cached('keys: 1000  ttl: 2m', 'fail origin'))).flows.f.errors, (300 - 60) / 600);
   });
 
@@ -159,16 +159,20 @@ describe('arithmetic', () => {
     worker w { replicas: 30  time: 100us }  sql_database db  flow f { u -> q: publish  q ~> w -> db: write { batch: 500, linger: 2s } }
     scenario s { duration: 5m  at 1m: ${fault} for 70s }`;
 
-  test('the messages of a failed batch return after each visibility timeout', async () => {
+  test('the messages of a failed batch return after each visibility timeout', { tags: 'release' }, async () => {
     near((await resultsFor(batched('engine: sqs'))).components.q.metrics.oldest_age, 3 * 30);
   });
 
-  test.each(sampled('oldest messages', ['pause db', 'fail w'], 1))('the oldest message waits for the end of "%s"', async (fault) => {
-    const text = batched('partitions: 30  linger: 50ms', fault).replace('100us', '100us  batch: 5000');
-    near((await resultsFor(text)).components.q.metrics.oldest_age, 74, 0.06);
-  });
+  test.each(sampled('oldest messages', ['pause db', 'fail w'], 1))(
+    'the oldest message waits for the end of "%s"',
+    { tags: 'release' },
+    async (fault) => {
+      const text = batched('partitions: 30  linger: 50ms', fault).replace('100us', '100us  batch: 5000');
+      near((await resultsFor(text)).components.q.metrics.oldest_age, 74, 0.06);
+    },
+  );
 
-  test('a batch with limited attempts becomes dead letters', async () => {
+  test('a batch with limited attempts becomes dead letters', { tags: 'release' }, async () => {
     const text = batched('engine: kafka  partitions: 30  max_receives: 3  dead_letter: dead');
     near((await resultsFor(text)).components.q.metrics.dead_letters, 2000 * 68);
   });
@@ -245,13 +249,19 @@ describe('a part that the model lacks', () => {
     app_server api { replicas: 500  cores: 8  time: 1ms }  app_server office  flow f { u -> api }  flow g { job -> ${target} }
     scenario s { duration: 10m  at 1m: fail api for 6s  ${event}  expect availability(f) > 90% }`;
 
-  test.each([
-    ['a started run elsewhere', withJob('once: on  count: 10', 'office', 'at 2m: run job'), true],
-    ['a single run that nothing starts', withJob('once: on  count: 10  concurrency: 2', 'api'), true],
-    ['a run that is due after the end', withJob('every: 1d  count: 1M', 'api'), true],
-    ['a run that is due before the end', withJob('every: 5m  count: 1M', 'api'), null],
-    ['a daily run that the scenario starts', withJob('every: 1d  count: 1M', 'api', 'at 2m: run job'), null],
-  ])('and a schedule: %s', async (_, text, passed) => {
+  test.each(
+    sampled(
+      'fluid',
+      [
+        ['a started run elsewhere', withJob('once: on  count: 10', 'office', 'at 2m: run job'), true],
+        ['a single run that nothing starts', withJob('once: on  count: 10  concurrency: 2', 'api'), true],
+        ['a run that is due after the end', withJob('every: 1d  count: 1M', 'api'), true],
+        ['a run that is due before the end', withJob('every: 5m  count: 1M', 'api'), null],
+        ['a daily run that the scenario starts', withJob('every: 1d  count: 1M', 'api', 'at 2m: run job'), null],
+      ],
+      2,
+    ),
+  )('and a schedule: %s', async (_, text, passed) => {
     expect(await verdicts(text)).toMatchObject([{ passed }]);
   });
 
@@ -259,7 +269,7 @@ describe('a part that the model lacks', () => {
     // 500 machines × 10 min / 10 years = 0.001 failures in a run.
     ['10y', true],
     ['1d', null],
-  ])('and random failures every %s', async (mtbf, passed) => {
+  ])('and random failures every %s', { tags: 'release' }, async (mtbf, passed) => {
     const text = withJob('every: 1d', 'office').replace('replicas: 500', `replicas: 500  mtbf: ${mtbf}  mttr: 10m`);
     const { compiled, experiment } = await prepared(text);
     const omitted = unsupportedByFluidModel(compiled.network, experiment, 600).map(({ feature }) => feature);
@@ -289,7 +299,7 @@ describe('a part that the model lacks', () => {
     expect([...reach.owners.keys()].sort()).toEqual(['q', 'sink', 'store']);
   });
 
-  test('is a rare request that publishes many messages', async () => {
+  test('is a rare request that publishes many messages', { tags: 'release' }, async () => {
     const { components } = await resultsFor(`users u { rate: 0.1/s }  app_server api  message_queue q  worker w { time: 10ms }
       flow f { u -> api  repeat 50 { api -> q: publish  q ~> w } }  scenario s { duration: 1h  at 1m: slow w by 2x }`);
     expect(components.q.metrics.lag_time.method).toContain('the bursts of api');
@@ -326,7 +336,7 @@ describe('a part that the model lacks', () => {
   });
 });
 
-test('a sampled run that escapes a retry collapse decides nothing', async () => {
+test('a sampled run that escapes a retry collapse decides nothing', { tags: 'release' }, async () => {
   const { run } = await resultsFor(variedScenario(3028, 100_000).text.replace('trouble', 's'), {
     shortcut: { scale: 1, sampleEvents: 30_000 },
     replications: 3,

@@ -69,7 +69,7 @@ test('the full run decides what shortcuts leave open', { tags: 'release' }, asyn
   expect(verdict.shortcut).toBeUndefined();
 });
 
-test('a scaled system rejects no requests that the real queue holds', async () => {
+test('a scaled system rejects no requests that the real queue holds', { tags: 'release' }, async () => {
   const limited =
     design(`users u { rate: 20k/s } app_server api { replicas: 1  concurrency: 2  time: 50us  queue: 30 } app_server slow { replicas: 500  concurrency: 8  time: 100ms }
     flow f { u -> slow -> api } scenario s { duration: 1h  at 10m: slow api by 1.1x  expect errors(f) < 1% }`);

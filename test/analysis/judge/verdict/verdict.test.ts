@@ -106,7 +106,7 @@ describe('a simulation', () => {
 });
 
 describe('a short run passes nothing that it cannot show', () => {
-  test('a queue that grows', async () => {
+  test('a queue that grows', { tags: 'release' }, async () => {
     const text = `${QUEUE.replace('50/s', '110/s')}expect mean(f) < 10h`;
     expect((await judged(text)).expectations[0]).toMatchObject({ passed: false, unbounded: true });
     expect(await against(text, OPEN, { events: 2e6 })).toMatchObject({
@@ -125,7 +125,7 @@ describe('a short run passes nothing that it cannot show', () => {
     ]);
   });
 
-  test('a flow with too few requests for an interval', async () => {
+  test('a flow with too few requests for an interval', { tags: 'release' }, async () => {
     // M/M/1 at 2 %: p99 is ln 100 / 0.49 s = 9.4 s.
     const rare = 'users few { rate: 0.01/s } app_server b { time: 2s } flow g { few -> b } expect p99(g) < 8s';
     expect((await judged(`${QUEUE.replace('50/s', '90/s')}${rare}`)).expectations[0]?.passed).toBe(false);

@@ -34,6 +34,7 @@ function expectTheory(results: RunResults, distribution: (time: number) => numbe
 describe('agrees with theory', () => {
   test.each(sampled('tandems of queues', ['kafka', 'sqs', 'rabbitmq', 'redis'], 1))(
     'a tandem of two M/M/1 queues on %s',
+    { tags: 'release' },
     async (engine) => {
       const settings = `engine: ${engine}`;
       const results = await simulated(
@@ -113,7 +114,7 @@ describe('a stage', () => {
     expect(Math.abs(completion(results, 'p999') / longest - 1)).toBeLessThan(0.01);
   });
 
-  test.each(['', 'transaction db {'])('includes the relay of an outbox: %s', async (open) => {
+  test.each(sampled('completion percentiles', ['', 'transaction db {'], 1))('includes the relay of an outbox: %s', async (open) => {
     const results = await simulated(
       `${API} sql_database db { ${INSTANT} } ${queue('q', SHARED)} ${worker('w', 'constant(1s)', WIDE)}
        flow f { u -> api  ${open} api -> db: write  api ~> q { outbox: db } ${open && '}'}  q ~> w } ${LIMIT}`,
@@ -154,7 +155,7 @@ describe('gives no false pass', () => {
     });
   });
 
-  test.each(['kafka', 'sqs'])('a message that expires on %s never completes', async (engine) => {
+  test.each(sampled('completion percentiles', ['kafka', 'sqs'], 1))('a message that expires on %s never completes', async (engine) => {
     const results = await simulated(
       `users u { rate: 10/s } ${queue('q', `engine: ${engine}  retention: 1m`)} ${worker('w', '10ms')} flow f { u -> q ~> w }
        scenario s { duration: 10m  at 1m: fail w for 2m  ${limits} }`,
@@ -227,7 +228,7 @@ describe('a verdict', () => {
     ]);
   });
 
-  test('of a period covers the requests that begin in it', async () => {
+  test('of a period covers the requests that begin in it', { tags: 'release' }, async () => {
     const limit = 'expect completion_p99(f) < 20s';
     const text = `${PIPELINE} scenario s { duration: 30m  at 1m: fail first for 1m  ${limit}  ${limit} after 15m  ${limit} until 50s }`;
     const { expectations } = await simulated(text, { scenario: 's' });

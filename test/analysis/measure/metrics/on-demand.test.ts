@@ -46,11 +46,17 @@ describe('a narrow answer equals that of the full results', () => {
     expectSameAnswers(full, () => solveOnDemand(architecture));
   });
 
-  test.each<[string, Partial<SimulationOptions>]>([
-    ['a full run', {}],
-    ['a sampled run', { shortcut: { scale: 1, sampleEvents: 1000 } }],
-    ['the fluid model', { shortcut: FLUID_SHORTCUT, replications: 1 }],
-  ])('in %s of a scenario', async (_, options) => {
+  test.each<[string, Partial<SimulationOptions>]>(
+    sampled(
+      'on demand',
+      [
+        ['a full run', {}],
+        ['a sampled run', { shortcut: { scale: 1, sampleEvents: 1000 } }],
+        ['the fluid model', { shortcut: FLUID_SHORTCUT, replications: 1 }],
+      ],
+      1,
+    ),
+  )('in %s of a scenario', async (_, options) => {
     const run = prepareRun(await design(SERVICE), { scenario: 'x', seed: 1, replications: 2, records: !options.shortcut })!;
     const measurements = simulateNetwork(run.compiled.network, run.experiment, { ...run.options, ...options });
     const onDemand = (): RunResults => lazyResultsOfMeasurements(run.compiled, measurements, { ...run, seed: 1 });

@@ -134,7 +134,7 @@ describe('faults of a system', () => {
       { scenario: 'x', replications: 1 },
     );
 
-  test.each(sampled('faults of a system', ['fail @', 'slow @ by 5x', 'pause @', 'deploy @'], 2))(
+  test.each(sampled('faults of a system', ['fail @', 'slow @ by 5x', 'pause @', 'deploy @'], 1))(
     '`%s` hits each component',
     async (fault) => {
       const on = (...targets: string[]): Promise<RunResults> =>
@@ -196,6 +196,7 @@ function inSystems(text: string, seed: number): string {
 
 test.each(Array.from({ length: runs(2, 100) }, (_, index) => 70_000 + index))(
   'systems change no metric, finding or export, apart from tags, of the random design %i',
+  { tags: 'release' },
   async (seed) => {
     const outcome = (architecture: Architecture): unknown => {
       const results = solveArchitecture(architecture);

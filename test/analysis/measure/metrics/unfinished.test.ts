@@ -89,17 +89,21 @@ describe('unfinished requests', () => {
 });
 
 describe.each(ENGINES)('unprocessed messages of %s', (engine) => {
-  test.each(sampled(`stopped consumers of ${engine}`, ['fail', 'pause'], 1))('count with their age after %s', async (fault) => {
-    const results = await run(
-      queue(`engine: ${engine}`),
-      `duration: 10m  at 20s: ${fault} w  expect lag_time(q) < 5s  expect end_to_end(q) < 5s  expect recovery_time(f) < 9m`,
-    );
-    expect(verdicts(results)).toEqual([false, false, false]);
-    for (const metric of ['lag_time', 'end_to_end']) expectNear(value(results, `components.q.${metric}`), 580 ** 2 / 2 / 600);
-    expect(runText(readResults(JSON.parse(JSON.stringify(results)))!).replace(/\s+/g, ' ')).toContain(
-      `The fault is still active: ${fault} w The consumers of q are still behind`,
-    );
-  });
+  test.each(sampled(`stopped consumers of ${engine}`, ['fail', 'pause'], 1))(
+    'count with their age after %s',
+    { tags: 'release' },
+    async (fault) => {
+      const results = await run(
+        queue(`engine: ${engine}`),
+        `duration: 10m  at 20s: ${fault} w  expect lag_time(q) < 5s  expect end_to_end(q) < 5s  expect recovery_time(f) < 9m`,
+      );
+      expect(verdicts(results)).toEqual([false, false, false]);
+      for (const metric of ['lag_time', 'end_to_end']) expectNear(value(results, `components.q.${metric}`), 580 ** 2 / 2 / 600);
+      expect(runText(readResults(JSON.parse(JSON.stringify(results)))!).replace(/\s+/g, ' ')).toContain(
+        `The fault is still active: ${fault} w The consumers of q are still behind`,
+      );
+    },
+  );
 
   test('count with the retention when they expire', async () => {
     const results = await run(queue(`engine: ${engine}  retention: 60s`), 'duration: 10m  at 300s: fail w');
@@ -139,11 +143,17 @@ test('the recovery from a flood of messages lasts until the queue has drained', 
   expect(value(results, 'flows.read.recovery_time')).toBe(0);
 });
 
-test.each([
-  ['a busy consumer', 'time: exponential(45ms)  concurrency: 1', 'slow api by 2x'],
-  ['long jobs', 'time: constant(20s)  concurrency: 600', 'slow api by 2x'],
-  ['a surge within the capacity', 'time: constant(10s)  concurrency: 2000', 'surge u to 5x for 1m'],
-])('the lag of %s is no outage', async (_, worker, fault) => {
+test.each(
+  sampled(
+    'unfinished',
+    [
+      ['a busy consumer', 'time: exponential(45ms)  concurrency: 1', 'slow api by 2x'],
+      ['long jobs', 'time: constant(20s)  concurrency: 600', 'slow api by 2x'],
+      ['a surge within the capacity', 'time: constant(10s)  concurrency: 2000', 'surge u to 5x for 1m'],
+    ],
+    1,
+  ),
+)('the lag of %s is no outage', async (_, worker, fault) => {
   for (const seed of sampled(`lags with ${worker}`, [1, 2, 3, 4, 5], 2))
     expect(figure(await run(queue('engine: sqs', worker), `duration: 5m  at 2s: ${fault}`, seed), 'flows.f.recovery_time').value).toBe(0);
 });
@@ -154,7 +164,7 @@ test('messages in progress do not bias a healthy run', async () => {
   expect(value(results, 'components.q.end_to_end')).toBeCloseTo(20, 1);
 });
 
-test('the scorecard judges the expectations of a store', async () => {
+test('the scorecard judges the expectations of a store', { tags: 'release' }, async () => {
   const card = await measureScorecard(
     await design(`users u { rate: 100/s } sql_database db { replicas: 1  replication: async  lag: constant(1s) }
     flow f { u -> db: write } expect lost_writes(db) < 1  expect errors(db) < 5%`),
@@ -175,7 +185,7 @@ test('the only consumer is a single point of failure', async () => {
   expect(await messages(2)).toEqual([]);
 });
 
-test('the scorecard finds the loss of the only consumer of long jobs', async () => {
+test('the scorecard finds the loss of the only consumer of long jobs', { tags: 'release' }, async () => {
   const card = await measureScorecard(await design(queue('engine: sqs', 'time: constant(20s)  concurrency: 600')));
   expect(card.faults.find(({ component }) => component === 'w')).toMatchObject({ objectives: [{ holds: false }], servedAfter: null });
   expect(card.faults.find(({ component }) => component === 'api')).toMatchObject({ objectives: [{ holds: true }] });

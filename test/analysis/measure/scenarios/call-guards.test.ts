@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { figure, findings, solved, value } from '../../../catalogue/kinds/design.js';
 import { expectNear, run } from './run.js';
+import { sampled } from '../../../support/sample.js';
 
 describe('`concurrency_limit`', () => {
   test.each(['app_server b { concurrency: 100  time: 100ms }', 'function b { time: 100ms  cold_start: 0ms }'])(
@@ -19,7 +20,7 @@ describe('`concurrency_limit`', () => {
     flow checkout { share: 95%  u -> ${way} { timeout: 5s } }
     flow profile { share: 5%  u -> ${way} -> avatars ${options} }`;
 
-  test.each(['web', 'lb -> web'])('leaves workers of %s to other flows while its callee hangs', async (way) => {
+  test.each(sampled('call guards', ['web', 'lb -> web'], 1))('leaves workers of %s to other flows while its callee hangs', async (way) => {
     // 5 calls a second hold all 24 workers after 4.8 s.
     expectNear(await run(shop(way, ''), 100, 'at 10s: pause avatars'), 'flows.checkout.availability', 0.15, 0.03);
     const limited = await run(shop(way, '{ concurrency_limit: 2 } on failure -> plain'), 100, 'at 10s: pause avatars');

@@ -40,7 +40,7 @@ describe('a log of 1 MB/s on a disk with 100 MB free', () => {
         // 10 s of catching up release 30 MB.
         ['at 10s: fail reader for 60s  at 80s: fail reader', 150],
       ],
-      2,
+      1,
     ),
   )('fills it after `%s` at %d s', async (faults, at) => {
     const results = await run(feed(), 200, faults, available);

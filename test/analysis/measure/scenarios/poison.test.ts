@@ -30,12 +30,18 @@ describe('a message that always fails', () => {
     expect(eventOf(results, 'flow_not_recovered')).toMatchObject({ flow: 'f', causes: [{ type: 'fault_lasts' }, { type: 'lagging' }] });
   });
 
-  test.each([
-    ['partitions: 4  dead_letter: dead', 4],
-    ['engine: rabbitmq  dead_letter: dead', 19],
-    ['engine: sqs', 5 * 30],
-    ['engine: sqs  key: hash  max_receives: 2', 2 * 30],
-  ])('with %s is a dead letter after %d s', async (queue, seconds) => {
+  test.each(
+    sampled(
+      'poison',
+      [
+        ['partitions: 4  dead_letter: dead', 4],
+        ['engine: rabbitmq  dead_letter: dead', 19],
+        ['engine: sqs', 5 * 30],
+        ['engine: sqs  key: hash  max_receives: 2', 2 * 30],
+      ],
+      2,
+    ),
+  )('with %s is a dead letter after %d s', async (queue, seconds) => {
     const results = await run(queue, 'poison q');
     expect(value(results, 'components.q.dead_letters')).toBe(1);
     expect(value(results, 'components.q.oldest_age')).toBeCloseTo(seconds, 1);
@@ -53,16 +59,22 @@ describe('a message that always fails', () => {
 describe('a message that crashes its consumer', () => {
   const worker = (replicas: number): string => `replicas: ${replicas}  startup: 10s  restart_backoff: { first: 0s, max: 0s }`;
 
-  test.each([
-    // Five deliveries, 30 s apart.
-    ['engine: sqs', 1, 5, 50],
-    // All replicas die at once, twice.
-    ['engine: rabbitmq  dead_letter: dead  max_receives: 6', 3, 6, 20],
-    // Each round is a start of 10 s and a rebalance of 3 s.
-    ['dead_letter: dead', 1, 14, 140],
-    ['partitions: 6', 3, 14, 0],
-    ['partitions: 6  delivery: at_most_once', 3, 1, 0],
-  ])('with %s and %d replicas kills %d, and stops other requests for %d s', async (queue, replicas, count, seconds) => {
+  test.each(
+    sampled(
+      'poison',
+      [
+        // Five deliveries, 30 s apart.
+        ['engine: sqs', 1, 5, 50],
+        // All replicas die at once, twice.
+        ['engine: rabbitmq  dead_letter: dead  max_receives: 6', 3, 6, 20],
+        // Each round is a start of 10 s and a rebalance of 3 s.
+        ['dead_letter: dead', 1, 14, 140],
+        ['partitions: 6', 3, 14, 0],
+        ['partitions: 6  delivery: at_most_once', 3, 1, 0],
+      ],
+      2,
+    ),
+  )('with %s and %d replicas kills %d, and stops other requests for %d s', async (queue, replicas, count, seconds) => {
     const results = await run(queue, 'poison q crashing w', worker(replicas));
     expect(eventOf(results, 'crashed')).toMatchObject({ component: 'w', cause: 'poison', count });
     expect(Math.abs(value(results, 'flows.show.errors') - seconds / 200)).toBeLessThan(0.01);
@@ -103,7 +115,7 @@ test.each(
     ],
     2,
   ),
-)('both kernels recover alike from crashes with %s', async (queue) => {
+)('both kernels recover alike from crashes with %s', { tags: 'release' }, async (queue) => {
   const { compiled, experiment, options } = await prepared(
     text(queue, 'poison q crashing w for 40s', 'replicas: 3  startup: 5s  batch: 3'),
   );

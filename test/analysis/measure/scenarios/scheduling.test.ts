@@ -23,12 +23,18 @@ describe.each(['concurrency: 1', 'workers: 1'])('a server with `%s`', (own) => {
   });
 
   // Max-min fairness gives three of four clients 75/s, or all that they ask for.
-  test.each([
-    ['fifo', 50, 20],
-    ['fair', 50, 50],
-    ['fair', 90, 75],
-    ['priority', 90, 90],
-  ])('serves with `%s` of %d/s beside a flood %d/s', async (order, rate, served) => {
+  test.each(
+    sampled(
+      'scheduling',
+      [
+        ['fifo', 50, 20],
+        ['fair', 50, 50],
+        ['fair', 90, 75],
+        ['priority', 90, 90],
+      ],
+      2,
+    ),
+  )('serves with `%s` of %d/s beside a flood %d/s', async (order, rate, served) => {
     expectNear(await run(shared(`${own}  scheduling: ${order}`, rate, 200), 100), 'flows.usual.throughput', served, 2);
     expectNear(
       await run(shared(`${own}  replicas: 2  scheduling: ${order}`, 2 * rate, 400, 'lb -> api'), 50),
@@ -40,6 +46,7 @@ describe.each(['concurrency: 1', 'workers: 1'])('a server with `%s`', (own) => {
 
   test.each(sampled(`orders with ${own}`, ['fair', 'priority'], 1))(
     'keeps the objective of one flow in an overload with `%s`',
+    { tags: 'release' },
     async (order) => {
       const text = `${shared(`${own}  scheduling: ${order}`, 20, 100)}\nexpect p99(usual) < 500ms\nexpect p99(flood) < 500ms`;
       expect(verdictsOf(await design(text), { simulate: 'all' }).expectations.map(({ passed }) => passed)).toEqual([true, false]);

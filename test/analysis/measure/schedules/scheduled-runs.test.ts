@@ -117,7 +117,7 @@ describe.each([
     [0, count / 30, count / 15, count / 9].map((jitter) => `count: ${count}  jitter: ${Math.round(jitter)}s`),
   );
 
-  test.each(sampled(`runs beside ${parts}`, runs, 3))('with %s passes no limit at half of the latency of six intervals', async (run) => {
+  test.each(sampled(`runs beside ${parts}`, runs, 1))('with %s passes no limit at half of the latency of six intervals', async (run) => {
     const text = `users u { rate: 2/s }  schedule s { every: 10m  ${run} }  ${parts}  flow f { ${own} }  flow g { ${scheduled} }`;
     const real = value(await simulated(text, { ...SHORT, duration: 1800 }), 'flows.f.p99');
     const limited = `${text}  expect p99(f) < ${(real / 2).toFixed(4)}s`;

@@ -8,6 +8,7 @@ import { laggingSteps } from '../../../../src/analysis/measure/scenarios/consume
 import { withConditions } from '../../../../src/analysis/probe/guesses/conditions.js';
 import { design } from '../../../catalogue/kinds/design.js';
 import { workspace } from '../../../hosts/cli/run.js';
+import { sampled } from '../../../support/sample.js';
 
 async function solved(text: string): Promise<string> {
   const { out } = await workspace({ 'a.arch': text }).spandrel('solve a.arch --all');
@@ -77,10 +78,16 @@ test('the table of metrics names the run whose saturation it shows', async () =>
   expect(out).toContain('The saturation of api is that while mails runs');
 });
 
-test.each([
-  ['', true],
-  ['cores: 1  time: 3ms', false],
-])('a large flow that is overloaded before its fault, with "%s", fails on a guess: %s', async (facts, isQuestion) => {
+test.each(
+  sampled(
+    'listed excess',
+    [
+      ['', true],
+      ['cores: 1  time: 3ms', false],
+    ],
+    1,
+  ),
+)('a large flow that is overloaded before its fault, with "%s", fails on a guess: %s', async (facts, isQuestion) => {
   // 200k/s × 3ms are 600 cores, and the replicas have 550.
   const architecture = await design(`users u { rate: 200k/s }  app_server api { replicas: 550  ${facts} }  flow f { u -> api }
     scenario s { duration: 5m  at 30s: slow api by 1.1x for 10s  expect recovery_time(f) < 2m }`);

@@ -85,7 +85,7 @@ test('a failure under a surge asks for the machine', async () => {
   expect(conditions).toContainEqual(expect.objectContaining({ property: 'cores', bound: expect.objectContaining({ value: 2 }) }));
 });
 
-test.each([1, 2, 3, 4])('chance creates no condition beside a narrow limit, with the seed %d', async (seed) => {
+test.each([1, 2, 3, 4])('chance creates no condition beside a narrow limit, with the seed %d', { tags: 'release' }, async (seed) => {
   // The errors are 5 % with any routing and any number of threads. One replication of 1,200 requests deviates by 0.6 %.
   const { passed, conditions } = await tested(
     `users u { rate: 20/s }  app_server api { replicas: 2  time: 5ms }  external_service bank { time: 50ms  availability: 100%  rate_limit: 1000/s }
@@ -157,7 +157,7 @@ test.each(
     ],
     1,
   ),
-)('a hit ratio that ends a slow refill is named with its warm-up (%#)', async (own, warmUp, enough) => {
+)('a hit ratio that ends a slow refill is named with its warm-up (%#)', { tags: 'release' }, async (own, warmUp, enough) => {
   const cold = (cache) => `users u { rate: 120/s }  app_server api { replicas: 3  time: 4ms }
     cache hot { ${cache} }  sql_database db { time: 40ms  concurrency: 2 }
     flow f { u -> api { timeout: 2s }  api -> hot: read  on miss -> db: read }
@@ -170,7 +170,7 @@ test.each(
   expect((await tested(cold(`hit_ratio: ${percent}%  warm_up: ${warmUp}`), { events: 0 })).passed).toBe(true);
 });
 
-test('simulated errors that exceed the solved ones end with their overload, so the failure asks', async () => {
+test('simulated errors that exceed the solved ones end with their overload, so the failure asks', { tags: 'release' }, async () => {
   // The origin serves 100/s. Its failed misses load no entry, so the simulated ratio falls below the solved one.
   const { passed, value, solved, conditions } = await tested(`users visitors { rate: 300/s }  cdn edge { ttl: 1h }
     app_server resize { replicas: 2  cores: 2  time: 40ms  wait: 0ms }

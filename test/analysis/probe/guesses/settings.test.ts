@@ -50,7 +50,7 @@ test.each(
       // 4 GB are 3.73 GiB.
       ['metrics.startup_memory', /at most 3\.7GiB/, pair('monitoring')],
     ],
-    4,
+    2,
     ([fact]) => fact,
   ),
 )('a pass asks for %s, and only its worst answer fails: %s', async (fact, clause, text) => {

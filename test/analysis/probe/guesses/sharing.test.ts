@@ -9,6 +9,7 @@ import { plan } from '../../../../src/catalogue/aws-plan/plan.js';
 import type { DesignQuestion } from '../../../../src/analysis/probe/guesses/question.js';
 import { withQuestionFindings } from '../../../../src/features/checks/conditions/question-findings.js';
 import { design, findings, repaired, simulated, solved, value } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 // Without a cache, 80/s × 40 ms need 160 % of two cores.
 const TICKETS = `users riders { rate: 100/s }
@@ -60,7 +61,7 @@ describe('a CDN with a `ttl` before a service', () => {
     ]);
   });
 
-  test('gets either answer in the flow, which the engines, the rules and the export follow', async () => {
+  test('gets either answer in the flow, which the engines, the rules and the export follow', { tags: 'release' }, async () => {
     const after = await answered(TICKETS);
     expect(after).toEqual([
       { text: TICKETS.replace('edge -> alb', 'edge: read -> alb'), passed: true },
@@ -105,19 +106,25 @@ describe('a CDN with a `ttl` before a service', () => {
   });
 });
 
-test.each([
-  ['options', 'flow f { u -> edge { timeout: 5s } -> api }', [true, false]],
-  ['empty options', 'flow f { u -> edge {} -> api }', [true, false]],
-  ['a label', 'flow f { u -> edge "Pages" -> api }', [true, false]],
-  ['no flow', 'u -> edge -> api', [true, false]],
-  ['flows that overload it only together', 'flow f { u -> edge -> api }  flow g { u -> edge -> api }', [true, false, true, true]],
-  [
-    'a second CDN',
-    'cdn other { ttl: 1d  objects: 10 }  flow f { u -> edge -> api }  flow g { u -> other -> api }',
-    [true, false, true, true],
-  ],
-  ['a chain of CDNs', 'cdn other { ttl: 1d  objects: 10 }  flow f { u -> edge -> other -> api }', [true, false]],
-])('each answer ends the question with %s', async (_, flows, outcomes) => {
+test.each(
+  sampled(
+    'sharing',
+    [
+      ['options', 'flow f { u -> edge { timeout: 5s } -> api }', [true, false]],
+      ['empty options', 'flow f { u -> edge {} -> api }', [true, false]],
+      ['a label', 'flow f { u -> edge "Pages" -> api }', [true, false]],
+      ['no flow', 'u -> edge -> api', [true, false]],
+      ['flows that overload it only together', 'flow f { u -> edge -> api }  flow g { u -> edge -> api }', [true, false, true, true]],
+      [
+        'a second CDN',
+        'cdn other { ttl: 1d  objects: 10 }  flow f { u -> edge -> api }  flow g { u -> other -> api }',
+        [true, false, true, true],
+      ],
+      ['a chain of CDNs', 'cdn other { ttl: 1d  objects: 10 }  flow f { u -> edge -> other -> api }', [true, false]],
+    ],
+    3,
+  ),
+)('each answer ends the question with %s', async (_, flows, outcomes) => {
   expect((await answered(small(flows))).map(({ passed }) => passed)).toEqual(outcomes);
 });
 

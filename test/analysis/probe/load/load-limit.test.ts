@@ -45,7 +45,7 @@ test.each([
   expect((lowestSolvedFailingLoad(architecture, {}, 1.045) * rate) / carried).toBeCloseTo(1, 1);
 });
 
-test('a limit beyond the reach of the formulas is simulated, or else a lower bound', async () => {
+test('a limit beyond the reach of the formulas is simulated, or else a lower bound', { tags: 'release' }, async () => {
   // 60 threads that are held for 0.48 s carry 125/s, which is 3.1 times the load.
   const text = `users u { rate: 40/s }  load_balancer entry { engine: alb  tls: terminate }
     app_server api { replicas: 3  concurrency: 2  threads: 20  time: 10ms }

@@ -105,7 +105,7 @@ test('no title, owner or image reaches a run of an example', async () => {
   });
 });
 
-test('more replications simulate only the new ones, also in several threads', async () => {
+test('more replications simulate only the new ones, also in several threads', { tags: 'release' }, async () => {
   const architecture = await design(TEXT.replace('60s', '10m').replace('40/s', '100/s'));
   const settings = (replications: number) => ({ scenario: 'down', seed: 1, replications, explains: false });
   const cold = await withStore(() => counting(() => simulateArchitecture(architecture, settings(6))), null);
@@ -136,7 +136,7 @@ describe.each([
   ['with a fault', 'down', undefined],
   ['with a shortcut', 'down', { scale: 1, sampleEvents: 1000 }],
 ])('a run %s', (_, scenario, shortcut) => {
-  test('counts the same events at every step, whatever earlier runs have left in the store', async () => {
+  test('counts the same events at every step, whatever earlier runs have left in the store', { tags: 'release' }, async () => {
     const { compiled, experiment, options } = prepareRun(await design(TEXT), { scenario, seed: 1, duration: 60, replications: 3 })!;
     const course = ({ step, limit }: { step: number; limit: number }) => {
       const simulation = startSimulation(compiled.network, experiment, { ...options, ...(shortcut && { shortcut }) }) as SteppedSimulation;

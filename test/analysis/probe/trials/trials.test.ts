@@ -11,6 +11,7 @@ import { trialTasks } from '../../../../src/features/risks/scorecard/trials.js';
 import { contextOf } from '../../../../src/features/checks/context.js';
 import type { Component } from '../../../../src/model/index.js';
 import { design } from '../../../catalogue/kinds/design.js';
+import { sampled } from '../../../support/sample.js';
 
 async function baselineOf(text: string): Promise<FaultlessBaseline> {
   const { architecture, results } = solve(await design(text));
@@ -50,14 +51,20 @@ const REGIONAL = `region us "us-east-1" users u { rate: 20/s } api_gateway gate 
   flow f { u -> gate -> accept -> q: publish  q ~> tally } expect errors(f) < 0.1%`;
 
 describe('a trial', () => {
-  test.each([
-    ['the only consumer', QUEUE, 'w.replica(1)', null, { 'lag_time(q) < 5s': false, 'f is served': false }],
-    ['a broker', QUEUE, 'q.replica(1)', 9, {}],
-    ['a managed standby', STANDBY, 'x.replica(1)', 10, {}],
-    ['the zone of a primary', STANDBY, 'eu.zone(1)', 60, {}],
-    ['the only region', STANDBY, 'eu', null, { 'availability(f) >= 99.9%': false }],
-    ['a zone of regional services', REGIONAL, 'us.zone(1)', 0, {}],
-  ])('that loses %s has the outage and the verdicts of its text in the design', async (_, text, fault, outage, broken) => {
+  test.each(
+    sampled(
+      'trials',
+      [
+        ['the only consumer', QUEUE, 'w.replica(1)', null, { 'lag_time(q) < 5s': false, 'f is served': false }],
+        ['a broker', QUEUE, 'q.replica(1)', 9, {}],
+        ['a managed standby', STANDBY, 'x.replica(1)', 10, {}],
+        ['the zone of a primary', STANDBY, 'eu.zone(1)', 60, {}],
+        ['the only region', STANDBY, 'eu', null, { 'availability(f) >= 99.9%': false }],
+        ['a zone of regional services', REGIONAL, 'us.zone(1)', 0, {}],
+      ],
+      2,
+    ),
+  )('that loses %s has the outage and the verdicts of its text in the design', async (_, text, fault, outage, broken) => {
     const outcome = await tried(text, fault);
     expect(missed(outcome)).toEqual(broken);
     expect(outcome.outage).toEqual(outage === null ? null : expect.closeTo(outage, -0.5));

@@ -12,12 +12,12 @@ test('availability is MTBF / (MTBF + MTTR)', () => {
   agrees(run(breaking(1), { duration: 30_000 }).flows[0]?.availability, 0.9, 0.003);
 });
 
-test('with two replicas the unavailability is squared', () => {
+test('with two replicas the unavailability is squared', { tags: 'release' }, () => {
   agrees(run(breaking(2), { duration: 30_000 }).flows[0]?.errors.unavailable, 0.01, 0.05);
   agrees(run(breaking(2, { queueing: 'per_replica' }, {}), { duration: 30_000 }).flows[0]?.errors.unavailable, 0.01, 0.05);
 });
 
-test('without detection, a router sends a tenth of the requests to failed replicas', () => {
+test('without detection, a router sends a tenth of the requests to failed replicas', { tags: 'release' }, () => {
   const never = breaking(4, { queueing: 'per_replica' }, { detection: null });
   agrees(run(never, { duration: 30_000 }).flows[0]?.errors.unavailable, 0.1, 0.01);
 });
