@@ -87,7 +87,7 @@ const draw = fc.record({
   undone: fc.boolean(),
 });
 
-test('after any edits, a design with constants is the same as after a fresh load', { tags: 'release' }, async () => {
+test('after any edits, a design with constants is the same as after a fresh load', async () => {
   await fc.assert(
     fc.property(fc.array(draw, { minLength: 1, maxLength: 3 }), async (draws) => {
       await edited.reset(FILES);

@@ -36,7 +36,7 @@ describe('a file that is not an architecture', () => {
     const { findings } = await read(bytes.toString('latin1'));
     expect(findings.map(({ code }) => code)).toEqual(['not-text']);
   });
-  test('bytes without a NUL character are loaded without an exception', { tags: 'release' }, async () => {
+  test('bytes without a NUL character are loaded without an exception', async () => {
     const bytes = Buffer.from(Array.from({ length: 100_000 }, (_, index) => ((index * 7919 + (index >> 3) * 31) % 255) + 1));
     await loadsSafely(bytes.toString('latin1'));
   });
@@ -238,7 +238,7 @@ describe('random texts are loaded without an exception', () => {
   test('words of the language', async () => {
     await fc.assert(fc.property(randomWords, loadsSafely), { seed: 1, numRuns: runs(200, 8000) });
   });
-  test('edits of valid files', { tags: 'release' }, async () => {
+  test('edits of valid files', async () => {
     await fc.assert(fc.property(randomEdits, loadsSafely), { seed: 2, numRuns: runs(80, 4000) });
   });
   test('any characters', async () => {
