@@ -30,6 +30,11 @@ const IMPORTS = {
   'test/export-tools/apply.test.ts': [],
   'test/browser/panel.test.ts': ['test/support/built.ts'],
 };
+const TEXTS = {
+  'src/base/sums.ts': "help('docs/sums.md')",
+  'test/support/examples.ts': "readdirSync('examples') // https://example.com/docs/",
+  'test/features/export/print.test.ts': "new URL('../../../docs/')",
+};
 const TESTS = Object.keys(IMPORTS).filter((file) => file.endsWith('.test.ts'));
 const nameOf = (file) => path.basename(file, '.test.ts');
 
@@ -38,7 +43,7 @@ function selected(...changed) {
     graph: new Map(Object.entries(IMPORTS)),
     tests: TESTS,
     stepOf: (file) => (/^test\/(?:export-tools|browser)/.test(file) ? 'other' : 'unit'),
-    textOf: (file) => (file === 'test/support/examples.ts' ? "readdirSync('examples')" : ''),
+    textOf: (file) => TEXTS[file] ?? '',
   });
   return [nearest.map(nameOf), others.map(nameOf), suites];
 }
@@ -50,6 +55,7 @@ test.each([
   ['src/features/export/library/cache.tf', ['print'], ['process', 'apply'], ['exports']],
   ['src/ui/panels/panel.ts', [], ['process', 'panel'], []],
   ['src/features/risks/README.md', [], [], []],
+  ['docs/sums.md', [], ['print'], []],
   ['examples/shop.arch', [], ['row'], []],
   ['test/base/sums.test.ts', ['sums'], [], []],
   ['test/corpus/gate.test.ts', [], ['gate'], []],

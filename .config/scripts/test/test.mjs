@@ -60,10 +60,8 @@ async function runInLanes(steps, runOne) {
 }
 
 function printSteps(steps, { list }) {
-  for (const { name, title, files } of steps) {
-    say(`${name.padEnd(8)} ${title}${files ? `: ${files.length} of the test files` : ''}`);
-    if (list) for (const file of files ?? []) say(`           ${file}`);
-  }
+  if (list) for (const { name, files = [] } of steps) for (const file of files) say(`${name.padEnd(8)} ${file}`);
+  for (const { name, title, files } of steps) say(`${name.padEnd(8)} ${title}${files ? `: ${files.length} of the test files` : ''}`);
 }
 
 await main(async () => {

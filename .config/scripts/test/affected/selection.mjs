@@ -17,15 +17,15 @@ function foldersOf(file) {
 
 /**
  * The modules that read a changed file. A grammar, a template or a fixture belongs to the modules of its nearest folder that has any. An
- * example or a page belongs to the modules that name its folder.
+ * example or a page belongs to the tests and scripts with a path into its folder.
  */
 function readersOf(file, graph, textOf) {
   if (graph.has(file)) return [file];
   const modules = [...graph.keys()];
   const [top] = file.split('/');
   if (!['src', 'language', 'test'].includes(top)) {
-    const named = new RegExp(`['"\`/]${RegExp.escape(top)}['"\`/]`);
-    return modules.filter((module) => named.test(textOf(module)));
+    const startOfPath = new RegExp(`(?:['"]|\\.\\./)${RegExp.escape(top)}['"/]`);
+    return modules.filter((module) => !OF_PRODUCT.test(module) && startOfPath.test(textOf(module)));
   }
   if (file.endsWith('.md') && top !== 'test') return [];
   const nearest = foldersOf(file).find((folder) => modules.some((module) => isInside(module, folder)));
