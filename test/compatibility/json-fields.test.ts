@@ -23,15 +23,7 @@ beforeAll(async () => {
   for (const command of PREPARATION) await run(command);
 });
 
-const TITLE = 'the fields of %s keep their types, and none becomes null';
-const FIELDS = Object.entries(releasedSurface().fields);
-const isLong = ([name]: [string, unknown]): boolean => ['report', 'simulate', 'diff', 'optimize'].includes(name);
-
-test.each(FIELDS.filter((row) => !isLong(row)))(TITLE, expectFields);
-
-test.each(FIELDS.filter(isLong))(TITLE, { tags: 'release' }, expectFields);
-
-async function expectFields(name: string, released: Record<string, string>): Promise<void> {
+test.each(Object.entries(releasedSurface().fields))('the fields of %s keep their types, and none becomes null', async (name, released) => {
   const outputs: unknown[] = [];
   for (const command of OUTPUTS[name]) outputs.push((await run(`${command} --format json`)).json);
   const today = fieldsOfAll(outputs);
@@ -43,4 +35,4 @@ async function expectFields(name: string, released: Record<string, string>): Pro
     return now.split('|').every((type) => allowed.includes(type)) ? [] : `${field}: ${before} -> ${now}`;
   });
   expect(broken, 'Restore these fields. If one needs another result now, add a command to OUTPUTS').toEqual([]);
-}
+});
