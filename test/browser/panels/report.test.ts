@@ -205,7 +205,7 @@ test('the latency report shows another flow at once', async () => {
   await page.getByLabel('Flow').selectOption('look');
   await page.locator('.story', { hasText: 'the mean: work of api' }).waitFor();
   expect(await lastMessage()).toEqual({ type: 'choose', flow: 'look', scenario: null });
-  expect(sharedPage({ title: TITLE, data: stateOf(latency) })).not.toContain('/work/');
+  expect(sharedPage({ title: TITLE, data: stateOf(latency) })).not.toContain('file:///shop/');
 });
 
 test('all reports fit into 320 pixels and have no axe violations in any theme', { tags: 'release' }, async () => {
