@@ -178,8 +178,8 @@ export function isApplied(name: string): boolean {
   return isExhaustive || name === 'hostile';
 }
 
-/** The designs that CI gives to the real tools, once for all test files. */
-const IN_CI = ['shop', 'hostile', 'closed'];
+/** The designs that CI gives to the real tools, once for all test files. `everything` guards each kind against exposure. */
+const IN_CI = ['shop', 'hostile', 'closed', 'everything'];
 
 /** The options of a test that gives a design to a real tool. */
 export function toolOptions(name: string): { tags: string[] } {

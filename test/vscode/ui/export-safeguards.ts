@@ -108,7 +108,7 @@ test('with auto-save, an export conflict keeps the edited line on disk until the
 });
 
 // The next test then runs in a new extension host.
-test('a reloaded window keeps both versions of a conflict', { tags: 'release' }, async () => {
+test('a reloaded window keeps both versions of a conflict', async () => {
   await code.restore('main.tf');
   await code.page.locator('.tab').first().waitFor(STARTING);
   expect(onDisk()).toMatch(BOTH_VERSIONS);
