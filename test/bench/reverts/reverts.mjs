@@ -1,8 +1,9 @@
 // Reverts each fix of sample.json in the source alone, and reports whether a test of CI then fails. docs/internals/testing.md has the result.
 //   node test/bench/reverts/reverts.mjs --draw          prints the commits that can be reverted, in the order of the seed
-//   node test/bench/reverts/reverts.mjs [COMMIT...]     runs the tests that each fix changed, as CI runs them
+//   node test/bench/reverts/reverts.mjs [COMMIT...]     runs the tests that sample.json lists for each fix, as CI runs them
 //   --tests PATH   runs the tests of this path instead; repeat it for more
 //   --types        first checks the types of the reverted source
+// Later changes can overlap a fix, which then cannot be reverted. The result is that of commit 6c1d0d79b.
 // Run it in a clone without changes. It edits that clone, and restores it after each fix.
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
