@@ -72,7 +72,7 @@ const behindTheApi = [
 ];
 
 // The program that exports contain. It runs on Node, with libraries of its own.
-const standIn = '^src/features/export/stand-in/program/';
+const standIn = '^src/features/export/programs/stand-in/program/';
 
 module.exports = {
   forbidden: [
@@ -155,11 +155,11 @@ module.exports = {
       comment: 'Code that all targets need belongs in src/catalogue/plan, or in src/catalogue/plan-parts below the kinds.',
       from: {
         path: [
-          '^src/(catalogue/plan|features/export/(compose|kubernetes|telemetry|monitoring))/',
-          '^src/features/export/(application/(aliases|containers|contract)|edits/(decisions|data-loss)|host-names|manifest|proxy-targets|readme-parts|software)\\.ts$',
+          '^src/(catalogue/plan|features/export/(output|programs/telemetry|targets/(compose|kubernetes|monitoring)))/',
+          '^src/features/export/(programs/(application/(aliases|containers|contract)|host-names|proxy-targets|software)|edits/(decisions|data-loss)|folder/manifest|readme/readme-parts)\\.ts$',
         ],
       },
-      to: { path: ['^src/.*/aws[-./]', '^src/features/export/((terraform|cdk|connections)/|(cost|readme|edits/assessment)\\.ts$)'] },
+      to: { path: ['^src/.*/aws[-./]', '^src/features/export/(targets/(terraform|cdk)/|(readme/(cost|readme)|edits/assessment)\\.ts$)'] },
     },
     {
       name: 'language-imports-only-the-model',

@@ -4,7 +4,7 @@ import type { Calibrated, CalibrationSettings } from '../features/calibrate/inde
 import type { Measurements } from '../features/calibrate/measurements.js';
 import type { Scope } from '../features/calibrate/read/index.js';
 import { dayOf } from '../features/calibrate/sources.js';
-import { isShrinkFactor, SHRINK_RANGE } from '../features/export/choices.js';
+import { isShrinkFactor, SHRINK_RANGE } from '../features/export/folder/choices.js';
 import { invalidDesign, storedWithEditable } from './editable.js';
 import { open } from './open.js';
 import { InvalidOption, Refusal } from './refusal.js';

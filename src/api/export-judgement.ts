@@ -1,9 +1,9 @@
 // The costly part of an export. Its stored answers do not depend on the manifest, which the export itself changes.
 import type { Plan } from '../catalogue/aws-resources/plan.js';
 import { NO_PREVIOUS_EXPORT } from '../catalogue/plan-parts/previous-export.js';
-import type { AsDeployed } from '../features/export/differences/as-deployed.js';
-import { explainedValues, type Judgement } from '../features/export/differences/index.js';
-import { unusedValues, type UnusedValues } from '../features/export/differences/unused-values.js';
+import type { AsDeployed } from '../features/export/judgement/differences/as-deployed.js';
+import { explainedValues, type Judgement } from '../features/export/judgement/differences/index.js';
+import { unusedValues, type UnusedValues } from '../features/export/judgement/differences/unused-values.js';
 import type { Decisions, Draft } from '../features/export/index.js';
 import type { Architecture } from '../model/index.js';
 import type { Deployment } from '../catalogue/plan/deployed-design.js';
@@ -45,7 +45,7 @@ export function judgeDeployed(
   // A key with the kinds of the library would parse all their comments.
   const built = 'place' in plan ? { ...plan, architecture: withoutLibrary(plan.architecture) } : plan;
   return storedAnswer('as deployed', [design], { built, isStrict, budget: runtime.budget }, async () => {
-    const { asDeployed } = await import('../features/export/differences/as-deployed.js');
+    const { asDeployed } = await import('../features/export/judgement/differences/as-deployed.js');
     const { exportRuns } = await import('./export-runs.js');
     return asDeployed(design, plan, { simulate: exportRuns(design, runtime), isStrict });
   });

@@ -1,7 +1,7 @@
 // The simulations of an export. A stored judgement does not load this file.
 import { plannedEvents } from '../analysis/judge/index.js';
 import { sum } from '../base/index.js';
-import type { Judge } from '../features/export/differences/as-deployed.js';
+import type { Judge } from '../features/export/judgement/differences/as-deployed.js';
 import type { Architecture } from '../model/index.js';
 import { DEFAULT_SEED } from './defaults.js';
 import type { Runtime } from './runtime.js';

@@ -1,9 +1,16 @@
 import { isNotation, NOTATIONS, type Notation } from '../features/diagram/index.js';
-import { choicesFor, isShrinkFactor, SHRINK_RANGE, SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../features/export/choices.js';
-import { draftWith, type Exported } from '../features/export/draft.js';
+import {
+  choicesFor,
+  isShrinkFactor,
+  SHRINK_RANGE,
+  SHRINK_TARGETS,
+  STAND_IN_TARGETS,
+  type Choices,
+} from '../features/export/folder/choices.js';
+import { draftWith, type Exported } from '../features/export/judgement/draft.js';
 import { loadExporter } from '../features/export/load-exporter.js';
-import { choicesIn } from '../features/export/manifest.js';
-import { EXPORT_TARGETS, isExportTarget, type ExportTarget } from '../features/export/targets.js';
+import { choicesIn } from '../features/export/folder/manifest.js';
+import { EXPORT_TARGETS, isExportTarget, type ExportTarget } from '../features/export/output/target-names.js';
 import { variantOf } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
 import type { DiagramFileOptions } from './draw/export-file.js';
@@ -12,7 +19,7 @@ import { requireFlow, THE_DESIGN, UnknownName } from './names.js';
 import { Refusal } from './refusal.js';
 import type { Runtime } from './runtime.js';
 import type { Solved } from './solve.js';
-import { withDifferences } from '../features/export/differences/index.js';
+import { withDifferences } from '../features/export/judgement/differences/index.js';
 
 export interface ExportOptions extends JudgementOptions, DiagramFileOptions {
   readonly target: ExportTarget | Notation;
@@ -54,7 +61,7 @@ export async function startExport(design: Design, options: ExportOptions): Promi
     throw new Refusal(`\`flow\` needs one of the targets ${Object.keys(NOTATIONS).join(', ')}.`);
   if (!isNotation(target)) {
     const standInFiles = choicesFor(target, decisions, choicesIn(previous))?.standIns
-      ? (await import('../features/export/stand-in/index.js')).standInFiles
+      ? (await import('../features/export/programs/stand-in/index.js')).standInFiles
       : undefined;
     const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions, system, standInFiles });
     const draft = withDifferences(architecture, built);

@@ -1,7 +1,7 @@
 // Checks a request for a rehearsal against its limits, and plans its processes.
 import { scenarioDurationOf } from '../catalogue/contracts/scenarios/duration.js';
 import { faultText } from '../analysis/measure/index.js';
-import { isShrinkFactor, SHRINK_RANGE } from '../features/export/choices.js';
+import { isShrinkFactor, SHRINK_RANGE } from '../features/export/folder/choices.js';
 import { faultsOf } from '../features/rehearsal/faults/index.js';
 import { loadOf } from '../features/rehearsal/load/index.js';
 import { withTaps } from '../features/rehearsal/own/with-taps.js';

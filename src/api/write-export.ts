@@ -1,10 +1,10 @@
 // The extension writes exports that the server makes, so this file does not import the exporters.
-import { ExportRefused, ManifestRefused, type Holder } from '../features/export/export-lock.js';
-import type { ExportFolder } from '../features/export/files.js';
-import { exportInto, type Comparison, type Options, type Unfinished } from '../features/export/folder.js';
-import { decideExport, type ExportDecision, type GateOptions } from '../features/export/gate.js';
+import { ExportRefused, ManifestRefused, type Holder } from '../features/export/folder/export-lock.js';
+import type { ExportFolder } from '../features/export/output/files.js';
+import { exportInto, type Comparison, type Options, type Unfinished } from '../features/export/folder/folder.js';
+import { decideExport, type ExportDecision, type GateOptions } from '../features/export/judgement/gate.js';
 import type { Exported } from '../features/export/index.js';
-import { besideOwnFiles } from '../features/export/own-files/index.js';
+import { besideOwnFiles } from '../features/export/folder/own-files/index.js';
 import { Refusal, UnreadableFolder } from './refusal.js';
 
 export interface WriteOptions extends Omit<Options, 'mayWrite'>, GateOptions {

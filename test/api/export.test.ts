@@ -3,9 +3,9 @@ import { exportDesign, startExport, type ExportOptions } from '../../src/api/exp
 import type { Runtime } from '../../src/api/runtime.js';
 import { simulateJob } from '../../src/api/simulate-in-process.js';
 import { writeExport, type WriteOptions } from '../../src/api/write-export.js';
-import { blockingOf } from '../../src/features/export/differences/consequence.js';
+import { blockingOf } from '../../src/features/export/judgement/differences/consequence.js';
 import { EXPORT_TARGETS, MANIFEST, type ExportFolder } from '../../src/features/export/index.js';
-import { embedded, yaml } from '../../src/features/export/text.js';
+import { embedded, yaml } from '../../src/features/export/output/text.js';
 import { design } from '../features/export/design.js';
 import { counting, withStore } from '../support/store.js';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
-import type { ComposeService } from '../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../src/features/export/index.js';
 import { stopAll } from '../accuracy/reality/harness/child.js';
 import { waitFor } from '../accuracy/reality/harness/clock.js';

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Ajv } from 'ajv';
 import { exportArchitecture } from '../../src/features/export/index.js';
-import type { KubernetesObject } from '../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../src/features/export/targets/kubernetes/objects.js';
 import { connectionsOf } from '../features/export/cluster-connections.js';
 import { clusterDesigns, outsideHosts, sketchOf } from '../features/export/cluster-designs.js';
 import { clustersOf, entriesIn, listAt, objectsIn, servicesOf, type Placed, type Release } from '../features/export/cluster-inventory.js';

@@ -5,7 +5,7 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { monitoringFiles } from '../../src/features/export/monitoring/index.js';
+import { monitoringFiles } from '../../src/features/export/targets/monitoring/index.js';
 import { stopAll } from '../accuracy/reality/harness/child.js';
 import { now, sleep, sleepUntil } from '../accuracy/reality/harness/clock.js';
 import { install } from '../accuracy/reality/harness/install.js';

@@ -6,7 +6,7 @@ import { design } from '../features/export/design.js';
 import { samplesOf } from './stored.js';
 import { EXPORT_TARGETS } from './surface.mjs';
 import { withDefaultRole } from './upgrades/weakenings.js';
-import { withTexts } from '../../src/features/export/manifest.js';
+import { withTexts } from '../../src/features/export/folder/manifest.js';
 
 /** The match is replaced by the text. An empty match inserts it. */
 type Edit = readonly [file: string, at: RegExp, text: string];

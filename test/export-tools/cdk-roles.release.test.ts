@@ -1,12 +1,12 @@
 /** The layouts of the CDK, and roles with the constructs of a company. */
 import { expect, test } from 'vitest';
-import { divide } from '../../src/features/export/cdk/division.js';
-import { CONSTRUCTS } from '../../src/features/export/cdk/generated/library.js';
-import { cdkFiles } from '../../src/features/export/cdk/index.js';
-import { layoutOf, ROLES } from '../../src/features/export/cdk/roles.js';
+import { divide } from '../../src/features/export/targets/cdk/division.js';
+import { CONSTRUCTS } from '../../src/features/export/targets/cdk/generated/library.js';
+import { cdkFiles } from '../../src/features/export/targets/cdk/index.js';
+import { layoutOf, ROLES } from '../../src/features/export/targets/cdk/roles.js';
 import { NO_PREVIOUS_EXPORT } from '../../src/catalogue/plan-parts/previous-export.js';
 import type { Plan } from '../../src/catalogue/aws-resources/plan.js';
-import type { ExportFile } from '../../src/features/export/files.js';
+import type { ExportFile } from '../../src/features/export/output/files.js';
 import { planned } from '../features/export/planned.js';
 import { isCampaign } from '../support/campaign.js';
 import { sampled } from '../support/sample.js';

@@ -1,7 +1,7 @@
 // The events, the layers and the processor of functions, as Terraform and the CDK build them.
 import { expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
-import { RECORD_PATHS, RECORD_TEMPLATE } from '../../src/features/export/bucket-records.js';
+import { RECORD_PATHS, RECORD_TEMPLATE } from '../../src/catalogue/aws-plan/bucket-records.js';
 import { exportArchitecture } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
 import { has } from '../support/platform.js';

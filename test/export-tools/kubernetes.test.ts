@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { exportArchitecture } from '../../src/features/export/index.js';
-import type { KubernetesObject } from '../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../src/features/export/targets/kubernetes/objects.js';
 import { containerDesigns } from './container-designs.js';
 import { kubernetesProblems } from './kubernetes/check.js';
 

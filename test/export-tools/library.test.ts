@@ -6,7 +6,7 @@ import { BLOG } from '../features/export/image-designs.js';
 import { designs, Exports } from './designs.js';
 import { run } from './terraform/run.js';
 
-const LIBRARY = 'src/features/export/cdk/library';
+const LIBRARY = 'src/features/export/targets/cdk/library';
 
 describe('The CDK library', () => {
   test('compiles against aws-cdk-lib', { tags: 'release' }, async () => {

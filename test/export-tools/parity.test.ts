@@ -11,7 +11,7 @@ import { resourcesOfStacks } from './parity/from-templates.js';
 import { unexplained, unusedReasons } from './parity/reasons.js';
 import { TERRAFORM } from './terraform/run.js';
 
-const LIBRARY = 'src/features/export/terraform/library';
+const LIBRARY = 'src/features/export/targets/terraform/library';
 
 async function differencesOf(design: Design): Promise<Difference[]> {
   const [state, stacks] = await Promise.all([stateOf(design), stacksOf(design)]);

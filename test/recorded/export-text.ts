@@ -1,7 +1,7 @@
 // The record of an export into an empty folder, before the design is judged as deployed.
 import { startExport } from '../../src/api/export.js';
 import type { Decisions } from '../../src/features/export/index.js';
-import { README, type ExportFile } from '../../src/features/export/files.js';
+import { README, type ExportFile } from '../../src/features/export/output/files.js';
 import { architectureOf, type RecordedDesign } from './designs.js';
 import { recordText, withoutPriceDates } from './lines.js';
 

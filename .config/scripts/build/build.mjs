@@ -132,7 +132,7 @@ const BUNDLES = [
   { in: 'src/hosts/cli/main.ts', out: 'dist/cli.js', options: script, build: buildPrograms },
   { in: 'src/hosts/library/index.ts', out: 'dist/library/index.mjs', options: library, build: buildLibrary },
   { in: 'src/hosts/local-run/rehearsal/main.ts', out: 'dist/rehearsal-runner.cjs', options: rehearsal },
-  { in: 'src/features/export/stand-in/program/rehearsal/main.ts', out: 'dist/rehearsal-stand-in.cjs', options: rehearsal },
+  { in: 'src/features/export/programs/stand-in/program/rehearsal/main.ts', out: 'dist/rehearsal-stand-in.cjs', options: rehearsal },
   { in: 'src/hosts/vscode/browser-loader.ts', out: 'dist/browser.cjs', options: { ...browser, format: 'cjs', external: ['vscode'] } },
   { in: 'src/ui/workbench/webview/main.tsx', out: 'dist/webview/workbench.js', options: browser },
   { in: 'src/ui/panels/panel.tsx', out: 'dist/webview/panel.js', options: browser },

@@ -4,7 +4,7 @@ import { amountText } from '../../../src/catalogue/contracts/capacity/calculatio
 import type { LimitRecord, LimitScope, MeasureFacts } from '../../../src/catalogue/contracts/limits/limit-record.js';
 import type { RuleSource } from '../../../src/catalogue/contracts/rule-sources.js';
 import { allLimitRecords } from '../../../src/catalogue/kinds/limit-resources.js';
-import { RESOURCE_QUOTAS } from '../../../src/features/export/resource-quotas.js';
+import { RESOURCE_QUOTAS } from '../../../src/catalogue/aws-plan/resource-quotas.js';
 
 type AnyRecord = LimitRecord<MeasureFacts>;
 

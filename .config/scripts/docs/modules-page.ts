@@ -1,5 +1,5 @@
 // The page with the inputs and outputs of the Terraform modules.
-import { MODULES } from '../../../src/features/export/terraform/generated/library.js';
+import { MODULES } from '../../../src/features/export/targets/terraform/generated/library.js';
 import { TERRAFORM_ROLES } from '../../../src/model/terraform-settings.js';
 
 interface Block {

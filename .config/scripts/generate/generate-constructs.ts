@@ -1,13 +1,13 @@
-// Turns the CDK library (src/features/export/cdk/library) into a module of texts, which the export copies into projects. The library's files are real
+// Turns the CDK library (src/features/export/targets/cdk/library) into a module of texts, which the export copies into projects. The library's files are real
 // TypeScript: `npm run test:exports` checks their types against aws-cdk-lib. Run by `npm run generate`; the output is not committed.
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { format } from 'oxfmt';
-import * as constants from '../../../src/features/export/cdk/library/constants.js';
+import * as constants from '../../../src/features/export/targets/cdk/library/constants.js';
 import { sourceText } from './source-text.js';
 
-const library = path.join(path.dirname(fileURLToPath(import.meta.url)), '../../../src/features/export/cdk/library');
+const library = path.join(path.dirname(fileURLToPath(import.meta.url)), '../../../src/features/export/targets/cdk/library');
 const CONSTANTS_IMPORT = /^import \{([^}]*)\} from '\.\.?\/constants';\n/m;
 
 /** The text of a file as it is exported: the names that it imports from `constants.ts` are replaced with their values. */
@@ -40,7 +40,7 @@ async function generate(): Promise<void> {
   mkdirSync(generated, { recursive: true });
   writeFileSync(
     path.join(generated, 'library.ts'),
-    `// Generated from src/features/export/cdk/library by .config/scripts/generate/generate-constructs.ts.
+    `// Generated from src/features/export/targets/cdk/library by .config/scripts/generate/generate-constructs.ts.
 
 /** Texts of the files in \`lib/constructs\` of an exported project, by file name without extension. */
 export const CONSTRUCTS = ${await textsIn('constructs')};

@@ -28,7 +28,7 @@ async function generate(): Promise<void> {
     write: false,
     plugins: [readHere],
   });
-  const generated = path.join(source, 'features/export/local/generated');
+  const generated = path.join(source, 'features/export/targets/compose/local/generated');
   mkdirSync(generated, { recursive: true });
   writeFileSync(
     path.join(generated, 'script.ts'),

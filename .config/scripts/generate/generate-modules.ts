@@ -1,11 +1,11 @@
-// Turns the Terraform library (src/features/export/terraform/library) into a module of texts. A file of the library is one Terraform module, and
+// Turns the Terraform library (src/features/export/targets/terraform/library) into a module of texts. A file of the library is one Terraform module, and
 // its line `# include:` names the files of `common/` that are part of it. Run by `npm run generate`; the output is not committed.
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceText } from './source-text.js';
 
-const library = path.join(path.dirname(fileURLToPath(import.meta.url)), '../../../src/features/export/terraform/library');
+const library = path.join(path.dirname(fileURLToPath(import.meta.url)), '../../../src/features/export/targets/terraform/library');
 
 /** The texts of `main.tf`, `variables.tf` and `outputs.tf`. */
 function filesOf(file: string): Record<string, string> {
@@ -31,7 +31,7 @@ const modules = Object.fromEntries(files.sort().map((file) => [path.basename(fil
 mkdirSync(path.join(library, '../generated'), { recursive: true });
 writeFileSync(
   path.join(library, '../generated/library.ts'),
-  `// Generated from src/features/export/terraform/library by .config/scripts/generate/generate-modules.ts.
+  `// Generated from src/features/export/targets/terraform/library by .config/scripts/generate/generate-modules.ts.
 
 export const MODULES = ${JSON.stringify(modules, null, 2)};
 `,

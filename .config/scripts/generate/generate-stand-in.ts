@@ -1,4 +1,4 @@
-// Turns the stand-in program (src/features/export/stand-in/program) into a module of JavaScript texts, which exports copy. Run by
+// Turns the stand-in program (src/features/export/programs/stand-in/program) into a module of JavaScript texts, which exports copy. Run by
 // `npm run generate`; the output is not committed.
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,7 +7,7 @@ import { format } from 'oxfmt';
 import { API, ModuleKind, NewLineKind, ScriptTarget } from 'typescript/sync';
 import { sourceText } from './source-text.js';
 
-const program = fileURLToPath(new URL('../../../src/features/export/stand-in/program', import.meta.url));
+const program = fileURLToPath(new URL('../../../src/features/export/programs/stand-in/program', import.meta.url));
 /** The compiler drops empty lines, and keeps comments. */
 const EMPTY_LINE = '// empty line';
 const compilerOptions = { target: ScriptTarget.ES2022, module: ModuleKind.ESNext, newLine: NewLineKind.LF };
@@ -42,7 +42,7 @@ async function generate(): Promise<void> {
   mkdirSync(path.join(program, '../generated'), { recursive: true });
   writeFileSync(
     path.join(program, '../generated/program.ts'),
-    `// Generated from src/features/export/stand-in/program by .config/scripts/generate/generate-stand-in.ts.
+    `// Generated from src/features/export/programs/stand-in/program by .config/scripts/generate/generate-stand-in.ts.
 
 /** The files of the program by path, with the files and packages that each imports. */
 export const PROGRAM: Readonly<Record<string, { readonly text: string; readonly imports: readonly string[] }>> = ${JSON.stringify(Object.fromEntries(entries), null, 2)};

@@ -21,7 +21,7 @@ const BUILDERS = [
   'src/analysis/compile/{compile,mechanisms/streams}.ts',
   'src/analysis/compile/devices/**',
   'src/analysis/measure/scenarios/{experiment,retained-log}.ts',
-  'src/features/export/stand-in/scene.ts',
+  'src/features/export/programs/stand-in/scene.ts',
 ];
 
 const rates = (names, ...readers) => ({
@@ -45,7 +45,7 @@ const TOPOLOGY_READERS = [
   'src/catalogue/kinds/data/{sql_database,document_database,graph_database,key_value_store,cache}/**',
   'src/catalogue/{contracts,aws-plan}/**',
   'src/analysis/*/{anomalies,call-sites,downtime,guesses,protections,records,scenarios,trials}/**',
-  'src/features/{checks,fixes,review,risks,export/kubernetes}/**',
+  'src/features/{checks,fixes,review,risks,export/targets/kubernetes}/**',
 ];
 
 /** The features that print reports. */
@@ -156,7 +156,7 @@ export const OWNED_EXPORTS = [
     // These print, compare or export the value of the property.
     except: [
       'src/catalogue/{kinds/resolved-facts,aws-plan/deployed/values}.ts',
-      'src/features/{review/weakened,export/kubernetes/stores/postgres}.ts',
+      'src/features/{review/weakened,export/targets/kubernetes/stores/postgres}.ts',
     ],
     message: TOPOLOGY,
   },
@@ -332,9 +332,9 @@ const engineComparisons = (allowed) =>
     .join(', ');
 /** In these files, `engine` can be that of an ElastiCache cluster, which selects the type of its resource. */
 const CACHE_PLAN_READERS = [
-  'src/catalogue/{aws-plan/default-alarms,aws-plan/fixed-items,aws-resources/elasticache}.ts',
-  'src/features/export/{cdk,terraform}/**',
-  'src/features/export/{connections/ways,edits/stores,small-environment}.ts',
+  'src/catalogue/{aws-plan/default-alarms,aws-plan/fixed-items,aws-plan/small-environment,aws-resources/elasticache}.ts',
+  'src/features/export/targets/{cdk,terraform}/**',
+  'src/features/export/{targets/aws-parts/connections/ways,edits/stores}.ts',
   'src/features/import/aws/properties.ts',
 ];
 

@@ -3,8 +3,8 @@ import { shrunkDesign } from '../../analysis/probe/index.js';
 import { designWith } from '../../catalogue/plan/deployed-design.js';
 import type { Architecture } from '../../model/index.js';
 import type { DesignText } from '../edits/design-text.js';
-import { withoutEdge } from '../export/compose/without-edge.js';
-import { runningLocally } from '../export/stand-in/running.js';
+import { withoutEdge } from '../export/targets/compose/without-edge.js';
+import { runningLocally } from '../export/programs/stand-in/running.js';
 import type { Measurements } from './measurements.js';
 import { summaryOf } from './sources.js';
 

@@ -1,26 +1,26 @@
 /** Exports of a design to other tools. This file loads all targets, so hosts import only its types. */
 import type { Architecture } from '../../model/index.js';
-import { awsExporter } from './aws.js';
-import { composeExporter } from './compose/index.js';
-import { draftWith, type Draft, type Exported } from './draft.js';
-import type { Exporter } from './exporter.js';
+import { awsExporter } from './targets/aws.js';
+import { composeExporter } from './targets/compose/index.js';
+import { draftWith, type Draft, type Exported } from './judgement/draft.js';
+import type { Exporter } from './targets/exporter.js';
 import type { Decisions } from './edits/decisions.js';
-import { k6Exporter } from './k6/index.js';
-import { kubernetesExporter } from './kubernetes/index.js';
-import { monitoringExporter } from './monitoring/index.js';
-import { standInFiles } from './stand-in/index.js';
-import type { ExportTarget } from './targets.js';
+import { k6Exporter } from './targets/k6/index.js';
+import { kubernetesExporter } from './targets/kubernetes/index.js';
+import { monitoringExporter } from './targets/monitoring/index.js';
+import { standInFiles } from './programs/stand-in/index.js';
+import type { ExportTarget } from './output/target-names.js';
 
-export type { Draft, Exported } from './draft.js';
-export { EXPORT_TARGETS, isExportTarget, type ExportTarget } from './targets.js';
-export type { ExportFile, ExportFolder } from './files.js';
-export { isSafePath } from './paths.js';
-export { exportInto, type Comparison } from './folder.js';
-export type { DesignFile } from './folder-owner.js';
-export { MANIFEST } from './manifest.js';
-export { pathsToRead, reconcile, type Conflict } from './reconcile.js';
+export type { Draft, Exported } from './judgement/draft.js';
+export { EXPORT_TARGETS, isExportTarget, type ExportTarget } from './output/target-names.js';
+export type { ExportFile, ExportFolder } from './output/files.js';
+export { isSafePath } from './output/paths.js';
+export { exportInto, type Comparison } from './folder/folder.js';
+export type { DesignFile } from './folder/folder-owner.js';
+export { MANIFEST } from './folder/manifest.js';
+export { pathsToRead, reconcile, type Conflict } from './folder/reconcile.js';
 export type { Decisions } from './edits/decisions.js';
-export { ExportRefused, type Holder } from './export-lock.js';
+export { ExportRefused, type Holder } from './folder/export-lock.js';
 export type { PreviousExport as Kept } from '../../catalogue/plan-parts/previous-export.js';
 
 const EXPORTERS: Readonly<Record<ExportTarget, Exporter>> = {

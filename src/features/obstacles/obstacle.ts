@@ -3,9 +3,9 @@ import { groupBy } from '../../base/index.js';
 import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import type { NoteCause } from '../../catalogue/plan-parts/note-cause.js';
 import type { Architecture } from '../../model/index.js';
-import type { ConsequenceCause } from '../export/differences/consequence-cause.js';
-import { blockingOf, type Consequence } from '../export/differences/consequence.js';
-import type { Exported } from '../export/draft.js';
+import type { ConsequenceCause } from '../export/judgement/differences/consequence-cause.js';
+import { blockingOf, type Consequence } from '../export/judgement/differences/consequence.js';
+import type { Exported } from '../export/judgement/draft.js';
 import { obstacleWords } from './wording.js';
 
 export interface ExportObstacle {

@@ -4,8 +4,8 @@ import { listUnsupportedOnAws } from '../../catalogue/aws-plan/rules.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import type { DeployedChange } from '../../catalogue/plan/deployed-design.js';
 import { providerOf, writtenAs, type Architecture, type Component } from '../../model/index.js';
-import { changeTexts } from '../export/differences/change-text.js';
-import { requiredSteps } from '../export/differences/manual-steps.js';
+import { changeTexts } from '../export/judgement/differences/change-text.js';
+import { requiredSteps } from '../export/judgement/differences/manual-steps.js';
 import type { ExportObstacle } from './obstacle.js';
 
 export interface ExportOmission {

@@ -1,7 +1,7 @@
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import type { Architecture, Expectation, Span } from '../../model/index.js';
-import type { ConsequenceCause } from '../export/differences/consequence-cause.js';
+import type { ConsequenceCause } from '../export/judgement/differences/consequence-cause.js';
 import type { ExportObstacle } from './obstacle.js';
 
 /** The text that an obstacle is about. Null for one of the whole design. */

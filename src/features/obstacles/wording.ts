@@ -4,8 +4,8 @@ import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import type { Lack } from '../../catalogue/aws-plan/tracing/proof.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { formatQuantity, type Architecture } from '../../model/index.js';
-import type { ConsequenceCause } from '../export/differences/consequence-cause.js';
-import type { Consequence } from '../export/differences/consequence.js';
+import type { ConsequenceCause } from '../export/judgement/differences/consequence-cause.js';
+import type { Consequence } from '../export/judgement/differences/consequence.js';
 import { hasKind } from '../fixes/candidates/fix-context.js';
 
 interface Words {

@@ -1,5 +1,5 @@
 // The messages of the runner. `at` is in seconds from the end of the warm-up, so it is negative during the warm-up.
-import type { ProcessReport } from '../export/stand-in/program/rehearsal/report.js';
+import type { ProcessReport } from '../export/programs/stand-in/program/rehearsal/report.js';
 import type { LoadSample } from './load/load.js';
 import type { TapRecord } from './own/tap.js';
 import type { Action, Computer, RehearsalPlan } from './plan.js';

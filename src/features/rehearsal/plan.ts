@@ -1,6 +1,6 @@
 // The orders for the runner. Times are in seconds, and count from the end of the warm-up.
-import type { LocalProgram, LocalSystem } from '../export/local/processes.js';
-import type { Order } from '../export/stand-in/program/rehearsal/order.js';
+import type { LocalProgram, LocalSystem } from '../export/targets/compose/local/processes.js';
+import type { Order } from '../export/programs/stand-in/program/rehearsal/order.js';
 import type { Load } from './load/load.js';
 import type { Tap } from './own/tap.js';
 import type { Probe } from './probe/probe.js';

@@ -10,8 +10,8 @@ import { machineSizeOf } from '../../catalogue/contracts/deployment/machine.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
 import type { Architecture, Component, FaultEvent, Scenario } from '../../model/index.js';
 import { highestPeak } from '../../queueing/network/index.js';
-import { isApplication } from '../export/software.js';
-import { replicasOf } from '../export/stand-in/links.js';
+import { isApplication } from '../export/programs/software.js';
+import { replicasOf } from '../export/programs/stand-in/links.js';
 import type { Computer } from './plan.js';
 
 /** The processes of a rehearsal, and its calls per second at the peak. */

@@ -4,7 +4,7 @@ import { manualSteps } from '../export/edits/manual-steps.js';
 import { findReleasable } from '../export/edits/releases.js';
 import { recordRetentionTimes } from '../export/edits/retention-times.js';
 import { storesIn } from '../export/edits/stores.js';
-import { needsConsent } from '../export/refusals.js';
+import { needsConsent } from '../export/judgement/refusals.js';
 import type { Plan } from '../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../catalogue/plan-parts/note.js';
 import { plan } from '../../catalogue/aws-plan/plan.js';

@@ -2,7 +2,7 @@ import type { SimulationMode } from '../../analysis/judge/index.js';
 import { DEFAULT_SEED, MAX_REPLICATIONS } from '../../api/defaults.js';
 import type { DiagramLevel } from '../../features/diagram/graph/levels.js';
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { isShrinkFactor, SHRINK_RANGE } from '../../features/export/choices.js';
+import { isShrinkFactor, SHRINK_RANGE } from '../../features/export/folder/choices.js';
 import type { Heat, Routing } from '../../features/diagram/index.js';
 import { parseQuantity } from '../../model/index.js';
 import type { FileOptions } from './output/to-file.js';

@@ -1,6 +1,6 @@
 // `local/run.mjs` of a Compose export. It runs without Spandrel, so this folder imports only types from the others.
 import { rmSync } from 'node:fs';
-import type { LocalSystem } from '../../features/export/local/processes.js';
+import type { LocalSystem } from '../../features/export/targets/compose/local/processes.js';
 import { createState, exported, Failure, state, textOf } from './folder.js';
 import { processTable } from './process-table.js';
 import { allStarted, groupsOf, isAlive, lock, processesOf, stopAll } from './running.js';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { chownSync, existsSync, mkdirSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { LocalProgram } from '../../features/export/local/processes.js';
+import type { LocalProgram } from '../../features/export/targets/compose/local/processes.js';
 import { exported, Failure, HOST, save, textOf } from './folder.js';
 import { answers, serves } from './probes.js';
 import type { Launch } from './running.js';

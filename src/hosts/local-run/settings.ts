@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { LocalProcess } from '../../features/export/local/processes.js';
+import type { LocalProcess } from '../../features/export/targets/compose/local/processes.js';
 import { exported, HOST, save, state, textOf } from './folder.js';
 
 export type Variables = Readonly<Record<string, string | undefined>>;

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LocalProcess, LocalSystem } from '../../features/export/local/processes.js';
+import type { LocalProcess, LocalSystem } from '../../features/export/targets/compose/local/processes.js';
 import { exported, Failure, save, state, textOf } from './folder.js';
 import { answers, isFree } from './probes.js';
 import { locate, ownProgram, PROGRAMS, type Instance, type Program } from './programs.js';

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { exportArchitecture, reconcile, type Exported } from '../../../src/features/export/index.js';
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
-import { textsIn } from '../../../src/features/export/manifest.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
+import { textsIn } from '../../../src/features/export/folder/manifest.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { at } from '../../features/export/cluster.js';
 import { harmsBetween, type Harm } from './harms.js';

@@ -1,7 +1,7 @@
 // The edits of the second day. Each one changes the result of the one before.
 import { engineOfComponent } from '../../../src/catalogue/kinds/engine-registry.js';
 import { designWith, type Values } from '../../../src/catalogue/plan/deployed-design.js';
-import { isApplication, isVolume } from '../../../src/features/export/software.js';
+import { isApplication, isVolume } from '../../../src/features/export/programs/software.js';
 import { isKind, type Architecture, type Component, type Fields } from '../../../src/model/index.js';
 import { at } from '../../features/export/cluster.js';
 import { design as parsed } from '../../features/export/design.js';

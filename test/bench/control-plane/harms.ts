@@ -1,5 +1,5 @@
 // Compares the objects that the API server returns for two applies. It uses no knowledge of the export.
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 import { at } from '../../features/export/cluster.js';
 
 export interface Harm {

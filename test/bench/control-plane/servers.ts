@@ -4,7 +4,7 @@ import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 
 const CONTROLLERS = 'deployment,replicaset,statefulset,job,serviceaccount,horizontalpodautoscaling,disruption';
 const FAST = '--leader-elect=false --secure-port=0 --kube-api-qps=500 --kube-api-burst=1000 --kubeconfig=config';

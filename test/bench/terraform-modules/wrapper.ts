@@ -7,7 +7,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeF
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MODULES } from '../../../src/features/export/terraform/generated/library.js';
+import { MODULES } from '../../../src/features/export/targets/terraform/generated/library.js';
 
 const [provider, vpc] = process.argv.slice(2).map((each) => path.resolve(each));
 assert.ok(provider && vpc, 'Pass the program of the AWS provider and the folder of the VPC module');

@@ -6,7 +6,7 @@ import { exportArchitecture } from '../../../src/features/export/index.js';
 import { PRIMARY, withPlan } from '../../support/standby-design.js';
 import { design, findings, simulated, solved, value } from './design.js';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
-import { brokenFlows } from '../../../src/features/export/differences/broken-flows.js';
+import { brokenFlows } from '../../../src/features/export/judgement/differences/broken-flows.js';
 
 const WRITTEN = withPlan(
   undefined,

@@ -3,7 +3,7 @@ import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import { capacityRowsOf } from '../../../src/analysis/measure/capacity/list/capacity-rows.js';
 import type { CapacityRow } from '../../../src/catalogue/contracts/capacity/capacity-row.js';
 import { allLimitRecords } from '../../../src/catalogue/kinds/limit-resources.js';
-import { RESOURCE_QUOTAS } from '../../../src/features/export/resource-quotas.js';
+import { RESOURCE_QUOTAS } from '../../../src/catalogue/aws-plan/resource-quotas.js';
 import { design, findings, solved } from './design.js';
 
 async function rows(text: string): Promise<CapacityRow[]> {

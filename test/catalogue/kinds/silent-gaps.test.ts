@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { viewsOf } from '../../../src/catalogue/contracts/view.js';
-import { alertmanagerConfig } from '../../../src/features/export/monitoring/alerting.js';
+import { alertmanagerConfig } from '../../../src/features/export/targets/monitoring/alerting.js';
 import { metricList } from '../../../src/features/report/metrics.js';
 import { design, figure, findings, simulated, solved } from './design.js';
 

@@ -1,6 +1,6 @@
 // The folders of each release, with edits in every file: in the root, in the library and in the README.
 import { describe, expect, test } from 'vitest';
-import { README } from '../../../src/features/export/files.js';
+import { README } from '../../../src/features/export/output/files.js';
 import { design } from '../../features/export/design.js';
 import { exportOver, recordOf, RELEASES } from './folders.js';
 import { weakenings } from './weakenings.js';

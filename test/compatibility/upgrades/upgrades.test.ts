@@ -3,7 +3,7 @@ import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.
 import { callsIn } from '../../../src/catalogue/contracts/call-graph.js';
 import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { draftOf, MANIFEST, reconcile, type Decisions } from '../../../src/features/export/index.js';
-import { withTexts } from '../../../src/features/export/manifest.js';
+import { withTexts } from '../../../src/features/export/folder/manifest.js';
 import { design } from '../../features/export/design.js';
 import { recordOf, RELEASES } from './folders.js';
 import { weakenings } from './weakenings.js';

@@ -1,5 +1,5 @@
 /** PostgreSQL in the place of RDS, and Redis in the place of ElastiCache. The output of each store has the commands that it gets. */
-import { CREATE_USERS } from '../../../src/features/export/database-users/script.js';
+import { CREATE_USERS } from '../../../src/features/export/programs/database-users/script.js';
 import { quoted } from './container-script.js';
 import type { Cache, Database } from './definition.js';
 import { POSTGRES_PROGRAMS, type Network } from './network.js';

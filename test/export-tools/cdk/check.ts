@@ -1,18 +1,18 @@
 /** Checks exported projects with the tools of the CDK: types, synthesis with the rules of CloudFormation, and cdk-nag. */
 import { spawn } from 'node:child_process';
-import { exampleVpc, exampleVpcs } from '../../../src/features/export/cdk/system.js';
-import { connectionsContext } from '../../../src/features/export/cdk/connections.js';
+import { exampleVpc, exampleVpcs } from '../../../src/features/export/targets/cdk/system.js';
+import { connectionsContext } from '../../../src/features/export/targets/cdk/connections.js';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { LEAST_PROCESSOR_TIME } from '../../../.config/scripts/test/test-workers.js';
-import type { ExportFile } from '../../../src/features/export/files.js';
-import { textContext } from '../../../src/features/export/cdk/text-settings.js';
-import { withDatabaseLogins } from '../../../src/features/export/application/database-logins.js';
-import { programContext } from '../../../src/features/export/cdk/program.js';
-import { domainsOf } from '../../../src/features/export/cdk/project.js';
-import { camel } from '../../../src/features/export/cdk/scope.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
+import { textContext } from '../../../src/features/export/targets/cdk/text-settings.js';
+import { withDatabaseLogins } from '../../../src/features/export/programs/application/database-logins.js';
+import { programContext } from '../../../src/features/export/targets/cdk/program.js';
+import { domainsOf } from '../../../src/features/export/targets/cdk/project.js';
+import { camel } from '../../../src/features/export/output/javascript.js';
 import { kebab } from '../../../src/catalogue/plan-parts/names.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { memoiseByObject } from '../../../src/base/index.js';

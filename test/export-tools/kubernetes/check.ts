@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createFileSystemLayer } from 'typescript/fs';
 import { API, flattenDiagnosticMessage, ModuleKind, ScriptTarget } from 'typescript/sync';
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 
 const oracle = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 

@@ -1,5 +1,5 @@
 /** A folder with a state, against which later exports are planned. Terraform has that state in the release tier, and CI evaluates it. */
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { isExhaustive } from '../../support/sample.js';
 import { evaluatedPlan, writtenOver, type TerraformPlan } from './evaluated-plan.js';
 import { evaluatedState } from './evaluated-state.js';

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { ENVIRONMENT, run, terraformRun, writeFiles, type Ran } from './run.js';
 import type { Resource } from './facts.js';
 

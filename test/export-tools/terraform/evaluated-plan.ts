@@ -1,6 +1,6 @@
 /** The plan of a changed folder, from two evaluated states and the `moved` and `removed` blocks of its root module. */
 import { isDeepStrictEqual } from 'node:util';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { evaluatedState } from './evaluated-state.js';
 import type { Values } from './values.js';
 

@@ -3,7 +3,7 @@
  * variables, and no rules of Terraform's graph. exports.test.ts compares it with the state of Terraform.
  */
 import { memoise } from '../../../src/base/index.js';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { isUnknown } from '../../../src/features/import/aws/references.js';
 import { evaluate, itemsOf, withNames, type Scope } from '../../../src/features/import/terraform/evaluate.js';
 import { dotted, type Body, type Expression } from '../../../src/features/import/terraform/hcl-syntax.js';

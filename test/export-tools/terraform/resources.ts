@@ -1,5 +1,5 @@
 /** The resources of an export. Terraform applies it in the release tier, and CI evaluates it in this process. */
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { isExhaustive } from '../../support/sample.js';
 import { checkTerraform, filledIn } from './check.js';
 import { evaluatedState } from './evaluated-state.js';

@@ -3,7 +3,7 @@ import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { attachProvider, wholeValues } from './provider.js';
 import type { Resource } from './facts.js';
 import { awsSchema } from './schema.js';

@@ -1,7 +1,7 @@
 /** Stores the state of a module in this process. With a local file, Terraform would write all of it again after each resource. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import type { Resource } from './facts.js';
 
 export interface StateKeeper {

@@ -4,7 +4,7 @@
  */
 import { parse } from '@cdktn/hcl2json';
 import { groupBy } from '../../../src/base/index.js';
-import type { ExportFile } from '../../../src/features/export/files.js';
+import type { ExportFile } from '../../../src/features/export/output/files.js';
 import { isUnknown } from '../../../src/features/import/aws/references.js';
 import { built } from '../../features/export/built/index.js';
 import { MODES, type Block, type CtyType, type ProviderSchema } from './schema.js';

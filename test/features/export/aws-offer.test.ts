@@ -5,9 +5,9 @@ import { isListedIn } from '../../../src/catalogue/providers/aws/instance-classe
 import { plainType } from '../../../src/catalogue/providers/aws/instance-types.js';
 import { REGIONS } from '../../../src/catalogue/providers/aws/regions.js';
 import { readPreviousExport, type PreviousExport } from '../../../src/catalogue/plan-parts/previous-export.js';
-import { versionWarnings } from '../../../src/features/export/engine-version.js';
+import { versionWarnings } from '../../../src/catalogue/aws-plan/engine-version.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { smallClass, smallNode } from '../../../src/features/export/small-environment.js';
+import { smallClass, smallNode } from '../../../src/catalogue/aws-plan/small-environment.js';
 import { solved } from '../../catalogue/kinds/design.js';
 import { design } from './design.js';
 import { manifestOf } from './edits/rounds.js';

@@ -1,7 +1,7 @@
 // Runs the custom resource of the CDK that admits a distribution to a bucket, with a stand-in for S3.
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { CONSTRUCTS } from '../../../src/features/export/cdk/generated/library.js';
+import { CONSTRUCTS } from '../../../src/features/export/targets/cdk/generated/library.js';
 import { exportArchitecture, reconcile } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 

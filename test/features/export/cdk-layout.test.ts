@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CdkSettings } from '../../../src/model/cdk-settings.js';
 import { draftOf, type Exported } from '../../../src/features/export/index.js';
-import { withTexts } from '../../../src/features/export/manifest.js';
+import { withTexts } from '../../../src/features/export/folder/manifest.js';
 import { design } from './design.js';
 import { manifestOf } from './edits/rounds.js';
 import { shop } from './planned.js';

@@ -2,8 +2,20 @@ import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { format } from 'prettier';
 import { describe, expect, test } from 'vitest';
-import { call, comment, constant, inline, create, method, object, path, perform, sum } from '../../../src/features/export/cdk/code.js';
-import { printStatements, quote } from '../../../src/features/export/cdk/print.js';
+import {
+  call,
+  comment,
+  constant,
+  inline,
+  create,
+  method,
+  object,
+  path,
+  perform,
+  sum,
+} from '../../../src/features/export/targets/cdk/code.js';
+import { printStatements } from '../../../src/features/export/targets/cdk/print.js';
+import { quote } from '../../../src/features/export/output/javascript.js';
 import { HOSTILE } from './hostile.js';
 import { readLiterals } from './typescript.js';
 

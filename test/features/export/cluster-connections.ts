@@ -1,5 +1,5 @@
 /** Follows each address in the settings of a pod through its Service and the network policies. */
-import type { Labels } from '../../../src/features/export/kubernetes/objects.js';
+import type { Labels } from '../../../src/features/export/targets/kubernetes/objects.js';
 import { entriesIn, listAt, podsOf, servicesOf, type Placed, type Pod, type Service } from './cluster-inventory.js';
 import { at } from './cluster.js';
 

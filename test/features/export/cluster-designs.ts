@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
 import { open } from '../../../src/api/open.js';
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 import type { Architecture } from '../../../src/model/index.js';
 import type { Release } from './cluster-inventory.js';
 import { at } from './cluster.js';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import type { ExportFile } from '../../../src/features/export/index.js';
-import type { KubernetesObject, Labels } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject, Labels } from '../../../src/features/export/targets/kubernetes/objects.js';
 import { at } from './cluster.js';
 
 export interface Release {

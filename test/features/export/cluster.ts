@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 import { exportArchitecture, type Exported } from '../../../src/features/export/index.js';
-import type { KubernetesObject } from '../../../src/features/export/kubernetes/objects.js';
+import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 import { design } from './design.js';
 
 interface Cluster extends Pick<Exported, 'warnings' | 'kept'> {

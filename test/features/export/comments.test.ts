@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
 import { NOTATIONS, type Notation } from '../../../src/features/diagram/index.js';
 import { EXPORT_TARGETS, reconcile } from '../../../src/features/export/index.js';
-import { merge } from '../../../src/features/export/merge.js';
+import { merge } from '../../../src/features/export/folder/merge/merge.js';
 import { sampled } from '../../support/sample.js';
 import { design } from './design.js';
 

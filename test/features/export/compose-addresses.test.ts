@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { open } from '../../../src/api/open.js';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture, type ExportFile } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
 import { design, example } from './design.js';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { manifestText } from '../../../src/features/export/manifest.js';
+import { manifestText } from '../../../src/features/export/folder/manifest.js';
 import { at } from './cluster.js';
 import { design } from './design.js';
 import { WHOLE_CATALOGUE } from './whole-catalogue.js';

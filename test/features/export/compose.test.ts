@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exportArchitecture, isSafePath } from '../../../src/features/export/index.js';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { design, example } from './design.js';
 import { archString, HOSTILE } from './hostile.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkUnsolved } from '../../../src/features/checks/index.js';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
-import type { LocalSystem } from '../../../src/features/export/local/processes.js';
+import type { LocalSystem } from '../../../src/features/export/targets/compose/local/processes.js';
 import { exportOver } from '../../compatibility/upgrades/folders.js';
 import { exported, find } from './cluster.js';
 import { composeService, composeVariables, kubernetesVariables } from './containers.js';

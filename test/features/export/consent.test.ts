@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SensitiveSetting } from '../../../src/catalogue/plan-parts/note.js';
 import { exportArchitecture, type Decisions, type Exported } from '../../../src/features/export/index.js';
-import { withRefusals } from '../../../src/features/export/refusals.js';
+import { withRefusals } from '../../../src/features/export/judgement/refusals.js';
 import { design } from './design.js';
 
 const LOCK: SensitiveSetting = { name: 'lock', value: 30, effect: 'lock' };

@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
 import { design } from './design.js';

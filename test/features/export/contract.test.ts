@@ -1,7 +1,7 @@
 // The contract with the application, read from the files of each target.
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture, reconcile, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
 import { composeService, composeVariables, kubernetesVariables } from './containers.js';

@@ -1,7 +1,7 @@
 // The users that a deployment creates for programs, and the function that runs their task, with a stand-in for ECS.
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { RUN_TASK } from '../../../src/features/export/database-users/runner.js';
+import { RUN_TASK } from '../../../src/features/export/programs/database-users/runner.js';
 import { exportArchitecture, reconcile, type Exported } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 

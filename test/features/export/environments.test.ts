@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ENVIRONMENT_KEY, environmentKey } from '../../../src/catalogue/plan-parts/environment-names.js';
-import { deploymentName } from '../../../src/features/export/environment.js';
+import { deploymentName } from '../../../src/features/export/output/environment.js';
 import {
   EXPORT_TARGETS,
   exportArchitecture,

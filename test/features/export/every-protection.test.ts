@@ -1,7 +1,7 @@
 /** States each protection of each kind and engine, and finds it in the files of each target, or finds the refusal. */
 import { expect, test } from 'vitest';
 import { draftOf } from '../../../src/features/export/index.js';
-import { describeMissing } from '../../../src/features/export/protections/report.js';
+import { describeMissing } from '../../../src/features/export/judgement/differences/missing-protections.js';
 import { design } from './design.js';
 import { EVIDENCE, ownText, type Target } from './protection-evidence.js';
 

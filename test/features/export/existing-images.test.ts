@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { findObstacles } from '../../../src/api/obstacles.js';
 import { removeObstacles } from '../../../src/api/remove-obstacles.js';
-import { healthCommandsOf } from '../../../src/features/export/health-commands.js';
+import { healthCommandsOf } from '../../../src/features/export/programs/health-commands.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 import { planned } from './planned.js';

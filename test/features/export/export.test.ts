@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { memoise } from '../../../src/base/index.js';
-import { collisions } from '../../../src/features/export/paths.js';
+import { collisions } from '../../../src/features/export/output/paths.js';
 import { EXPORT_TARGETS, exportArchitecture, isSafePath, type ExportTarget } from '../../../src/features/export/index.js';
 import { built } from './built/index.js';
 import { design, example } from './design.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { ComposeService } from '../../../src/features/export/compose/services.js';
+import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
 import { exported, find } from './cluster.js';
 import { built } from './built/index.js';

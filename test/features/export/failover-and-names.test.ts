@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
-import { aliasesOf } from '../../../src/features/export/application/aliases.js';
+import { aliasesOf } from '../../../src/features/export/programs/application/aliases.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { builtText } from './built/index.js';
 import { design } from './design.js';

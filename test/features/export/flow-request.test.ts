@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { flowRequestOf } from '../../../src/features/export/flow-request.js';
+import { flowRequestOf } from '../../../src/features/export/programs/flow-request.js';
 import { planned } from '../rehearsal/setup/planned.js';
 
 test.each([

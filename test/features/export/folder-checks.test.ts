@@ -1,8 +1,8 @@
 // The states of a folder in which a loss of data could go unnoticed.
 import { describe, expect, test } from 'vitest';
 import { UnreadableFolder } from '../../../src/api/refusal.js';
-import { findDamage } from '../../../src/features/export/manifest-damage.js';
-import { MANIFEST } from '../../../src/features/export/manifest.js';
+import { findDamage } from '../../../src/features/export/folder/manifest-damage.js';
+import { MANIFEST } from '../../../src/features/export/folder/manifest.js';
 import { exportOver, recordOf, RELEASES, type FolderName } from '../../compatibility/upgrades/folders.js';
 import { design } from './design.js';
 

@@ -4,10 +4,10 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import type { ManagedPlan } from '../../../src/catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
-import { RECORD_PATHS, RECORD_TEMPLATE } from '../../../src/features/export/bucket-records.js';
+import { RECORD_PATHS, RECORD_TEMPLATE } from '../../../src/catalogue/aws-plan/bucket-records.js';
 import { correctedDefaultsIn } from '../../../src/features/export/edits/settings/corrected-defaults.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { fieldsOf, isOwnResult } from '../../../src/features/export/stand-in/program/consumer.js';
+import { fieldsOf, isOwnResult } from '../../../src/features/export/programs/stand-in/program/consumer.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 

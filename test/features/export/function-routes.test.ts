@@ -1,10 +1,10 @@
 /** Reads the rules from the exported texts, and sends requests through them with a matcher of its own. */
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { blockingOf } from '../../../src/features/export/differences/consequence.js';
-import { withDifferences } from '../../../src/features/export/differences/index.js';
+import { blockingOf } from '../../../src/features/export/judgement/differences/consequence.js';
+import { withDifferences } from '../../../src/features/export/judgement/differences/index.js';
 import { draftOf, reconcile, type Decisions, type ExportTarget } from '../../../src/features/export/index.js';
-import { withTexts } from '../../../src/features/export/manifest.js';
+import { withTexts } from '../../../src/features/export/folder/manifest.js';
 import { design, FLAT_LAYOUT } from './design.js';
 import { notesOf, planned } from './planned.js';
 

@@ -3,7 +3,7 @@ import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
-import { playedPart } from '../../../src/features/export/guests.js';
+import { playedPart } from '../../../src/features/export/programs/guests.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { design, value } from '../../catalogue/kinds/design.js';
 

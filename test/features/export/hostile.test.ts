@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { quote } from '../../../src/features/export/cdk/print.js';
+import { quote } from '../../../src/features/export/output/javascript.js';
 import { exportArchitecture, EXPORT_TARGETS, isSafePath } from '../../../src/features/export/index.js';
-import { yaml } from '../../../src/features/export/text.js';
+import { yaml } from '../../../src/features/export/output/text.js';
 import { design } from './design.js';
 import { archString, hostileTexts } from './hostile.js';
 import { readLiterals } from './typescript.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
-import { blockingOf } from '../../../src/features/export/differences/consequence.js';
+import { blockingOf } from '../../../src/features/export/judgement/differences/consequence.js';
 import type { Decisions, Exported } from '../../../src/features/export/index.js';
 import { design } from './design.js';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exportArchitecture, reconcile, type Decisions, type Exported, type ExportTarget } from '../../../src/features/export/index.js';
-import { pathsIn, textsIn, withTexts } from '../../../src/features/export/manifest.js';
+import { pathsIn, textsIn, withTexts } from '../../../src/features/export/folder/manifest.js';
 import { storedFiles } from '../../compatibility/stored.js';
 import { exported, find } from './cluster.js';
 import { design } from './design.js';

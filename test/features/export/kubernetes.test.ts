@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exportArchitecture, isSafePath } from '../../../src/features/export/index.js';
-import { cronOf } from '../../../src/features/export/kubernetes/schedule.js';
+import { cronOf } from '../../../src/features/export/targets/kubernetes/schedule.js';
 import { at, exported, find } from './cluster.js';
 import { example } from './design.js';
 import { archString, HOSTILE } from './hostile.js';

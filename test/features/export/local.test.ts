@@ -7,7 +7,7 @@ import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import type { LocalSystem } from '../../../src/features/export/local/processes.js';
+import type { LocalSystem } from '../../../src/features/export/targets/compose/local/processes.js';
 import { design } from './design.js';
 import { sampled } from '../../support/sample.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { mergeHcl } from '../../../src/features/export/merge-hcl.js';
-import { reconcile } from '../../../src/features/export/reconcile.js';
+import { mergeHcl } from '../../../src/features/export/folder/merge/merge-hcl.js';
+import { reconcile } from '../../../src/features/export/folder/reconcile.js';
 import { exportOver } from '../../compatibility/upgrades/folders.js';
 import { design } from './design.js';
 

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { hasMarkers, merge } from '../../../src/features/export/merge.js';
+import { hasMarkers, merge } from '../../../src/features/export/folder/merge/merge.js';
 import { GIT, needs } from '../../support/platform.js';
 
 const text = (letters: string): string => letters.replace(/./g, '$&\n');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fixedItems } from '../../../src/catalogue/aws-plan/fixed-items.js';
 import { inGivenNetwork } from '../../../src/catalogue/aws-plan/network-needs.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { terraformModule } from '../../../src/features/export/terraform/index.js';
+import { terraformModule } from '../../../src/features/export/targets/terraform/index.js';
 import { design } from './design.js';
 import { solved } from '../../catalogue/kinds/design.js';
 

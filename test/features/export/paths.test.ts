@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { collisions, isSafePath } from '../../../src/features/export/paths.js';
+import { collisions, isSafePath } from '../../../src/features/export/output/paths.js';
 
 const SAFE = [
   'main.tf',

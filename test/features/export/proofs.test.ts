@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { rulesOf, selects } from '../../../src/catalogue/plan-parts/request-match.js';
-import { blockingOf } from '../../../src/features/export/differences/consequence.js';
-import { withDifferences } from '../../../src/features/export/differences/index.js';
+import { blockingOf } from '../../../src/features/export/judgement/differences/consequence.js';
+import { withDifferences } from '../../../src/features/export/judgement/differences/index.js';
 import { draftOf, reconcile, type ExportTarget } from '../../../src/features/export/index.js';
-import { withTexts } from '../../../src/features/export/manifest.js';
+import { withTexts } from '../../../src/features/export/folder/manifest.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { exportDesign } from '../../../src/api/export.js';
-import { furtherNotes, rankedDifferences } from '../../../src/features/export/differences/ranking.js';
+import { furtherNotes, rankedDifferences } from '../../../src/features/export/judgement/differences/ranking.js';
 import { reconcile, type ExportTarget } from '../../../src/features/export/index.js';
 import { built } from './built/index.js';
 import { design } from './design.js';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Party, RegionPlan } from '../../../src/catalogue/aws-resources/plan.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { quotaNotes } from '../../../src/features/export/resource-quotas.js';
-import { groupsOf } from '../../../src/features/export/security-group-members.js';
+import { quotaNotes } from '../../../src/catalogue/aws-plan/resource-quotas.js';
+import { groupsOf } from '../../../src/catalogue/aws-plan/security-group-members.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { built } from './built/index.js';
 import { design } from './design.js';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { judgeDeployed } from '../../../src/api/export-judgement.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { gatewayRoutes } from '../../../src/features/export/listener-rules.js';
+import { gatewayRoutes } from '../../../src/catalogue/aws-plan/listener-rules.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sha256 } from '../../../src/features/export/sha256.js';
+import { sha256 } from '../../../src/features/export/output/sha256.js';
 
 // Examples of FIPS 180-4, as published by NIST.
 test.each([

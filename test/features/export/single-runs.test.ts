@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import { deployedDesign } from '../../../src/catalogue/aws-plan/deployed/design.js';
-import { overlappingRuns } from '../../../src/features/export/differences/overlapping-runs.js';
+import { overlappingRuns } from '../../../src/features/export/judgement/differences/overlapping-runs.js';
 import type { Exported } from '../../../src/features/export/index.js';
 import { design, findings, value } from '../../catalogue/kinds/design.js';
 import { exportOver, listRefusals } from './earlier-export.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
-import { shellCommand } from '../../../src/features/export/compose/shell.js';
+import { shellCommand } from '../../../src/features/export/output/shell.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { exportOver } from '../../compatibility/upgrades/folders.js';
 import { has } from '../../support/platform.js';

@@ -5,7 +5,7 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { untracedCalls } from '../../../src/catalogue/aws-plan/tracing/index.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { NO_PREVIOUS_EXPORT } from '../../../src/catalogue/plan-parts/previous-export.js';
-import { blockingOf } from '../../../src/features/export/differences/consequence.js';
+import { blockingOf } from '../../../src/features/export/judgement/differences/consequence.js';
 import { withoutStandbys, type Architecture } from '../../../src/model/index.js';
 import { ALL_EXAMPLES } from '../../support/examples.js';
 import { design, example } from './design.js';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { rulesOf, wildcardPath } from '../../../src/catalogue/plan-parts/request-match.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
-import { gatewayRoutes, listenerRules } from '../../../src/features/export/listener-rules.js';
+import { gatewayRoutes, listenerRules } from '../../../src/catalogue/aws-plan/listener-rules.js';
 import { exported, find } from './cluster.js';
 import { built } from './built/index.js';
 import { design } from './design.js';

@@ -6,7 +6,7 @@ import { addedCostOf } from '../../../src/catalogue/aws-plan/fixed-cost.js';
 import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import { gapsOf } from '../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { designWith } from '../../../src/catalogue/plan/deployed-design.js';
-import { blockingOf } from '../../../src/features/export/differences/consequence.js';
+import { blockingOf } from '../../../src/features/export/judgement/differences/consequence.js';
 import { design } from './design.js';
 
 const twoRegions = (store: string, strategy: string, way = 'site', calls = 'x: write'): string => `

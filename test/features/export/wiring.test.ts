@@ -5,7 +5,7 @@ import { plan } from '../../../src/catalogue/aws-plan/plan.js';
 import type { ManagedPlan } from '../../../src/catalogue/aws-resources/managed-services.js';
 import type { Plan } from '../../../src/catalogue/aws-resources/plan.js';
 import { storesIn } from '../../../src/features/export/edits/stores.js';
-import { preflightRoutes } from '../../../src/features/export/listener-rules.js';
+import { preflightRoutes } from '../../../src/catalogue/aws-plan/listener-rules.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hintsOf } from '../../../src/features/export/stand-in/program/context.js';
-import { RehearsedPlayer, type RehearsedService } from '../../../src/features/export/stand-in/program/rehearsal/service/player.js';
+import { hintsOf } from '../../../src/features/export/programs/stand-in/program/context.js';
+import { RehearsedPlayer, type RehearsedService } from '../../../src/features/export/programs/stand-in/program/rehearsal/service/player.js';
 import { setupOf } from '../../../src/features/rehearsal/setup/index.js';
 import { design } from '../export/design.js';
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { checkText } from '../../../src/api/check-text.js';
 import { planRehearsal } from '../../../src/api/rehearsal-plan.js';
 import { NOTATIONS } from '../../../src/features/diagram/index.js';
-import { EXPORT_TARGETS } from '../../../src/features/export/targets.js';
+import { EXPORT_TARGETS } from '../../../src/features/export/output/target-names.js';
 import { design } from '../../features/export/design.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { repository } from '../../features/review/repository.js';

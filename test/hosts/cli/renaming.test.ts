@@ -7,9 +7,9 @@ import { withoutThreads } from '../../features/optimize/threads.js';
 import { completed } from '../../../src/base/index.js';
 import { designOf } from '../../../src/features/review/design.js';
 import { draftOf, EXPORT_TARGETS } from '../../../src/features/export/index.js';
-import { explainedValues, withDifferences } from '../../../src/features/export/differences/index.js';
-import { furtherNotes, rankedDifferences } from '../../../src/features/export/differences/ranking.js';
-import { unusedValues } from '../../../src/features/export/differences/unused-values.js';
+import { explainedValues, withDifferences } from '../../../src/features/export/judgement/differences/index.js';
+import { furtherNotes, rankedDifferences } from '../../../src/features/export/judgement/differences/ranking.js';
+import { unusedValues } from '../../../src/features/export/judgement/differences/unused-values.js';
 import { sampled } from '../../support/sample.js';
 
 const SEED = Number(process.env.SPANDREL_NAMES_SEED ?? 1);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { verdictKey } from '../../../src/analysis/judge/verdict/verdict-key.js';
-import { EXPORT_TARGETS } from '../../../src/features/export/targets.js';
+import { EXPORT_TARGETS } from '../../../src/features/export/output/target-names.js';
 import { withoutThreads } from '../../features/optimize/threads.js';
 import { architecture } from '../../language/reading.js';
 import { undocumentedFields } from './json-page.js';

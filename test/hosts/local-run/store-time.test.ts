@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { now, sleep } from '../../../src/features/export/stand-in/program/time.js';
+import { now, sleep } from '../../../src/features/export/programs/stand-in/program/time.js';
 import { faultsOf } from '../../../src/features/rehearsal/faults/index.js';
 import { withTaps } from '../../../src/features/rehearsal/own/with-taps.js';
 import { postgresReader } from '../../../src/hosts/local-run/taps/postgres-reader.js';

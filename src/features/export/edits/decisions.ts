@@ -1,4 +1,4 @@
-import type { Choices } from '../choices.js';
+import type { Choices } from '../folder/choices.js';
 import type { CdkSettings } from '../../../model/cdk-settings.js';
 import type { TerraformSettings } from '../../../model/terraform-settings.js';
 

@@ -3,7 +3,7 @@ import type { ManagedPlan } from '../../../catalogue/aws-resources/managed-servi
 import type { BalancerPlan, Origin, Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
-import type { Tool } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 
 /** The warning for a change, by the setting. */
 const CHANGES = {

@@ -3,7 +3,7 @@ import { reasonText } from '../../../catalogue/aws-plan/border.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
-import type { Tool } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 import type { DataLoss } from './data-loss.js';
 
 const STEPS: Readonly<Record<Tool, string>> = {

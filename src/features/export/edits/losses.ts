@@ -1,7 +1,7 @@
 import { listed } from '../../../base/index.js';
 import { isSameStore, STORE_NAMES, type ExportedStore, type StoreType } from '../../../catalogue/plan-parts/exported-stores.js';
 import { adviseStaying } from '../../../catalogue/aws-resources/region-refusals.js';
-import type { Tool } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 import type { DataLoss } from './data-loss.js';
 
 /** AWS has deletion protection for a store, deletes it only when it is empty, or offers nothing. */

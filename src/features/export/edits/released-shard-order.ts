@@ -3,7 +3,8 @@ import { plan } from '../../../catalogue/aws-plan/plan.js';
 import type { ExportedStore } from '../../../catalogue/plan-parts/exported-stores.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { TWO_DIGITS } from '../../../catalogue/plan-parts/shard-order.js';
-import { storesIn, type Tool } from './stores.js';
+import { storesIn } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 
 /** Adds the order of shards to a manifest of version 0.2 or earlier. Terraform sorted them as text, and the CDK by number. */
 export function withShardOrder(last: PreviousExport, architecture: Architecture, tool: Tool): PreviousExport {

@@ -5,7 +5,7 @@ import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { DataLoss } from './data-loss.js';
 import type { Decisions } from './decisions.js';
-import type { Tool } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 
 /**
  * The stores that work with only the resources that their deployed templates retain. CloudFormation deletes a database or a cache after a snapshot.

@@ -6,8 +6,7 @@ import { hash } from '../../../catalogue/plan-parts/names.js';
 import { DEFAULT_KEY } from '../../../catalogue/plan-parts/table-keys.js';
 import type { Paired } from '../../../catalogue/aws-resources/plan-parts.js';
 import { RDS_PRODUCTS } from '../../../catalogue/providers/aws/rds-engines.js';
-
-export type Tool = 'terraform' | 'cdk';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 
 /** The resources with data in a plan, with the settings that limit their later changes. */
 export function storesIn({ regions }: Plan, tool: Tool): ExportedStore[] {

@@ -4,8 +4,8 @@ import type { ExportedStore } from '../../../catalogue/plan-parts/exported-store
 import { kebab } from '../../../catalogue/plan-parts/names.js';
 import type { PreviousComponent, PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Architecture } from '../../../model/index.js';
-import { README } from '../files.js';
-import { MANIFEST, textsIn } from '../manifest.js';
+import { README } from '../output/files.js';
+import { MANIFEST, textsIn } from '../folder/manifest.js';
 import type { DataLoss } from './data-loss.js';
 import type { Decisions } from './decisions.js';
 import { hasResources, resourcesOf, type Resource } from './settings/resources.js';

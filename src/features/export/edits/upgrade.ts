@@ -3,11 +3,11 @@ import { counted, groupBy } from '../../../base/index.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { isWrittenUpTo, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Architecture } from '../../../model/index.js';
-import type { ExportFile } from '../files.js';
-import { digest, keptIn, MANIFEST, pathsIn, writtenFilesIn } from '../manifest.js';
-import { markdownSentence } from '../markdown.js';
-import { unstoredBase } from '../merge-base.js';
-import { FIRST_DEPLOYMENT } from '../readme-parts.js';
+import type { ExportFile } from '../output/files.js';
+import { digest, keptIn, MANIFEST, pathsIn, writtenFilesIn } from '../folder/manifest.js';
+import { markdownSentence } from '../output/markdown.js';
+import { unstoredBase } from '../folder/merge/merge-base.js';
+import { FIRST_DEPLOYMENT } from '../readme/readme-parts.js';
 import { keysOf } from './history.js';
 import { unquoted } from './settings/brackets.js';
 import { changesBetween, isShared, type Change } from './settings/changes.js';
@@ -17,7 +17,7 @@ import { withCurrentProps } from './settings/earlier-constructs.js';
 import { hasResources, PRESENT, resourcesOf, type Resource } from './settings/resources.js';
 import { isOnlyEdited, stampOf } from './written-values.js';
 import type { Decisions } from './decisions.js';
-import type { Tool } from './stores.js';
+import type { Tool } from '../../../catalogue/aws-plan/tool.js';
 
 /** The last export with its behaviour. A component that was never deployed has none to keep. */
 export function lastExportIn(manifest: string | null, tool: Tool, { notDeployed = [] }: Decisions): PreviousExport {

@@ -2,7 +2,7 @@ import manifest from '../../../../package.json' with { type: 'json' };
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { isSet } from '../../../catalogue/contracts/stated-values.js';
 import type { Architecture } from '../../../model/index.js';
-import { sha256 } from '../sha256.js';
+import { sha256 } from '../output/sha256.js';
 
 /** `PreviousExport.written`. The hash has no defaults, because another build can change them. */
 export function stampOf({ name, components, connections, flows, scenarios, expectations }: Architecture): string {

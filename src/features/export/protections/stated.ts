@@ -5,7 +5,7 @@ import { isExisting } from '../../../catalogue/contracts/existing.js';
 import { isSet } from '../../../catalogue/contracts/stated-values.js';
 import type { Harm } from '../../../catalogue/plan-parts/note.js';
 import { inOwnSpelling, isKind, isInherited, type Architecture, type Component, type Value } from '../../../model/index.js';
-import { isApplication } from '../software.js';
+import { isApplication } from '../programs/software.js';
 
 interface Definition {
   /** Default: the name of the protection. */

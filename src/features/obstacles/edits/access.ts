@@ -4,7 +4,7 @@ import { callGraph, callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { getsObject } from '../../../catalogue/plan-parts/read-operations.js';
 import { isKind, type CallStep, type Change, type Component } from '../../../model/index.js';
-import type { ConsequenceCause } from '../../export/differences/consequence-cause.js';
+import type { ConsequenceCause } from '../../export/judgement/differences/consequence-cause.js';
 import { editsOnCalls } from '../../fixes/candidates/candidate-edit.js';
 import { textInSpan } from '../../fixes/candidates/statement-text.js';
 import { proxyEdits } from './calls.js';

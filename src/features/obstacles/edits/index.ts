@@ -3,7 +3,7 @@ import { callGraph, callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import { isKind } from '../../../model/index.js';
-import type { ConsequenceCause } from '../../export/differences/consequence-cause.js';
+import type { ConsequenceCause } from '../../export/judgement/differences/consequence-cause.js';
 import { editsOnComponent, hasKind } from '../../fixes/candidates/fix-context.js';
 import type { ExportObstacle } from '../obstacle.js';
 import { accessEdits, cookieEdits } from './access.js';

@@ -7,7 +7,7 @@ import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { DIMENSION_OF } from '../../../catalogue/contracts/metrics/units.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { quantityLiteral, writtenAs, type Change, type Dimension, type Expectation } from '../../../model/index.js';
-import type { ConsequenceCause } from '../../export/differences/consequence-cause.js';
+import type { ConsequenceCause } from '../../export/judgement/differences/consequence-cause.js';
 import { editsOnComponent, hasKind, joinedEdit } from '../../fixes/candidates/fix-context.js';
 import { editsForOpenVerdict } from '../../fixes/candidates/open-verdicts.js';
 import { textInSpan } from '../../fixes/candidates/statement-text.js';

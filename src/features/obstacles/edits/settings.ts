@@ -4,7 +4,7 @@ import { callGraph } from '../../../catalogue/contracts/call-graph.js';
 import { kindDeclarationOf } from '../../../catalogue/contracts/metrics/units.js';
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import { isKind, type Change, type Component } from '../../../model/index.js';
-import type { ConsequenceCause } from '../../export/differences/consequence-cause.js';
+import type { ConsequenceCause } from '../../export/judgement/differences/consequence-cause.js';
 import type { PropertyTexts } from '../../fixes/candidates/candidate-edit.js';
 import { editsOnComponent, hasKind, joinedEdit } from '../../fixes/candidates/fix-context.js';
 import type { ObstacleCandidate, ObstacleSite } from './site.js';

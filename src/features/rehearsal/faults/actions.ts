@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/index.js';
 import { valuesOverTime } from '../../../queueing/simulator/primitives/intervals.js';
-import type { Order } from '../../export/stand-in/program/rehearsal/order.js';
+import type { Order } from '../../export/programs/stand-in/program/rehearsal/order.js';
 import type { Action } from '../plan.js';
 
 /** A period in which processes are disrupted. `end` is Infinity when it lasts. */

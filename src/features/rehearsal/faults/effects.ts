@@ -8,8 +8,8 @@ import { MAIN_STATION_ROLE } from '../../../catalogue/contracts/primitives/serve
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import { formatQuantity } from '../../../model/index.js';
 import { requestRate, type TimedDisruption, type DisruptionEffect, type ReplicaSet } from '../../../queueing/network/index.js';
-import { isApplication } from '../../export/software.js';
-import { isProxy } from '../../export/stand-in/clients.js';
+import { isApplication } from '../../export/programs/software.js';
+import { isProxy } from '../../export/programs/stand-in/clients.js';
 import type { Role } from '../plan.js';
 import { isTimedByTap } from '../setup/timing.js';
 import type { FaultPeriod } from './actions.js';

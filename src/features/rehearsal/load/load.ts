@@ -1,7 +1,7 @@
 // The orders for the load generator, and its samples. Times are in seconds from the end of the warm-up.
 import type { RequestFailureCause, DurationDistribution, RequestSource } from '../../../queueing/network/index.js';
 import type { LoadSurge } from '../../../queueing/simulator/primitives/arrivals.js';
-import type { Call } from '../../export/stand-in/program/service.js';
+import type { Call } from '../../export/programs/stand-in/program/service.js';
 
 /** One call of the users. It has no host, so it can only go to loopback. */
 export interface LoadRequest extends Omit<Call, 'onFailure'> {

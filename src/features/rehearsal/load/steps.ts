@@ -8,11 +8,11 @@ import { withHandshake } from '../../../catalogue/contracts/primitives/tls.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { exclusiveWays, isKind, type CallStep, type Flow, type FlowStep } from '../../../model/index.js';
 import type { ProgramStep } from '../../../queueing/network/index.js';
-import { flowRequestOf } from '../../export/flow-request.js';
-import { isApplication } from '../../export/software.js';
+import { flowRequestOf } from '../../export/programs/flow-request.js';
+import { isApplication } from '../../export/programs/software.js';
 import { builtPart } from '../../../catalogue/plan/built-part.js';
-import { callId } from '../../export/stand-in/calls.js';
-import { isProxy } from '../../export/stand-in/clients.js';
+import { callId } from '../../export/programs/stand-in/calls.js';
+import { isProxy } from '../../export/programs/stand-in/clients.js';
 import type { Role } from '../plan.js';
 import type { LoadStep } from './load.js';
 

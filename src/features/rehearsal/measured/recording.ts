@@ -1,6 +1,6 @@
 // Sorts the events of a rehearsal by their subjects.
 import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
-import type { ComponentReport, FlowCount } from '../../export/stand-in/program/rehearsal/report.js';
+import type { ComponentReport, FlowCount } from '../../export/programs/stand-in/program/rehearsal/report.js';
 import type { RehearsalEvent } from '../events.js';
 import type { LoadSample, Outcome } from '../load/load.js';
 import type { Span, Stage } from './stage.js';

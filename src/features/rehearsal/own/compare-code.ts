@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
-import type { Entry } from '../../export/stand-in/program/service.js';
+import type { Entry } from '../../export/programs/stand-in/program/service.js';
 import type { Action, RehearsalPlan } from '../plan.js';
 import { isProvider } from '../setup/timing.js';
 import { assessAttempts } from './attempts.js';

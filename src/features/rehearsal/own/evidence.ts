@@ -1,6 +1,6 @@
 // The observations for one link, and the calls that the design expects for them.
 import { groupBy } from '../../../base/index.js';
-import type { Entry } from '../../export/stand-in/program/service.js';
+import type { Entry } from '../../export/programs/stand-in/program/service.js';
 import type { Assessment, UntestedReason } from './comparison.js';
 import type { Exchange } from './tap.js';
 import { firstTries, type Assumptions, type Program, type WrittenCall } from './written.js';

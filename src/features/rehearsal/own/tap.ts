@@ -1,5 +1,5 @@
 // The proxies around a command of the user. Times are in seconds from the end of the warm-up.
-import type { Store, Work } from '../../export/stand-in/program/rehearsal/store/store.js';
+import type { Store, Work } from '../../export/programs/stand-in/program/rehearsal/store/store.js';
 
 /** `until` is Infinity when it lasts. */
 export interface Period {

@@ -1,4 +1,4 @@
-import type { LocalProcess, LocalProgram } from '../../export/local/processes.js';
+import type { LocalProcess, LocalProgram } from '../../export/targets/compose/local/processes.js';
 import type { Action, Setup } from '../plan.js';
 import type { Period, PlayedTiming, Tap, Timing } from './tap.js';
 

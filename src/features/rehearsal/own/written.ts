@@ -2,9 +2,9 @@
 import { sum } from '../../../base/index.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
-import type { Call, Service, Step } from '../../export/stand-in/program/service.js';
-import { sceneOf } from '../../export/stand-in/scene.js';
-import { servicesOf } from '../../export/stand-in/services.js';
+import type { Call, Service, Step } from '../../export/programs/stand-in/program/service.js';
+import { sceneOf } from '../../export/programs/stand-in/scene.js';
+import { servicesOf } from '../../export/programs/stand-in/services.js';
 
 export interface Program extends Service {
   /** The callees whose further calls the program makes itself. */

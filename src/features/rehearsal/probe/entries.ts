@@ -3,7 +3,7 @@ import { forwardingOf } from '../../../analysis/compile/index.js';
 import { callPathTo, callRowsOf, meanRunsOfBlock, type CallRow } from '../../../catalogue/contracts/call-table.js';
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
-import { flowRequestOf } from '../../export/flow-request.js';
+import { flowRequestOf } from '../../export/programs/flow-request.js';
 import type { HttpCall, LoadStep } from '../load/load.js';
 import { idOfCall } from '../load/steps.js';
 import type { RehearsalPlan, Role } from '../plan.js';

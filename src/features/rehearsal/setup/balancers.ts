@@ -6,9 +6,9 @@ import { passiveCheckOf, retryOf } from '../../../catalogue/kinds/edge/load_bala
 import type { Part } from '../../../catalogue/plan/types.js';
 import { USUAL_TIMEOUT } from '../../../catalogue/plan-parts/proxy-calls.js';
 import { routeOf } from '../../../model/index.js';
-import { haproxy, type Addresses, type ProxySettings } from '../../export/compose/haproxy.js';
-import { missingInNginx, nginx } from '../../export/local/nginx.js';
-import type { LocalProcess } from '../../export/local/processes.js';
+import { haproxy, type Addresses, type ProxySettings } from '../../export/targets/compose/haproxy.js';
+import { missingInNginx, nginx } from '../../export/targets/compose/local/nginx.js';
+import type { LocalProcess } from '../../export/targets/compose/local/processes.js';
 import type { Setup } from '../plan.js';
 import { unplayedOptions, unplayedProperties } from './front/stated.js';
 import { processNames, type Site } from './site.js';

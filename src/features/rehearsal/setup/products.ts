@@ -3,10 +3,10 @@ import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import type { Part } from '../../../catalogue/plan/types.js';
 import { isKind } from '../../../model/index.js';
-import type { Project } from '../../export/compose/project.js';
-import type { Ports } from '../../export/local/ports.js';
-import type { LocalProcess, LocalProgram } from '../../export/local/processes.js';
-import { storeProcesses } from '../../export/local/stores.js';
+import type { Project } from '../../export/targets/compose/project.js';
+import type { Ports } from '../../export/targets/compose/local/ports.js';
+import type { LocalProcess, LocalProgram } from '../../export/targets/compose/local/processes.js';
+import { storeProcesses } from '../../export/targets/compose/local/stores.js';
 
 export interface Product {
   readonly name: string;

@@ -2,12 +2,12 @@
 import { withProperty } from '../../../catalogue/contracts/fitted-values.js';
 import { neutralPlan } from '../../../catalogue/plan/index.js';
 import { copyTable, type Architecture, type Component } from '../../../model/index.js';
-import { addComponents, containersOf } from '../../export/compose/components.js';
-import { contractIn } from '../../export/compose/earlier-folder.js';
-import type { Project } from '../../export/compose/project.js';
-import type { Proxy } from '../../export/compose/proxy.js';
-import { playedPart } from '../../export/guests.js';
-import { hostNames } from '../../export/host-names.js';
+import { addComponents, containersOf } from '../../export/targets/compose/components.js';
+import { contractIn } from '../../export/targets/compose/earlier-folder.js';
+import type { Project } from '../../export/targets/compose/project.js';
+import type { Proxy } from '../../export/targets/compose/proxy.js';
+import { playedPart } from '../../export/programs/guests.js';
+import { hostNames } from '../../export/programs/host-names.js';
 import { designEnvOf } from './design-env.js';
 import { isProvider } from './timing.js';
 

@@ -6,8 +6,16 @@ import { viewAt, viewOf } from '../../../catalogue/contracts/view.js';
 import { quotasOn } from '../../../catalogue/contracts/quotas/stated.js';
 import type { Part } from '../../../catalogue/plan/types.js';
 import { isKind, type CallStep, type Component } from '../../../model/index.js';
-import { linkOf } from '../../export/stand-in/links.js';
-import { DEPLOYED, PLAYED, PLAYED_ON_ARRIVAL, PLAYED_OPTIONS, statedOf, unplayedByClient, words } from '../../export/stand-in/unplayed.js';
+import { linkOf } from '../../export/programs/stand-in/links.js';
+import {
+  DEPLOYED,
+  PLAYED,
+  PLAYED_ON_ARRIVAL,
+  PLAYED_OPTIONS,
+  statedOf,
+  unplayedByClient,
+  words,
+} from '../../export/programs/stand-in/unplayed.js';
 import { MOST_AT_ONCE } from './players.js';
 import { callsBeyondProduct, MOST_CONNECTIONS } from './products.js';
 import type { Site } from './site.js';

@@ -1,9 +1,9 @@
 // The variables of the application contract, with addresses on loopback.
 import type { Part } from '../../../catalogue/plan/types.js';
-import { variableName } from '../../export/application/contract.js';
-import { addressOf } from '../../export/compose/project.js';
-import { localValue } from '../../export/local/ports.js';
-import type { Link } from '../../export/stand-in/program/service.js';
+import { variableName } from '../../export/programs/application/contract.js';
+import { addressOf } from '../../export/targets/compose/project.js';
+import { localValue } from '../../export/targets/compose/local/ports.js';
+import type { Link } from '../../export/programs/stand-in/program/service.js';
 import { portOf, type Site } from './site.js';
 import { isProvider } from './timing.js';
 

@@ -8,9 +8,9 @@ import { refusesRecord, serverTimeout } from '../../../catalogue/kinds/engine-li
 import { behaviourOf } from '../../../catalogue/kinds/registry.js';
 import type { Component } from '../../../model/index.js';
 import type { ProgramStep } from '../../../queueing/network/index.js';
-import { bytesOf } from '../../export/stand-in/calls.js';
-import type { Work } from '../../export/stand-in/program/rehearsal/store/store.js';
-import type { Scene } from '../../export/stand-in/scene.js';
+import { bytesOf } from '../../export/programs/stand-in/calls.js';
+import type { Work } from '../../export/programs/stand-in/program/rehearsal/store/store.js';
+import type { Scene } from '../../export/programs/stand-in/scene.js';
 
 export function workOf(row: CallRow, items: number, store: Component, scene: Scene): Work[] {
   const { call, flow } = row;

@@ -86,7 +86,7 @@ async function operandsOf(program: Command, { command, operands }: Line, host: H
   switch (command.name()) {
     case 'export': {
       const [{ EXPORT_TARGETS }, { NOTATIONS }] = await Promise.all([
-        import('../../../features/export/targets.js'),
+        import('../../../features/export/output/target-names.js'),
         import('../../../features/diagram/index.js'),
       ]);
       return [...EXPORT_TARGETS, ...Object.keys(NOTATIONS)].map(plain);

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { variantOf, withVariant } from '../../../model/index.js';
-import { MANIFEST } from '../../../features/export/manifest.js';
-import { isMergeable } from '../../../features/export/reconcile.js';
+import { MANIFEST } from '../../../features/export/folder/manifest.js';
+import { isMergeable } from '../../../features/export/folder/reconcile.js';
 import type { WrittenExport } from '../../../api/write-export.js';
 import { shortList } from '../../../base/index.js';
-import { describeReason, listAcceptable, type AcceptableType, type RefusalReason } from '../../../features/export/gate.js';
+import { describeReason, listAcceptable, type AcceptableType, type RefusalReason } from '../../../features/export/judgement/gate.js';
 import type { Conflict, Exported } from '../../../features/export/index.js';
 import type { ExportOptions } from '../options.js';
 import { plural } from './findings.js';
@@ -12,8 +12,8 @@ import { jsonText } from './json.js';
 import type { JsonFormats } from './json-formats.js';
 import type { Terminal } from './terminal.js';
 import { unifiedDiff } from './unified-diff.js';
-import { blockingOf } from '../../../features/export/differences/consequence.js';
-import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/differences/ranking.js';
+import { blockingOf } from '../../../features/export/judgement/differences/consequence.js';
+import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/judgement/differences/ranking.js';
 
 /** The result of `spandrel export`. */
 export interface ExportRun extends WrittenExport {

@@ -5,7 +5,7 @@ import type { Outcome } from '../../../api/outcome.js';
 import type { CapacityRow } from '../../../catalogue/contracts/capacity/capacity-row.js';
 import type { RunResults, StrategyFigures, BaseUnit } from '../../../catalogue/contracts/metrics/results.js';
 import type { Calibration } from '../../../features/calibrate/calibration.js';
-import type { Consequence } from '../../../features/export/differences/consequence.js';
+import type { Consequence } from '../../../features/export/judgement/differences/consequence.js';
 import type { Exported } from '../../../features/export/index.js';
 import type { PublicSuggestion } from '../../../features/fixes/record/public-suggestions.js';
 import type { Imported } from '../../../features/import/index.js';

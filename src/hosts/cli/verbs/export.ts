@@ -3,7 +3,7 @@ import { requireTarget, startExport } from '../../../api/export.js';
 import type { ObstacleOptions } from '../../../api/obstacles.js';
 import { writeExport, type WrittenExport } from '../../../api/write-export.js';
 import { isNotation } from '../../../features/diagram/index.js';
-import type { Unfinished } from '../../../features/export/folder.js';
+import type { Unfinished } from '../../../features/export/folder/folder.js';
 import type { Exported } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
 import { designFile } from '../export-design.js';
@@ -15,7 +15,7 @@ import { configurationFor, loadDesign, loadSolved } from '../load.js';
 import type { ExportOptions } from '../options.js';
 import type { Terminal } from '../output/terminal.js';
 import { withRuntime } from '../simulation-pool.js';
-import { addedTo } from '../../../features/export/differences/consequence.js';
+import { addedTo } from '../../../features/export/judgement/differences/consequence.js';
 
 const DEPLOYING = ['terraform', 'cdk', 'kubernetes', 'compose'];
 

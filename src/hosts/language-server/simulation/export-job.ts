@@ -1,7 +1,7 @@
 import { startExport } from '../../../api/export.js';
 import { refused } from '../../../api/refusal.js';
-import { ExportRefused } from '../../../features/export/export-lock.js';
-import { EXPORT_TARGETS, isExportTarget } from '../../../features/export/targets.js';
+import { ExportRefused } from '../../../features/export/folder/export-lock.js';
+import { EXPORT_TARGETS, isExportTarget } from '../../../features/export/output/target-names.js';
 import { removePrototypes, type Architecture } from '../../../model/index.js';
 import type { WorkerPool } from '../../../platform/workers/worker-pool.js';
 import type { ExportParams, ExportResult, ProgressParams } from '../../../protocol/designs.js';

@@ -1,4 +1,4 @@
-import { after, now } from '../../../features/export/stand-in/program/time.js';
+import { after, now } from '../../../features/export/programs/stand-in/program/time.js';
 
 /** Seconds from the end of the warm-up. After `stop`, no wait ends and no timer is left. */
 export class Clock {

@@ -1,6 +1,6 @@
 // The HTTP client of the load. A `Client` of undici has one origin, follows no redirect and reads no proxy variable.
 import { Client, type Dispatcher } from 'undici';
-import { Slots } from '../../../features/export/stand-in/program/slots.js';
+import { Slots } from '../../../features/export/programs/stand-in/program/slots.js';
 import type { LoadSample } from '../../../features/rehearsal/load/load.js';
 
 const MOST_CONNECTIONS = 8192;

@@ -1,5 +1,5 @@
 // The load generator of a rehearsal.
-import { now } from '../../../features/export/stand-in/program/time.js';
+import { now } from '../../../features/export/programs/stand-in/program/time.js';
 import { arrivalsOf, populationsOf } from '../../../features/rehearsal/load/arrivals.js';
 import { Draws } from '../../../features/rehearsal/load/draws.js';
 import type { LoadSample, LoadSource } from '../../../features/rehearsal/load/load.js';

@@ -1,8 +1,8 @@
 // Writes the HTTP requests of the load, of the probes and of the set-up.
 import { createHash, randomBytes } from 'node:crypto';
-import { isAnsweredStatus } from '../../../features/export/answered-status.js';
-import { payload } from '../../../features/export/stand-in/program/callee.js';
-import { hashed } from '../../../features/export/stand-in/program/random.js';
+import { isAnsweredStatus } from '../../../features/export/programs/answered-status.js';
+import { payload } from '../../../features/export/programs/stand-in/program/callee.js';
+import { hashed } from '../../../features/export/programs/stand-in/program/random.js';
 import type { HttpCall } from '../../../features/rehearsal/load/load.js';
 import { ENCODINGS } from '../../../features/rehearsal/requests/encodings.js';
 import type { SampledCall } from '../../../features/rehearsal/requests/sample-plan.js';

@@ -1,5 +1,5 @@
-import { Failure, statusOf } from '../../../features/export/stand-in/program/failure.js';
-import { Guards } from '../../../features/export/stand-in/program/guards.js';
+import { Failure, statusOf } from '../../../features/export/programs/stand-in/program/failure.js';
+import { Guards } from '../../../features/export/programs/stand-in/program/guards.js';
 import type { Draws } from '../../../features/rehearsal/load/draws.js';
 import type { LoadRequest, LoadStep, Outcome } from '../../../features/rehearsal/load/load.js';
 import type { Clock } from './clock.js';

@@ -1,7 +1,7 @@
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
 import path from 'node:path';
-import type { LocalProgram } from '../../../features/export/local/processes.js';
+import type { LocalProgram } from '../../../features/export/targets/compose/local/processes.js';
 import type { Computer } from '../../../features/rehearsal/plan.js';
 import { processLimits } from '../../../platform/workers/node-limits.js';
 import { locate, PROGRAMS } from '../programs.js';

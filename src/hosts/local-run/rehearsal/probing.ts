@@ -1,7 +1,7 @@
 // Sends the requests of a probe one after the other, and judges their answers and their calls.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sum } from '../../../base/index.js';
-import { isAnsweredStatus } from '../../../features/export/answered-status.js';
+import { isAnsweredStatus } from '../../../features/export/programs/answered-status.js';
 import {
   COLD_START,
   MOST_REQUESTS,

@@ -1,5 +1,5 @@
 // Sends the set-up requests of an `.http` file, and keeps the cookies and the values that later requests need.
-import { isAnsweredStatus } from '../../../features/export/answered-status.js';
+import { isAnsweredStatus } from '../../../features/export/programs/answered-status.js';
 import { SETUP_SECONDS, type FailedProbe, type ProbeProblem } from '../../../features/rehearsal/probe/probe.js';
 import { attributeIn } from '../../../features/rehearsal/requests/attribute.js';
 import type { SamplePlan, SetupRequest } from '../../../features/rehearsal/requests/sample-plan.js';

@@ -1,7 +1,7 @@
-import { hintsOf } from '../../../features/export/stand-in/program/context.js';
-import { byWeight } from '../../../features/export/stand-in/program/random.js';
-import { Resources } from '../../../features/export/stand-in/program/rehearsal/store/resources.js';
-import { sleep } from '../../../features/export/stand-in/program/time.js';
+import { hintsOf } from '../../../features/export/programs/stand-in/program/context.js';
+import { byWeight } from '../../../features/export/programs/stand-in/program/random.js';
+import { Resources } from '../../../features/export/programs/stand-in/program/rehearsal/store/resources.js';
+import { sleep } from '../../../features/export/programs/stand-in/program/time.js';
 import type { PlayedTiming } from '../../../features/rehearsal/own/tap.js';
 
 /** Plays the designed work of a real store or provider, for the taps of all its callers. */

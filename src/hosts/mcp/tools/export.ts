@@ -6,9 +6,9 @@ import { fixRemarksOf } from '../../../features/fixes/record/wording.js';
 import { lineEdits } from '../answer/edits.js';
 import { startExport, type StartedExport } from '../../../api/export.js';
 import type { Runtime } from '../../../api/runtime.js';
-import type { Unfinished } from '../../../features/export/folder.js';
+import type { Unfinished } from '../../../features/export/folder/folder.js';
 import { writeExport } from '../../../api/write-export.js';
-import { ExportRefused } from '../../../features/export/export-lock.js';
+import { ExportRefused } from '../../../features/export/folder/export-lock.js';
 import type { Exported, ExportFolder } from '../../../features/export/index.js';
 import { LOCK_HOLDER } from '../../../platform/files/lock-holder.js';
 import { didYouMean } from '../../../api/did-you-mean.js';
@@ -23,8 +23,8 @@ import { filesOf } from '../../../api/what-if/draft.js';
 import { solveDraft, type Solved } from '../design.js';
 import type { Input, Output } from '../schemas.js';
 import type { Workspace } from '../workspace.js';
-import { decideExport, describeReason, listAcceptable, type RefusalReason } from '../../../features/export/gate.js';
-import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/differences/ranking.js';
+import { decideExport, describeReason, listAcceptable, type RefusalReason } from '../../../features/export/judgement/gate.js';
+import { furtherNotes, rankedDifferences, withoutRefusals } from '../../../features/export/judgement/differences/ranking.js';
 import { configurationOf, type Configuration } from '../../../features/checks/index.js';
 
 /** Share of an answer that the text of a file can take. */

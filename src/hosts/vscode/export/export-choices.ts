@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../../../features/export/choices.js';
+import { SHRINK_TARGETS, STAND_IN_TARGETS, type Choices } from '../../../features/export/folder/choices.js';
 
 /** The choices in the settings of a design. A setting without a value leaves the choice to the export folder. */
 export function configuredChoices(design: vscode.Uri, target: string): Choices {

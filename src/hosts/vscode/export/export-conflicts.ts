@@ -1,8 +1,8 @@
 // Conflicts open in the text editor, where VS Code offers both versions above the markers. The merge editor is not safe here: it replaces
 // each conflict with the text of the last export, and auto-save writes that to the file before the user has chosen.
 import * as vscode from 'vscode';
-import type { Comparison } from '../../../features/export/folder.js';
-import { findFirstMarker } from '../../../features/export/merge.js';
+import type { Comparison } from '../../../features/export/folder/folder.js';
+import { findFirstMarker } from '../../../features/export/folder/merge/merge.js';
 
 export const HOW_TO_RESOLVE = 'At each conflict, choose your edit (Current Change) or the new export (Incoming Change), and save the file.';
 

@@ -1,7 +1,7 @@
 /** The choice of the folder for an export. Each design has its own. */
 import * as vscode from 'vscode';
-import { ownerOf, type Owner } from '../../../features/export/folder-owner.js';
-import { MANIFEST } from '../../../features/export/manifest.js';
+import { ownerOf, type Owner } from '../../../features/export/folder/folder-owner.js';
+import { MANIFEST } from '../../../features/export/folder/manifest.js';
 import { fileName } from '../documents/documents.js';
 import { designFile, exportFolder } from './export-folder.js';
 import { showWarning } from '../notifications.js';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import type { ExportFolder } from '../../../features/export/files.js';
-import type { DesignFile } from '../../../features/export/folder-owner.js';
+import type { ExportFolder } from '../../../features/export/output/files.js';
+import type { DesignFile } from '../../../features/export/folder/folder-owner.js';
 import { comparableText } from '../../../platform/files/encoding.js';
 import { fileName } from '../documents/documents.js';
 import { platform } from '../platform.js';

@@ -1,6 +1,6 @@
 /** The judgement of an export: its progress, and its warnings. */
 import * as vscode from 'vscode';
-import type { Consequence } from '../../../features/export/differences/consequence.js';
+import type { Consequence } from '../../../features/export/judgement/differences/consequence.js';
 import type { Exported } from '../../../features/export/index.js';
 import { EXPORT, type ExportParams } from '../../../protocol/designs.js';
 import { randomId } from '../../../ui/controllers/names.js';

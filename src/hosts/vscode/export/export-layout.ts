@@ -1,7 +1,7 @@
 /** The layout of a new Terraform folder. Only the user knows whether an earlier export of the design is deployed. */
 import * as vscode from 'vscode';
 import type { Decisions } from '../../../features/export/index.js';
-import { MANIFEST } from '../../../features/export/manifest.js';
+import { MANIFEST } from '../../../features/export/folder/manifest.js';
 import type { ChosenFolder, Destination } from './export-destination.js';
 import { exportFolder } from './export-folder.js';
 

@@ -1,10 +1,16 @@
 /** The dialogs of an export, before it writes. */
 import * as vscode from 'vscode';
 import { counted } from '../../../base/index.js';
-import type { Comparison } from '../../../features/export/folder.js';
-import { ACCEPTED_BY, describeReason, listAcceptable, type AcceptableType, type RefusalReason } from '../../../features/export/gate.js';
+import type { Comparison } from '../../../features/export/folder/folder.js';
+import {
+  ACCEPTED_BY,
+  describeReason,
+  listAcceptable,
+  type AcceptableType,
+  type RefusalReason,
+} from '../../../features/export/judgement/gate.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
-import { isMergeable, type Conflict } from '../../../features/export/reconcile.js';
+import { isMergeable, type Conflict } from '../../../features/export/folder/reconcile.js';
 import { showWarning } from '../notifications.js';
 
 const KEEP = 'Do Not Export';

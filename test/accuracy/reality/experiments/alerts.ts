@@ -29,7 +29,7 @@ type Run = number[][];
 async function exportOf(name: string): Promise<Exported> {
   // These modules load the language and the catalogue, which the other experiments do not need.
   const { design } = await import('../../../catalogue/kinds/design.js');
-  const { monitoringFiles } = await import('../../../../src/features/export/monitoring/index.js');
+  const { monitoringFiles } = await import('../../../../src/features/export/targets/monitoring/index.js');
   const { files } = monitoringFiles(await design(readFileSync(designFile(name), 'utf8')));
   return Object.fromEntries(files.map(({ path, text }) => [path, text]));
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { compileDesign } from '../../../../src/analysis/compile/compile.js';
 import { plan } from '../../../../src/catalogue/aws-plan/plan.js';
 import type { RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
-import { conditionsOf } from '../../../../src/features/export/monitoring/conditions.js';
+import { conditionsOf } from '../../../../src/features/export/programs/telemetry/conditions.js';
 import { design, findings, simulated, solved } from '../../../catalogue/kinds/design.js';
 import { graphOf } from '../../../../src/features/diagram/graph/graph-of.js';
 import { compare } from '../../../features/review/designs.js';

@@ -5,7 +5,7 @@ import { judgeDeployed } from '../../../../src/api/export-judgement.js';
 import { deployedDesign } from '../../../../src/catalogue/aws-plan/deployed/design.js';
 import { callsIn } from '../../../../src/catalogue/contracts/call-graph.js';
 import { componentAt } from '../../../../src/catalogue/contracts/view.js';
-import { withDifferences } from '../../../../src/features/export/differences/index.js';
+import { withDifferences } from '../../../../src/features/export/judgement/differences/index.js';
 import { draftOf, type ExportTarget } from '../../../../src/features/export/index.js';
 import type { Architecture } from '../../../../src/model/index.js';
 import { design, example } from '../design.js';

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { inModelSpelling, modelName } from '../../../../src/model/index.js';
 import { exportArchitecture, reconcile, type Decisions, type Exported } from '../../../../src/features/export/index.js';
-import type { Tool } from '../../../../src/features/export/edits/stores.js';
+import type { Tool } from '../../../../src/catalogue/aws-plan/tool.js';
 import { design } from '../design.js';
 import { componentText, SUBJECTS, SURROUNDINGS, type Properties, type Subject } from './subjects.js';
 

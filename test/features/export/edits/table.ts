@@ -1,8 +1,8 @@
 /** The edit table, from the recorded answers of the AWS provider and of the CloudFormation schemas. */
 import { readFileSync } from 'node:fs';
-import type { Tool } from '../../../../src/features/export/edits/stores.js';
+import type { Tool } from '../../../../src/catalogue/aws-plan/tool.js';
 import type { Exported } from '../../../../src/features/export/index.js';
-import { table } from '../../../../src/features/export/markdown.js';
+import { table } from '../../../../src/features/export/output/markdown.js';
 import { propertiesText, ROUNDS, type Exports, type Round } from './rounds.js';
 import { SUBJECTS, type Subject } from './subjects.js';
 

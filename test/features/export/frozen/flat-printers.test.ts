@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CORRECTIONS } from './corrections.js';
 
-const FOLDER = 'src/features/export/terraform';
+const FOLDER = 'src/features/export/targets/terraform';
 /** The modules and their calls, the syntax, and the variables and tests of the root. */
 const NOT_FROZEN = /^(?:generated|roles)\/|^(?:hcl|print|index|folder-export|root|input|[\w-]+-inputs|test-file)\.ts$/;
 

@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
-import { consumerOf } from '../../../../src/features/export/stand-in/program/consumer.js';
-import { drawKey } from '../../../../src/features/export/stand-in/program/keys.js';
-import { playEvent } from '../../../../src/features/export/stand-in/program/lambda-events.js';
-import { sample } from '../../../../src/features/export/stand-in/program/random.js';
-import { runOnTimer } from '../../../../src/features/export/stand-in/program/schedules.js';
-import { now, sleep } from '../../../../src/features/export/stand-in/program/time.js';
+import { consumerOf } from '../../../../src/features/export/programs/stand-in/program/consumer.js';
+import { drawKey } from '../../../../src/features/export/programs/stand-in/program/keys.js';
+import { playEvent } from '../../../../src/features/export/programs/stand-in/program/lambda-events.js';
+import { sample } from '../../../../src/features/export/programs/stand-in/program/random.js';
+import { runOnTimer } from '../../../../src/features/export/programs/stand-in/program/schedules.js';
+import { now, sleep } from '../../../../src/features/export/programs/stand-in/program/time.js';
 import { finished } from './clock.js';
 import { mean, stage, useSeed } from './stage.js';
 

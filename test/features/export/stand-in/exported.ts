@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { standInFiles, type StandInTarget } from '../../../../src/features/export/stand-in/index.js';
-import type { Service } from '../../../../src/features/export/stand-in/program/service.js';
+import { standInFiles, type StandInTarget } from '../../../../src/features/export/programs/stand-in/index.js';
+import type { Service } from '../../../../src/features/export/programs/stand-in/program/service.js';
 import { design } from '../design.js';
 import { noteLine } from '../../../../src/catalogue/plan-parts/note.js';
 

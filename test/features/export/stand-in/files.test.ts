@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { PROGRAM } from '../../../../src/features/export/stand-in/generated/program.js';
-import { PACKAGES } from '../../../../src/features/export/stand-in/packages.js';
+import { PROGRAM } from '../../../../src/features/export/programs/stand-in/generated/program.js';
+import { PACKAGES } from '../../../../src/features/export/programs/stand-in/packages.js';
 import { exported, start } from './exported.js';
 
 const USERS = 'users people { rate: 10/s }';

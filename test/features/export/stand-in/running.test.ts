@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exportArchitecture } from '../../../../src/features/export/index.js';
-import { runningLocally } from '../../../../src/features/export/stand-in/running.js';
+import { runningLocally } from '../../../../src/features/export/programs/stand-in/running.js';
 import { design } from '../design.js';
 import { loadScript } from '../k6-runtime.js';
 

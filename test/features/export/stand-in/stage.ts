@@ -1,9 +1,9 @@
 // The core of the program on a virtual clock, with stores in memory.
 import { afterEach, beforeEach, vi } from 'vitest';
-import type { Client } from '../../../../src/features/export/stand-in/program/client.js';
-import { answer } from '../../../../src/features/export/stand-in/program/routes.js';
-import { connectedPlayer } from '../../../../src/features/export/stand-in/program/setup.js';
-import { now, sleepUntil } from '../../../../src/features/export/stand-in/program/time.js';
+import type { Client } from '../../../../src/features/export/programs/stand-in/program/client.js';
+import { answer } from '../../../../src/features/export/programs/stand-in/program/routes.js';
+import { connectedPlayer } from '../../../../src/features/export/programs/stand-in/program/setup.js';
+import { now, sleepUntil } from '../../../../src/features/export/programs/stand-in/program/time.js';
 import { finished, startClock } from './clock.js';
 import { exported } from './exported.js';
 

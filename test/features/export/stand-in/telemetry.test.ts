@@ -2,10 +2,10 @@ import { expect, test, vi } from 'vitest';
 import { calibrate } from '../../../../src/api/calibrate.js';
 import { importDesign } from '../../../../src/api/import.js';
 import { readMeasurements } from '../../../../src/features/calibrate/read/index.js';
-import { dashboard } from '../../../../src/features/export/monitoring/dashboard.js';
-import { SERIES } from '../../../../src/features/export/monitoring/rules.js';
-import { startReplica } from '../../../../src/features/export/stand-in/program/replica.js';
-import { sleep } from '../../../../src/features/export/stand-in/program/time.js';
+import { dashboard } from '../../../../src/features/export/targets/monitoring/dashboard.js';
+import { SERIES } from '../../../../src/features/export/targets/monitoring/rules.js';
+import { startReplica } from '../../../../src/features/export/programs/stand-in/program/replica.js';
+import { sleep } from '../../../../src/features/export/programs/stand-in/program/time.js';
 import { stage, useSeed } from './stage.js';
 
 useSeed();

@@ -2,10 +2,10 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { open } from '../../../../src/features/export/stand-in/program/rehearsal/broker/client.js';
-import { startBroker } from '../../../../src/features/export/stand-in/program/rehearsal/broker/index.js';
-import { Topic } from '../../../../src/features/export/stand-in/program/rehearsal/broker/topic.js';
-import { Settings } from '../../../../src/features/export/stand-in/program/settings.js';
+import { open } from '../../../../src/features/export/programs/stand-in/program/rehearsal/broker/client.js';
+import { startBroker } from '../../../../src/features/export/programs/stand-in/program/rehearsal/broker/index.js';
+import { Topic } from '../../../../src/features/export/programs/stand-in/program/rehearsal/broker/topic.js';
+import { Settings } from '../../../../src/features/export/programs/stand-in/program/settings.js';
 import { brokerOf } from '../../../../src/features/rehearsal/setup/broker/index.js';
 import { addressOf, sceneFor, stop } from './planned.js';
 

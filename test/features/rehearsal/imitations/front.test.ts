@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
-import { ask, plainAnswer, serveHttp } from '../../../../src/features/export/stand-in/program/rehearsal/front/exchange.js';
-import { Forwarder } from '../../../../src/features/export/stand-in/program/rehearsal/front/forwarder.js';
-import { startFront } from '../../../../src/features/export/stand-in/program/rehearsal/front/index.js';
-import { sleep } from '../../../../src/features/export/stand-in/program/time.js';
+import { ask, plainAnswer, serveHttp } from '../../../../src/features/export/programs/stand-in/program/rehearsal/front/exchange.js';
+import { Forwarder } from '../../../../src/features/export/programs/stand-in/program/rehearsal/front/forwarder.js';
+import { startFront } from '../../../../src/features/export/programs/stand-in/program/rehearsal/front/index.js';
+import { sleep } from '../../../../src/features/export/programs/stand-in/program/time.js';
 import { faultsOf } from '../../../../src/features/rehearsal/faults/index.js';
 import { frontOf } from '../../../../src/features/rehearsal/setup/front/index.js';
 import { finished, startClock } from '../../export/stand-in/clock.js';

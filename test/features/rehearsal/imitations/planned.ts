@@ -1,7 +1,7 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { sceneOf, type Scene } from '../../../../src/features/export/stand-in/scene.js';
+import { sceneOf, type Scene } from '../../../../src/features/export/programs/stand-in/scene.js';
 import { design } from '../../export/design.js';
 
 export async function sceneFor(text: string): Promise<Scene> {

@@ -1,6 +1,6 @@
 // Constructs the events of a rehearsal, without any process.
 import { simulateArchitecture } from '../../../../src/analysis/probe/simulation/simulate.js';
-import type { ComponentReport } from '../../../../src/features/export/stand-in/program/rehearsal/report.js';
+import type { ComponentReport } from '../../../../src/features/export/programs/stand-in/program/rehearsal/report.js';
 import type { RehearsalEvent } from '../../../../src/features/rehearsal/events.js';
 import { loadOf } from '../../../../src/features/rehearsal/load/index.js';
 import type { Outcome } from '../../../../src/features/rehearsal/load/load.js';

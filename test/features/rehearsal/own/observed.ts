@@ -1,7 +1,7 @@
 // The stand-in of one design plays the user's code on a virtual clock. Its calls are compared with another design.
 import { vi } from 'vitest';
-import { now, sleep, sleepUntil } from '../../../../src/features/export/stand-in/program/time.js';
-import { hintsOf } from '../../../../src/features/export/stand-in/program/context.js';
+import { now, sleep, sleepUntil } from '../../../../src/features/export/programs/stand-in/program/time.js';
+import { hintsOf } from '../../../../src/features/export/programs/stand-in/program/context.js';
 import { compareCode } from '../../../../src/features/rehearsal/own/compare-code.js';
 import { codeLines } from '../../../../src/features/rehearsal/print/differences.js';
 import { design } from '../../export/design.js';

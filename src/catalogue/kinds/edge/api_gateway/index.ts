@@ -16,5 +16,5 @@ export const apiGatewayKind = defineKind('api_gateway', {
   exportSupport: apiGatewaySupport,
   clouds: { aws: { plan: apiGatewayOnAws, bill: gatewayBill } },
   partition: none('stores no data'),
-  container: none('is HAProxy, which src/features/export/compose/haproxy.ts configures'),
+  container: none('is HAProxy, which src/features/export/targets/compose/haproxy.ts configures'),
 });

@@ -20,5 +20,5 @@ export const loadBalancerKind = defineKind('load_balancer', {
   exportSupport: loadBalancerSupport,
   clouds: { aws: { plan: loadBalancerOnAws, bill: balancerBill } },
   partition: none('stores no data'),
-  container: none('is HAProxy, which src/features/export/compose/haproxy.ts configures'),
+  container: none('is HAProxy, which src/features/export/targets/compose/haproxy.ts configures'),
 });

@@ -1,5 +1,5 @@
 // The outputs `--out json` and `--out csv` of k6, which have a point for each metric of each request.
-import { isShrinkFactor } from '../../../export/choices.js';
+import { isShrinkFactor } from '../../../export/folder/choices.js';
 import { at, text } from '../../../import/data.js';
 import { counted } from '../../../../base/index.js';
 import { numberOf, rowSink, separatorOf } from '../csv.js';

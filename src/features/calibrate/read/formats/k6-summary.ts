@@ -1,5 +1,5 @@
 // The summaries of k6: its text, `--summary-export`, and the data of `handleSummary`.
-import { isShrinkFactor } from '../../../export/choices.js';
+import { isShrinkFactor } from '../../../export/folder/choices.js';
 import { at, entries, number } from '../../../import/data.js';
 import type { Series } from '../../measurements.js';
 import { parseJson, ReadError, wholeFile, type Content, type Format } from '../format.js';

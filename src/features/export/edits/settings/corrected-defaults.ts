@@ -1,6 +1,6 @@
 import { behaviourEntry, type EarlierSetting } from '../../../../catalogue/aws-resources/kept-behaviour.js';
 import { isWrittenUpTo, type PreviousExport, type Release } from '../../../../catalogue/plan-parts/previous-export.js';
-import type { Tool } from '../stores.js';
+import type { Tool } from '../../../../catalogue/aws-plan/tool.js';
 
 /** The defaults of all versions up to a release that a new folder no longer gets. One without a tool was the default of both. */
 const CORRECTED: readonly (readonly [upTo: Release, setting: EarlierSetting, value: string, tool?: Tool])[] = [

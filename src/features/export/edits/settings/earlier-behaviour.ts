@@ -3,7 +3,7 @@ import { groupBy } from '../../../../base/index.js';
 import { behaviourEntry, type EarlierSetting } from '../../../../catalogue/aws-resources/kept-behaviour.js';
 import { Keys } from '../../../../catalogue/plan-parts/names.js';
 import type { PreviousComponent, PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
-import { camel, pascal } from '../../cdk/scope.js';
+import { camel, pascal } from '../../output/javascript.js';
 import { underKey, type Resource } from './resources.js';
 
 type Values = Partial<Record<EarlierSetting, string | undefined>>;

@@ -1,9 +1,9 @@
 /** Reads the resources of an export from its texts, which are all that an earlier version has left. */
 import type { PreviousComponent } from '../../../../catalogue/plan-parts/previous-export.js';
-import type { ExportFile } from '../../files.js';
+import type { ExportFile } from '../../output/files.js';
 import { bracketsOf, textOf, unquoted, type Group, type Node } from './brackets.js';
 import { isYaml, yamlResources } from './yaml-resources.js';
-import { pascal } from '../../cdk/scope.js';
+import { pascal } from '../../output/javascript.js';
 
 /** A resource or module of Terraform, a construct of the CDK, an object of Kubernetes or a service of Compose. */
 export interface Resource {

@@ -17,11 +17,11 @@ import { subscribersOf } from '../../../../catalogue/kinds/messaging/message_que
 import type { ComponentView } from '../../../../catalogue/contracts/behaviour.js';
 import type { Component } from '../../../../model/index.js';
 import type { MessageLog } from '../../../../queueing/network/index.js';
-import { isApplication } from '../../../export/software.js';
-import { callId } from '../../../export/stand-in/calls.js';
-import { hostOf } from '../../../export/stand-in/clients.js';
-import type { Broker, TopicSettings } from '../../../export/stand-in/program/rehearsal/broker/broker.js';
-import type { Scene } from '../../../export/stand-in/scene.js';
+import { isApplication } from '../../../export/programs/software.js';
+import { callId } from '../../../export/programs/stand-in/calls.js';
+import { hostOf } from '../../../export/programs/stand-in/clients.js';
+import type { Broker, TopicSettings } from '../../../export/programs/stand-in/program/rehearsal/broker/broker.js';
+import type { Scene } from '../../../export/programs/stand-in/scene.js';
 import { unplayedProperties } from '../front/stated.js';
 
 const PLAYED = `engine runs_in replicas time cores concurrency partitions partition_threads acks retention message_size max_message_size key hot_key key_skew

@@ -5,8 +5,8 @@ import { callRowsOf, type CallRow } from '../../../../catalogue/contracts/call-t
 import { hasTrait } from '../../../../catalogue/contracts/traits.js';
 import type { Component } from '../../../../model/index.js';
 import { childSteps, type ProgramCall, type ProgramStep } from '../../../../queueing/network/index.js';
-import { isProxy } from '../../../export/stand-in/clients.js';
-import type { Scene } from '../../../export/stand-in/scene.js';
+import { isProxy } from '../../../export/programs/stand-in/clients.js';
+import type { Scene } from '../../../export/programs/stand-in/scene.js';
 
 /** A standby gets no requests without a fault, and still needs its weight. */
 const LEAST_SHARE = 1e-9;

@@ -4,11 +4,11 @@ import { callPathTo, type CallRow } from '../../../../catalogue/contracts/call-t
 import { MAIN_STATION_ROLE } from '../../../../catalogue/contracts/primitives/server.js';
 import { serverTimeout } from '../../../../catalogue/kinds/engine-limits.js';
 import { isKind, type Component } from '../../../../model/index.js';
-import { isApplication } from '../../../export/software.js';
-import { bytesOf } from '../../../export/stand-in/calls.js';
-import type { Front, Route } from '../../../export/stand-in/program/rehearsal/front/front.js';
-import type { Scene } from '../../../export/stand-in/scene.js';
-import { requestOf } from '../../../export/stand-in/services.js';
+import { isApplication } from '../../../export/programs/software.js';
+import { bytesOf } from '../../../export/programs/stand-in/calls.js';
+import type { Front, Route } from '../../../export/programs/stand-in/program/rehearsal/front/front.js';
+import type { Scene } from '../../../export/programs/stand-in/scene.js';
+import { requestOf } from '../../../export/programs/stand-in/services.js';
 import { formsOf, isFront } from './compiled-calls.js';
 import { unplayedProperties } from './stated.js';
 import { nameOf, Translation } from './steps.js';

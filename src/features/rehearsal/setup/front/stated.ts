@@ -1,5 +1,5 @@
 import type { CallStep, Component } from '../../../../model/index.js';
-import { statedOf, words } from '../../../export/stand-in/unplayed.js';
+import { statedOf, words } from '../../../export/programs/stand-in/unplayed.js';
 
 /** Properties that describe a component, or that have no effect on its requests. */
 const DESCRIPTIVE = `owner system tags cost description technology icon links fitted in zones zone instance encryption public managed existing

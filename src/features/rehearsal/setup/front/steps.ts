@@ -8,11 +8,11 @@ import { answers } from '../../../../catalogue/kinds/edge/dns/answers.js';
 import { targetsOf } from '../../../../catalogue/kinds/edge/dns/failover.js';
 import { isKind, type Component } from '../../../../model/index.js';
 import { storeState, type BalancedTargets, type ProgramCall, type ProgramStep } from '../../../../queueing/network/index.js';
-import { isApplication } from '../../../export/software.js';
-import { callId } from '../../../export/stand-in/calls.js';
-import { isProxy } from '../../../export/stand-in/clients.js';
-import type { Forward, FrontStep } from '../../../export/stand-in/program/rehearsal/front/front.js';
-import type { Scene } from '../../../export/stand-in/scene.js';
+import { isApplication } from '../../../export/programs/software.js';
+import { callId } from '../../../export/programs/stand-in/calls.js';
+import { isProxy } from '../../../export/programs/stand-in/clients.js';
+import type { Forward, FrontStep } from '../../../export/programs/stand-in/program/rehearsal/front/front.js';
+import type { Scene } from '../../../export/programs/stand-in/scene.js';
 import { formsOf, isFront, partsOf, rowOfCall } from './compiled-calls.js';
 import { unplayedOptions } from './stated.js';
 

@@ -4,9 +4,9 @@ import { viewOf } from '../../../../catalogue/contracts/view.js';
 import { healthCheckOf } from '../../../../catalogue/kinds/edge/load_balancer/settings.js';
 import { isKind, parsePath, type Component } from '../../../../model/index.js';
 import type { ActiveHealthCheck } from '../../../../queueing/network/index.js';
-import { isApplication } from '../../../export/software.js';
-import type { UpstreamSettings } from '../../../export/stand-in/program/rehearsal/front/front.js';
-import type { Scene } from '../../../export/stand-in/scene.js';
+import { isApplication } from '../../../export/programs/software.js';
+import type { UpstreamSettings } from '../../../export/programs/stand-in/program/rehearsal/front/front.js';
+import type { Scene } from '../../../export/programs/stand-in/scene.js';
 import { isFront } from './compiled-calls.js';
 
 /** The way in which a caller reaches the replicas of a callee. The fewest connections come nearest to a shared queue. */

@@ -1,0 +1,2 @@
+/** A tool that deploys a plan. */
+export type Tool = 'terraform' | 'cdk';

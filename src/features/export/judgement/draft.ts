@@ -1,0 +1,121 @@
+// The steps that all targets share. It imports no target, so an export loads only its own.
+import { variantOf, withoutStandbys, type Architecture, type Variant } from '../../../model/index.js';
+import { ExportRefused } from '../folder/export-lock.js';
+import { choicesFor, type Choices } from '../folder/choices.js';
+import { choicesIn, keptIn, otherSystem } from '../folder/manifest.js';
+import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import type { ExportFile } from '../output/files.js';
+import { collisions, isSafePath } from '../output/paths.js';
+import type { Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
+import type { Deployment } from '../../../catalogue/plan/deployed-design.js';
+import { withMovedQueues } from '../edits/moved-queues.js';
+import { withChanges } from '../edits/upgrade.js';
+import { protectionsOf, type CoveredProtection } from '../protections/stated.js';
+import { withRefusals, type ExportRefusal } from './refusals.js';
+import type { Consequence } from './differences/consequence.js';
+import type { Decisions } from '../edits/decisions.js';
+import type { DataLoss } from '../edits/data-loss.js';
+import type { Exporter, ExportRequest } from '../targets/exporter.js';
+import type { ExportTarget } from '../output/target-names.js';
+
+export type Omission = Pick<PlanNote, 'component' | 'message'>;
+
+export interface Exported extends Variant {
+  /** In reading order. The paths are safe on every system, and no two differ only in case. */
+  readonly files: readonly ExportFile[];
+  /** Parts of the design that the target does not support: one sentence each, starting with the component. */
+  readonly notes: readonly string[];
+  /** The notes that the user must see before the files are written. */
+  readonly warnings: readonly PlanNote[];
+  /** Data that a deployment would destroy, compared with the earlier exports. Accepted losses are left out. */
+  readonly losses: readonly DataLoss[];
+  /** The exposures, misroutings and changes without consent. `decideExport` decides whether the export is written. */
+  readonly refusals: readonly ExportRefusal[];
+  /** The exposures that the user has accepted. */
+  readonly accepted?: readonly PlanNote[];
+  /** The parts of the design that the files lack. Absent before `withDifferences`. */
+  readonly omissions?: readonly Omission[];
+  /** Missing protections, changed verdicts, broken flows and added cost, ranked by harm. Absent before `withDifferences`. */
+  readonly consequences?: readonly Consequence[];
+  /** A sentence that counts the verdicts as deployed. */
+  readonly verdict?: string;
+  /** Names of resources, for the manifest. The next export uses them again. */
+  readonly kept: PreviousExport | null;
+  /** For the manifest. Absent when all have their defaults. */
+  readonly choices?: Choices;
+}
+
+/** An export before it is compared with its design. */
+export interface Draft {
+  readonly target: ExportTarget;
+  readonly exported: Exported;
+  /** The notes on the values of the design, as data. */
+  readonly noted: readonly PlanNote[];
+  /** The protections that the design states. Empty for a target that deploys nothing. */
+  readonly protections: readonly CoveredProtection[];
+  /** Null for a target other than AWS. */
+  readonly plan: Plan | null;
+  /** The design as it runs in another target. Absent for one that is not judged. */
+  readonly deployment?: (() => Deployment) | undefined;
+  /** The files and notes of the same export for another design, as text. */
+  readonly outputOf: (other: Architecture) => string;
+}
+
+export function draftWith(exporter: Exporter, architecture: Architecture, request: ExportRequest): Draft {
+  const { target, previous, decisions: given, system } = request;
+  const refusal = otherSystem(previous, system);
+  if (refusal !== null) throw new ExportRefused(refusal);
+  const choices = choicesFor(target, given, choicesIn(previous));
+  const decisions: Decisions = {
+    notDeployed: given.notDeployed,
+    acceptLoss: given.acceptLoss,
+    acceptMissing: given.acceptMissing,
+    acceptChange: given.acceptChange,
+    cdk: given.cdk,
+    terraform: given.terraform,
+    ...choices,
+  };
+  const decided = { ...request, decisions, standInFiles: choices?.standIns ? request.standInFiles : undefined };
+  const {
+    files,
+    notes,
+    warnings = [],
+    losses = [],
+    kept = null,
+    plan = null,
+    noted = plan?.notes ?? [],
+    deployment,
+    protects = null,
+  } = exporter(architecture, decided);
+  const paths = files.map(({ path }) => path);
+  const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
+  if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
+  const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, refusals: [], kept, ...(choices && { choices }) };
+  const hasContainers = target === 'kubernetes' || target === 'compose';
+  const upgraded = hasContainers ? withUpgrade(architecture, built, previous, decisions) : built;
+  const protections = protects ? protectionsOf(plan ? architecture : withoutStandbys(architecture), protects) : [];
+  return {
+    target,
+    protections,
+    noted,
+    exported: withRefusals(upgraded, { design: architecture, notes: [...noted, ...upgraded.warnings], protections, previous, decisions }),
+    plan,
+    deployment,
+    outputOf: (other) => JSON.stringify(exporter(other, decided)),
+  };
+}
+
+function withUpgrade(architecture: Architecture, built: Exported, previous: string | null, decisions: Decisions): Exported {
+  if (built.kept === null) return built;
+  const last = keptIn(previous);
+  const { kept, losses } = withMovedQueues(architecture, { kept: built.kept, losses: built.losses }, last, decisions);
+  const { notes, ...upgraded } = withChanges(architecture, { files: built.files, kept }, previous, last, decisions);
+  return {
+    ...built,
+    ...upgraded,
+    losses,
+    notes: [...built.notes, ...notes.map(({ component, message }) => `${component}: ${message}`)],
+    warnings: [...built.warnings, ...notes.filter(({ warning }) => warning)],
+  };
+}
