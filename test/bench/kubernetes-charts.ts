@@ -8,10 +8,18 @@ import path from 'node:path';
 import { Ajv } from 'ajv';
 import { exportArchitecture } from '../../src/features/export/index.js';
 import type { KubernetesObject } from '../../src/features/export/targets/kubernetes/objects.js';
-import { connectionsOf } from '../features/export/cluster-connections.js';
-import { clusterDesigns, outsideHosts, sketchOf } from '../features/export/cluster-designs.js';
-import { clustersOf, entriesIn, listAt, objectsIn, servicesOf, type Placed, type Release } from '../features/export/cluster-inventory.js';
-import { at } from '../features/export/cluster.js';
+import { connectionsOf } from '../features/export/targets/kubernetes/cluster-connections.js';
+import { clusterDesigns, outsideHosts, sketchOf } from '../features/export/targets/kubernetes/cluster-designs.js';
+import {
+  clustersOf,
+  entriesIn,
+  listAt,
+  objectsIn,
+  servicesOf,
+  type Placed,
+  type Release,
+} from '../features/export/targets/kubernetes/cluster-inventory.js';
+import { at } from '../features/export/targets/kubernetes/cluster.js';
 import { args, isSmallest, sized } from './size.mjs';
 
 const [folder = ''] = args;

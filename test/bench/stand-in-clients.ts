@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { exported, start } from '../features/export/stand-in/exported.js';
+import { exported, start } from '../features/export/programs/stand-in/exported.js';
 
 const REQUESTS = 100;
 const [store, ...assignments] = process.argv.slice(2);

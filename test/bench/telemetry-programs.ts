@@ -16,7 +16,7 @@ import { parse, stringify } from 'yaml';
 import { Child } from '../accuracy/reality/harness/child.js';
 import { sleep, waitFor } from '../accuracy/reality/harness/clock.js';
 import { PROGRAMS as TASKS } from '../export-tools/program-designs.js';
-import { PLATFORM } from '../features/export/cluster-designs.js';
+import { PLATFORM } from '../features/export/targets/kubernetes/cluster-designs.js';
 import { design } from '../features/export/design.js';
 import { WHOLE_CATALOGUE } from '../features/export/whole-catalogue.js';
 import { args, isSmallest } from './size.mjs';

@@ -1,5 +1,5 @@
 import type { Architecture } from '../../src/model/index.js';
-import { PLATFORM } from '../features/export/cluster-designs.js';
+import { PLATFORM } from '../features/export/targets/kubernetes/cluster-designs.js';
 import { design } from '../features/export/design.js';
 import { ALL_STORES } from '../features/export/stores.js';
 import { WHOLE_CATALOGUE } from '../features/export/whole-catalogue.js';

@@ -16,7 +16,7 @@ import { lazy, memoiseByObject } from '../../src/base/index.js';
 import { block, list } from '../../src/features/export/targets/terraform/hcl.js';
 import { printFile } from '../../src/features/export/targets/terraform/print.js';
 import type { Party } from '../../src/catalogue/aws-resources/plan.js';
-import { HOSTILE } from '../features/export/hostile.js';
+import { HOSTILE } from '../features/export/output/hostile.js';
 import { has, needs } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture, type Decisions } from '../../src/features/export/index.js';
 import { design, FLAT_LAYOUT } from '../features/export/design.js';
-import { BLOG, RAILS } from '../features/export/image-designs.js';
+import { BLOG, RAILS } from '../features/export/programs/image-designs.js';
 import { has } from '../support/platform.js';
 import { isExhaustive } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject } from './cdk/check.js';

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import { design, FLAT, FLAT_LAYOUT } from '../features/export/design.js';
-import { manifestOf, VARIED } from '../features/export/layout.js';
+import { manifestOf, VARIED } from '../features/export/targets/terraform/layout.js';
 import { has } from '../support/platform.js';
 import { sampled } from '../support/sample.js';
 import { designs } from './designs.js';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { design } from '../features/export/design.js';
-import { BLOG } from '../features/export/image-designs.js';
+import { BLOG } from '../features/export/programs/image-designs.js';
 import { designs, Exports } from './designs.js';
 import { run } from './terraform/run.js';
 

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../src/features/export/index.js';
 import type { TerraformSettings } from '../../src/model/terraform-settings.js';
 import { design } from '../features/export/design.js';
-import { manifestOf } from '../features/export/layout.js';
+import { manifestOf } from '../features/export/targets/terraform/layout.js';
 import { has } from '../support/platform.js';
 import { designs } from './designs.js';
 import { isExhaustive, sampled } from '../support/sample.js';

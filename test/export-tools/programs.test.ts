@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
 import { exportArchitecture, type ExportFile } from '../../src/features/export/index.js';
-import { composeVariables, kubernetesVariables } from '../features/export/containers.js';
+import { composeVariables, kubernetesVariables } from '../features/export/targets/compose/containers.js';
 import { design } from '../features/export/design.js';
 import { has, needs } from '../support/platform.js';
 import { synthesise, writeProject, type Synthesis } from './cdk/check.js';

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exportArchitecture, reconcile, type Exported } from '../../src/features/export/index.js';
 import { design } from '../features/export/design.js';
-import { releasedManifest, sharded } from '../features/export/sharded.js';
+import { releasedManifest, sharded } from '../features/export/edits/sharded.js';
 import { appliedFolder, type AppliedFolder } from './terraform/applied-folder.js';
 import { filledIn } from './terraform/check.js';
 import { terraformResources } from './terraform/resources.js';

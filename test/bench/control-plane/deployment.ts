@@ -5,7 +5,7 @@ import { exportArchitecture, reconcile, type Exported } from '../../../src/featu
 import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
 import { textsIn } from '../../../src/features/export/folder/manifest.js';
 import type { Architecture } from '../../../src/model/index.js';
-import { at } from '../../features/export/cluster.js';
+import { at } from '../../features/export/targets/kubernetes/cluster.js';
 import { harmsBetween, type Harm } from './harms.js';
 import { eventually, itemsIn, APPLY, type ControlPlane } from './servers.js';
 

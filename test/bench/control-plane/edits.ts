@@ -3,7 +3,7 @@ import { engineOfComponent } from '../../../src/catalogue/kinds/engine-registry.
 import { designWith, type Values } from '../../../src/catalogue/plan/deployed-design.js';
 import { isApplication, isVolume } from '../../../src/features/export/programs/software.js';
 import { isKind, type Architecture, type Component, type Fields } from '../../../src/model/index.js';
-import { at } from '../../features/export/cluster.js';
+import { at } from '../../features/export/targets/kubernetes/cluster.js';
 import { design as parsed } from '../../features/export/design.js';
 
 type Edit = (design: Architecture) => Architecture;

@@ -1,6 +1,6 @@
 // Compares the objects that the API server returns for two applies. It uses no knowledge of the export.
 import type { KubernetesObject } from '../../../src/features/export/targets/kubernetes/objects.js';
-import { at } from '../../features/export/cluster.js';
+import { at } from '../../features/export/targets/kubernetes/cluster.js';
 
 export interface Harm {
   /** The name of its component in the cluster. */

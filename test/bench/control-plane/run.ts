@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { withoutStandbys, type Architecture } from '../../../src/model/index.js';
-import { clusterDesigns } from '../../features/export/cluster-designs.js';
+import { clusterDesigns } from '../../features/export/targets/kubernetes/cluster-designs.js';
 import { design } from '../../features/export/design.js';
 import { args, isSmallest, sized } from '../size.mjs';
 import { Deployment } from './deployment.js';

@@ -7,8 +7,8 @@ import { collectorLines } from '../../../src/features/export/programs/applicatio
 import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
-import { clustersOf, listAt, objectsIn } from '../../features/export/cluster-inventory.js';
-import { at } from '../../features/export/cluster.js';
+import { clustersOf, listAt, objectsIn } from '../../features/export/targets/kubernetes/cluster-inventory.js';
+import { at } from '../../features/export/targets/kubernetes/cluster.js';
 
 export interface Container {
   readonly name: string;

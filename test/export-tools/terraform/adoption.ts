@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { exportArchitecture, type ExportFile } from '../../../src/features/export/index.js';
 import type { Architecture } from '../../../src/model/index.js';
-import { manifestOf } from '../../features/export/layout.js';
+import { manifestOf } from '../../features/export/targets/terraform/layout.js';
 import { appliedFolder } from './applied-folder.js';
 import { filledIn } from './check.js';
 import type { TerraformPlan } from './evaluated-plan.js';

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture } from '../../../src/features/export/index.js';
 import { digest, manifestText } from '../../../src/features/export/folder/manifest.js';
-import { at, exported, find } from './cluster.js';
+import { at, exported, find } from './targets/kubernetes/cluster.js';
 import { design } from './design.js';
 import { ALL_STORES, STORES } from './stores.js';
 

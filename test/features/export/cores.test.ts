@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exported, find } from './cluster.js';
-import { composeService } from './containers.js';
+import { exported, find } from './targets/kubernetes/cluster.js';
+import { composeService } from './targets/compose/containers.js';
 import { notesOf, only, planned } from './planned.js';
 
 const design = (server: string): string => `region home "eu-west-1"

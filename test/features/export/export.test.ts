@@ -4,8 +4,8 @@ import { collisions } from '../../../src/features/export/output/paths.js';
 import { EXPORT_TARGETS, exportArchitecture, isSafePath, type ExportTarget } from '../../../src/features/export/index.js';
 import { built } from './built/index.js';
 import { design, example } from './design.js';
-import { archString, HOSTILE } from './hostile.js';
-import { syntaxErrors } from './typescript.js';
+import { archString, HOSTILE } from './output/hostile.js';
+import { syntaxErrors } from './targets/cdk/typescript.js';
 
 const exportedAgain = async (name: string, target: ExportTarget): Promise<ReadonlyMap<string, string>> =>
   new Map(exportArchitecture(await example(name), target).files.map(({ path, text }) => [path, text]));

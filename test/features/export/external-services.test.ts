@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ComposeService } from '../../../src/features/export/targets/compose/services.js';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
-import { exported, find } from './cluster.js';
+import { exported, find } from './targets/kubernetes/cluster.js';
 import { built } from './built/index.js';
 import { design } from './design.js';
 import { notesOf, only, planned } from './planned.js';

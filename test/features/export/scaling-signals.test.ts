@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type ExportTarget } from '../../../src/features/export/index.js';
-import { exported, find } from './cluster.js';
+import { exported, find } from './targets/kubernetes/cluster.js';
 import { built } from './built/index.js';
 import { design } from './design.js';
 

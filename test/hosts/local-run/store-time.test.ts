@@ -6,8 +6,8 @@ import { withTaps } from '../../../src/features/rehearsal/own/with-taps.js';
 import { postgresReader } from '../../../src/hosts/local-run/taps/postgres-reader.js';
 import { redisReader } from '../../../src/hosts/local-run/taps/redis-reader.js';
 import { Timer } from '../../../src/hosts/local-run/taps/timer.js';
-import { finished, startClock } from '../../features/export/stand-in/clock.js';
-import { useSeed } from '../../features/export/stand-in/stage.js';
+import { finished, startClock } from '../../features/export/programs/stand-in/clock.js';
+import { useSeed } from '../../features/export/programs/stand-in/stage.js';
 import { EQUIPPED, planned } from '../../features/rehearsal/setup/planned.js';
 
 function read(readerOf: typeof postgresReader, bytes: Buffer, size = bytes.length): string[] {

@@ -6,7 +6,7 @@ import { startFront } from '../../../../src/features/export/programs/stand-in/pr
 import { sleep } from '../../../../src/features/export/programs/stand-in/program/time.js';
 import { faultsOf } from '../../../../src/features/rehearsal/faults/index.js';
 import { frontOf } from '../../../../src/features/rehearsal/setup/front/index.js';
-import { finished, startClock } from '../../export/stand-in/clock.js';
+import { finished, startClock } from '../../export/programs/stand-in/clock.js';
 import { addressOf, sceneFor, stop } from './planned.js';
 
 const GET = { method: 'GET', url: '/flows/f', headers: {}, body: '' };

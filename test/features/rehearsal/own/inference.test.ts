@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { useSeed } from '../../export/stand-in/stage.js';
+import { useSeed } from '../../export/programs/stand-in/stage.js';
 import { observed } from './observed.js';
 
 useSeed();

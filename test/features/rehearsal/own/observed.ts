@@ -5,8 +5,8 @@ import { hintsOf } from '../../../../src/features/export/programs/stand-in/progr
 import { compareCode } from '../../../../src/features/rehearsal/own/compare-code.js';
 import { codeLines } from '../../../../src/features/rehearsal/print/differences.js';
 import { design } from '../../export/design.js';
-import { finished } from '../../export/stand-in/clock.js';
-import { stage } from '../../export/stand-in/stage.js';
+import { finished } from '../../export/programs/stand-in/clock.js';
+import { stage } from '../../export/programs/stand-in/stage.js';
 
 export const designWith = (steps: string, api = '') => `
   app_server api { concurrency: 500  time: 0ms  ${api} }

@@ -9,8 +9,8 @@ import { serverOf } from '../../../../src/features/export/programs/stand-in/prog
 import { StorePlayer } from '../../../../src/features/export/programs/stand-in/program/rehearsal/store/player.js';
 import { MISS, STATEMENT } from '../../../../src/features/export/programs/stand-in/program/rehearsal/store/protocol.js';
 import { now, sleep } from '../../../../src/features/export/programs/stand-in/program/time.js';
-import { finished, startClock } from '../../export/stand-in/clock.js';
-import { useSeed } from '../../export/stand-in/stage.js';
+import { finished, startClock } from '../../export/programs/stand-in/clock.js';
+import { useSeed } from '../../export/programs/stand-in/stage.js';
 import { EQUIPPED, planned } from './planned.js';
 
 useSeed();

@@ -1,0 +1,235 @@
+/** Reads the rules from the exported texts, and sends requests through them with a matcher of its own. */
+import { describe, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { blockingOf } from '../../../../../src/features/export/judgement/differences/consequence.js';
+import { withDifferences } from '../../../../../src/features/export/judgement/differences/index.js';
+import { draftOf, reconcile, type Decisions, type ExportTarget } from '../../../../../src/features/export/index.js';
+import { withTexts } from '../../../../../src/features/export/folder/manifest.js';
+import { design, FLAT_LAYOUT } from '../../design.js';
+import { notesOf, planned } from '../../planned.js';
+
+const PARTS = `region us "us-west-2" { api_gateway gateway  function purge  function status  key_value_store table { engine: dynamodb } }
+users writers { rate: 5/s }\n`;
+const flow = (name: string, route: string | null, way: string): string =>
+  `flow ${name} { ${route === null ? '' : `route: "${route}"`}  writers -> ${way} }\n`;
+const cart = (way = 'gateway'): string =>
+  flow('clear', 'DELETE /cart', `${way} -> purge -> table: write`) + flow('get', 'GET /cart', `${way} -> status -> table: read`);
+const CART = PARTS + cart();
+
+/** A rule with its method, its path and its target. A rule without a path is the default. */
+type Rule = readonly [method: string | undefined, path: RegExp | undefined, target: string];
+
+function ofRouteKey(key: string, target: string): Rule {
+  if (key === '$default') return [undefined, undefined, target];
+  const [method, path] = key.split(' ');
+  return [method === 'ANY' ? undefined : method, new RegExp(`^${path.replace('{proxy+}', '.+').replace(/\{\w+\}/g, '[^/]+')}$`), target];
+}
+
+function ofHaproxy(text: string): Rule[] {
+  const serverOf = (backend: string): string =>
+    /return status (\d+)|server-template \S+ \d+ ([\w-]+)/
+      .exec(text.split(`\nbackend ${backend}\n`)[1])!
+      .slice(1)
+      .join('');
+  const lines = text.matchAll(/^ {2}(?:use|default)_backend (\w+)(?: if (?:\{ method (\w+) \} )?\{ (path\w*) '?([^ ']+))?/gm);
+  return [...lines].map(([, backend, method, by, path]) => [
+    method,
+    by ? new RegExp(by === 'path_reg' ? path : `^${path}${by === 'path' ? '$' : ''}`) : undefined,
+    serverOf(backend),
+  ]);
+}
+
+interface HttpRoute {
+  readonly spec: {
+    readonly rules?: {
+      readonly matches?: { readonly method?: string; readonly path: { readonly type: string; readonly value: string } }[];
+      readonly backendRefs: { readonly name: string }[];
+    }[];
+  };
+}
+
+function ofHttpRoutes(text: string): Rule[] {
+  const rules = parseAllDocuments(text).flatMap((each) => (each.toJS() as HttpRoute).spec.rules ?? []);
+  return rules.flatMap(({ matches = [], backendRefs }) =>
+    matches.map(({ method, path: { type, value } }): Rule => {
+      const pattern = type === 'RegularExpression' ? value : `^${value}${type === 'Exact' ? '$' : ''}`;
+      return [method, pattern === '^/' && !method ? undefined : new RegExp(pattern), backendRefs[0].name];
+    }),
+  );
+}
+
+interface Form {
+  readonly target: ExportTarget;
+  readonly decisions?: Decisions;
+  readonly file: (entry: string) => string;
+  readonly rules: (text: string) => Rule[];
+}
+
+const FORMS = {
+  modules: {
+    target: 'terraform',
+    file: () => 'main.tf',
+    rules: (text) => [...text.matchAll(/request += "(.+?)",?\s+target += "(\w+)"/g)].map(([, key, to]) => ofRouteKey(key, to)),
+  },
+  flat: {
+    target: 'terraform',
+    decisions: FLAT_LAYOUT,
+    file: () => 'edge.tf',
+    rules: (text) =>
+      [...text.matchAll(/route_key += "(.+)"\s+target .*integration\.gateway_(\w+)\./g)].map(([, key, to]) => ofRouteKey(key, to)),
+  },
+  cdk: {
+    target: 'cdk',
+    file: () => 'app-stack.ts',
+    rules: (text) =>
+      [...text.matchAll(/name: 'Gateway(\w+)',\s+routeKeys: \{((?:[^'}]|'[^']*')*)/g)].flatMap(([, to, keys]) =>
+        [...keys.matchAll(/'(.+?)'/g)].map(([, key]) => ofRouteKey(key, to.toLowerCase())),
+      ),
+  },
+  compose: { target: 'compose', file: (entry) => `haproxy/${entry}.cfg`, rules: ofHaproxy },
+  kubernetes: { target: 'kubernetes', file: (entry) => `${entry}.yaml`, rules: ofHttpRoutes },
+} satisfies Record<string, Form>;
+
+type Name = keyof typeof FORMS;
+
+async function exportOf(text: string, name: Name, previous: string | null = null) {
+  const { target, decisions = {}, file, rules }: Form = FORMS[name];
+  const architecture = await design(text);
+  const exported = withDifferences(architecture, draftOf(architecture, target, previous, decisions));
+  const { manifest } = reconcile(exported.files, null, new Map(), { kept: exported.kept });
+  const textOf = (entry: string): string => exported.files.find(({ path }) => path.endsWith(file(entry)))?.text ?? '';
+  return {
+    ...exported,
+    textOf,
+    manifest: withTexts(manifest.text, new Map(exported.files.map((each) => [each.path, each.text]))),
+    blocking: blockingOf(exported).map(({ message }) => message),
+    answers: (requests: readonly string[], entry = 'gateway'): string[] =>
+      requests.map((request) => {
+        const [method, path] = request.split(' ');
+        const all = rules(textOf(entry));
+        const rule = all.find(([wanted = method, pattern]) => wanted === method && pattern?.test(path)) ?? all.find((each) => !each[1]);
+        return rule?.[2] ?? '404';
+      }),
+  };
+}
+
+const asReleased = (manifest: string): string => manifest.replace(/(?<="written": ?")\S+/, '0.5.0');
+
+const REQUESTS = ['DELETE /cart', 'GET /cart', 'GET /favicon.ico', 'GET /', 'OPTIONS /cart', 'DELETE /cart/1'];
+const CLOSED = ['purge', 'status', '404', '404', '404', '404'];
+
+describe.each(Object.keys(FORMS) as Name[])('A function in %s', (name) => {
+  test('gets only its written routes, also at the second export', async () => {
+    const first = await exportOf(CART, name);
+    for (const { answers, blocking } of [first, await exportOf(CART, name, first.manifest)])
+      expect([answers(REQUESTS), blocking]).toEqual([CLOSED, []]);
+  });
+
+  test.each([
+    ['with one route', [['DELETE /cart', 'purge']], { 'DELETE /cart': 'purge', 'GET /cart': '404' }],
+    ['with every path of one method', [['GET /*', 'status']], { 'GET /': 'status', 'GET /a/b': 'status', 'PUT /a': '404' }],
+    [
+      'with every request',
+      [
+        ['DELETE /cart/:id', 'purge'],
+        ['/*', 'status'],
+      ],
+      { 'DELETE /cart/7': 'purge', 'DELETE /cart': 'status' },
+    ],
+    ['without a route', [[null, 'status']], { 'GET /': 'status', 'PUT /a': 'status' }],
+    [
+      'without a route, beside another',
+      [
+        ['DELETE /cart', 'purge'],
+        [null, 'status'],
+      ],
+      { 'DELETE /cart': 'purge', 'GET /a': 'status' },
+    ],
+    [
+      'with a route in only one of its flows',
+      [
+        ['DELETE /cart', 'purge'],
+        [null, 'purge'],
+      ],
+      { 'DELETE /cart': 'purge', 'POST /purge/old': 'purge', 'GET /a': '404' },
+    ],
+  ] as const)('%s stays reachable', async (_, flows, expected) => {
+    const text = PARTS + flows.map(([route, to], index) => flow(`f${index}`, route, `gateway -> ${to}`)).join('');
+    const { answers, blocking } = await exportOf(text, name);
+    expect([answers(Object.keys(expected)), blocking]).toEqual([Object.values(expected), []]);
+  });
+
+  test('with a route that no rule can have breaks its flow, and gets nothing else', async () => {
+    const { answers, blocking } = await exportOf(CART.replace('DELETE /cart', 'DELETE /@me'), name);
+    expect(answers(['DELETE /@me', 'GET /a', 'GET /cart'])).toEqual(['404', '404', 'status']);
+    expect(blocking.join()).toContain('`clear` get 404 instead of reaching `purge`');
+  });
+
+  test('gets only its routes in an earlier folder too, which says so once', async () => {
+    const { manifest } = await exportOf(CART, name);
+    const listed = manifest
+      .replace(/"behaviour": ?\[/, '$&"gateway.unmatched=function",\n')
+      .replace(/"contract": ?\[/, '$&"purge=unmatched",\n');
+    const said = ({ warnings }: Awaited<ReturnType<typeof exportOf>>): string[] =>
+      warnings.flatMap(({ message }) => /`(\w+)` now gets only the requests.*`route: "\/\*"`/.exec(message)?.[1] ?? []);
+    for (const earlier of [asReleased(manifest), listed]) {
+      const first = await exportOf(CART, name, earlier);
+      const second = await exportOf(CART, name, first.manifest);
+      expect([first.answers(REQUESTS), first.blocking, said(first)]).toEqual([CLOSED, [], ['purge']]);
+      expect([said(second), second.files]).toEqual([[], first.files]);
+      expect(first.manifest).not.toMatch(/unmatched=|=unmatched/);
+    }
+    const open = await exportOf(CART + flow('rest', '/*', 'gateway -> purge'), name, listed);
+    expect([open.answers(REQUESTS), said(open)]).toEqual([['purge', 'status', 'purge', 'purge', 'purge', 'purge'], []]);
+  });
+
+  test('without a route changes nothing in a folder of 0.5.0', async () => {
+    const text = PARTS + flow('get', null, 'gateway -> status');
+    expect((await exportOf(text, name, asReleased((await exportOf(text, name)).manifest))).consequences).toEqual([]);
+  });
+});
+
+describe.each(['compose', 'kubernetes'] as const)('In %s', (name) => {
+  test('a function behind a load balancer gets only its routes, and a server gets the rest', async () => {
+    const text = `${PARTS} load_balancer entry  app_server web { in: us }\n${cart('entry')}`;
+    expect((await exportOf(text, name)).answers(REQUESTS, 'entry')).toEqual(CLOSED);
+    const { answers } = await exportOf(text + flow('page', 'GET /help', 'entry -> web'), name);
+    expect(answers(REQUESTS, 'entry')).toEqual(CLOSED.map((each) => each.replace('404', 'web')));
+  });
+
+  test('a balancer of layer 4 warns that it reads no route', async () => {
+    const { warnings } = await exportOf(
+      `${PARTS} load_balancer entry { layer: l4 }\n${flow('clear', 'DELETE /cart', 'entry -> purge')}`,
+      name,
+    );
+    expect(warnings.map(({ message }) => message).join()).toContain('`purge` runs for every request');
+  });
+});
+
+test.each(Object.keys(FORMS) as Name[])('A CDN before the gateway in %s opens no function', async (name) => {
+  expect((await exportOf(`${PARTS} cdn edge\n${cart('edge -> gateway')}`, name)).answers(REQUESTS)).toEqual(CLOSED);
+});
+
+test('A function without a route warns when it gets the requests that other routes exclude', async () => {
+  const { warnings } = await exportOf(CART.replace('route: "DELETE /cart"', ''), 'modules');
+  expect(warnings.map(({ message }) => message).join()).toContain('`purge` runs for every request that no rule selects');
+});
+
+test('The 404 of a gateway passes the health check of the balancer before it in Compose', async () => {
+  const text = `${PARTS} load_balancer entry { health_check: { interval: 1s } }\n${cart('entry -> gateway')}`;
+  expect((await exportOf(text, 'compose')).textOf('entry')).toContain('http-check expect status 200-399,404');
+  expect((await exportOf(text.replace('GET /cart', '/*'), 'compose')).textOf('entry')).toMatch(/httpchk GET \/\n {2}timeout/);
+});
+
+test.each([
+  ['gateway', '/cart?deep=1', 'HTTPS'],
+  ['gateway', '/health', 'TCP'],
+  ['edge -> gateway', '/cart', 'HTTPS'],
+  ['edge -> gateway', '/health', 'TCP'],
+])('Route 53 checks `%s` at %s with %s', async (way, path, protocol) => {
+  const plan = await planned(
+    `${PARTS} cdn edge  dns names "shop.example.com" { routing: weighted  health_check: { interval: 10s, path: "${path}" } }\n${cart(`names -> ${way}`)}`,
+  );
+  expect(plan.domains[0].records.map(({ health }) => health?.protocol)).toEqual([protocol]);
+  expect(notesOf(plan, 'names').includes('with 404')).toBe(protocol === 'TCP');
+});

@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest';
+import { cacheBehaviours } from '../../../../../src/catalogue/aws-resources/cache-behaviours.js';
+import type { Plan } from '../../../../../src/catalogue/aws-resources/plan.js';
+import { draftOf, reconcile, type ExportTarget } from '../../../../../src/features/export/index.js';
+import { design, FLAT } from '../../design.js';
+import { notesOf, only, planned } from '../../planned.js';
+import { CLAIMS, FRONT, RENTALS, VACANCIES } from '../../programs/web-applications.js';
+
+const cdnOf = (plan: Plan) => only(plan).managed.find((each) => each.is === 'cdn')!;
+
+/** The behaviours of the distribution in their order, with the default one last. */
+function behavioursOf(plan: Plan): string[] {
+  const first = cdnOf(plan).origins[0]!;
+  return [...cacheBehaviours(cdnOf(plan)), { path: '*', target: first, isCached: first.cachedPaths === null }].map(
+    ({ path, target, isCached }) => `${path} ${target.to}${isCached ? ' cached' : ''}${target.getsViewerHost ? ' host' : ''}`,
+  );
+}
+
+async function exportOf(text: string, target: ExportTarget, previous: string | null = null) {
+  const { exported, plan } = draftOf(await design(text), target, previous);
+  const manifest = reconcile(exported.files, null, new Map(), { kept: exported.kept }).manifest.text;
+  const code = exported.files.map((file) => file.text.replace(/\s+/g, ' ')).join('\n');
+  return { ...exported, plan: plan!, manifest, code };
+}
+
+const asReleased = (manifest: string): string => manifest.replace(/(?<="written": ")\S+/, '0.3.0');
+
+describe('A CDN', () => {
+  const OF_FRONT = ['/static/* files cached', '/products/* entry cached host', '* entry host'];
+
+  test.each([
+    ['a shop', FRONT, OF_FRONT],
+    ['a shop with its flows in another order', FRONT.split('\n').reverse().join('\n'), OF_FRONT],
+    ['rentals', RENTALS, ['/assets/* assets cached', '/api/stations/* entry cached host', '* entry host']],
+    ['a site in a bucket', CLAIMS, ['/api/claims api cached', '* app_2 cached']],
+    [
+      'an index page in a bucket',
+      FRONT.replace('/static/*', '/'),
+      ['/products/* entry cached host', '/orders entry host', '* files cached'],
+    ],
+    ['files without a route', FRONT.replace('route: "GET /static/*"', ''), OF_FRONT.with(0, '/files/* files cached')],
+    ['a server with every page', FRONT.replace('/products/:id', '/*'), ['/static/* files cached', '* entry cached host']],
+    [
+      'a page at any name',
+      FRONT.replace('/products/:id', '/:slug'),
+      ['/static/* files cached', '/orders entry host', '/* entry cached host', '* entry host'],
+    ],
+    ['a write to a cached route', FRONT.replace('/orders', '/products/:id'), OF_FRONT],
+    [
+      'a form below a cached route',
+      FRONT.replace('/orders', '/products/:id/edit'),
+      OF_FRONT.toSpliced(1, 0, '/products/*/edit entry host'),
+    ],
+    ['a route that also matches the files', FRONT.replace('/products/:id', '/:user/:album'), OF_FRONT.with(1, '/*/* entry cached host')],
+  ])('routes and caches %s', async (_, text, behaviours) => {
+    expect(behavioursOf(await planned(text))).toEqual(behaviours);
+  });
+
+  test('says when other paths go to a bucket, or are cached', async () => {
+    const cached = FRONT.replace('cdn edge', '$& { ttl: 1h }');
+    expect(notesOf(await planned(cached.replace('/products/:id', '/:slug')), 'edge')).toContain('also caches paths that no flow names');
+    expect(notesOf(await planned(CLAIMS), 'edge')).toContain('Paths that no flow names go to `app`');
+    expect(notesOf(await planned(cached.replace('/products/:id', '/*')), 'edge')).toContain('also caches paths that no flow names');
+  });
+
+  test.each([
+    [
+      'terraform',
+      null,
+      /default_origin = "entry".*viewer_host = true,? dynamic = true.*"\/products\/\*",? origin = "entry",? cached = true/,
+    ],
+    ['terraform', FLAT, /default_cache_behavior \{ target_origin_id = "entry"[^}]*"POST"[^}]*"4135ea2d-[^}]*"216adef6-/],
+    ['cdk', null, /origins: \[ \{[^}]*viewerHost: true, token: [^,]+, cachedPaths: \['\/products\/\*'\]/],
+  ] as const)('is printed for %s (%#)', async (target, previous, pattern) => {
+    expect((await exportOf(FRONT, target, previous)).code).toMatch(pattern);
+  });
+
+  test.each(['terraform', 'cdk'] as const)(
+    'in an earlier folder of %s keeps its default origin and its host, and caches only its routes',
+    async (target) => {
+      const first = await exportOf(FRONT, target, asReleased((await exportOf(FRONT, target)).manifest));
+      const second = await exportOf(FRONT, target, first.manifest);
+      for (const { plan, warnings } of [first, second]) {
+        expect(behavioursOf(plan)).toEqual(['/products/* entry cached', '/orders entry', '* files cached']);
+        expect(warnings.filter(({ warning }) => warning === 'inherited')).toHaveLength(2);
+      }
+      const said = [first, second].map(({ warnings }) => warnings.some(({ message }) => message.includes('no longer caches the paths')));
+      expect(said).toEqual([true, false]);
+      const cleared = second.manifest.replace(/(?<="behaviour": \[)[^\]]*/, '');
+      expect(behavioursOf((await exportOf(FRONT, target, cleared)).plan)).toEqual(OF_FRONT);
+    },
+  );
+});
+
+describe('The default target', () => {
+  const SERVERS = `users u { rate: 5/s }  load_balancer entry  app_server shop  app_server admin
+    flow manage { route: "/admin/*"  u -> entry -> admin }  flow buy { route: "POST /orders"  u -> entry -> shop }`;
+
+  test.each(['terraform', 'compose', 'kubernetes'] as const)(
+    'in %s is the first declared server, except in an earlier folder',
+    async (target) => {
+      const hasRuleOfShop = ({ files }: Awaited<ReturnType<typeof exportOf>>): boolean =>
+        files.some(({ path, text }) => /\.(?:tf|cfg|yaml)$/.test(path) && text.includes('/orders'));
+      const fresh = await exportOf(SERVERS, target);
+      const upgraded = await exportOf(SERVERS, target, asReleased(fresh.manifest));
+      const again = [await exportOf(SERVERS, target, fresh.manifest), await exportOf(SERVERS, target, upgraded.manifest)];
+      expect([fresh, upgraded, ...again].map(hasRuleOfShop)).toEqual([false, true, false, true]);
+    },
+  );
+
+  test('of a gateway is its server, and not a function', async () => {
+    const plan = await planned(
+      `function hook  flow paid { route: "POST /paid"  seekers -> gate -> hook }\n${VACANCIES.replace(/.*/, '').replace('70%', '60%')}`,
+    );
+    expect(only(plan).managed.find((each) => each.is === 'gateway')!.routes).toMatchObject([{ to: 'inner' }, { to: 'hook' }]);
+  });
+});
+
+test.each(['terraform', 'cdk', 'compose', 'kubernetes'] as const)(
+  'A folder of %s keeps its paths until the design writes `targets`',
+  async (target) => {
+    const parts = (balancer = ''): string =>
+      `users u { rate: 5/s }  load_balancer entry { ${balancer} }  app_server shop  app_server admin\n`;
+    const arrows = 'u -> entry\nentry -> shop\nentry -> admin';
+    const says =
+      (text: string) =>
+      ({ files }: Awaited<ReturnType<typeof exportOf>>) =>
+        files.some((file) => file.text.includes(text));
+    // Versions up to 0.4.1 exported the connections as this flow.
+    const earlier = await exportOf(`${parts()} flow f { ${arrows} }`, target);
+    const kept = await exportOf(parts() + arrows, target, earlier.manifest);
+    const fresh = await exportOf(parts() + arrows, target);
+    const all = [
+      kept,
+      await exportOf(parts() + arrows, target, kept.manifest),
+      await exportOf(parts('targets: [shop, admin]') + arrows, target, kept.manifest),
+      fresh,
+      await exportOf(parts() + arrows, target, fresh.manifest),
+    ];
+    expect(all.map(says('`/admin/*` go to'))).toEqual([true, true, false, false, false]);
+    expect(all.map(says('keeps the routing of an earlier export'))).toEqual([true, true, false, false, false]);
+    expect(all.map(says('as interchangeable'))).toEqual([false, false, false, true, true]);
+  },
+);
