@@ -1,4 +1,4 @@
-import { groupBy, listed } from '../../src/base/index.js';
+import { listed } from '../../src/base/index.js';
 import type { Finding } from '../../src/model/index.js';
 
 /** The errors of one environment. The name is undefined for the base design. */
@@ -12,7 +12,7 @@ export function errorsElsewhere(shown: readonly Finding[], others: readonly Envi
   const known = new Set(shown.map(keyOf));
   const all = others.flatMap(({ environment, errors }) => errors.map((error) => ({ environment, error, key: keyOf(error) })));
   const unknown = all.filter(({ key }) => !known.has(key));
-  return [...groupBy(unknown, ({ key }) => key).values()].flatMap((same) => {
+  return [...Map.groupBy(unknown, ({ key }) => key).values()].flatMap((same) => {
     const error = same[0]?.error;
     const names = same.map(({ environment }) => (environment === undefined ? 'the base design' : `\`${environment}\``));
     // A fix for one environment can be wrong for the others.

@@ -1,4 +1,4 @@
-import { groupBy, memoiseByObject } from '../../src/base/index.js';
+import { memoiseByObject } from '../../src/base/index.js';
 import { copyTable, isKind, type Architecture, type Component, type System } from '../../src/model/index.js';
 import { isExternalKind } from '../references/external-services.js';
 import { isAddedProperty } from '../references/added-properties.js';
@@ -45,7 +45,7 @@ export function withSystems(
     const list = isExternalKind(instance.kind) ? 'services' : 'members';
     for (let at = direct.get(own.id); at !== undefined; at = direct.get(at)) members.get(at)?.[list].push(own.id);
   }
-  const joins = groupBy(
+  const joins = Map.groupBy(
     statements.flatMap(({ instance, own }) =>
       instance.isSystem || instance.isBox || !hasStandardProperty(instance)
         ? []

@@ -9,7 +9,6 @@ import type {
   CallHierarchyPrepareParams,
   Range,
 } from 'vscode-languageserver';
-import { groupBy } from '../../src/base/index.js';
 import { isComponent, isFlow, type Component, type Connection, type Flow, type Path } from '../generated/ast.js';
 import { isLibrary } from '../workspace/library.js';
 import type { ArchDocument } from '../workspace/imports.js';
@@ -41,7 +40,7 @@ export class ArchCallHierarchy implements CallHierarchyProvider {
   incomingCalls({ item }: CallHierarchyIncomingCallsParams): CallHierarchyIncomingCall[] {
     const node = this.callerOf(item);
     if (!isComponent(node)) return [];
-    const incoming = groupBy(
+    const incoming = Map.groupBy(
       this.calls().filter((call) => call.to === node),
       (call) => call.from,
     );
@@ -53,7 +52,7 @@ export class ArchCallHierarchy implements CallHierarchyProvider {
   outgoingCalls({ item }: CallHierarchyOutgoingCallsParams): CallHierarchyOutgoingCall[] {
     const node = this.callerOf(item);
     if (!node) return [];
-    const outgoing = groupBy(
+    const outgoing = Map.groupBy(
       this.calls().filter((call) => (isFlow(node) ? call.flow === node : call.from === node)),
       (call) => call.to,
     );

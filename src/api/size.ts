@@ -2,7 +2,7 @@
 import type { EditsOf } from '../../language/index.js';
 import { decidingLoads, isBeyondExpectedLimit, whiteboardOf } from '../analysis/probe/index.js';
 import { solveCandidate, expectationSentence } from '../analysis/judge/index.js';
-import { groupBy, oneLine } from '../base/index.js';
+import { oneLine } from '../base/index.js';
 import { SkippedCandidates, skippedSentences } from '../base/skipped-candidates.js';
 import type { ExpectationResult, RunResults } from '../catalogue/contracts/metrics/results.js';
 import { contextOf } from '../features/checks/context.js';
@@ -68,7 +68,7 @@ function fixOf(design: SizedDesign, before: RunResults, remarks: readonly string
     [...draft.changes.map(({ component }) => component), ...structure.flatMap(({ relieves }) => relieves)],
     contextOf,
   );
-  const edits = [...groupBy(draft.edits, ({ component }) => component)].map(
+  const edits = [...Map.groupBy(draft.edits, ({ component }) => component)].map(
     ([id, own]) =>
       `Edit of ${id}: ${own.map(({ property, value }) => settingText(declarationAt(draft.written, id), property, value)).join(', ')}`,
   );

@@ -1,6 +1,6 @@
 // The owner of the question whether an inherited property or metric applies to a kind or to a component.
 import { continued, messageOf, type Wording } from './advice.js';
-import { groupBy, memoiseByObject } from '../base/index.js';
+import { memoiseByObject } from '../base/index.js';
 import type { Component } from './architecture.js';
 import { isOfferedMetric, type KindDeclaration } from './catalogue.js';
 import { propertiesOfHost } from './guests.js';
@@ -55,7 +55,7 @@ export function withOfferedWords(kind: KindDeclaration): KindDeclaration {
 /** A sentence for each setting that gives a kind further words. */
 export function conditionalWordsText({ lineage }: KindDeclaration): string[] {
   const { properties, metrics } = inapplicableToKind(lineage);
-  return [...groupBy([...properties, ...metrics], ([, { appliesWith }]) => appliesWith)].flatMap(([setting, words]) =>
+  return [...Map.groupBy([...properties, ...metrics], ([, { appliesWith }]) => appliesWith)].flatMap(([setting, words]) =>
     setting ? `With \`${setting}\`, it also has ${words.map(([name]) => `\`${name}\``).join(', ')}.` : [],
   );
 }

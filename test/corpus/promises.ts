@@ -3,7 +3,6 @@ import { applyEdits } from '../../language/index.js';
 import { solve } from '../../src/api/solve.js';
 import { withRunConditions } from '../../src/analysis/probe/index.js';
 import { suggest, suggestFor } from '../../src/api/suggest.js';
-import { groupBy } from '../../src/base/index.js';
 import type { ExpectationResult } from '../../src/catalogue/contracts/metrics/results.js';
 import type { DesignText } from '../../src/features/edits/design-text.js';
 import { costOf } from '../../src/features/edits/price.js';
@@ -29,7 +28,7 @@ const ROUGHLY = 2;
 /** The runs that the answers of a design expect to fail. */
 function failingRuns({ answers }: CorpusDesign): (string | null)[] {
   const failing = answers.filter((each) => each.type === 'verdict' && each.verdict === 'fails');
-  return [...groupBy(failing, ({ section }) => section).keys()].flatMap((section) =>
+  return [...Map.groupBy(failing, ({ section }) => section).keys()].flatMap((section) =>
     section === STEADY ? [null] : (scenarioOfSection(section) ?? []),
   );
 }

@@ -3,7 +3,6 @@ import { answersToCondition } from '../../src/analysis/probe/guesses/questions.j
 import { factKey } from '../../src/analysis/probe/guesses/evaluator.js';
 import { guessesOfDesign } from '../../src/analysis/probe/guesses/sources.js';
 import { solveArchitecture } from '../../src/analysis/judge/solve.js';
-import { groupBy } from '../../src/base/index.js';
 import type { Condition } from '../../src/catalogue/contracts/guesses/condition.js';
 import type { GuessAnswer } from '../../src/analysis/probe/guesses/guess.js';
 import type { RunResults } from '../../src/catalogue/contracts/metrics/results.js';
@@ -142,7 +141,7 @@ function summaryOf(outcomes: readonly CaseOutcome[]): string[] {
   const counts = outcomes.flatMap(({ asked }) => asked?.length ?? []).toSorted((one, other) => one - other);
   const median = (counts[Math.floor((counts.length - 1) / 2)] + counts[Math.floor(counts.length / 2)]) / 2;
   const commonest = [
-    ...groupBy(
+    ...Map.groupBy(
       outcomes.flatMap(({ asked = [] }) => asked),
       String,
     ),

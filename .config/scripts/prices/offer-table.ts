@@ -1,6 +1,5 @@
 // Makes the table of machine types and database versions from the schemas of cfn-lint.
 import * as v from 'valibot';
-import { groupBy } from '../../../src/base/index.js';
 import { plainType } from '../../../src/catalogue/providers/aws/instance-types.js';
 import { compareVersions, versionLine, type OfferTable } from '../../../src/catalogue/providers/aws/offer-format.js';
 import { RDS_PRODUCTS, type RdsEngineName } from '../../../src/catalogue/providers/aws/rds-engines.js';
@@ -46,8 +45,10 @@ function familiesOf(listed: TypesByRegion, regions: readonly string[]): Record<s
     regions.reduce((sum, region, index) => (listed.get(region)?.includes(type) ? sum + 2 ** index : sum), 0).toString(36);
   const sizeOf = (type: string): string => type.replace(/.*\./, '').replace('xlarge', 'x');
   const rowOf = (types: readonly string[]): string =>
-    [...groupBy(types, maskOf)].map(([mask, same]) => `${same.map(sizeOf).join()}=${mask}`).join(' ');
-  return Object.fromEntries([...groupBy(distinct([...listed.values()].flat()), familyOf)].map(([family, types]) => [family, rowOf(types)]));
+    [...Map.groupBy(types, maskOf)].map(([mask, same]) => `${same.map(sizeOf).join()}=${mask}`).join(' ');
+  return Object.fromEntries(
+    [...Map.groupBy(distinct([...listed.values()].flat()), familyOf)].map(([family, types]) => [family, rowOf(types)]),
+  );
 }
 
 function linesOf(engine: RdsEngineName, offered: readonly string[], read: Read): OfferTable['engines'][RdsEngineName] {
@@ -57,7 +58,7 @@ function linesOf(engine: RdsEngineName, offered: readonly string[], read: Read):
     .flatMap((rule) => rule.then?.properties.EngineVersion?.enum ?? [])
     .filter((version) => !withdrawn.includes(version) && !version.includes('limitless') && version !== versionLine({ engine, version }));
   const classes = rules('db_instance_class');
-  const lines = [...groupBy(distinct(versions), (version) => versionLine({ engine, version }))].map(([line, own]) => {
+  const lines = [...Map.groupBy(distinct(versions), (version) => versionLine({ engine, version }))].map(([line, own]) => {
     const names = classes
       .filter((rule) => own.some((version) => new RegExp(rule.if?.properties.EngineVersion?.pattern ?? '^$').test(version)))
       .flatMap((rule) => rule.then?.properties.DBInstanceClass?.enum ?? []);

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { groupBy } from '../../../src/base/index.js';
 
 const Types = v.record(v.string(), v.object({ s: v.pipe(v.number(), v.minValue(0), v.maxValue(99)) }));
 const AdvisorFile = v.object({ spot_advisor: v.object({ 'us-east-1': v.object({ Linux: v.pipe(Types, v.minEntries(1)) }) }) });
@@ -17,7 +16,7 @@ interface SpotTable {
 export function spotTable(text: string, date: string): SpotTable {
   const types = Object.entries(v.parse(v.pipe(v.string(), v.parseJson(), AdvisorFile), text).spot_advisor['us-east-1'].Linux);
   const median = (some: typeof types): number => some.map(([, { s }]) => s).sort((a, b) => a - b)[Math.floor((some.length - 1) / 2)] ?? 0;
-  const families = [...groupBy(types, ([type]) => type.replace(/\..*/, ''))].map(([family, own]) => `${family}=${median(own)}`);
+  const families = [...Map.groupBy(types, ([type]) => type.replace(/\..*/, ''))].map(([family, own]) => `${family}=${median(own)}`);
   return {
     source: 'AWS Spot Instance Advisor',
     date: v.parse(v.pipe(v.string(), v.isoDate()), date),

@@ -1,6 +1,5 @@
 import { AstUtils, CstUtils, URI, type AstNode, type LangiumDocuments } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
-import { groupBy } from '../../../src/base/index.js';
 import {
   withoutKind,
   typedName,
@@ -63,7 +62,7 @@ export function intoOverrides(
   const result: Change[] = changes.filter((change) => !isPropertyChange(change));
   const add = ({ range, newText }: TextEdit): number => result.push({ change: 'replace', source: { file, ...range }, text: newText });
   const statements: string[] = [];
-  for (const [id, own] of groupBy(changes.filter(isPropertyChange), ({ component }) => component)) {
+  for (const [id, own] of Map.groupBy(changes.filter(isPropertyChange), ({ component }) => component)) {
     const part = declarationAt(architecture, id);
     if (!part || own.some(({ change, property }) => change === 'remove' && !writtenAs(part, property))) return null;
     const bodies = overrides.filter(({ target }) => componentIdOf(target) === id);

@@ -1,6 +1,6 @@
 // Changes of a design with a derived standby. Its components and calls share the text of their originals.
 import { URI, type LangiumDocuments } from 'langium';
-import { groupBy, isDeepEqual } from '../../../src/base/index.js';
+import { isDeepEqual } from '../../../src/base/index.js';
 import { declarationAt, encloses, isInherited, STANDBY_SIZES, type Architecture, type Change } from '../../../src/model/index.js';
 import { isOverride } from '../../generated/ast.js';
 import type { ArchDocument } from '../../workspace/imports.js';
@@ -41,7 +41,7 @@ export function intoPlans(changes: readonly Change[], architecture: Architecture
   const planOf = (change: Change): string | undefined =>
     'component' in change ? declarationAt(architecture, change.component)?.standby?.plan : undefined;
   const result: Change[] = [];
-  for (const [id, own] of groupBy(changes, planOf)) {
+  for (const [id, own] of Map.groupBy(changes, planOf)) {
     if (id === undefined) {
       result.push(...own);
       continue;

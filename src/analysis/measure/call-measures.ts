@@ -1,6 +1,5 @@
 // Solves a design, and returns the rate and the latency of chosen calls instead of whole components. The details of a flow in the diagram
 // and the completion times use it. A site is the index of one compiled call in the queueing network; a call in the text can have several.
-import { groupBy } from '../../base/index.js';
 import type { Architecture, CallStep } from '../../model/index.js';
 import { solveSites, type SiteMeasure } from '../../queueing/solver/index.js';
 import { compileDesign } from '../compile/compile.js';
@@ -11,7 +10,7 @@ export function measureCalls(architecture: Architecture, groups: readonly (reado
   const compiledCalls: CallStep[] = [];
   const { network } = compileDesign(architecture, null, compiledCalls);
   // A kind may compile a changed copy of a call, or add a call of its own at the same position.
-  const bySource = groupBy(compiledCalls.entries(), ([, { source }]) => source);
+  const bySource = Map.groupBy(compiledCalls.entries(), ([, { source }]) => source);
   const sitesOf = ({ source, from, to }: CallStep): number[] =>
     (bySource.get(source) ?? []).flatMap(([site, call]) => (call.from === from && call.to === to ? site : []));
   return solveSites(

@@ -3,7 +3,7 @@ import { applyEdits, type Disk, type EditsOf, type Source } from '../../../langu
 import { open } from '../open.js';
 import { compiledOf } from '../../analysis/compile/index.js';
 import { solveOnDemand } from '../../analysis/judge/index.js';
-import { groupBy, isDeepEqual } from '../../base/index.js';
+import { isDeepEqual } from '../../base/index.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { openForEdits, type OpenedDesign } from '../../features/edits/opened-design.js';
 import { priceOfChanges } from '../../features/edits/price.js';
@@ -49,7 +49,7 @@ export async function pricesOf(
     return isSame;
   };
   const priced = unsafe.slice(0, Math.max(FEWEST_FIXES, MOST_COMPONENTS / design.components.length));
-  for (const alike of groupBy(priced, editKeyOf).values())
+  for (const alike of Map.groupBy(priced, editKeyOf).values())
     await testInGroups(alike, async (group) => (await skipped.attemptAsync(priceTrialName(group[0]), () => isNeutral(group))) ?? false);
   return prices;
 }

@@ -1,5 +1,4 @@
 // The calls of a bucket are rules of EventBridge. Notifications of S3 itself allow one target for an event, and no FIFO queue.
-import { groupBy } from '../../base/index.js';
 import type { Component } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
 import type { BucketEventPlan, BucketPlan, ManagedPlan } from '../aws-resources/managed-services.js';
@@ -37,7 +36,10 @@ export function withBucketEvents(region: RegionPlan, border: Border, context: Pl
 function callsOf({ origin: { component } }: BucketPlan, { design }: PlanContext): Map<string, readonly CallRow[]> {
   const rows = design.flows.flatMap(callRowsOf).filter(({ call }) => call.from === component);
   const connections = design.connections.filter(({ from }) => from === component);
-  return new Map<string, readonly CallRow[]>([...connections.map(({ to }) => [to, []] as const), ...groupBy(rows, ({ call }) => call.to)]);
+  return new Map<string, readonly CallRow[]>([
+    ...connections.map(({ to }) => [to, []] as const),
+    ...Map.groupBy(rows, ({ call }) => call.to),
+  ]);
 }
 
 function eventOf(

@@ -1,5 +1,4 @@
 // The calls that have a way on AWS, and that a service on it cannot carry.
-import { groupBy } from '../../base/index.js';
 import { formatQuantity, isKind, type Architecture, type CallStep, type Component } from '../../model/index.js';
 import { withConnected } from '../aws-resources/connected.js';
 import type { Plan } from '../aws-resources/plan.js';
@@ -46,8 +45,8 @@ export function callLimitNotes(design: Architecture, plan: Plan): PlanNote[] {
       const problem = `wait for \`${step.to}\`, because no exported proxy calls asynchronously. Write \`->\` to a function or server that passes the work on with \`~>\`.`;
       return losesAsynchrony(design, whole, step) ? [{ call, component: step.from, problem }, ...excesses] : excesses;
     });
-  return [...groupBy(found, ({ component }) => component)].flatMap(([component, own]) =>
-    [...groupBy(own, ({ problem }) => problem)].map(([problem, same]): PlanNote => ({
+  return [...Map.groupBy(found, ({ component }) => component)].flatMap(([component, own]) =>
+    [...Map.groupBy(own, ({ problem }) => problem)].map(([problem, same]): PlanNote => ({
       component,
       message: `The calls of ${flowsOf(same.map(({ call }) => call))} ${problem}`,
       warning: 'broken',

@@ -1,5 +1,4 @@
 // The consumers of one SQS queue compete for its messages. Where each must get them all, an SNS topic copies them to a queue for each.
-import { groupBy } from '../../base/index.js';
 import { referencesOf, type Architecture, type Component } from '../../model/index.js';
 import type { PlanContext } from '../aws-resources/cloud-kind.js';
 import type { FanOutPlan, ManagedPlan, QueuePlan, UsePlan } from '../aws-resources/managed-services.js';
@@ -105,7 +104,7 @@ function namesTopic({ services, managed }: RegionPlan, queue: string): boolean {
 /** Code for SNS reads one of three formats, and only the design can say which. */
 function noteEventFormats(queue: Component, context: PlanContext): void {
   const calls = context.design.flows.flatMap(callsIn).filter(({ from }) => from === queue.id);
-  for (const [to, own] of groupBy(calls, (call) => call.to)) {
+  for (const [to, own] of Map.groupBy(calls, (call) => call.to)) {
     if (own.some(({ options }) => options.envelope !== undefined)) continue;
     const direct = viewAt(context.design, to, 'function')
       ? ' A handler that reads `Records[].Sns` must read `Records[].body` instead.'

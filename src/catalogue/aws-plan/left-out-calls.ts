@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { isService } from '../aws-resources/container-service.js';
 import type { ConnectedPlan, Origin, RegionPlan } from '../aws-resources/plan.js';
@@ -18,7 +17,7 @@ interface Design {
 
 /** Connects services and functions to their callees without a counterpart on AWS. */
 export function withLeftOutCalls(regions: readonly RegionPlan[], { architecture, edges, isPlanned, originOf }: Design): RegionPlan[] {
-  const callees = [...groupBy(edges, ({ to }) => to)].flatMap(([id, calls]) => {
+  const callees = [...Map.groupBy(edges, ({ to }) => to)].flatMap(([id, calls]) => {
     const callee = componentAt(architecture, id);
     if (!callee || isPlanned(id) || WITHOUT_ADDRESS.some((kind) => isKind(callee, kind))) return [];
     const speaksHttp = isService(callee) || isKind(callee, 'load_balancer') || isKind(callee, 'api_gateway');

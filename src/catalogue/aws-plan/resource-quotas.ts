@@ -1,5 +1,5 @@
 // The quotas of single resources that only an export has, such as the rules of a security group.
-import { groupBy, sum } from '../../base/index.js';
+import { sum } from '../../base/index.js';
 import { CLOUDFRONT_PREFIX_LIST } from '../aws-resources/closed-origins.js';
 import type { UsePlan } from '../aws-resources/managed-services.js';
 import { RULES_PER_GROUP, type AccessRule, type Plan, type RegionPlan } from '../aws-resources/plan.js';
@@ -106,7 +106,7 @@ const FIELDS: readonly QuotaFields[] = [
     limit: 5,
     remedy: 'Put it behind fewer load balancers.',
     needs: ({ services, balancers }) => {
-      const targets = groupBy(
+      const targets = Map.groupBy(
         balancers.flatMap((each) => each.targets),
         ({ service }) => service,
       );
@@ -152,7 +152,7 @@ function nameOf({ product, label }: Quota): string {
 
 function rulesOf(region: RegionPlan): (readonly [string, number])[] {
   const sides = (['from', 'to'] as const).map((side) =>
-    groupBy(region.access, ({ [side]: party }) => (party.party === 'component' ? party.key : '')),
+    Map.groupBy(region.access, ({ [side]: party }) => (party.party === 'component' ? party.key : '')),
   );
   return securityGroupMembers(region).map(({ component, key }) => [
     component,
@@ -177,7 +177,10 @@ function exceededIn(region: RegionPlan): { readonly quota: Quota; readonly compo
 /** The adjustable quotas that a region exceeds, each with its highest need. */
 export function quotasToRaise(region: RegionPlan): (readonly [quota: string, needed: number])[] {
   const adjustable = exceededIn(region).filter(({ quota }) => quota.isRaisedOnRequest);
-  return [...groupBy(adjustable, ({ quota }) => nameOf(quota))].map(([name, all]) => [name, Math.max(...all.map(({ needed }) => needed))]);
+  return [...Map.groupBy(adjustable, ({ quota }) => nameOf(quota))].map(([name, all]) => [
+    name,
+    Math.max(...all.map(({ needed }) => needed)),
+  ]);
 }
 
 /** Warnings on components that cannot be deployed with the default quotas of an account. */

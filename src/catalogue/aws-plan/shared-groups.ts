@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import type { Keys } from '../plan-parts/names.js';
 import { RULES_PER_GROUP, type AccessRule, type Party, type RegionPlan, type SharedGroup } from '../aws-resources/plan.js';
 
@@ -27,7 +26,7 @@ export function withSharedGroups(region: RegionPlan, keys: Keys): RegionPlan {
   const sharedGroups: SharedGroup[] = [];
   let { access } = region;
   for (const { hub, member, name } of SIDES) {
-    const byHub = groupBy(access, (rule) => keyOf(rule[hub]));
+    const byHub = Map.groupBy(access, (rule) => keyOf(rule[hub]));
     for (const origin of origins) {
       const rules = byHub.get(origin.key) ?? [];
       if (rules.length <= CROWDED) continue;

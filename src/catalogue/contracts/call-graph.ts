@@ -1,4 +1,4 @@
-import { groupBy, haveSameElements, memoiseByObject } from '../../base/index.js';
+import { haveSameElements, memoiseByObject } from '../../base/index.js';
 import type { Architecture, CallStep, Flow, FlowStep } from '../../model/index.js';
 import { selector } from './selector.js';
 import { BATCH_ITEMS_PREFIX, isWaitedFor, callRowsOf, type RateTable, type CallRow } from './call-table.js';
@@ -103,7 +103,7 @@ export interface CallInFlow {
 }
 
 /** The rows of the table of calls, by callee. */
-export const callsByCallee = selector(({ flows }) => groupBy(flows.flatMap(callRowsOf), ({ call }) => call.to));
+export const callsByCallee = selector(({ flows }) => Map.groupBy(flows.flatMap(callRowsOf), ({ call }) => call.to));
 
 const rowsByCall = selector(({ flows }) => new Map(flows.flatMap(callRowsOf).map((row) => [row.call, row])));
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import {
   writtenAs,
   type Architecture,
@@ -54,7 +53,7 @@ export function expectsRedundancy(architecture: Architecture, component: Compone
 const replicatedByGroup = selector((architecture) => {
   const groupOf = connectedGroups(architecture);
   const replicated = architecture.components.filter((each) => machineCountOf(each) > 1 && writtenAs(each, 'replicas') !== undefined);
-  return groupBy(replicated, ({ id }) => groupOf(id));
+  return Map.groupBy(replicated, ({ id }) => groupOf(id));
 });
 
 /** The expectations of a component or a flow, without those of scenarios. */
@@ -62,14 +61,14 @@ export function expectationsOf(architecture: Architecture, subject: string): rea
   return bySubject(architecture).get(subject) ?? [];
 }
 
-const bySubject = selector(({ expectations }) => groupBy(expectations, ({ subject }) => subject));
+const bySubject = selector(({ expectations }) => Map.groupBy(expectations, ({ subject }) => subject));
 
 /** The flows whose load a component generates. */
 export function flowsFrom(architecture: Architecture, origin: string): readonly Flow[] {
   return byOrigin(architecture).get(origin) ?? [];
 }
 
-const byOrigin = selector(({ flows }) => groupBy(flows, ({ origin }) => origin));
+const byOrigin = selector(({ flows }) => Map.groupBy(flows, ({ origin }) => origin));
 
 /** The faults of all scenarios whose target is a component, a part of it, or a system around it. */
 export function faultsOn(architecture: Architecture, component: string): readonly FaultIn[] {
@@ -82,7 +81,7 @@ interface FaultIn {
 }
 
 const byTarget = selector((architecture) =>
-  groupBy(
+  Map.groupBy(
     architecture.scenarios.flatMap((scenario) =>
       withMemberFaults(scenario, architecture).events.map((event): FaultIn => ({ scenario, event })),
     ),
@@ -95,7 +94,7 @@ export function componentsIn(architecture: Architecture, region: string | undefi
   return byRegion(architecture).get(region) ?? [];
 }
 
-const byRegion = selector((architecture) => groupBy(architecture.components, (component) => regionOf(architecture, component)?.id));
+const byRegion = selector((architecture) => Map.groupBy(architecture.components, (component) => regionOf(architecture, component)?.id));
 
 /** The backups that copy a component. */
 export function backupsOf(architecture: Architecture, component: string): readonly ComponentView<'backup'>[] {
@@ -104,7 +103,7 @@ export function backupsOf(architecture: Architecture, component: string): readon
 
 const byOriginal = selector((architecture) => {
   const copies = viewsOf(architecture, 'backup').flatMap((backup) => (backup.of ?? []).map((of) => ({ of, backup })));
-  return new Map([...groupBy(copies, ({ of }) => of)].map(([of, all]) => [of, all.map(({ backup }) => backup)]));
+  return new Map([...Map.groupBy(copies, ({ of }) => of)].map(([of, all]) => [of, all.map(({ backup }) => backup)]));
 });
 
 /** True when a component has the name. */

@@ -1,5 +1,4 @@
 // Reads and replaces the numbers that a fit can change, without the text of the design.
-import { groupBy } from '../../base/index.js';
 import {
   copyTable,
   withComponents,
@@ -71,7 +70,7 @@ export function distributionFamilyOf(time: Distribution): DistributionFamily {
 /** The design with other numbers. */
 export function withFittedNumbers(architecture: Architecture, values: readonly FittedNumber[]): Architecture {
   const ordered = values.toSorted((a, b) => Number(a.name === 'wait') - Number(b.name === 'wait'));
-  const byComponent = groupBy(ordered, ({ component }) => component);
+  const byComponent = Map.groupBy(ordered, ({ component }) => component);
   const components = architecture.components.map((each) => byComponent.get(each.id)?.reduce(withFittedNumber, each) ?? each);
   return withComponents(architecture, components);
 }
@@ -160,5 +159,5 @@ export function fittedAlternativesIn({ components }: Architecture): FittedNumber
       });
     }),
   );
-  return [...groupBy(changes, ({ key }) => key).values()];
+  return [...Map.groupBy(changes, ({ key }) => key).values()];
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isSet } from './stated-values.js';
 import { canFollow, isInherited, regionalReplicationOf, type Architecture } from '../../model/index.js';
 import type { DurationDistribution } from '../../queueing/network/index.js';
@@ -33,7 +32,7 @@ export function primaryOf<V extends Copy>(database: V, architecture: Architectur
 
 /** Followers by the id of their primary. */
 export const followersOf = selector((architecture) =>
-  groupBy(viewsOf(architecture, 'data_store'), (database) => primaryOf(database, architecture)?.id ?? null),
+  Map.groupBy(viewsOf(architecture, 'data_store'), (database) => primaryOf(database, architecture)?.id ?? null),
 );
 
 /** The copies of a store, which are of its kind. */

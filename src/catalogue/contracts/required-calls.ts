@@ -1,7 +1,7 @@
 // The dependence of requests on components.
 import { shareWithoutWay, isKind, type Architecture, type CallStep, type Flow, type FlowStep } from '../../model/index.js';
 import { callColumnOf, callRowsOf, meanRunsOfBlock, type FlowBlock, type CallRow } from './call-table.js';
-import { groupBy, sum } from '../../base/index.js';
+import { sum } from '../../base/index.js';
 import { balancedCalls } from './balancer-targets.js';
 import { componentAt, viewOf } from './view.js';
 
@@ -74,10 +74,10 @@ export function foldAwaited<T>(
   ofBlock: (block: FlowBlock, inside: readonly T[], outer: FlowBlock | undefined) => T,
 ): readonly T[] {
   const rows = callRowsOf(flow).filter(({ isAwaited }) => isAwaited);
-  const byOuter = groupBy(rows, ({ outer }) => outer);
+  const byOuter = Map.groupBy(rows, ({ outer }) => outer);
   const values = new Map<CallRow, T>();
   const ofSteps = (own: readonly CallRow[], depth = 0, outer?: FlowBlock): T[] =>
-    [...groupBy(own, (row) => row.blocks[depth] ?? row)].map(([step, inside]) =>
+    [...Map.groupBy(own, (row) => row.blocks[depth] ?? row)].map(([step, inside]) =>
       'call' in step ? (values.get(step) as T) : ofBlock(step, ofSteps(inside, depth + 1, step), outer),
     );
   const ofPart = (outer: CallRow | null, wanted: CallRow['part']): T[] =>

@@ -1,10 +1,9 @@
-import { groupBy } from '../../base/index.js';
 import type { Architecture, TransactionStep } from '../../model/index.js';
 import { selector } from './selector.js';
 import { callRowsOf } from './call-table.js';
 
 const byDatabase = selector(({ flows }) =>
-  groupBy(
+  Map.groupBy(
     [...new Set(flows.flatMap(callRowsOf).flatMap(({ blocks }) => blocks))].filter((block) => block.step === 'transaction'),
     ({ database }) => database,
   ),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isKind, loggedCopyOf, type Architecture, type Component, type Fields } from '../../model/index.js';
 import type { ComponentView } from './behaviour.js';
 import { selector } from './selector.js';
@@ -64,7 +63,7 @@ export function datasetHoldersOf(architecture: Architecture, dataset: string): r
   return byDataset(architecture).get(dataset) ?? [];
 }
 
-const byDataset = selector(({ components }) => groupBy(components, storedDataset));
+const byDataset = selector(({ components }) => Map.groupBy(components, storedDataset));
 
 /** The id of the dataset that a component stores. A cache or a CDN holds only copies of its dataset. */
 export function storedDataset(component: Component): string | undefined {

@@ -1,5 +1,5 @@
 // The jobs and the backups of a design, which share the resources of their stores and the network links between them.
-import { groupBy, sumBy } from '../../base/index.js';
+import { sumBy } from '../../base/index.js';
 import type { Architecture } from '../../model/index.js';
 import type { StationDemand, Station } from '../../queueing/network/index.js';
 import { flowShareIn, NO_FLOW_SHARE } from '../contracts/deployment/batch-limits.js';
@@ -34,7 +34,7 @@ const meanShares = selector((architecture) => {
   const all = batchTransfersIn(architecture, NO_FLOW_SHARE).flatMap(({ limits, bytes, every }) =>
     limits.map((limit) => ({ ...limit, share: bytes / Math.max(1, every) / limit.rate })),
   );
-  return groupBy(all, ({ store }) => store);
+  return Map.groupBy(all, ({ store }) => store);
 });
 
 /** The share of a resource that a run does not get. The other runs take their mean load, and at most equal parts of what the flows leave. */

@@ -1,5 +1,4 @@
 // The parts of a design that an export lacks, in any target.
-import { groupBy } from '../../base/index.js';
 import { isKind, withoutStandbys, type Architecture, type Component } from '../../model/index.js';
 import { callsByCallee, callsIn } from '../contracts/call-graph.js';
 import { callRowsOf, type CallRow } from '../contracts/call-table.js';
@@ -64,7 +63,7 @@ export function unreplicatedGaps(design: Architecture, isEmpty: (copy: Component
 
 /** The gaps of a target that derives no standby region and replicates no store. */
 export function gapsWithoutReplication(design: Architecture): Gap[] {
-  const standbys = groupBy(
+  const standbys = Map.groupBy(
     design.components.flatMap(({ id, standby }) => (standby ? { id, ...standby } : [])),
     ({ plan }) => plan,
   );

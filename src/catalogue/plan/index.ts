@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isKind, type Architecture, type Component } from '../../model/index.js';
 import { callGraph } from '../contracts/call-graph.js';
 import { isExisting } from '../contracts/existing.js';
@@ -38,8 +37,8 @@ function byId<T extends Part>(all: readonly T[]): Map<string, T> {
 function partsOf(architecture: Architecture, { edges }: Traffic, names: ReadonlyMap<string, string>): Part[] {
   const graph = callGraph(architecture);
   const find = (id: string): Component | null => componentAt(architecture, id);
-  const incoming = groupBy(edges, ({ to }) => to);
-  const outgoing = groupBy(edges, ({ from }) => from);
+  const incoming = Map.groupBy(edges, ({ to }) => to);
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
   const neighbours = (id: string, side: 'callers' | 'callees', seen = new Set<string>()): Component[] =>
     graph[side](id).flatMap((next) => {
       const component = find(next);

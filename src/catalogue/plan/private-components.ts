@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isKind, type Component } from '../../model/index.js';
 
 /** Kinds through which users reach an entry point. */
@@ -19,7 +18,7 @@ export function privateComponents(
     new Set(components.filter((each) => kinds.some((kind) => isKind(each, kind))).map(({ id }) => id));
   const fronts = idsOf(FRONTS);
   const outside = idsOf(OUTSIDE);
-  const entering = groupBy(
+  const entering = Map.groupBy(
     calls.filter(({ from }) => fronts.has(from) || outside.has(from)),
     ({ to }) => to,
   );

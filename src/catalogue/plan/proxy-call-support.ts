@@ -1,5 +1,4 @@
 // The options of the calls that a proxy makes. A program implements the options of its own calls, and those of users describe the load.
-import { groupBy } from '../../base/index.js';
 import { isKind, withCalls, type Architecture, type CallStep, type Component } from '../../model/index.js';
 import { callsIn } from '../contracts/call-graph.js';
 import { built, described, lacks, unsupported, type DeployingTarget, type Support } from '../export-support/tables.js';
@@ -48,7 +47,7 @@ function listDroppedOptions(design: Architecture, target: DeployingTarget): Drop
 }
 
 function distinct(options: readonly DroppedOption[]): DroppedOption[] {
-  return [...groupBy(options, ({ call, name }) => `${call.from} ${call.to} ${name}`).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(options, ({ call, name }) => `${call.from} ${call.to} ${name}`).values()].flatMap((same) => same.slice(0, 1));
 }
 
 export function listProxyCallNotes(design: Architecture, target: DeployingTarget): PlanNote[] {

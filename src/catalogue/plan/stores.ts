@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { isKind, type Component } from '../../model/index.js';
 import { viewOf } from '../contracts/view.js';
 import { engineOfComponent } from '../kinds/engine-registry.js';
@@ -8,7 +7,7 @@ import type { Traffic } from './traffic.js';
 import type { Part, Store } from './types.js';
 
 export function storesOf(parts: readonly Part[], { called }: Traffic): Store[] {
-  const onBrokers = groupBy(parts, ({ brokers }) => brokers);
+  const onBrokers = Map.groupBy(parts, ({ brokers }) => brokers);
   return (onBrokers.get(null) ?? [])
     .filter(({ component }) => softwareMakerOf(component))
     .map((part) => {

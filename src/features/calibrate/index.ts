@@ -1,5 +1,5 @@
 // Compares a design with measurements, and proposes the values that explain them.
-import { groupBy, memoiseByObject, shortList } from '../../base/index.js';
+import { memoiseByObject, shortList } from '../../base/index.js';
 import { variantOf, type Architecture } from '../../model/index.js';
 import type { DesignText } from '../edits/design-text.js';
 import { accountOf } from './account.js';
@@ -281,7 +281,7 @@ function designNotes(
   const cases = [...new Set(metrics.map(({ of }) => of))];
   const isSimulated = metrics.some((each) => each.isSimulated);
   const distant = cases.length > 0 ? architecture.components.filter(isDistant).map(({ id }) => id) : [];
-  const flawed = groupBy(cases, ({ flaw }) => flaw);
+  const flawed = Map.groupBy(cases, ({ flaw }) => flaw);
   const unchecked = architecture.expectations
     .filter((each) => objectives.every(({ expectation }) => expectation !== each))
     .map(({ text }) => `\`${text}\``);

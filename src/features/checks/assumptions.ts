@@ -1,5 +1,5 @@
 // Findings that rest on an assumption, and the list of the values to fill in.
-import { capitalise, groupBy } from '../../base/index.js';
+import { capitalise } from '../../base/index.js';
 import { ownName, type Architecture, type CallStep, type Component, type Finding, type Span } from '../../model/index.js';
 import {
   assumptionsBehind,
@@ -34,7 +34,7 @@ export const openAssumptions: Rule = designRule(
     const first = all.findLast(({ type, source }) => type === 'defaults' && source.file === architecture.file) ?? all[0];
     if (!first) return;
     const named = all.filter(({ type }) => type !== 'defaults');
-    const listed = [...groupBy(named, ({ type, property }) => property ?? type).values()].flatMap((own) => own.slice(0, MOST_OF_EACH));
+    const listed = [...Map.groupBy(named, ({ type, property }) => property ?? type).values()].flatMap((own) => own.slice(0, MOST_OF_EACH));
     found(
       first.source,
       named.length > 0
@@ -116,7 +116,7 @@ const POOL_SIZES: ReadonlySet<string> = new Set(['connection_pool', 'replicas', 
 
 /** The assumed pools and replicas of the callers of a store, and the callers that are only assumed to call it. */
 function assumedPools(store: Component, architecture: Architecture): DesignAssumption[] {
-  const calls = groupBy(
+  const calls = Map.groupBy(
     callsByCallee(architecture)
       .get(store.id)
       ?.map(({ call }) => call) ?? [],
@@ -145,7 +145,7 @@ function lineOf({ file, start }: Span): string {
 
 /** The calls of each component that has only assumed ones. */
 const onlyAssumedCalls = selector(({ flows }) => {
-  const calls = groupBy(
+  const calls = Map.groupBy(
     flows.flatMap((flow) => callsIn(flow)),
     ({ to }) => to,
   );
@@ -181,7 +181,7 @@ const statementsByLine = selector(({ flows, expectations, scenarios }) => {
     start,
     end: end.line > start.line ? { ...start, character: Infinity } : end,
   });
-  return groupBy(
+  return Map.groupBy(
     [...calls, ...limits].map((each) => ({ ...each, source: toLineEnd(each.source) })),
     ({ source }) => lineOf(source),
   );

@@ -14,7 +14,7 @@ import { componentAt } from '../../catalogue/contracts/view.js';
 import type { Architecture, Component } from '../../model/index.js';
 import { stationDemandOfFlows, flowsByStore, type StationDemand } from '../../queueing/network/index.js';
 import { takenShareIn } from '../../catalogue/kinds/batch-runs.js';
-import { groupBy, lazy } from '../../base/index.js';
+import { lazy } from '../../base/index.js';
 import type { ResourceUse } from '../../catalogue/contracts/capacity/resource-use.js';
 import { largestBatch } from '../../catalogue/kinds/engine-limits.js';
 
@@ -28,7 +28,7 @@ export function contextOf(architecture: Architecture, results: RunResults | null
   const flowsReadingStore = lazy(() => flowsByStore(compiled().network));
   const usesAt = (type: 'normal' | 'peak'): ((id: string) => ResourceUse[]) => {
     const uses = lazy(() =>
-      groupBy(usualUsesAt({ compiled: compiled(), results, hitRatio, demanded }, type), ({ component }) => component),
+      Map.groupBy(usualUsesAt({ compiled: compiled(), results, hitRatio, demanded }, type), ({ component }) => component),
     );
     return (id) => uses().get(id) ?? [];
   };

@@ -1,5 +1,4 @@
 // The findings with which an imported design begins.
-import { groupBy } from '../../base/index.js';
 import type { Architecture, Finding } from '../../model/index.js';
 import { ruleOfFinding } from './rule-lookup.js';
 
@@ -19,7 +18,7 @@ export function firstOf(findings: readonly Finding[], { assumedDefaults = [] }: 
   );
   const delayOf = (finding: Finding): number => (ruleOfFinding(finding)?.isUsuallyKnown ? 1 : 0);
   // Each rule has its turn before any has a second.
-  return [...groupBy(stated, ({ code }) => code).values()]
+  return [...Map.groupBy(stated, ({ code }) => code).values()]
     .flatMap((own) => own.map((finding, turn) => ({ finding, rank: 2 * turn + delayOf(finding) })))
     .sort((a, b) => a.rank - b.rank)
     .slice(0, SHOWN)

@@ -3,7 +3,7 @@
 // no error if its demand is guessed too.
 // Both name their guesses, with the thresholds.
 import { askedFigureField, questionAboutFact, settingAnswer } from '../../analysis/probe/index.js';
-import { groupBy, listed } from '../../base/index.js';
+import { listed } from '../../base/index.js';
 import { amountText } from '../../catalogue/contracts/capacity/calculation-text.js';
 import { guessesOfUse, type ResourceUse } from '../../catalogue/contracts/capacity/resource-use.js';
 import { isTimeOrDataSize, turningGuessesOf, type TurningGuess } from '../../catalogue/contracts/capacity/turning-guesses.js';
@@ -62,7 +62,7 @@ function otherGuessesText(use: ResourceUse, turning: readonly TurningGuess[], co
     return { component, property, sentence: owner ? defaultTimeText(owner) : '' };
   });
   const plain = described.filter(({ sentence }) => sentence === '');
-  const names = [...groupBy(plain, ({ component }) => component)].map(
+  const names = [...Map.groupBy(plain, ({ component }) => component)].map(
     ([component, own]) => `${listed(own.map(({ property }) => `\`${property}\``))} of ${component}`,
   );
   const guessed = names.length > 0 ? `. The figures assume ${listed(names)}` : '';

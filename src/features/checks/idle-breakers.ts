@@ -1,5 +1,4 @@
 import { callGuardsOf, hasSeveralClients } from '../../analysis/compile/index.js';
-import { groupBy } from '../../base/index.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import type { CallRow } from '../../catalogue/contracts/call-table.js';
 import { breakerRole } from '../../catalogue/contracts/primitives/guard-roles.js';
@@ -29,7 +28,7 @@ export const idleBreaker: Rule = designRule(
         return breaker ? { breaker, row } : [];
       }),
     );
-    for (const [{ window, minimum }, own] of groupBy(guarded, ({ breaker }) => breaker)) {
+    for (const [{ window, minimum }, own] of Map.groupBy(guarded, ({ breaker }) => breaker)) {
       const call = own[0]?.row.call;
       if (!call) continue;
       const load = guardLoadOf(

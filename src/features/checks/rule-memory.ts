@@ -1,5 +1,4 @@
 // Keeps the findings about the components that an edit has not touched.
-import { groupBy } from '../../base/index.js';
 import type { Rule } from '../../catalogue/contracts/rule.js';
 import type { Finding } from '../../model/index.js';
 
@@ -25,7 +24,7 @@ export class RuleMemory {
   /** The findings of a rule by its subject. Null for a subject that it must check. */
   keptOf(rule: Rule): (subject: string) => readonly Finding[] | null {
     const { edit } = this;
-    const earlier = groupBy(edit?.earlier.get(rule) ?? [], (finding) => subjects.get(finding));
+    const earlier = Map.groupBy(edit?.earlier.get(rule) ?? [], (finding) => subjects.get(finding));
     return (subject) => (!edit || edit.touched.has(subject) ? null : (earlier.get(subject) ?? NONE));
   }
 }

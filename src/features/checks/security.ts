@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../base/index.js';
+import { shortList } from '../../base/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import { kindFamilyOf, PERSONAL_DATA_CLASSES } from '../../catalogue/contracts/declarations.js';
 import { isEntryPoint } from '../../catalogue/contracts/topology.js';
@@ -63,7 +63,7 @@ export const securityRules: readonly Rule[] = [
           path?.passed.find((component) => isKind(component, 'load_balancer'));
         if (path && guard) writes.push({ ...path, flow, guard });
       }
-      for (const [guard, own] of groupBy(writes, (each) => each.guard)) {
+      for (const [guard, own] of Map.groupBy(writes, (each) => each.guard)) {
         const [first] = own;
         if (!first) continue;
         // A layer 4 load balancer does not read requests and cannot authenticate them.

@@ -1,4 +1,4 @@
-import { groupBy, isDeepEqual, lazy } from '../../base/index.js';
+import { isDeepEqual, lazy } from '../../base/index.js';
 import { selector } from '../../catalogue/contracts/selector.js';
 import { withoutStandbys, type Architecture, type Finding } from '../../model/index.js';
 
@@ -15,7 +15,7 @@ export function onceForBothRegions(
 ): Finding[] {
   const copies = copiesOf(architecture);
   if (copies.size === 0) return findings;
-  const withoutStandby = lazy(() => groupBy(findingsIn(withoutStandbys(architecture)), placeOf));
+  const withoutStandby = lazy(() => Map.groupBy(findingsIn(withoutStandbys(architecture)), placeOf));
   const keptAt = ([place, all]: [string, readonly Finding[]]): readonly Finding[] => {
     const own = all.filter(({ component = '' }) => !copies.has(component));
     if (own.length === 0) return all;
@@ -24,7 +24,7 @@ export function onceForBothRegions(
     const unchanged = originals.flatMap((original) => own.find((each) => isDeepEqual(each, original)) ?? []);
     return [...unchanged, ...own.filter((each) => !unchanged.includes(each))].slice(0, originals.length);
   };
-  const kept = new Set([...groupBy(findings, placeOf)].flatMap(keptAt));
+  const kept = new Set([...Map.groupBy(findings, placeOf)].flatMap(keptAt));
   return findings.filter((each) => kept.has(each));
 }
 

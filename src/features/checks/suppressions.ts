@@ -1,5 +1,5 @@
 import { titledFix, designRule, type Rule } from '../../catalogue/contracts/rule.js';
-import { groupBy, nearest } from '../../base/index.js';
+import { nearest } from '../../base/index.js';
 import type { Architecture, Finding, Fix, Span, Suppression } from '../../model/index.js';
 import { formerCodeOf } from './former-codes.js';
 
@@ -35,7 +35,7 @@ export function suppress(
 ): { reported: readonly Finding[]; suppressed: readonly SuppressedFinding[] } {
   const { suppressions } = architecture;
   if (suppressions.length === 0) return { reported: findings, suppressed: [] };
-  const bySubject = groupBy(suppressions, ({ code, source }) => `${source.file} ${code}`);
+  const bySubject = Map.groupBy(suppressions, ({ code, source }) => `${source.file} ${code}`);
   const scoped = suppressions.filter(({ scope }) => scope !== undefined && scope !== 'base');
   const lines = linesOf(suppressions);
   const statements = statementLines(architecture);
@@ -86,7 +86,7 @@ function linesOf(suppressions: readonly Suppression[]): ReadonlyMap<Suppression,
 /** The statements that begin on a line, by file and line. */
 function statementLines(architecture: Architecture): ReadonlyMap<string, readonly Span[]> {
   const statements = [...architecture.components, ...architecture.flows, ...architecture.scenarios].map(({ source }) => source);
-  return groupBy(statements, ({ file, start }) => `${file} ${start.line}`);
+  return Map.groupBy(statements, ({ file, start }) => `${file} ${start.line}`);
 }
 
 /** True when a suppression on a line covers a finding: the finding begins on the line, or lies within a statement that begins there. */

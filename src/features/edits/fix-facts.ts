@@ -1,7 +1,7 @@
 // The sentences that a person reads before accepting a fix. The editor and the command line share them.
 import { demandText } from '../../analysis/measure/index.js';
 import { exceededLoads, draftContextAtPeak, type SizingDraft, type ResourceLoad } from '../../analysis/probe/index.js';
-import { counted, groupBy, listed } from '../../base/index.js';
+import { counted, listed } from '../../base/index.js';
 import { deploymentOf } from '../../catalogue/contracts/deployment/index.js';
 import { statedCoresOf, usableCoresOf } from '../../catalogue/contracts/deployment/machine.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
@@ -24,7 +24,7 @@ export function priceLines(price: number | null, before: RunResults, after: RunR
 export function loadLines(loads: readonly ResourceLoad[]): string[] {
   const textOf = ({ component, type, rate, demand }: ResourceLoad): string =>
     `${component} at ${type === 'sockets' ? `${formatQuantity(demand, 'number', 3)} connections` : formatQuantity(rate, 'rate', 3)}`;
-  return [...groupBy(loads, ({ scenario }) => scenario)].map(
+  return [...Map.groupBy(loads, ({ scenario }) => scenario)].map(
     ([scenario, own]) =>
       `Sized for ${scenario === undefined ? 'the peak, with a reserve' : `the scenario ${scenario}`}: ${listed(own.map(textOf))}.`,
   );

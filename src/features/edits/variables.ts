@@ -1,5 +1,5 @@
 import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
-import { groupBy, listed } from '../../base/index.js';
+import { listed } from '../../base/index.js';
 import {
   countName,
   copyTable,
@@ -74,7 +74,7 @@ export function variablesOf(architecture: Architecture, solved: RunResults | nul
     if (!component || hasFixedSizes(component) || typeof metrics?.cost?.value !== 'number') return false;
     return (metrics.throughput?.value ?? 0) > 0 || (metrics.utilisation?.value ?? 0) > 0;
   };
-  return [...groupBy(all, (variable) => placeOf(variable, architecture)).values()].flatMap((same) => {
+  return [...Map.groupBy(all, (variable) => placeOf(variable, architecture)).values()].flatMap((same) => {
     const [first] = same;
     if (!first) return [];
     const components = same.flatMap((each) => each.components);
@@ -236,7 +236,7 @@ export function changesFor(variables: readonly Variable[], choice: Choice): Chan
 
 /** Makes the design of a choice without reading text. Equal components are the same objects, so that the solver reuses its results. */
 export function designMaker(architecture: Architecture, variables: readonly Variable[]): (choice: Choice) => Architecture {
-  const byComponent = groupBy(
+  const byComponent = Map.groupBy(
     variables.flatMap((variable, index) => variable.components.map((id) => ({ id, variable, index }))),
     ({ id }) => id,
   );

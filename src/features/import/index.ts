@@ -1,4 +1,4 @@
-import { counted, groupBy, oneLine, shortList } from '../../base/index.js';
+import { counted, oneLine, shortList } from '../../base/index.js';
 import { readCloudFormation } from './aws/cloudformation.js';
 import { awsSystem } from './aws/system.js';
 import { readCompose } from './containers/compose.js';
@@ -167,7 +167,7 @@ export function importSystem(paths: readonly string[], disk: Disk, contents = no
 
 /** The systems of some sources. The formats that are closest to production come first, and take precedence. */
 function readSources(sources: readonly Source[], disk: Disk, notes: Notes, reading: Reading = 'inferred'): System[] {
-  const byFormat = groupBy(sources, ({ format }) => format);
+  const byFormat = Map.groupBy(sources, ({ format }) => format);
   const read = (format: Format, reader: (found: readonly Source[]) => System | System[]): System[] => {
     const found = byFormat.get(format);
     return found ? [reader(found)].flat().map(withCleanNames) : [];

@@ -1,5 +1,4 @@
 // The questions that the sources leave open.
-import { groupBy } from '../../base/index.js';
 import { sorted, unique } from './data.js';
 
 /** The topics, the most important first. */
@@ -62,8 +61,8 @@ export class Questions {
 
 /** Counts the components that a question names or points to, with all their callers. A question without any counts half a component. */
 function reachIn({ components, calls }: Graph): (text: string, leads: readonly Lead[]) => number {
-  const incoming = groupBy(calls, ({ to }) => to);
-  const byKey = groupBy(
+  const incoming = Map.groupBy(calls, ({ to }) => to);
+  const byKey = Map.groupBy(
     components.flatMap((subject) => [subject, subject.name, subject.place].map((key) => ({ key, subject }))),
     ({ key }): Lead | undefined => key,
   );

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../base/index.js';
+import { shortList } from '../../base/index.js';
 import { at, deep, ensure, entries, list, number, only, text, texts, unique } from './data.js';
 import { componentOf } from './drawings/box-kinds.js';
 import {
@@ -132,7 +132,7 @@ export function readStructurizr({ path, value }: Document, notes: Notes, reading
 
 /** People reach a container through the infrastructure nodes that the deployment puts before it. */
 function throughInfrastructure(arrows: readonly Arrow[], infrastructure: ReadonlySet<Box>): Arrow[] {
-  const incoming = groupBy(
+  const incoming = Map.groupBy(
     arrows.filter(({ from }) => infrastructure.has(from)),
     ({ to }) => to,
   );

@@ -1,5 +1,4 @@
 // The one owner of the question what keeps a design from running on AWS. It reads the typed causes of the consequences that fail `--strict`.
-import { groupBy } from '../../base/index.js';
 import { isBudget } from '../../catalogue/aws-plan/budget.js';
 import type { NoteCause } from '../../catalogue/plan-parts/note-cause.js';
 import type { Architecture } from '../../model/index.js';
@@ -70,7 +69,7 @@ export function exportObstaclesOf(design: Architecture, ...exports: readonly Dif
     return origin ? rootOf(origin) : consequence;
   };
   const rank = ({ causes: [cause] }: ExportObstacle): number => (cause ? JUDGED.indexOf(cause.type) : -1);
-  return [...groupBy(all, (each) => idOf(rootOf(each)))]
+  return [...Map.groupBy(all, (each) => idOf(rootOf(each)))]
     .map(([id, group]): ExportObstacle => {
       const ordered = group.toSorted((a, b) => Number(rootOf(b) === b) - Number(rootOf(a) === a));
       return { id, causes: ordered.flatMap(({ cause }) => cause ?? []), ...obstacleWords(ordered, design) };

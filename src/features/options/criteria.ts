@@ -1,5 +1,4 @@
 // The union of the expectations and scenarios of all options. Each option is judged as if its text had all that apply to it.
-import { groupBy } from '../../base/index.js';
 import type { Architecture, Expectation, FaultEvent, Scenario, Span } from '../../model/index.js';
 import { conditionText, experimentText, SAME_NAMES } from '../review/canonical.js';
 import type { Lack } from './comparison.js';
@@ -39,7 +38,7 @@ export function shareCriteria(written: readonly (Architecture | null)[]): { crit
   const names = [undefined, ...all.map(({ scenario }) => scenario?.name)];
   const ordered = all.toSorted((a, b) => names.indexOf(a.scenario?.name) - names.indexOf(b.scenario?.name));
   const designs = [...written];
-  const criteria = [...groupBy(ordered, ({ key }) => key).values()].flatMap((same): Criterion | [] => {
+  const criteria = [...Map.groupBy(ordered, ({ key }) => key).values()].flatMap((same): Criterion | [] => {
     const [first] = same;
     if (!first) return [];
     const uses = designs.map((design, index) => {

@@ -1,7 +1,7 @@
 // The rows of a comparison: a pure join of its columns.
 import { MAX_LOAD_FACTOR, type FlowBudget, type InputResponse } from '../../analysis/probe/index.js';
 import { defersMore, comparedNumber } from '../../analysis/measure/index.js';
-import { groupBy, listed, sumBy } from '../../base/index.js';
+import { listed, sumBy } from '../../base/index.js';
 import type { ExpectationResult } from '../../catalogue/contracts/metrics/results.js';
 import { HIGHER_IS_BETTER, type Expectation } from '../../model/index.js';
 import { withBudget } from '../risks/scorecard/error-budget.js';
@@ -262,7 +262,7 @@ function errorBudgetRow(table: Table, flow: string): OptionRow {
 
 /** The typical frequency of each type of risk is a guess that all options share. The inputs only stand for the ends of its range. */
 function frequencyResponses({ risks, secondsPerYear: total }: FlowBudget): InputResponse[] {
-  return [...groupBy(risks, ({ type }) => type)].map(([key, own]) => {
+  return [...Map.groupBy(risks, ({ type }) => type)].map(([key, own]) => {
     const at = (end: 0 | 1): number => total + sumBy(own, ({ range, secondsPerYear }) => (range?.[end] ?? 0) - (secondsPerYear ?? 0));
     return {
       key,

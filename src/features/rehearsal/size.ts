@@ -3,7 +3,7 @@ import { demandedAt, demandedInResults, hitRatioInResults } from '../../analysis
 import { demandedRates, compileDesign } from '../../analysis/compile/index.js';
 import { shrinkableMachinesOf, shrunkDesign } from '../../analysis/probe/index.js';
 import { solveOnDemand } from '../../analysis/judge/index.js';
-import { groupBy, sumBy } from '../../base/index.js';
+import { sumBy } from '../../base/index.js';
 import { callsByCallee } from '../../catalogue/contracts/call-graph.js';
 import { callPathTo, type CallRow } from '../../catalogue/contracts/call-table.js';
 import { machineSizeOf } from '../../catalogue/contracts/deployment/machine.js';
@@ -156,7 +156,7 @@ function mostAttempts(row: CallRow): number {
 /** The numbers of the replicas of each program, and of the shards of each store, that faults name. */
 function namedMachines(design: Architecture, events: readonly FaultEvent[]): Map<string, number[]> {
   const single = events.filter((event) => hitsOneMachine(event, design));
-  const byComponent = groupBy(single, ({ target }) => target.component);
+  const byComponent = Map.groupBy(single, ({ target }) => target.component);
   return new Map([...byComponent].map(([id, own]) => [id, [...new Set(own.map(({ target }) => target.index ?? 1))]]));
 }
 

@@ -7,7 +7,7 @@ import {
   verdictQuestion,
   withFullStop,
 } from '../../analysis/judge/index.js';
-import { capitalise, groupBy, listed } from '../../base/index.js';
+import { capitalise, listed } from '../../base/index.js';
 import type { CapacityRow } from '../../catalogue/contracts/capacity/capacity-row.js';
 import { changesMachines } from '../../catalogue/contracts/machine-changes.js';
 import type { CapacityEntry, Problem } from './capacity-problems.js';
@@ -57,7 +57,7 @@ function guessSentences({ state, demand, limit }: CapacityRow): string[] {
   const assumed = [...(limit.assumed ?? []), ...(demand.assumed ?? [])];
   const open = assumed.flatMap(({ component, property }) => OPEN_FIGURES.get(property)?.(component) ?? []);
   const guesses = [
-    ...groupBy(
+    ...Map.groupBy(
       assumed.filter(({ property }) => !OPEN_FIGURES.has(property)),
       ({ component }) => component,
     ),

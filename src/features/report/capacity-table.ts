@@ -1,5 +1,4 @@
 // The capacity table of a report: the rows that it shows, for a terminal and for a document.
-import { groupBy } from '../../base/index.js';
 import type { CapacityRow } from '../../catalogue/contracts/capacity/capacity-row.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { CAPACITY_TITLES, capacityCells } from './capacity-cells.js';
@@ -32,7 +31,7 @@ type CapacityExtent = 'all' | 'main' | 'excesses';
 /** The rows of a short answer: each one with a mark, and then the fullest other row of each resource. */
 export function mainCapacityRows(rows: readonly CapacityRow[]): CapacityRow[] {
   const others = rows.filter((row, index) => !isMarked(row) && (index === 0 || (row.use ?? 0) >= LEAST_USE));
-  const fullest = [...groupBy(others, ({ component, name }) => `${component} ${name}`).values()].map(([first]) => first);
+  const fullest = [...Map.groupBy(others, ({ component, name }) => `${component} ${name}`).values()].map(([first]) => first);
   const added = fullest.slice(0, Math.max(0, USUAL_ROWS - rows.filter(isMarked).length));
   return rows.filter((row) => isMarked(row) || added.includes(row));
 }

@@ -1,4 +1,4 @@
-import { groupBy, shortList, wholePercent } from '../../base/index.js';
+import { shortList, wholePercent } from '../../base/index.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { hasUnbilledData, UNBILLED_DATA_ADVICE } from '../../analysis/measure/index.js';
 import type { Component } from '../../model/index.js';
@@ -8,7 +8,7 @@ export function missingPriceNotes({ components, run, scenario, whole }: RunResul
   const unpriced = Object.entries(components).flatMap(([id, { metrics }]) =>
     metrics.cost?.lacks === 'price' ? { id, ...metrics.cost } : [],
   );
-  const notes = [...groupBy(unpriced, ({ method }) => method)].map(
+  const notes = [...Map.groupBy(unpriced, ({ method }) => method)].map(
     ([reason, all]) =>
       `The cost of ${shortList(
         all.map(({ id }) => id),

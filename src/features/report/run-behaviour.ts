@@ -1,5 +1,5 @@
 // The sentences of an answer, for facts that its verdicts and its table lack.
-import { counted, groupBy, shortList } from '../../base/index.js';
+import { counted, shortList } from '../../base/index.js';
 import { notesWithoutMissingMetrics, outageMayLastLonger } from '../../analysis/measure/index.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../model/index.js';
@@ -37,7 +37,7 @@ function lastingOutages(results: TitledResults): string[] {
     const reasons = causes.map((cause) => obstacleText(cause, results));
     return { flow, text: [`not recover after ${outageCauseText(outage, results)}`, ...reasons].join('. ') };
   });
-  return [...groupBy(lasting, ({ text }) => text)].map(
+  return [...Map.groupBy(lasting, ({ text }) => text)].map(
     ([text, all]) => `${flowList(all, results)} ${all.length > 1 ? 'do' : 'does'} ${text}.`,
   );
 }
@@ -62,7 +62,7 @@ function endedOutages(results: TitledResults): string[] {
         : `. Earlier requests keep retrying ${componentName(results, retried)} until then, while new ones avoid it`;
     return `${verb} ${formatQuantity(seconds, 'duration')} after ${outageCauseText(outage, results)}${reason}`;
   };
-  const groups = [...groupBy(ended, (each) => predicate(each, 1)).values()];
+  const groups = [...Map.groupBy(ended, (each) => predicate(each, 1)).values()];
   const others = groups.slice(MOST_OUTAGES).flat().length;
   return [
     ...groups.slice(0, MOST_OUTAGES).flatMap((all) => (all[0] ? `${flowList(all, results)} ${predicate(all[0], all.length)}.` : [])),

@@ -1,5 +1,5 @@
 // The one table of an answer: the flows and the components that matter, and the total cost.
-import { groupBy, shortList } from '../../base/index.js';
+import { shortList } from '../../base/index.js';
 import { shownSaturationOf, resourceWord, shownMetrics } from '../../analysis/measure/index.js';
 import type { MetricValues, RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { idleText, isShown, shortValue } from './metric-text.js';
@@ -46,7 +46,7 @@ export function runSaturationNotes(results: TitledResults): string[] {
   const mixed = mainSubjects(componentsOf(results), MOST_COMPONENTS, results).flatMap(([id, { saturation, throughput }]) =>
     saturation?.during !== undefined && throughput?.value && throughput.during === undefined ? { id, run: saturation.during } : [],
   );
-  return [...groupBy(mixed, ({ run }) => run)].map(([run, own]) => {
+  return [...Map.groupBy(mixed, ({ run }) => run)].map(([run, own]) => {
     const names = own.map(({ id }) => componentName(results, id));
     return `The saturation of ${shortList(names, MOST_NAMED)} is that while ${run} runs`;
   });

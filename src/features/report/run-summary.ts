@@ -11,7 +11,7 @@ import {
 import { isFull, isOverloaded } from '../../catalogue/contracts/metrics/resource.js';
 import type { Fault, RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { expectationCountText, failsOnGuess, isQualifiedPass, verdictStatement, withFullStop } from '../../analysis/judge/index.js';
-import { averageOfKnown, groupBy, roughlyCounted, wholePercent } from '../../base/index.js';
+import { averageOfKnown, roughlyCounted, wholePercent } from '../../base/index.js';
 import { formatQuantity, type Period } from '../../model/index.js';
 import { metricText, overallOutcome } from './metric-text.js';
 import { unprocessedMessages } from './messages.js';
@@ -121,7 +121,7 @@ function losses(results: RunResults): Remark[] {
 /** Joins the remarks that say the same about several flows. */
 function merged(remarks: readonly Remark[]): Remark[] {
   const predicate = ({ text, subject }: Remark): string => text.slice(subject?.id.length);
-  return [...groupBy(remarks, (each) => `${each.tone}${predicate(each)}`).values()].flatMap((same): readonly Remark[] => {
+  return [...Map.groupBy(remarks, (each) => `${each.tone}${predicate(each)}`).values()].flatMap((same): readonly Remark[] => {
     const [first] = same;
     if (!first || same.length === 1) return same;
     const flows = same.map(({ subject }) => subject?.id).join(', ');

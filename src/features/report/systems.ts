@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import type { MetricValue, RunResults, SystemFigures } from '../../catalogue/contracts/metrics/results.js';
 import { rangeOrValue } from './metric-text.js';
 import type { Section } from './sections.js';
@@ -26,7 +25,7 @@ interface OwnerCost {
 const SYSTEM_COLUMNS: readonly string[] = ['throughput', 'p99', 'availability', 'cost'];
 
 export function systemSummaryOf({ systems = {}, components }: Pick<RunResults, 'systems' | 'components'>): SystemSummary {
-  const inside = groupBy(Object.entries(systems), ([, { system }]) => system);
+  const inside = Map.groupBy(Object.entries(systems), ([, { system }]) => system);
   const listIn = (around: readonly string[]): SystemLine[] =>
     (inside.get(around.at(-1) ?? null) ?? []).flatMap(([id, figures]) => [{ id, around, ...figures }, ...listIn([...around, id])]);
   const lines = listIn([]);
@@ -40,7 +39,7 @@ function ownerCosts(systems: readonly SystemLine[], components: RunResults['comp
     const { cost } = metrics;
     return cost && (amountOf(cost) > 0 || cost.lacks === 'price') ? { owner: owners.get(id) ?? null, cost } : [];
   });
-  return [...groupBy(costs, ({ owner }) => owner)]
+  return [...Map.groupBy(costs, ({ owner }) => owner)]
     .map(([owner, own]) => ({ owner, cost: sumOf(own.map(({ cost }) => cost)) }))
     .sort((a, b) => Number(a.owner === null) - Number(b.owner === null) || amountOf(b.cost) - amountOf(a.cost));
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import { SECONDS_PER_MONTH } from '../../model/index.js';
 import type { Charge, MetricValue, RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { metricText } from '../report/metric-text.js';
@@ -10,8 +9,8 @@ const HOURS_PER_MONTH = SECONDS_PER_MONTH / 3600;
 /** The monthly cost of both designs, and of each component whose cost moved by a dollar or more. */
 export function costChange(before: RunResults, after: RunResults, { names }: Matching): CostChange {
   const old = new Map(Object.entries(before.components).map(([id, { metrics }]) => [names.component(id), metrics.cost]));
-  const oldBill = groupBy(before.bill ?? [], ({ component }) => names.component(component));
-  const bill = groupBy(after.bill ?? [], ({ component }) => component);
+  const oldBill = Map.groupBy(before.bill ?? [], ({ component }) => names.component(component));
+  const bill = Map.groupBy(after.bill ?? [], ({ component }) => component);
   const components = [...new Set([...Object.keys(after.components), ...old.keys()])]
     .map((component) => ({ component, ...amounts(old.get(component), after.components[component]?.metrics.cost) }))
     .filter((each) => Math.abs(each.after - each.before) >= 1)

@@ -1,6 +1,5 @@
 // Changes in how requests depend on components. They come from the tables of calls of both designs, whichever edit caused them.
 import { hasSeveralClients } from '../../analysis/compile/index.js';
-import { groupBy } from '../../base/index.js';
 import { retriesOf } from '../../catalogue/contracts/async-invocation.js';
 import { isWaitedFor, callRowsOf, type CallRow } from '../../catalogue/contracts/call-table.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
@@ -38,7 +37,7 @@ function blocksCaller({ call, parent }: CallRow): boolean {
 }
 
 function newWaits(before: Rows, after: Rows, names: Names): Dependence[] {
-  const byCallee = groupBy(before, ({ call }) => names.component(call.to));
+  const byCallee = Map.groupBy(before, ({ call }) => names.component(call.to));
   const formerOf = ({ call }: CallRow): Rows => byCallee.get(call.to) ?? [];
   const isNewInFlow = (row: CallRow): boolean => row.isAwaited && formerOf(row).length > 0 && !formerOf(row).some((each) => each.isAwaited);
   return after.flatMap((row) => {
@@ -77,7 +76,7 @@ function lostFallback(from: string, to: string): string {
 function weakerCalls(before: Rows, after: Rows, sides: Sides): Dependence[] {
   const { names } = sides.matching;
   const grouped = (rows: Rows, { component }: Names): Map<string, CallRow[]> =>
-    groupBy(rows, ({ call }) => canonical([component(call.from), component(call.to)]));
+    Map.groupBy(rows, ({ call }) => canonical([component(call.from), component(call.to)]));
   const former = grouped(before, names);
   return [...grouped(after, SAME_NAMES)].flatMap(([ends, rows]) =>
     pairsOf(former.get(ends) ?? [], rows, sides).flatMap(([old, current]) => {
@@ -99,7 +98,7 @@ function pairsOf(before: Rows, after: Rows, sides: Sides): [CallRow, CallRow][] 
   ];
   const [old, current] = [new Set(before), new Set(after)];
   return identities.flatMap((identity) => {
-    const candidates = groupBy(old, (row) => identity(row, sides.before));
+    const candidates = Map.groupBy(old, (row) => identity(row, sides.before));
     return [...current].flatMap((row): [CallRow, CallRow][] => {
       const partner = candidates.get(identity(row, sides.after))?.shift();
       if (!partner) return [];

@@ -1,5 +1,5 @@
 // The changes of boxes and relations. They change no behaviour, so they are notes and marks in the picture, and no edits.
-import { groupBy, shortList } from '../../base/index.js';
+import { shortList } from '../../base/index.js';
 import { relationArrow, type Architecture, type Box, type Relation } from '../../model/index.js';
 import type { DrawnChange } from './comparison.js';
 
@@ -28,7 +28,7 @@ type Contents = ReadonlyMap<string, string>;
 
 function contentsOf<T>(parts: readonly T[], nameOf: (part: T) => string, valuesOf: (part: T) => readonly unknown[]): Contents {
   const textOf = (part: T): string => JSON.stringify(valuesOf(part));
-  return new Map([...groupBy(parts, nameOf)].map(([name, own]) => [name, own.map(textOf).sort().join()]));
+  return new Map([...Map.groupBy(parts, nameOf)].map(([name, own]) => [name, own.map(textOf).sort().join()]));
 }
 
 function changesOf(subject: DrawnChange['subject'], before: Contents, after: Contents): DrawnChange[] {
@@ -40,7 +40,7 @@ function changesOf(subject: DrawnChange['subject'], before: Contents, after: Con
 
 /** One sentence for each subject and type of change. */
 export function drawnNotes(changes: readonly DrawnChange[]): string[] {
-  return [...groupBy(changes, ({ subject, change }) => `${subject} ${change}`).values()].flatMap(([first, ...others]) => {
+  return [...Map.groupBy(changes, ({ subject, change }) => `${subject} ${change}`).values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const names = shortList([first, ...others].map(({ name }) => `\`${name}\``));
     const subjects = first.subject === 'box' ? 'boxes' : 'relations';

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import {
   formatQuantity,
   quantityLiteral,
@@ -156,7 +155,7 @@ function callEdits({ matching, label, ...sides }: Sides): Edit[] {
     ),
     ...callEditsIn([], plainConnections(before, names), plainConnections(after, SAME_NAMES), label),
   ];
-  const groups = groupBy(all, ({ change, name, properties }) => canonical([change, name, properties]));
+  const groups = Map.groupBy(all, ({ change, name, properties }) => canonical([change, name, properties]));
   return [...groups.values()].flatMap(([first, ...others]) =>
     first ? [{ ...first, flows: [...new Set([first, ...others].flatMap(({ flows }) => flows))] }] : [],
   );
@@ -178,7 +177,7 @@ function callEditsIn(flows: readonly string[], before: readonly FlatCall[], afte
   ];
   const edits: Edit[] = [];
   for (const identity of identities) {
-    const candidates = groupBy(old, identity);
+    const candidates = Map.groupBy(old, identity);
     for (const call of current) {
       const former = candidates.get(identity(call))?.find((each) => old.has(each));
       if (!former) continue;

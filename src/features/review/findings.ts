@@ -1,7 +1,6 @@
 import { isListOfAssumptions } from '../checks/assumptions.js';
 import { isQuestion } from '../checks/questions.js';
 import { isFailedExpectation } from '../checks/index.js';
-import { groupBy } from '../../base/index.js';
 import { withoutNumbers, type Finding } from '../../model/index.js';
 import type { Comparison, FindingChange } from './comparison.js';
 import type { Design, Label } from './design.js';
@@ -23,7 +22,7 @@ export function findingChanges(before: Design, after: Design, matching: Matching
   const messages: readonly ((message: string) => string)[] = [(message) => message, withoutNumbers, () => ''];
   for (const part of messages) {
     const key = ({ code, component }: FindingChange, message: string): string => JSON.stringify([code, component, part(message)]);
-    const candidates = groupBy(old, (each) => key(each, renamed(each.message)));
+    const candidates = Map.groupBy(old, (each) => key(each, renamed(each.message)));
     for (const finding of added) {
       // A finding is new when its assumptions are confirmed.
       const former = candidates.get(key(finding, finding.message))?.find((each) => old.has(each) && (!each.assumed || finding.assumed));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/index.js';
 import type { Architecture, Component, Flow, Scenario } from '../../model/index.js';
 import { callText, flatCalls, shareOf } from './calls.js';
 import { canonical, conditionText, experimentText, referencesOf, SAME_NAMES, settingsOf, standardKind, type Names } from './canonical.js';
@@ -104,11 +103,11 @@ class Pairs<T> {
 
   /** The unmatched parts of both designs that have the same identity. */
   private groups(identity: Identity<T>, [oldSide, newSide]: readonly [Side, Side]): (readonly [readonly T[], readonly T[]])[] {
-    const old = groupBy(
+    const old = Map.groupBy(
       this.before.filter((part) => !this.matched.has(this.nameOf(part))),
       (part) => identity(part, oldSide),
     );
-    const current = groupBy(
+    const current = Map.groupBy(
       this.after.filter((part) => !this.taken.has(this.nameOf(part))),
       (part) => identity(part, newSide),
     );
@@ -149,7 +148,7 @@ function linksOf(architecture: Architecture): ReadonlyMap<string, readonly Link[
     ),
     ...scenarios.flatMap(({ events }) => events.map(({ target, fault }): Link => ({ id: target.component, label: fault, other: null }))),
   ];
-  return groupBy(links, ({ id }) => id);
+  return Map.groupBy(links, ({ id }) => id);
 }
 
 function componentIdentities(before: Architecture, after: Architecture): Identity<Component>[] {

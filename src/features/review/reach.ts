@@ -2,7 +2,7 @@
 import { compileDesign, compiledOf } from '../../analysis/compile/index.js';
 import { experimentOf } from '../../analysis/measure/index.js';
 import { hasSuddenPeak, solveAtPeak } from '../../analysis/judge/index.js';
-import { groupBy, isDeepEqual } from '../../base/index.js';
+import { isDeepEqual } from '../../base/index.js';
 import { callsIn } from '../../catalogue/contracts/call-graph.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { componentAt, componentsOf } from '../../catalogue/contracts/view.js';
@@ -94,7 +94,7 @@ function sameLoadIn(before: Solved, after: Solved): (id: string) => boolean {
 }
 
 function closure(start: Iterable<string>, links: readonly Link[]): Set<string> {
-  const next = groupBy(links, ({ from }) => from);
+  const next = Map.groupBy(links, ({ from }) => from);
   const found = new Set(start);
   for (const id of found) for (const { to } of next.get(id) ?? []) found.add(to);
   return found;

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../base/index.js';
+import { shortList } from '../../base/index.js';
 import { systemAt, systemsOf, type Architecture, type Scenario, type System } from '../../model/index.js';
 import type { Names } from './canonical.js';
 import type { Move } from './comparison.js';
@@ -44,5 +44,5 @@ export function moveNotes(moves: readonly Move[]): string[] {
     if (after === null) return `out of the system \`${before ?? ''}\``;
     return before === null ? `into the system \`${after}\`` : `from the system \`${before}\` to \`${after}\``;
   };
-  return [...groupBy(moves, wayOf)].map(([way, own]) => `${shortList(own.map(({ component }) => `\`${component}\``))} moved ${way}.`);
+  return [...Map.groupBy(moves, wayOf)].map(([way, own]) => `${shortList(own.map(({ component }) => `\`${component}\``))} moved ${way}.`);
 }

@@ -1,6 +1,5 @@
 import { objectivesOf } from '../diagram/graph/objectives.js';
 import { hasAssumptions } from '../../analysis/measure/index.js';
-import { groupBy } from '../../base/index.js';
 import { formatQuantity, isKind, quantityLiteral, type Architecture } from '../../model/index.js';
 import type { ExpectationResult, MetricValue, RunResults } from '../../catalogue/contracts/metrics/results.js';
 import { accuracyText, measured, expectationValueText } from '../report/metric-text.js';
@@ -65,7 +64,7 @@ function amountOf(cost: MetricValue | undefined): Amount {
 }
 
 function billOf({ components }: Architecture, results: RunResults): BillItem[] {
-  const charges = groupBy(results.bill ?? [], ({ component }) => component);
+  const charges = Map.groupBy(results.bill ?? [], ({ component }) => component);
   const items = components.flatMap(({ id, title }): BillItem[] => {
     const cost = results.components[id]?.metrics.cost;
     const own = charges.get(id) ?? [];

@@ -1,5 +1,4 @@
 // The call of a target that has no arrow, with the work that the target then does.
-import { groupBy } from '../../base/index.js';
 import { withOptionsAt } from './named-options.js';
 import { isKind, type Architecture, type CallStep, type Component, type Connection, type FlowStep } from '../architecture.js';
 import { mapCalls } from '../map-calls.js';
@@ -19,8 +18,8 @@ export function writtenCallsOf({ components, flows, connections }: Architecture)
   const calls = flows.flatMap(({ steps }) => allCallsIn(steps));
   return {
     byId: new Map(components.map((each) => [each.id, each])),
-    to: groupBy(calls, ({ to }) => to),
-    from: groupBy<string, Connection>([...calls, ...connections], ({ from }) => from),
+    to: Map.groupBy(calls, ({ to }) => to),
+    from: Map.groupBy<string, Connection>([...calls, ...connections], ({ from }) => from),
   };
 }
 

@@ -1,6 +1,5 @@
 // Reports the rate, latency and error ratio of chosen call sites in a solved network. A call site is a place in a flow at which one
 // component calls another, and each call step has the index of its site. `solveSites` returns these results.
-import { groupBy } from '../../base/index.js';
 import type { LatencyMeasure } from '../network/index.js';
 import { triesMeasure, type SolvedNetwork } from './call-measure.js';
 import { MethodCollector } from './methods.js';
@@ -20,7 +19,7 @@ export interface SiteMeasure {
 export function siteMeasures(solved: SolvedNetwork, groups: readonly (readonly number[])[]): SiteMeasure[] {
   const { state } = solved;
   const methods = new MethodCollector(state);
-  const bySite = groupBy(state.tries.values(), ({ call }) => call.site);
+  const bySite = Map.groupBy(state.tries.values(), ({ call }) => call.site);
   const callRate = ({ call, rate }: CallTries): number =>
     rate / state.outcomes.ofCall(call).tries / (1 + (state.timeouts.hedges.get(call) ?? 0));
   return groups.map((sites) => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../src/base/index.js';
 import type { AccuracyGrade } from '../../../src/queueing/network/index.js';
 import { isWithinLabel, type DesignDifference, type MetricDifference } from './design-difference.js';
 
@@ -71,7 +70,7 @@ export function describeDesigns(designs: readonly DesignDifference[], examples: 
       isFlow ? 'Flow metrics by label' : 'Component metrics by label',
       new Map(LABELS.map((label) => [label, all.filter((each) => each.accuracy === label && (each.subject === 'flow') === isFlow)])),
     );
-  const byMetric = groupBy(all, ({ subject, metric }) => (subject === 'flow' ? `flow ${metric}` : metric));
+  const byMetric = Map.groupBy(all, ({ subject, metric }) => (subject === 'flow' ? `flow ${metric}` : metric));
   table('Metrics with values outside', new Map([...byMetric].filter(([, list]) => list.some((each) => !isWithinLabel(each)))));
   lines.push(
     '',

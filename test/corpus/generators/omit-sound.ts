@@ -1,7 +1,7 @@
 // Deletes a fact from a sound design. An error or a failure that then appears must name the fact.
 import { withSimulatedRemarks } from '../../../src/analysis/probe/guesses/simulated-remarks.js';
 import { check } from '../../../src/api/check.js';
-import { groupBy, memoiseByObject } from '../../../src/base/index.js';
+import { memoiseByObject } from '../../../src/base/index.js';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { Architecture, Finding } from '../../../src/model/index.js';
 import type { CaseOutcome, CorpusSuite } from '../case.js';
@@ -71,7 +71,7 @@ export const OMIT_SOUND: CorpusSuite = {
     if (!written || facts.length === 0) return idle('no place');
     return [...new Set([null, ...judgedRuns(written)])].flatMap((scenario) => {
       const run = scenario === null ? 'steady' : 'scenario';
-      const lists = scenario === null ? [...groupBy(facts, (fact) => fact.class).values()] : [facts];
+      const lists = scenario === null ? [...Map.groupBy(facts, (fact) => fact.class).values()] : [facts];
       const chosen = isWhole ? facts : lists.flatMap((own) => drawn(`${design.name} ${runName(scenario)}`, own, CHOSEN_FACTS[run]));
       return facts.map((fact) =>
         generatedCase(

@@ -1,6 +1,5 @@
 // Deletes a fact from a design that fails. A verdict that then passes must name the fact.
 import { withSimulatedRemarks } from '../../../src/analysis/probe/guesses/simulated-remarks.js';
-import { groupBy } from '../../../src/base/index.js';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../../../src/model/index.js';
 import type { CaseOutcome, CorpusSuite } from '../case.js';
@@ -62,7 +61,7 @@ export const OMIT: CorpusSuite = {
     const facts = written ? factsOf(written) : [];
     if (!written || facts.length === 0 || judgedRuns(written).length === 0)
       return [generatedCase({ design: design.name, name: 'design', group: 'design' }, 'no place')];
-    const classes = [...groupBy(facts, (fact) => `${fact.class} ${fact.isAdded}`).values()];
+    const classes = [...Map.groupBy(facts, (fact) => `${fact.class} ${fact.isAdded}`).values()];
     return judgedRuns(written).flatMap((scenario) => {
       const chosen = isWhole
         ? facts

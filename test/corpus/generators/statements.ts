@@ -1,5 +1,4 @@
 // The statements of a result that a bystander must not change.
-import { groupBy } from '../../../src/base/index.js';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { Scorecard } from '../../../src/features/risks/scorecard/card.js';
 import type { RankedRisk } from '../../../src/features/risks/scorecard/rows/ranked-risk.js';
@@ -76,7 +75,7 @@ export function reportStatements(card: Scorecard, { written, lines, faults }: Wr
     isCut || (isSearchCut && subject.startsWith('weakness/')) ? 'beyond the limit' : undefined;
 
   const all = new Map<string, ResultStatement>();
-  for (const [subject, rows] of groupBy(
+  for (const [subject, rows] of Map.groupBy(
     card.risks.filter((row) => !isOwn(row) && !totals.includes(row.id)),
     rowSubject,
   )) {

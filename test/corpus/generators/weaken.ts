@@ -2,7 +2,6 @@
 import { solveArchitecture } from '../../../src/analysis/judge/solve.js';
 import { suggestFor } from '../../../src/api/suggest.js';
 import { plannedEvents } from '../../../src/api/verdicts.js';
-import { groupBy } from '../../../src/base/index.js';
 import type { ExpectationResult } from '../../../src/catalogue/contracts/metrics/results.js';
 import type { DesignText } from '../../../src/features/edits/design-text.js';
 import { priceOfChanges, priceText } from '../../../src/features/edits/price.js';
@@ -118,7 +117,7 @@ export const WEAKEN: CorpusSuite = {
     const written = await writtenArchitecture(design);
     return FAULT_CLASSES.flatMap(({ name: group, share, sitesOf }) => {
       // Of the flows through one site, the busiest is the first.
-      const sites = [...groupBy(written ? sitesOf(written) : [], ({ name }) => name).values()].map(([first]) => first);
+      const sites = [...Map.groupBy(written ? sitesOf(written) : [], ({ name }) => name).values()].map(([first]) => first);
       if (sites.length === 0) return generatedCase({ design: design.name, name: group, group }, 'no place');
       if (!isWhole && written && writtenCalls(written).length > MOST_CALLS)
         return generatedCase({ design: design.name, name: group, group }, 'beyond the limit');

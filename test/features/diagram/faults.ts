@@ -1,5 +1,4 @@
 // Finds faults in a layout and describes them.
-import { groupBy } from '../../../src/base/index.js';
 import { overlap } from '../../../src/features/diagram/layout/geometry.js';
 import type { Box, LaidOut, Point } from '../../../src/features/diagram/index.js';
 import { sure } from './random.js';
@@ -17,7 +16,7 @@ export function misplaced(laidOut: LaidOut): string[] {
   const all = boxes(laidOut);
   const faults: string[] = [];
   const { nodes } = laidOut.graph;
-  const children = groupBy(nodes, ({ parent }) => parent);
+  const children = Map.groupBy(nodes, ({ parent }) => parent);
   for (const node of nodes) {
     const siblings = sure(children.get(node.parent));
     const box = sure(all.get(node.id));

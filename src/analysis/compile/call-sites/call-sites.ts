@@ -1,7 +1,6 @@
 // Lists the call sites of a design. A call site is one call at its position in a flow: it knows the call that leads to it, and the
 // branches, percentage blocks and transactions around it. The consistency analysis uses call sites to decide whether two calls of one
 // request have an order, and whether they concern the same record, which the `record` option names by its dataset.
-import { groupBy } from '../../../base/index.js';
 import { isChangingCall } from '../../../catalogue/contracts/data-calls.js';
 import { primaryOf } from '../../../catalogue/contracts/followers.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
@@ -66,7 +65,7 @@ export const callSitesOf = selector((architecture): readonly CallSite[] =>
   architecture.flows.flatMap((flow) => sitesIn(flow, architecture)),
 );
 
-export const callSitesByFlow = selector((architecture) => groupBy(callSitesOf(architecture), ({ flow }) => flow.name));
+export const callSitesByFlow = selector((architecture) => Map.groupBy(callSitesOf(architecture), ({ flow }) => flow.name));
 
 const FLOW_START: Position = { parent: null, branches: [], chances: [], transactions: [], startedIn: [], fills: [] };
 
@@ -117,7 +116,7 @@ function sitesIn(flow: Flow, architecture: Architecture): CallSite[] {
 
 /** Groups call sites by their flow, and then by a key. */
 export function callSiteGroupsOf(sites: readonly CallSite[], keyOf: (site: CallSite) => unknown): (readonly CallSite[])[] {
-  return [...groupBy(sites, ({ flow }) => flow).values()].flatMap((own) => [...groupBy(own, keyOf).values()]);
+  return [...Map.groupBy(sites, ({ flow }) => flow).values()].flatMap((own) => [...Map.groupBy(own, keyOf).values()]);
 }
 
 /** A call and the calls that lead to it, the nearest first. */

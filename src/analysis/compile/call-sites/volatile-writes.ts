@@ -1,6 +1,5 @@
 // Finds the writes that a crash or a failover can lose: a cache or an in-memory store acknowledges them, and their flow writes the record
 // to no durable store. They become the hazard of a lost write. A `CallSite` is one call at its position in a flow.
-import { groupBy } from '../../../base/index.js';
 import { isInMemory } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { datasetHoldersOf, viewAt } from '../../../catalogue/contracts/view.js';
 import { engineOf } from '../../../catalogue/kinds/data/cache/engines/index.js';
@@ -19,12 +18,12 @@ interface VolatileWrite {
 /** Returns the first volatile write of each cache or in-memory store. */
 export function volatileWritesOf(sites: readonly CallSite[], architecture: Architecture): VolatileWrite[] {
   const writes = sites.filter(({ isWrite }) => isWrite);
-  const durable = groupBy(
+  const durable = Map.groupBy(
     writes.filter(({ callee }) => isKind(callee, 'data_store') && !isInMemory(callee)),
     ({ flow }) => flow,
   );
   const hasNoDurableCopy = (site: CallSite): boolean => !durable.get(site.flow)?.some((other) => sameRecordOf(site, other) !== null);
-  return [...groupBy(writes, ({ store }) => store)].flatMap(([component, own]): VolatileWrite | [] => {
+  return [...Map.groupBy(writes, ({ store }) => store)].flatMap(([component, own]): VolatileWrite | [] => {
     const after = losingFaultOf(component, architecture);
     const site = after && own.find(hasNoDurableCopy);
     return site ? { site, after } : [];

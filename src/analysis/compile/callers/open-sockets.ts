@@ -4,7 +4,7 @@
 // The holder of a connection is the component that opens it. The connection passes a chain of components, each of which is one hop. A hop
 // gets the connections that the previous hop has accepted. A full component rejects the same ratio of all its hops. A connection stays open
 // only when the later hops accept it too.
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { isKind, property, type Architecture, type CallStep, type Component, type Flow } from '../../../model/index.js';
 import { callsIn } from '../../../catalogue/contracts/call-graph.js';
 import { heldConnectionsOf, declaresConnections, headcountOf, parentCallOf } from './senders.js';
@@ -98,8 +98,8 @@ export interface SocketConditions {
 /** The sockets of every component that has any, by its id. */
 export function socketsUnder(conditions: SocketConditions, architecture: Architecture): SocketsById {
   const hops = hopsOf(architecture);
-  const byComponent = groupBy(hops, ({ component }) => component);
-  const following = groupBy(hops, ({ previous }) => previous);
+  const byComponent = Map.groupBy(hops, ({ component }) => component);
+  const following = Map.groupBy(hops, ({ previous }) => previous);
   const ratios = new Map<string, number>();
   const arriving = ({ holder, previous, amount }: Hop): number => amount * (previous ? accepted(previous) : conditions.load(holder));
   const accepted = (hop: Hop): number => arriving(hop) * acceptedRatio(hop.component);

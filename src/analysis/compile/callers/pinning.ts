@@ -2,7 +2,6 @@
 // connection. Few pinned callers load the replicas unevenly, so the balancer's router in the queueing network gets a pin for each such
 // caller. A pin has the number of the caller's addresses or connections, and says whether they are assigned to replicas by a hash or in
 // turn.
-import { groupBy } from '../../../base/index.js';
 import type { Architecture, CallStep } from '../../../model/index.js';
 import type { PinnedConnections, ReplicaRouter } from '../../../queueing/network/index.js';
 import { layerOf } from '../../../catalogue/kinds/edge/load_balancer/settings.js';
@@ -49,10 +48,10 @@ const pinnedByPair = selector((architecture) => {
     }),
   );
   const merged = (own: readonly PinnedCaller[]): PinnedCaller[] =>
-    [...groupBy(own, ({ caller, count }) => `${caller} ${count}`).values()].flatMap((group) =>
+    [...Map.groupBy(own, ({ caller, count }) => `${caller} ${count}`).values()].flatMap((group) =>
       group.slice(0, 1).map((first) => ({ ...first, calls: group.flatMap(({ calls: each }) => each) })),
     );
-  return new Map([...groupBy(calls, ({ calls: [call] }) => `${call?.from} ${call?.to}`)].map(([pair, own]) => [pair, merged(own)]));
+  return new Map([...Map.groupBy(calls, ({ calls: [call] }) => `${call?.from} ${call?.to}`)].map(([pair, own]) => [pair, merged(own)]));
 });
 
 export function pinnedCallersBetween(balancer: string, callee: string, architecture: Architecture): readonly PinnedCaller[] {

@@ -1,6 +1,5 @@
 // Looks up the hazards of a component that can raise one of its anomaly metrics, such as `stale_reads`. A hazard is a pattern of calls that
 // allows a consistency anomaly.
-import { groupBy } from '../../../base/index.js';
 import type { AnomalyMetric } from '../../../catalogue/contracts/metrics/anomalies.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
 import type { Architecture } from '../../../model/index.js';
@@ -16,7 +15,7 @@ const HAZARDS_BY_METRIC: Readonly<Record<AnomalyMetric, readonly AnomalyHazard['
   diverged_writes: ['diverged_write'],
 };
 
-const hazardsByComponent = selector((architecture) => groupBy(hazardsOf(architecture), ({ component }) => component));
+const hazardsByComponent = selector((architecture) => Map.groupBy(hazardsOf(architecture), ({ component }) => component));
 
 /** A read that misses an uncommitted write is not a stale read, so it does not count for `stale_reads`. */
 export function hazardsAt(id: string, metric: AnomalyMetric, architecture: Architecture): AnomalyHazard[] {

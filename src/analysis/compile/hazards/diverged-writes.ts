@@ -4,7 +4,6 @@
 // Each write is paired with an earlier write of its request. A pair is safe when both follow from one commit or one message, through an
 // outbox, a change feed or a queue that redelivers without a limit and keeps the order. Otherwise its gap names the cause of the
 // divergence. A handler is the code that serves one incoming call.
-import { groupBy } from '../../../base/index.js';
 import { compensationsOf } from '../call-sites/compensations.js';
 import { leaseOf } from '../../../catalogue/contracts/leases.js';
 import { componentAt, viewOf } from '../../../catalogue/contracts/view.js';
@@ -65,7 +64,7 @@ export function divergedWriteHazards(architecture: Architecture): DivergedWrite[
   });
 }
 
-const compensationsByWrite = selector((architecture) => groupBy([...compensationsOf(architecture).values()], ({ undoes }) => undoes));
+const compensationsByWrite = selector((architecture) => Map.groupBy([...compensationsOf(architecture).values()], ({ undoes }) => undoes));
 
 /** True when a failure of `write`, or of a call that leads to it, starts a compensation that undoes `first`. */
 function isUndone(first: CallSite, write: CallSite, architecture: Architecture): boolean {

@@ -1,7 +1,6 @@
 // Finds the two hazards of a lagging read, which goes to a replica or a search index that may not have a write yet. A request can miss its
 // own earlier write. A cache miss can load the old value and store it, which is a stale fill. A `CallSite` is one call at its position in a
 // flow.
-import { groupBy } from '../../../base/index.js';
 import type { Architecture } from '../../../model/index.js';
 import { isLaggingRead } from '../call-sites/store-guarantees.js';
 import type { MissedOwnWrite, StaleFill } from './hazard.js';
@@ -26,7 +25,7 @@ export function missedOwnWriteHazards(sites: readonly CallSite[], architecture: 
 
 /** The lagging reads whose answer a cache stores, when any flow writes their record. */
 export function staleFillHazards(sites: readonly CallSite[], architecture: Architecture): StaleFill[] {
-  const writes = groupBy(
+  const writes = Map.groupBy(
     sites.filter(({ isWrite }) => isWrite),
     ({ store }) => store,
   );

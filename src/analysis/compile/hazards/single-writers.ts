@@ -1,7 +1,7 @@
 // Removes the lost-update hazards of records that have one writer at a time. Two gates ensure that: a lease (a lock with an expiry) whose
 // writes are fenced, and a queue that delivers the messages of a record in order. A gate protects a record only when all its writers pass
 // it. A `CallSite` is one call at its position in a flow.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import { leaseAround } from '../../../catalogue/contracts/leases.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { keepsRecordOrder } from '../../../catalogue/kinds/messaging/message_queue/partitioning.js';
@@ -15,7 +15,7 @@ export function withoutSingleWriters(hazards: readonly LostUpdate[], sites: read
   if (hazards.length === 0) return [];
   const keyOf = ({ to, options }: CallStep): string => `${to} ${options.record ?? ''}`;
   const byCall = new Map(sites.map((site) => [site.call, site]));
-  const writers = groupBy(
+  const writers = Map.groupBy(
     sites.filter(({ isWrite }) => isWrite),
     ({ call }) => keyOf(call),
   );

@@ -1,7 +1,6 @@
 // Proposes protections against a dual write: a request writes to two systems, and one write is kept while the other is missing. A
 // protection is an edit of the design: a transactional outbox, more redeliveries of a message, or a compensation that undoes the kept
 // write. A `CallSite` is one call at its position in a flow, and a handler is the code that serves one incoming call.
-import { groupBy } from '../../../base/index.js';
 import { isInMemory } from '../../../catalogue/contracts/deployment/in-memory.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
@@ -86,4 +85,4 @@ function isInBranchOfHandler({ branches, parent }: CallSite): boolean {
   return branches.length > (parent?.branches.length ?? 0);
 }
 
-const sitesByParent = selector((architecture) => groupBy(callSitesOf(architecture), ({ parent, flow }) => parent ?? flow));
+const sitesByParent = selector((architecture) => Map.groupBy(callSitesOf(architecture), ({ parent, flow }) => parent ?? flow));

@@ -2,7 +2,7 @@
 // has none when every write reaches it and every miss loads the newest value. Formulas cover two further cases: an in-process cache with
 // one copy in each process, and a miss that loads the old value soon after an invalidation. Other cases return `NEEDS_RECORDS`, which asks
 // for a simulation. A `CallSite` is one call at its position in a flow.
-import { sumBy, groupBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import type { ComponentMeasurements, ComponentView } from '../../../catalogue/contracts/behaviour.js';
 import {
   unmodelledEstimate,
@@ -29,7 +29,7 @@ import { changesCache, sourcesOfCaches } from './same-records.js';
 
 type Cache = ComponentView<'cache'>;
 
-export const dataCallsByStore = selector((architecture) => groupBy(dataCallsOf(architecture), ({ store }) => store));
+export const dataCallsByStore = selector((architecture) => Map.groupBy(dataCallsOf(architecture), ({ store }) => store));
 
 /** The calls that fill or change a cache. */
 interface CacheCalls {

@@ -1,7 +1,6 @@
 // Answers questions about the order of two calls within one request (happens-before): whether one ends before the other starts, whether
 // they are concurrent, and whether one is certain to have run. The consistency proofs and the simulator's ledger build on them. A
 // `CallSite` is one call at its position in a flow, and a provider is an external service.
-import { groupBy } from '../../../base/index.js';
 import { leaseOf } from '../../../catalogue/contracts/leases.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
 import { isKind, property, type Architecture } from '../../../model/index.js';
@@ -32,7 +31,7 @@ export const dataCallsOf = selector((architecture) =>
   callSitesOf(architecture).filter((site) => (calleeKeepsData(site) || isProviderCall(site)) && !leaseOf(site.call, architecture)),
 );
 
-const dataCallsByFlow = selector((architecture) => groupBy(dataCallsOf(architecture), ({ flow }) => flow));
+const dataCallsByFlow = selector((architecture) => Map.groupBy(dataCallsOf(architecture), ({ flow }) => flow));
 
 /** The other data calls of a request. */
 export function otherDataCallsOf(site: CallSite, architecture: Architecture): CallSite[] {

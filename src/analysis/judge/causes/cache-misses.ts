@@ -1,6 +1,6 @@
 // Explains the misses of a cache, and the traffic that they cause. A low hit ratio names the TTL or the size of the cache. A refill is the
 // value that a caller stores after a miss. Refills load the links between the two, and the network interfaces of both.
-import { groupBy, memoiseByObject, sumBy } from '../../../base/index.js';
+import { memoiseByObject, sumBy } from '../../../base/index.js';
 import { bandwidthsOf } from '../../../catalogue/contracts/deployment/bandwidths.js';
 import { linksBetween } from '../../../catalogue/contracts/primitives/network-links.js';
 import type { CacheRefills, VerdictCause } from '../../../catalogue/contracts/scenarios/cause.js';
@@ -51,7 +51,7 @@ export function refillsAt({ component, part, type, offered }: MeasuredResource, 
       ? component === (device === 'outgoing network' ? caller : cache)
       : linksBetween(caller, cache, architecture).some(({ id }) => id === component);
   const trafficOf = (own: readonly RefillTraffic[]): number => sumBy(own, ({ rate, bytes }) => rate * bytes);
-  const byCache = groupBy(refillsIn(seen).filter(passes), ({ cache }) => cache);
+  const byCache = Map.groupBy(refillsIn(seen).filter(passes), ({ cache }) => cache);
   const [cache, own = []] = largestBy(byCache, ([, each]) => trafficOf(each)) ?? [];
   const bandwidth = viewAt(architecture, component, 'network_link')?.bandwidth ?? bandwidthsOf(owner).network;
   const share = trafficOf(own) / (offered.work * bandwidth);

@@ -1,6 +1,5 @@
 // Explains a failed expectation on cost or on efficiency from the bill of a design. A cost that is too high names the largest items. An
 // efficiency that is too low names the components whose idle machines cost most.
-import { groupBy } from '../../../base/index.js';
 import { largestCosts } from '../../measure/results/cost-items.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../../catalogue/contracts/scenarios/cause.js';
@@ -16,7 +15,7 @@ export function costCause(results: RunResults, components: readonly string[] | u
 
 /** The two components whose idle machines cost most. */
 export function idleCause({ bill = [], components }: RunResults): VerdictCause | undefined {
-  const machineCharges = groupBy(
+  const machineCharges = Map.groupBy(
     bill.filter((each) => each.hired),
     ({ component }) => component,
   );

@@ -5,7 +5,7 @@
 // of a request, and subtracts the callees' failures at each call. The rest arises at that call, and is an origin. Its kind is `rejected`,
 // `timeout`, `unavailable` or `refused`. Retries and fallbacks scale the origins below them. The origins are then grouped by component and
 // mechanism, and the largest group is reported.
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { isReadOnlyCopy, isKind, property, type Expectation } from '../../../model/index.js';
 import type { Failure, Redelivery, VerdictCause } from '../../../catalogue/contracts/scenarios/cause.js';
 import { INSTANCE_CONNECTIONS_ROLE } from '../../../catalogue/contracts/primitives/guard-roles.js';
@@ -117,7 +117,7 @@ export function mainFailureIn(
 }
 
 function largestGroup(origins: readonly FailureOrigin[]): readonly FailureOrigin[] {
-  return largestBy(groupBy(origins, ({ component, key }) => `${component} ${key}`).values(), totalShare) ?? [];
+  return largestBy(Map.groupBy(origins, ({ component, key }) => `${component} ${key}`).values(), totalShare) ?? [];
 }
 
 function totalShare(origins: readonly FailureOrigin[]): number {

@@ -4,7 +4,7 @@
 //
 // `withSimulatedCauses` is the entry point for all causes that need further simulations. It first lets `fault-window.ts` find the faults to
 // blame and their time window, and then traces the latencies in that window.
-import { completed, groupBy } from '../../../base/index.js';
+import { completed } from '../../../base/index.js';
 import {
   systemAt,
   calledName,
@@ -96,7 +96,7 @@ function latencyCauses(
   if (typeof plan === 'string' || plan.events > MAX_TRACE_EVENTS) return none;
   const peak = hasChangingLoad(compiled.network, plan.atDailyPeak) ? peakPeriod(compiled.network, plan.duration) : null;
   const periodOf = (each: Expectation): Period | undefined => wanted.get(each)?.during ?? each.period ?? peak ?? undefined;
-  const periods = groupBy(
+  const periods = Map.groupBy(
     [...wanted.keys()].flatMap((each) => periodOf(each) ?? []),
     ({ from, until }) => `${from} ${until}`,
   );
@@ -225,7 +225,7 @@ function causeIn(
       ...(fault !== undefined && { fault }),
     };
   };
-  const groups = groupBy(split.parts, (part) => JSON.stringify([activityOf(part), part.component, part.caller, part.resource]));
+  const groups = Map.groupBy(split.parts, (part) => JSON.stringify([activityOf(part), part.component, part.caller, part.resource]));
   const delays = [...groups.values()]
     .flatMap((parts) => (parts[0] ? { part: parts[0], seconds: parts.reduce((sum, { seconds }) => sum + seconds, 0) } : []))
     .sort((a, b) => b.seconds - a.seconds)

@@ -1,6 +1,6 @@
 // Explains why the throughput of a component exceeds the upper limit of an expectation: it lists the callers that send most of the calls.
 // Each source has its flow (the type of request), its rate, and its route, such as a cache miss or a fan-out.
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { callsByCallee } from '../../../catalogue/contracts/call-graph.js';
 import type { Figures } from '../../../catalogue/contracts/metrics/results.js';
 import type { CallSource, VerdictCause } from '../../../catalogue/contracts/scenarios/cause.js';
@@ -37,7 +37,7 @@ export function callsCause(
       return { flow: flow.name, caller: call.from, rate, ...(route && { route }) };
     });
   const total = sumBy(calls, ({ rate }) => rate);
-  const sources = [...groupBy(calls, ({ flow, caller, route }) => JSON.stringify([flow, caller, route])).values()]
+  const sources = [...Map.groupBy(calls, ({ flow, caller, route }) => JSON.stringify([flow, caller, route])).values()]
     .flatMap((same): CallSource[] => same.slice(0, 1).map((first) => ({ ...first, rate: sumBy(same, ({ rate }) => rate) })))
     .sort((a, b) => b.rate - a.rate)
     .filter(({ rate }, index) => index === 0 || (index < MAX_SOURCES && rate >= MIN_SOURCE_SHARE * total))

@@ -1,7 +1,6 @@
 // Lists how a system reacted to a fault in one replication (one repetition of a simulation): health checks, failovers, poison messages,
 // crashes, autoscaling, circuit breakers and rebalances of consumer groups. Each function reduces the simulator's raw counters, which have
 // one value for each time step, to a few timed events. `stories.ts` merges them into the timeline of the fault.
-import { groupBy } from '../../../base/index.js';
 import type { TimedStoryEvent } from '../../../catalogue/contracts/metrics/story.js';
 import type { FaultRun, Network, MachineTakeover } from '../../../queueing/network/index.js';
 import { addSeries, endOfStep, firstStepWithCount, sumOfSteps, type StoryWindow } from './series.js';
@@ -55,7 +54,7 @@ const TAKEOVER_EVENT_TYPES = {
 
 /** Machines of a component that are lost together give one event: the first detection, and the last takeover. */
 function takeovers(run: FaultRun, { from, until }: StoryWindow): TimedStoryEvent[] {
-  const losses = groupBy(run.takeovers, ({ owner, by, at }) => `${owner} ${by} ${at}`);
+  const losses = Map.groupBy(run.takeovers, ({ owner, by, at }) => `${owner} ${by} ${at}`);
   return [...losses.values()]
     .flatMap((own): TimedStoryEvent[] => {
       const [first] = own;
@@ -100,7 +99,7 @@ const BREAKER_QUIET_SECONDS = 5;
 /** For each component, the first opening of its circuit breakers, and their closing after the last refusal. */
 function breakers(run: FaultRun, { breakers: all = [] }: Network, window: StoryWindow): TimedStoryEvent[] {
   const { end, step } = window;
-  const byOwner = groupBy([...all.entries()], ([, { owner }]) => owner);
+  const byOwner = Map.groupBy([...all.entries()], ([, { owner }]) => owner);
   return [...byOwner].flatMap(([component, own]): TimedStoryEvent[] => {
     const counts = own.flatMap(([index]) => run.breakers[index] ?? []);
     const opened = firstStepWithCount(addSeries(counts.map(({ openings }) => openings)), window);

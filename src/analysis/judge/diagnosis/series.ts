@@ -1,7 +1,6 @@
 // Types and arithmetic for the time series of a simulation with faults. A series has one value for each time step. The simulator records
 // series by the index of a queue or a cache, and `seriesByComponent` regroups them by component. The other functions add series, and take
 // sums and ratios over ranges of steps.
-import { groupBy } from '../../../base/index.js';
 import type { FaultRun } from '../../../queueing/network/index.js';
 import { ownerRole } from '../../../catalogue/contracts/primitives/network-builder.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
@@ -50,7 +49,7 @@ export function seriesByComponent(
   step: number,
 ): ReplicationSeries {
   const { stations, stores, pools = [], logs = [] } = network;
-  const queues = groupBy(
+  const queues = Map.groupBy(
     [
       ...stations.map(({ owner }, index) => ({ owner, series: run.queueLength[index] ?? [] })),
       ...pools.map(({ owner }, index) => ({ owner, series: (run.poolWaits[index] ?? []).map((seconds) => seconds / step) })),
@@ -58,7 +57,7 @@ export function seriesByComponent(
     ({ owner }) => owner,
   );
   // The network also models DNS resolvers and tokens as caches (`stores`). They have no `hit_ratio` metric, and are skipped.
-  const caches = groupBy(
+  const caches = Map.groupBy(
     stores.flatMap(({ owner }, index) => {
       const counts = run.stores[index];
       return counts && components[owner]?.metrics.hit_ratio ? [{ owner, ...counts }] : [];

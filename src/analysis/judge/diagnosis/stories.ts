@@ -5,7 +5,7 @@
 // end of the outage of each flow. The simulation has several replications, which are independent repetitions. An event that occurs in
 // several of them appears once, with its median time. A disruption is the change that a fault makes to the queueing network.
 import { behaviourOf } from '../../../catalogue/kinds/registry.js';
-import { groupBy, withFields } from '../../../base/index.js';
+import { withFields } from '../../../base/index.js';
 import type { FaultEvent, Scenario } from '../../../model/index.js';
 import { shownSaturationSeries } from '../../measure/results/shown-saturation.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
@@ -227,16 +227,18 @@ function mergeReplications(byReplication: readonly (readonly TimedStoryEvent[])[
       event.type === 'scaled' && event.to > event.from,
     ].join(' ');
   const numbered = byReplication.flatMap((events) =>
-    [...groupBy(events, keyOf)].flatMap(([key, own]) => own.map((event, turn) => ({ key: `${key} ${turn}`, event }))),
+    [...Map.groupBy(events, keyOf)].flatMap(([key, own]) => own.map((event, turn) => ({ key: `${key} ${turn}`, event }))),
   );
-  return [...groupBy(numbered, ({ key }) => key).values()].flatMap((own) => {
+  return [...Map.groupBy(numbered, ({ key }) => key).values()].flatMap((own) => {
     const events = own.map(({ event }) => event);
     const [first] = events;
     if (!first) return [];
     const numbers = events.flatMap((event) =>
       Object.entries(event).filter((field): field is [string, number] => typeof field[1] === 'number'),
     );
-    const medians = [...groupBy(numbers, ([name]) => name)].map(([name, all]) => [name, medianOf(all.map(([, value]) => value))] as const);
+    const medians = [...Map.groupBy(numbers, ([name]) => name)].map(
+      ([name, all]) => [name, medianOf(all.map(([, value]) => value))] as const,
+    );
     return [
       { ...first, ...Object.fromEntries(medians), ...rangeOf(events.map(({ at }) => at)), ...countOf(events.length, byReplication.length) },
     ];
@@ -325,7 +327,7 @@ function lostComponents(disruptions: readonly TimedDisruption[], { stations }: N
   const down = disruptions.flatMap(({ at, effects }) => effects.flatMap((each) => (each.effect === 'down' ? { ...each, at } : [])));
   const isLost = (index: number, replicas: number): boolean =>
     down.some((each) => each.station === index && namesAllReplicas(each.replicas, replicas));
-  const byOwner = groupBy([...stations.entries()], ([, { owner }]) => owner);
+  const byOwner = Map.groupBy([...stations.entries()], ([, { owner }]) => owner);
   return [...byOwner].flatMap(([component, own]) => {
     if (!own.every(([index, { replicas }]) => isLost(index, replicas))) return [];
     const hasTakeover = runs.some(({ takeovers }) =>

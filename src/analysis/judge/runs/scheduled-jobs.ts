@@ -5,7 +5,7 @@
 // is simulated once from its start, and the metrics count only while it works. An expectation that several jobs affect is not answered
 // here.
 import type { ExpectationResult, MetricValue } from '../../../catalogue/contracts/metrics/results.js';
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { meetsLimit, expectedMetricOf } from '../../../catalogue/contracts/scenarios/expectations.js';
 import { verdictWithout } from '../../../catalogue/contracts/scenarios/verdict.js';
 import { table, type Expectation, type Period, type Scenario } from '../../../model/index.js';
@@ -67,7 +67,7 @@ export function answersDuringScheduledJobs(
     if (own.length === 0) continue;
     // The simulator raises each daily curve to its peak.
     const load = run.load().map((factor, source) => factor / (peaks[source] ?? 1));
-    for (const [isSteady, asked] of groupBy(own, ({ expectation }) => hasSteadyState(run, expectation))) {
+    for (const [isSteady, asked] of Map.groupBy(own, ({ expectation }) => hasSteadyState(run, expectation))) {
       // A job that polls a table needs pending rows, and the table is empty at the start of a simulation.
       if (!isSteady && pollsOf(compiled.design).some(({ take }) => take.flow.origin === run.id)) continue;
       const answers = isSteady

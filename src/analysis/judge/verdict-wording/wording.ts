@@ -1,7 +1,7 @@
 // Assembles the complete texts about a verdict, which says whether an expectation (a limit on a metric) holds. It combines the main
 // sentence, the value and the remarks (short notes, such as "at the peak load") for three uses: a line with folded details, the message of
 // a diagnostic, and an entry of a list.
-import { capitalise, groupBy, listed } from '../../../base/index.js';
+import { capitalise, listed } from '../../../base/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import { assumedFactsText, unlessText } from './failure-guesses.js';
 import { verdictRemarks, type RemarkTopic } from './remarks.js';
@@ -66,7 +66,7 @@ export function excessVerdictSentences(results: readonly ExpectationResult[]): s
     `${listed(own.map(({ text }) => text))} ${own.length === 1 ? one : many}`;
   const [failed = [], open = []] = [false, null].map((outcome) => results.filter(({ passed }) => passed === outcome));
   return [
-    ...[...groupBy(failed, clauseOf)].map(([clause, own]) => `${subjectOf(own, 'fails', 'fail')}${clause}.`),
+    ...[...Map.groupBy(failed, clauseOf)].map(([clause, own]) => `${subjectOf(own, 'fails', 'fail')}${clause}.`),
     ...(open.length > 0 ? [`${subjectOf(open, 'is', 'are')} not known, because the metrics lack this excess.`] : []),
   ];
 }

@@ -2,7 +2,6 @@
 // models all its causes. The anomaly metrics use the answers to tell a true 0 from a count that is too low. An open case is a call at which
 // no proof rules the anomaly out. A second store gets its records after another store, as a search index does. A `CallSite` is one call at
 // its position in a flow.
-import { groupBy } from '../../../base/index.js';
 import { missingEntriesText } from '../../../catalogue/contracts/stated-hit-ratio.js';
 import type { AnomalyMetric } from '../../../catalogue/contracts/metrics/anomalies.js';
 import { writesOwnCacheData } from '../../compile/call-sites/own-data.js';
@@ -29,7 +28,7 @@ import { pollOf } from '../../compile/records/state/polls.js';
 import { tableCallsOf } from '../../compile/records/state/table-calls.js';
 import { waitsForEveryReplica } from '../../../catalogue/contracts/deployment/store-topology.js';
 
-export const callSitesByCallee = selector((architecture) => groupBy(callSitesOf(architecture), ({ call }) => call.to));
+export const callSitesByCallee = selector((architecture) => Map.groupBy(callSitesOf(architecture), ({ call }) => call.to));
 
 /**
  * The open cases that a run counts: it is certain or presumed that their calls concern the same record. For `stale_reads`, these are the

@@ -1,7 +1,6 @@
 // Detects runs whose count of diverged writes is too low. Writes diverge when a request's record reaches one system and not another. The
 // proof against that assumes that each queued message is processed in the end. A run refutes this when a poison message repeats forever, a
 // permanent fault leaves a backlog, or messages expire. The metric then becomes unknown.
-import { groupBy } from '../../../base/index.js';
 import { LOG_ROLE } from '../../../catalogue/contracts/primitives/log-roles.js';
 import { selector } from '../../../catalogue/contracts/selector.js';
 import type { MetricContext } from '../metrics/component.js';
@@ -14,7 +13,7 @@ import { divergenceHolderOf, writeLineagesOf } from '../../compile/records/write
 
 /** The writes that belong to earlier writes of their request, by the component that counts their divergence. */
 const pairsByHolder = selector((architecture) =>
-  groupBy(
+  Map.groupBy(
     [...writeLineagesOf(architecture).values()].filter(({ earlier }) => earlier.length > 0),
     ({ write, earlier }) => divergenceHolderOf(write, earlier)?.call.to,
   ),

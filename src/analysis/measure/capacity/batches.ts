@@ -1,7 +1,7 @@
 // Adds the load of batch jobs and backups to the resources of a design, for the time in which they run. They move bytes and send no
 // requests, so the engines do not see them. Each takes a share of the processors, disks or network interfaces that limit its transfer rate.
 // A station is a queue with servers in the network; a device is the disk or network interface of its machines.
-import { groupBy, listed } from '../../../base/index.js';
+import { listed } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import { flowShareIn, hasMachinesOf, stationOfLimit } from '../../../catalogue/contracts/deployment/batch-limits.js';
 import { type BatchLimit, SHORTEST_RUN } from '../../../catalogue/contracts/metrics/batch-transfer.js';
@@ -63,7 +63,7 @@ export function withBatchLoads(
     // These loads use a device that has no station of its own. Each such device becomes a further resource.
     const others = loads.filter(({ limit }) => hasMachinesOf(limit, station) && stationOfLimit(limit, part.index, stations) < 0);
     const idle = { component, rate: 0, demand: 0, capacity: station.replicas, size: station.replicas };
-    const devices = [...groupBy(others, ({ limit }) => limit.resource)].map(([device, same]): Resource => ({
+    const devices = [...Map.groupBy(others, ({ limit }) => limit.resource)].map(([device, same]): Resource => ({
       ...idle,
       type: device === 'disk' ? 'disk' : 'network',
       name: `the ${device} of ${name}`,

@@ -1,7 +1,7 @@
 // Estimates how full a component would be on another machine type, without solving the design again. The choice of a machine type uses it
 // to compare many types quickly. It scales the solved saturation (demand divided by capacity) of the processors by the power of the type,
 // and that of each device (disk or network interface) by the time that the calls need there.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import { demandedInResults } from '../call-rates.js';
 import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
 import { workFactor } from '../../../catalogue/contracts/deployment/machine-speed.js';
@@ -27,7 +27,7 @@ export const loadedCalls = memoiseByObject((context: RuleContext): ReadonlyMap<s
   const { network, sources } = demandedInResults(context.compiled, context.results);
   const all = callRates(network, sources, (store) => context.hitRatio(store));
   const ends = [...machineLoadsOfCalls(all, network)].map(([id, load, rate]) => ({ id, load, rate }));
-  return groupBy(ends, ({ id }) => id);
+  return Map.groupBy(ends, ({ id }) => id);
 });
 
 export function deviceOfResource({ part }: MeasuredResource, { compiled }: RuleContext): MachineDevice | undefined {

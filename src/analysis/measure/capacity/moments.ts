@@ -1,6 +1,6 @@
 // Divides a scenario into moments, and computes the demanded load at each without a simulation. A moment is the start of the scenario or of
 // one of its disruptions. Its active effects change the rates, the service times, the hit ratios and the running machines.
-import { groupBy, isDeepEqual, memoiseByObject } from '../../../base/index.js';
+import { isDeepEqual, memoiseByObject } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
 import type { Scenario } from '../../../model/index.js';
@@ -125,7 +125,7 @@ function activeEffectsOf(effects: readonly DisruptionEffect[], network: Network)
       down.set(each.station, new Set([...(down.get(each.station) ?? []), ...(each.replicas ?? [ALL_REPLICAS])]));
   }
   const slowdowns = effects.filter((each) => each.effect === 'slow');
-  for (const [station, own] of groupBy(slowdowns, (each) => each.station)) slow.set(station, slowdownOf(station, own, network));
+  for (const [station, own] of Map.groupBy(slowdowns, (each) => each.station)) slow.set(station, slowdownOf(station, own, network));
   return { down, slow, surge, flushed, shifted };
 }
 

@@ -3,7 +3,7 @@
 //
 // A need is the rate without overloads times the solved time of a request. Its capacity includes the replicas that autoscaling can reach. A
 // supply is a resource without its measured load.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import { isOverloaded, type Resource } from '../../../catalogue/contracts/metrics/resource.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
 import { settledReplicas, type ReplicaAutoscaler } from '../../../queueing/network/index.js';
@@ -23,7 +23,9 @@ const EXTREME_LOAD_FACTOR = 1e6;
 /** The needs at the stated load. */
 export const resourceNeedsOf = memoiseByObject((design: SolvedDesign): MeasuredResource[] => resourceNeedsAt(design, 1));
 
-export const needsByComponent = memoiseByObject((design: SolvedDesign) => groupBy(resourceNeedsOf(design), ({ component }) => component));
+export const needsByComponent = memoiseByObject((design: SolvedDesign) =>
+  Map.groupBy(resourceNeedsOf(design), ({ component }) => component),
+);
 
 /**
  * The resources of a solved design when their demand grows in proportion to a factor, with the capacity that autoscaling can reach. The
@@ -64,7 +66,7 @@ export function resourceNeedsAt(design: SolvedDesign, factor: number): MeasuredR
     same.length === 1
       ? same[0]
       : fullestResourceOf(same.map((each) => ({ ...each, ...each.at(settled), rate: 0, demand: each.offered.work })));
-  const needs = [...groupBy(resourceSuppliesOf(compiled, offered), ({ component, name }) => `${component} ${name}`).values()]
+  const needs = [...Map.groupBy(resourceSuppliesOf(compiled, offered), ({ component, name }) => `${component} ${name}`).values()]
     .flatMap((same) => busiest(same) ?? [])
     .map(needOf);
   const sockets = socketsUnder(

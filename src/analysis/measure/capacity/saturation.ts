@@ -1,7 +1,6 @@
 // Computes the metric `saturation` of each component: the demand on its fullest resource divided by that resource's capacity. A resource is
 // a part that can run out, such as processors, a pool or a rate limit. The demand includes background load, such as telemetry, and running
 // jobs and backups. The file also builds the metric's time series, and the list of resources in the results.
-import { groupBy } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import { exactEstimate, markedAsRough, totalEstimate } from '../../../catalogue/contracts/metrics/estimate.js';
 import { batchSaturationOf, saturationOf, type Resource } from '../../../catalogue/contracts/metrics/resource.js';
@@ -32,7 +31,10 @@ export function saturationsOf(
 ): Saturations {
   const saturations = table<MeasuredEstimate>();
   const resources = new Map<string, Resource[]>();
-  for (const [id, own] of groupBy(measuredResources(compiled, measurements, offered, sockets, background), ({ component }) => component)) {
+  for (const [id, own] of Map.groupBy(
+    measuredResources(compiled, measurements, offered, sockets, background),
+    ({ component }) => component,
+  )) {
     const fullest = bottleneckOf(own) ?? own[0];
     const demand = fullest && demandOf(fullest, measurements);
     if (fullest && demand) saturations[id] = estimateOf(fullest, demand, own);
@@ -74,7 +76,7 @@ function isDown(resources: readonly Resource[]): boolean {
 function resourcesForResults(resources: readonly Resource[]): Resource[] {
   const distinct =
     resources.length > 1
-      ? [...groupBy(resources, ({ name }) => name).values()].flatMap((same) => fullestResourceOf(same) ?? [])
+      ? [...Map.groupBy(resources, ({ name }) => name).values()].flatMap((same) => fullestResourceOf(same) ?? [])
       : resources;
   return distinct.map(({ component, type, name, rate, demand, capacity, size, waitsFor, batch }) => {
     const resource = {

@@ -14,7 +14,6 @@ import { failedZones, offeredAtMoment, replicasUpAt, scenarioCourseOf, type Reac
 import { bottleneckOf, fullestResourceOf } from './bottleneck.js';
 import type { MeasuredResource } from './measured-resource.js';
 import { remainingDemandShare, resourceSuppliesOf, type ResourceSupply } from './supplies.js';
-import { groupBy } from '../../../base/index.js';
 import { socketResources } from './sockets.js';
 import { socketsOf } from '../../compile/callers/open-sockets.js';
 import { socketPeriodsOf } from '../../compile/callers/socket-periods.js';
@@ -57,7 +56,7 @@ function worstSockets(design: SolvedDesign, scenario: Scenario | null): MomentLo
       return { ...resource, moment: at, fullSize, lostZones: resource.size < fullSize && failed < zones ? failed / zones : 0 };
     }),
   );
-  return [...groupBy(loads, ({ component }) => component).values()].flatMap((own) => fullestResourceOf(own) ?? []);
+  return [...Map.groupBy(loads, ({ component }) => component).values()].flatMap((own) => fullestResourceOf(own) ?? []);
 }
 
 function worstRequestLoads(design: SolvedDesign, scenario: Scenario | null, phase: ReactionPhase): MomentLoad[] {

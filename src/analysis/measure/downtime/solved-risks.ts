@@ -4,7 +4,7 @@
 //
 // The design is compiled again with typical failure rates where it states none. A risk that the formulas cannot compute gets an upper bound
 // (`atMost`) when its frequency is known.
-import { groupBy, lazy, memoiseByObject, sum } from '../../../base/index.js';
+import { lazy, memoiseByObject, sum } from '../../../base/index.js';
 import { callsInSteps } from '../../../catalogue/contracts/call-graph.js';
 import { currentDependencies, recordReadsInto } from '../../../catalogue/contracts/incremental/computation.js';
 import { regionOf } from '../../../catalogue/contracts/primitives/network-distance.js';
@@ -75,7 +75,7 @@ function risksByFlow(compiled: DesignCompilation): Map<string, () => SolvedRisks
   const risksOf = (own: Flow, flow: number): SolvedRisks => {
     // `ratio` is the share of the requests that fail, `most` is its upper bound, and `parts` has the share of each cause.
     const { ratio, most, parts } = downtimes.ofFlow(flow);
-    const losses = groupBy([...parts], ([{ owner }]) => owner);
+    const losses = Map.groupBy([...parts], ([{ owner }]) => owner);
     const awaited = [...callsInSteps(own.steps, 'awaited')].map(({ to }) => to);
     const called = [...new Set([...awaited, ...losses.keys()])].flatMap((id) => componentAt(design, id) ?? []);
     const regions = new Set(called.flatMap((each) => regionOf(design, each)?.id ?? []));

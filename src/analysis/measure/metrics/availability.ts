@@ -1,6 +1,5 @@
 // Computes the long-term availability of each flow from the failure rates of its components, and the share of the loss that each component
 // causes. Only outages count here, and no errors from overload. The checks of service level objectives and the scorecard read the result.
-import { groupBy } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import { DowntimeModel } from '../../../queueing/solver/index.js';
 import { BASELINE_EXPERIMENT } from '../scenarios/experiment.js';
@@ -22,7 +21,7 @@ export function uptimesOf({ network }: CompiledDesign, hitRatio: (store: number)
   let downtimes: DowntimeModel | undefined;
   return (flow) => {
     const { ratio, most, parts } = (downtimes ??= new DowntimeModel(network, BASELINE_EXPERIMENT, hitRatio)).ofFlow(flow);
-    const losses = [...groupBy([...parts], ([{ owner }]) => owner)].map(([component, own]) => ({
+    const losses = [...Map.groupBy([...parts], ([{ owner }]) => owner)].map(([component, own]) => ({
       component,
       loss: own.reduce((sum, [, loss]) => sum + loss, 0),
     }));

@@ -1,7 +1,6 @@
 // Groups the stations of a component by their role, such as primary or replicas. A station is a queue with servers in the queueing network,
 // and a sharded store has several for each role. The utilisation of a component is that of its busiest role, so that idle standbys do not
 // lower it.
-import { groupBy } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 
 /** A station of a component with its result. */
@@ -25,5 +24,5 @@ export function stationsByRole<T>(
     const { role, replicas, servers } = builder.stationAt(index);
     return result === undefined ? [] : [{ role, result, servers: replicas * servers }];
   });
-  return [...groupBy(stations, ({ role }) => role).values()];
+  return [...Map.groupBy(stations, ({ role }) => role).values()];
 }

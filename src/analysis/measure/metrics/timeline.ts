@@ -1,7 +1,7 @@
 // Turns the simulator's timeline, which is indexed by the parts of the queueing network, into the named time series of the results, such as
 // `flows.checkout.p99` and `components.api.utilisation`. Charts and alerts read them. Each series has one point for each time step. A
 // station is a queue with servers, and its role is its function in the component, such as primary.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { table } from '../../../model/index.js';
 import type { TimedDisruption, Network, RunTimeline, VisitRates } from '../../../queueing/network/index.js';
 import type { BackgroundLoads } from '../capacity/background.js';
@@ -77,7 +77,7 @@ export function namedTimelineOf(
 /** The errors of each source with several flows, from the counts of all of them. Sources without an error are left out. */
 export function mixedErrors(network: Network, { flows }: Pick<RunTimeline, 'flows'>): (readonly [id: string, errors: number[]])[] {
   const parts = network.sources.flatMap(({ owner, mix }) => mix.flatMap(({ flow }) => (flows[flow] ? { owner, ...flows[flow] } : [])));
-  return [...groupBy(parts, ({ owner }) => owner)].flatMap(([id, own]) => {
+  return [...Map.groupBy(parts, ({ owner }) => owner)].flatMap(([id, own]) => {
     const mixed =
       own[1]?.errors.map((_, point) => {
         const failed = sum(own.map(({ failures }) => failures?.[point] ?? 0));

@@ -3,7 +3,7 @@
 //
 // Components with the same assumptions share an entry. The entries that a reader expects least come first, because a short view has room
 // for only a few.
-import { groupBy, listed } from '../../../base/index.js';
+import { listed } from '../../../base/index.js';
 import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
 import { memberPropertyOf } from '../../../catalogue/contracts/deployment/roles.js';
 import { softwareProfileOf } from '../../../catalogue/contracts/deployment/software-profiles.js';
@@ -46,7 +46,7 @@ const assumedStructureOf = selector((design): readonly AssumedStructure[] => {
   // A recovery plan derives a standby from its original.
   const all = design.components.flatMap((each) => (isKind(each, 'placed') && !each.standby ? (assumptionsAbout(design, each) ?? []) : []));
   const ranked = all.toSorted((one, other) => other.surprise - one.surprise);
-  return [...groupBy(ranked, (each) => predicateOf(each, 1)).values()].flatMap((group) => {
+  return [...Map.groupBy(ranked, (each) => predicateOf(each, 1)).values()].flatMap((group) => {
     const [first] = group;
     if (!first) return [];
     const properties = group.flatMap(({ engine, parts }) => [...(engine ? [engine] : []), ...parts]).map((each) => each.property);

@@ -1,7 +1,7 @@
 // Lists the assumptions of a design: the values, calls and limits that its author has marked `assumed`, and the unstated properties of a
 // file with `defaults: assumed`. The file finds those that can affect a component or a flow, ranks them, and names them in a sentence.
 // Metrics and verdicts that rest on them are marked with that.
-import { counted, groupBy, memoiseByObject, shortList } from '../../../base/index.js';
+import { counted, memoiseByObject, shortList } from '../../../base/index.js';
 import {
   isInherited,
   isKind,
@@ -128,7 +128,7 @@ const groupsOf = memoiseByObject((architecture: Architecture) => {
   // The assumptions of a region count for all components.
   const regions = new Set(components.filter((each) => isKind(each, 'region')).map(({ id }) => id));
   const calls = flows.flatMap((flow) => callsIn(flow));
-  const callsTo = groupBy(calls, ({ to }) => to);
+  const callsTo = Map.groupBy(calls, ({ to }) => to);
   const busiest = components.toSorted((a, b) => (callsTo.get(b.id)?.length ?? 0) - (callsTo.get(a.id)?.length ?? 0));
   const defaults = assumedDefaults.map((source): DesignAssumption => ({ type: 'defaults', subject: source.file, source }));
   const shared = components.filter(({ id }) => regions.has(id)).flatMap(ofComponent);
@@ -141,8 +141,8 @@ const groupsOf = memoiseByObject((architecture: Architecture) => {
     ]);
   const all = ranked([...listOf(busiest, flows), ...defaults]);
   const bySubject = new Map<string | null, readonly DesignAssumption[]>();
-  const flowsByRoot = groupBy(flows, ({ origin }) => rootOf(origin));
-  for (const [root, own] of groupBy(busiest, ({ id }) => rootOf(id))) {
+  const flowsByRoot = Map.groupBy(flows, ({ origin }) => rootOf(origin));
+  for (const [root, own] of Map.groupBy(busiest, ({ id }) => rootOf(id))) {
     const ownFlows = flowsByRoot.get(root) ?? [];
     const list = regions.has(root) ? all : listOf(own, ownFlows);
     for (const name of [...own.map(({ id }) => id), ...ownFlows.map((flow) => flow.name)]) bySubject.set(name, list);
@@ -159,7 +159,7 @@ export function assumptionsText(assumptions: readonly DesignAssumption[]): strin
 export const assumptionClauses = memoiseByObject((assumptions: readonly DesignAssumption[]): readonly string[] => {
   const named = assumptions.filter(({ type }) => type !== 'defaults');
   if (named.length === 0) return ['the defaults of `defaults: assumed`'];
-  const groups = [...groupBy(named, ({ type, property, alias }) => alias ?? property ?? type).values()];
+  const groups = [...Map.groupBy(named, ({ type, property, alias }) => alias ?? property ?? type).values()];
   const rest = groups.slice(3).flat().length;
   return [...groups.slice(0, 3).map(groupText), ...(rest > 0 ? [counted(rest, 'other value')] : [])];
 });

@@ -1,6 +1,6 @@
 // Writes the notes that explain why metrics of a run have no value. A missing metric has its reason in `method`. Each reason gives one
 // note, which lists the components, systems and flows that it affects.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import type { MetricValues, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 
 /** The reason for a null value of a metric that the standard library declares and no behaviour measures. */
@@ -12,7 +12,7 @@ const MAX_SUBJECTS = 20;
 /** The names of the missing metrics by their reason. Most components keep the same metrics object between two keystrokes. */
 const missingByReason = memoiseByObject((metrics: MetricValues) => {
   const names = Object.keys(metrics).filter((name) => metrics[name]?.value === null && !metrics[name].unbounded);
-  return [...groupBy(names, (name) => metrics[name]?.method ?? '')].map(([reason, all]) => ({ reason, names: all }));
+  return [...Map.groupBy(names, (name) => metrics[name]?.method ?? '')].map(([reason, all]) => ({ reason, names: all }));
 });
 
 /** A note for each reason of missing metrics. */

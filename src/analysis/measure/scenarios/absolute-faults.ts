@@ -1,7 +1,7 @@
 // Handles faults that state an absolute value (a level) instead of a factor: `slow X to 5s` and `surge X to 500/s`. It converts a stated
 // service time into the slowdown factor that the simulator needs. It also cuts earlier faults of the same type and target out of the time
 // in which a level holds.
-import { groupBy, isDeepEqual, memoiseByObject, sumBy } from '../../../base/index.js';
+import { isDeepEqual, memoiseByObject, sumBy } from '../../../base/index.js';
 import { EMPTY_STEP } from '../../../catalogue/contracts/primitives/steps.js';
 import type { FaultEvent } from '../../../model/index.js';
 import {
@@ -40,7 +40,7 @@ export const stationDemandsOfCalls = memoiseByObject((network: Network) => {
 export function slowedTo(seconds: number, disruptions: readonly TimedDisruption[], network: Network): TimedDisruption[] | null {
   const ownerOf = (station: number): string | undefined => network.stations[station]?.owner;
   const slowed = disruptions.flatMap(({ effects }) => effects.flatMap((each) => (each.effect === 'slow' ? each.station : [])));
-  const machines = groupBy(
+  const machines = Map.groupBy(
     slowed.filter((station) => !network.stations[station]?.deviceOf),
     ownerOf,
   );

@@ -24,7 +24,6 @@ import {
 } from '../../../queueing/network/index.js';
 import { failAllCallsEffect } from './full-disk.js';
 import { effectTypesOn } from './effects-on.js';
-import { groupBy } from '../../../base/index.js';
 
 type Database = ComponentView<'sql_database'>;
 
@@ -45,7 +44,7 @@ interface ChangeFeed {
 
 function feedsOf({ architecture }: CompiledDesign): ChangeFeed[] {
   return viewsOf(architecture, 'sql_database').flatMap((database) =>
-    [...groupBy(changeFeedsOf(database.id, architecture), ([{ to }]) => to)].map(([reader, own]) => ({
+    [...Map.groupBy(changeFeedsOf(database.id, architecture), ([{ to }]) => to)].map(([reader, own]) => ({
       database,
       reader,
       calls: own.flat(),

@@ -1,6 +1,5 @@
 // Translates the expectations with `in any` into the windows that slide over a simulation. Expectations with the same length and period
 // share one.
-import { groupBy } from '../../../base/index.js';
 import type { CompiledDesign } from '../../../catalogue/contracts/compiled-design.js';
 import type { Expectation, Scenario } from '../../../model/index.js';
 import type { SlidingWindow } from '../../../queueing/network/index.js';
@@ -9,7 +8,7 @@ export function slidingWindowsOf(scenario: Scenario | null, { architecture, netw
   const windowed = (scenario ?? architecture).expectations.filter(({ window }) => window !== undefined);
   const hasBursts = network.sources.some(({ load }) => load.type === 'open' && load.arrivals.type === 'trace');
   const isTimed = scenario !== null && (scenario.properties.duration !== undefined || hasBursts);
-  return [...groupBy(windowed, ({ window, period }) => JSON.stringify([window, period])).values()].map((same) => {
+  return [...Map.groupBy(windowed, ({ window, period }) => JSON.stringify([window, period])).values()].map((same) => {
     const { window: seconds = 0, period = { from: 0, until: null } } = same[0] ?? {};
     const timed = same.filter(({ metric }) => /^(?:mean|p\d+)$/.test(metric));
     const isNamed = (flow: string): boolean => timed.some(({ subject, subjectKind }) => subjectKind === 'flow' && subject === flow);

@@ -4,7 +4,7 @@
 //
 // Formulas give each risk a frequency and a duration. A measured harm replaces that estimate where a scenario or a trial has run. A trial
 // is a simulated scenario with one permanent fault. `usual` is the availability of the flow without a fault.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { requiredAvailability } from '../../../catalogue/contracts/metrics/required-availability.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
@@ -74,7 +74,7 @@ export function flowBudgets(
 ): FlowBudget[] {
   const { architecture, results, verdicts } = baseline;
   const compiled = compiledOf(architecture);
-  const trialsOf = groupBy(trials, ({ event }) => event.target.component);
+  const trialsOf = Map.groupBy(trials, ({ event }) => event.target.component);
   const trialsFor = ({ type, subject, zone }: DowntimeRisk): TrialOutcome[] =>
     (trialsOf.get(subject) ?? []).filter(({ event }) => (type !== 'zone' && type !== 'region') || event.target.index === (zone ?? null));
   const runFor = ({ type, subject }: DowntimeRisk): RunResults | undefined =>

@@ -1,7 +1,7 @@
 // Splits a design into parts that share no flow or component, and assigns each verdict of a run to its part. `conditions.ts` solves many
 // variants of a design to find the defaults on which a verdict depends. A part is faster to solve than the whole, and gets its own budget.
 // It also has the regions, the telemetry and all that the scenario acts on. It is used only if solving it alone gives the same metrics.
-import { groupBy, memoiseByObject, withFields } from '../../../base/index.js';
+import { memoiseByObject, withFields } from '../../../base/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { kindNamed } from '../../../catalogue/contracts/metrics/units.js';
 import { expectedMetricOf } from '../../../catalogue/contracts/scenarios/expectations.js';
@@ -61,7 +61,7 @@ export function connectedParts(whole: JudgedDesign): ConnectedPart[] {
   });
   const parts: ConnectedPart[] = [];
   const remaining: number[] = [];
-  for (const [name, own] of groupBy(verdicts, (each) => each.name)) {
+  for (const [name, own] of Map.groupBy(verdicts, (each) => each.name)) {
     const positions = own.map(({ position }) => position);
     const part = name !== null && own[0] ? partOf(whole, own[0].isKept, scenario, positions) : null;
     if (part) parts.push(part);

@@ -1,7 +1,6 @@
 // Lists the guesses about `item_time`: the time that each further record of a batched call takes a store. When the design omits it, the
 // metrics assume a small part of the time of a whole call. A guess is such a default with its realistic range. `search.ts` tests whether
 // another value changes a verdict, and the answers are the edits that write it.
-import { groupBy } from '../../../base/index.js';
 import { callBatchingsOf } from '../../../catalogue/contracts/batching.js';
 import type { IncomingCall } from '../../../catalogue/contracts/behaviour.js';
 import { setCallOption } from '../../../catalogue/contracts/call-options.js';
@@ -20,7 +19,7 @@ import { compiledOf } from '../../compile/compile.js';
 /** Lists one guess for each operation of a store that gets batches. */
 export function itemTimeGuesses(design: Architecture): FigureGuess[] {
   const unstated = [...callBatchingsOf(design).carrying.keys()].filter(({ call }) => call.options.item_time === undefined);
-  return [...groupBy(unstated, ({ call }) => `${call.to} ${call.operation ?? ''}`).values()].flatMap((rows): FigureGuess | [] => {
+  return [...Map.groupBy(unstated, ({ call }) => `${call.to} ${call.operation ?? ''}`).values()].flatMap((rows): FigureGuess | [] => {
     const call = rows[0]?.call;
     const callee = call && componentAt(design, call.to);
     if (!callee || !savesByBatch(callee, call)) return [];

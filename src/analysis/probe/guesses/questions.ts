@@ -1,7 +1,6 @@
 // Turns the conditions of a design's verdicts into questions for the author. A condition names an omitted fact and the values for which a
 // verdict holds, as in "holds if the hit ratio is at least 95%". All conditions about one fact become one question. It has the strictest of
 // them, and the edits that state the fact (the answers).
-import { groupBy } from '../../../base/index.js';
 import type { Condition } from '../../../catalogue/contracts/guesses/condition.js';
 import type { DependentVerdict, DesignQuestion } from './question.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
@@ -16,7 +15,7 @@ type RunVerdicts = Pick<RunResults, 'scenario' | 'expectations'>;
 /** Returns one question for each fact, in the order of the verdicts. `solved` is the steady state of the design. No engine runs. */
 export function questionsOf(design: Architecture, solved: RunResults, runs: readonly RunVerdicts[]): DesignQuestion[] {
   const asking = runs.flatMap((run) => dependentVerdictsOf(design, run));
-  return [...groupBy(asking, ({ condition }) => factKey(condition))].flatMap(([key, verdicts]) => {
+  return [...Map.groupBy(asking, ({ condition }) => factKey(condition))].flatMap(([key, verdicts]) => {
     const guess = guessesOfDesign(design, solved).find((each) => factKey(each) === key);
     if (!guess) return [];
     const tested = verdicts.filter(({ condition }) => condition.basis !== 'untested');

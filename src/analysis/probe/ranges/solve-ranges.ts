@@ -4,7 +4,7 @@
 // The design is solved with the guesses of one group of components at each end of their ranges, and all others at their centres. The
 // changes are taken as independent, so they add in squares. So does the uncertainty of a fit, a value that calibration has derived from
 // measurements. A narrow range is dropped.
-import { groupBy, lazy, sum } from '../../../base/index.js';
+import { lazy, sum } from '../../../base/index.js';
 import type { Architecture, Component, Flow } from '../../../model/index.js';
 import { resultsWithRanges, type LikelyRanges, type MetricRanges } from './likely-ranges.js';
 import type { FitRange, MetricValues, MetricValue, RunResults } from '../../../catalogue/contracts/metrics/results.js';
@@ -116,7 +116,7 @@ function withoutFit(component: Component): Component {
  */
 function groupsOf(guesses: readonly FigureGuess[], most: number): FigureGuess[][] {
   const ids = [...new Set(guesses.map(({ component }) => component))];
-  return [...groupBy(guesses, ({ component }) => ids.indexOf(component) % most).values()];
+  return [...Map.groupBy(guesses, ({ component }) => ids.indexOf(component) % most).values()];
 }
 
 function numberOf(reading: MetricReading | undefined): number | null {

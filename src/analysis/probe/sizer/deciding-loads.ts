@@ -1,7 +1,6 @@
 // Explains a result of the sizer, which enlarges a design for its load. It finds the load that has decided the size of each component, and
 // the resources that stay overloaded. A load is the demand on one resource, at the peak or in the surge of a scenario. A draft is the
 // design with the changed sizes.
-import { groupBy } from '../../../base/index.js';
 import { SURGE_GOAL, USUAL_GOAL } from '../../../catalogue/contracts/reserve.js';
 import { isSet } from '../../../catalogue/contracts/stated-values.js';
 import { isKind } from '../../../model/index.js';
@@ -21,7 +20,7 @@ export function decidingLoads(draft: SizingDraft, ids: readonly string[], contex
   const loads: ResourceLoad[] = [...resourceNeedsOf(context), ...surgeLoads(context)].filter(
     ({ component, type, rate }) => ids.includes(component) && type !== 'rate limit' && rate > 0,
   );
-  return [...groupBy(loads, ({ component }) => component).values()]
+  return [...Map.groupBy(loads, ({ component }) => component).values()]
     .map((own) => own.reduce((kept, each) => (growth(each) > growth(kept) ? each : kept)))
     .filter((load) => growth(load) >= MIN_DECIDING_SHARE);
 }
@@ -36,7 +35,7 @@ export interface ExceededLoad {
 export function exceededLoads(draft: SizingDraft, contextOf: RuleContextOf): ExceededLoad[] {
   const context = draftContextAtPeak(draft, contextOf);
   const all: ResourceLoad[] = [...overloadsOf(resourceNeedsOf(context)), ...overloadsOf(surgeLoads(context))];
-  return [...groupBy(all, ({ name }) => name).values()].flatMap(([load]) => {
+  return [...Map.groupBy(all, ({ name }) => name).values()].flatMap(([load]) => {
     const component = load && context.component(load.component);
     if (!component) return [];
     return { load, isQuota: isKind(component, 'external_service') || (load.type === 'rate limit' && isSet(component, 'rate_limit')) };

@@ -5,7 +5,7 @@
 // In each round, every component with a shortage takes one step: an edit from `steps.ts`, such as more replicas. A step without effect is
 // taken back. A round uses the offered load, which needs no solver. When that asks for no step, it uses the solved load, which includes
 // waits and retries.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import { isOverloaded, saturationOf } from '../../../catalogue/contracts/metrics/resource.js';
 import { SURGE_GOAL, USUAL_GOAL, type UtilisationGoal } from '../../../catalogue/contracts/reserve.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
@@ -85,7 +85,7 @@ export class CapacityFitter {
       const context = isSolved ? draftContextAtPeak(draft, this.host.contextOf) : this.unsolved(draft);
       let next = draft;
       // More machines also enlarge the pools on them, so a component takes one step in a round.
-      for (const [id, own] of groupBy(this.shortages(draft, context, targets), ({ load }) => load.component)) {
+      for (const [id, own] of Map.groupBy(this.shortages(draft, context, targets), ({ load }) => load.component)) {
         const [step] = own.flatMap(({ load, goal, growth }) =>
           capacityStepsFor(load, context, goal).flatMap((fix) => {
             const changes = typed.includes(id) && fixSetsProperty(fix, 'instance') ? [] : this.allowed([fix], next);

@@ -1,7 +1,6 @@
 // Builds the table that shows the arithmetic behind the sizes of a design, as an engineer would on a whiteboard. Each component gets one
 // row with its requests, bytes, storage, fullest resource, machines and cost. The values are those of the peak, or of the surge that has
 // decided its size. The draft is the design with the sizer's changes.
-import { groupBy } from '../../../base/index.js';
 import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
 import { saturationOf, type ResourceType } from '../../../catalogue/contracts/metrics/resource.js';
 import { isKind } from '../../../model/index.js';
@@ -63,8 +62,8 @@ export interface WhiteboardRow {
 export function whiteboardOf(draft: SizingDraft, contextOf: RuleContextOf, deciding: readonly ResourceLoad[] = []): WhiteboardRow[] {
   const { design } = draft;
   const context = draftContextAtPeak(draft, contextOf);
-  const needs = groupBy(resourceNeedsOf(context), ({ component }) => component);
-  const transfers = groupBy(context.demanded().transfers, ({ to }) => context.compiled.network.owners[to]);
+  const needs = Map.groupBy(resourceNeedsOf(context), ({ component }) => component);
+  const transfers = Map.groupBy(context.demanded().transfers, ({ to }) => context.compiled.network.owners[to]);
   const callRates = demandedRates(context.compiled, context.demanded());
   return design.components.flatMap((component): WhiteboardRow[] => {
     const { id } = component;

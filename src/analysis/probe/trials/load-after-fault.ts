@@ -3,7 +3,7 @@
 // absence of one proves nothing: only a trial, which simulates the fault, shows a pass.
 //
 // A station is the queue of a component's machines, and a supply is a resource whose capacity depends on how many of them are up.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import { demandedAt } from '../../measure/call-rates.js';
 import { isOverloaded, saturationOf, type Resource } from '../../../catalogue/contracts/metrics/resource.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
@@ -111,7 +111,7 @@ const loadedSupplies = memoiseByObject(
     const peak = daily.every((factor) => factor === 1) ? resourceSuppliesOf(compiled, design.demanded()) : suppliesAt(daily);
     const lasting = least.every((factor, source) => factor === daily[source]) ? peak : suppliesAt(least);
     const loaded = peak.map((supply, index) => ({ supply, factor: (lasting[index]?.offered.work ?? 0) / (supply.offered.work || 1) }));
-    return groupBy(loaded, ({ supply }) => supply.component);
+    return Map.groupBy(loaded, ({ supply }) => supply.component);
   },
 );
 

@@ -1,6 +1,6 @@
 // Writes the traffic of a link or a network interface as a calculation: `857/s × 45KB + 343/s × 90KB`. Transfers of one size form a term.
 // The rates are those from which the engines get the load of the station, so the two agree.
-import { groupBy, memoiseByObject, sumBy } from '../../../base/index.js';
+import { memoiseByObject, sumBy } from '../../../base/index.js';
 import { isKind } from '../../../model/index.js';
 import { childSteps, type CarriedData, type Network, type ProgramStep } from '../../../queueing/network/index.js';
 import { callsByCallee, countedRowOf } from '../call-graph.js';
@@ -43,7 +43,7 @@ export function trafficCalculationOf(station: number, design: DesignUnderLoad): 
   );
   if (all.length === 0) return null;
   const ratios = guessedRatiosOf(all, design);
-  const groups = groupBy(all, ({ data, sizeOrigin, loadOrigin, growsWith }) =>
+  const groups = Map.groupBy(all, ({ data, sizeOrigin, loadOrigin, growsWith }) =>
     JSON.stringify([data.bytes, sizeOrigin, loadOrigin, growsWith]),
   );
   const terms = [...groups.values()].flatMap((own) => termOf(own, ratios) ?? []).sort((a, b) => calculatedValue(b) - calculatedValue(a));
@@ -82,7 +82,7 @@ function termOf(own: readonly Transfers[], ratios: readonly GuessedRatio[]): Cal
 
 /** One figure for the terms that grow alike. */
 function joined(terms: readonly Calculation[]): CalculationFigure[] {
-  return [...groupBy(terms, (term) => figuresOfCalculation(term)[0]?.growsWith)].map(([growsWith, own]) => {
+  return [...Map.groupBy(terms, (term) => figuresOfCalculation(term)[0]?.growsWith)].map(([growsWith, own]) => {
     const sum = plus(...own);
     const guess = figuresOfCalculation(sum).find(({ origin }) => origin.type === 'assumed')?.origin;
     const origin = guess?.type === 'assumed' ? { ...guess, range: boundsOfCalculation(sum) } : WRITTEN_ORIGIN;

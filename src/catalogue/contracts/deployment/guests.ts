@@ -1,5 +1,4 @@
 // The hosts and the guests of a design, as `runs_in` names them.
-import { groupBy } from '../../../base/index.js';
 import { guestRoleOf, hostIdOf, sharesProcesses, type Architecture, type Component } from '../../../model/index.js';
 import { selector } from '../selector.js';
 import { callGraph } from '../call-graph.js';
@@ -17,7 +16,7 @@ export function serverOf(architecture: Architecture, component: Component): Comp
 
 /** The guests in source order, by the id of their host. */
 export const guestsByHost = selector(({ components }) =>
-  groupBy(
+  Map.groupBy(
     components.filter((each) => hostIdOf(each) !== null),
     (each) => hostIdOf(each) ?? '',
   ),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { flowShares } from '../../../model/index.js';
 import type { MeasuredEstimate, RequestSource } from '../../../queueing/network/index.js';
 import type { ComponentMeasurements, NetworkBuilder } from '../behaviour.js';
@@ -50,7 +49,7 @@ export function flowMix(origin: string, net: NetworkBuilder): RequestSource['mix
 }
 
 const flowsByOrigin = selector(({ flows }) =>
-  groupBy(
+  Map.groupBy(
     flows.map((flow, index) => ({ flow, index })),
     ({ flow }) => flow.origin,
   ),

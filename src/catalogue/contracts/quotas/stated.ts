@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import type { Architecture, CallStep } from '../../../model/index.js';
 import { readQuota, type StatedQuota } from './form.js';
 import { isWrite } from '../data-calls.js';
@@ -13,7 +12,7 @@ export const statedQuotasOf = selector((architecture): readonly StatedQuota[] =>
   }),
 );
 
-const byLimited = selector((architecture) => groupBy(statedQuotasOf(architecture), ({ of }) => of));
+const byLimited = selector((architecture) => Map.groupBy(statedQuotasOf(architecture), ({ of }) => of));
 
 /** The quotas that name a component in `of`. */
 export function quotasOn(id: string, architecture: Architecture): readonly StatedQuota[] {

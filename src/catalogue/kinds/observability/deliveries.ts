@@ -1,5 +1,4 @@
 // The telemetry that collectors, Prometheus servers and Jaeger write to a store.
-import { groupBy } from '../../../base/index.js';
 import { isKind, restOf, type Component } from '../../../model/index.js';
 import type { MeasuredEstimate } from '../../../queueing/network/index.js';
 import { replicaRange } from '../../contracts/deployment/scaling.js';
@@ -25,7 +24,7 @@ export interface Delivery {
 const LINE = 200;
 const SAMPLE = 2;
 
-const jaegers = selector((architecture) => groupBy(viewsOf(architecture, 'jaeger'), ({ store }) => store));
+const jaegers = selector((architecture) => Map.groupBy(viewsOf(architecture, 'jaeger'), ({ store }) => store));
 
 /** Everything that is sent to a database or a queue. */
 export function deliveriesTo(store: Component, activity: Activity): Delivery[] {

@@ -1,5 +1,4 @@
 // The samples of metrics that Prometheus servers scrape and write to other stores.
-import { groupBy } from '../../../base/index.js';
 import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import type { ComponentView } from '../../contracts/behaviour.js';
 import { replicaRange } from '../../contracts/deployment/scaling.js';
@@ -22,7 +21,7 @@ export function scrapedSamples(prometheus: Prometheus, architecture: Architectur
   return scrapedSeries(prometheus, architecture) / Math.max(0.001, prometheus.scrape_interval);
 }
 
-const writers = selector((architecture) => groupBy(viewsOf(architecture, 'prometheus'), ({ remote_write: store }) => store));
+const writers = selector((architecture) => Map.groupBy(viewsOf(architecture, 'prometheus'), ({ remote_write: store }) => store));
 
 /** The servers whose `remote_write` names a component. */
 export function remoteWritersTo(id: string, architecture: Architecture): readonly Prometheus[] {

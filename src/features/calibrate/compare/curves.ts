@@ -1,5 +1,5 @@
 // The lines of latency over load.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Curve, CurvePoint } from '../calibration.js';
 import { predict, type Prediction } from '../fit/index.js';
@@ -24,7 +24,7 @@ type Solve = (architecture: Architecture, level: Level, factor: number) => reado
 /** For each subject the mean or the median, and its highest measured percentile. */
 export function curvesOf(pairs: readonly MetricPair[], fitted: FittedDesign | null): Curve[] {
   const times = pairs.filter(({ pair }) => pair.unit === 's' && pair.load);
-  const subjects = groupBy(times, ({ pair, of }) => JSON.stringify([pair.source, pair.subject, pair.load?.unit, of.level.settings]));
+  const subjects = Map.groupBy(times, ({ pair, of }) => JSON.stringify([pair.source, pair.subject, pair.load?.unit, of.level.settings]));
   // One solve has the points of all lines at a load.
   const known = memoiseByObject((_design: Architecture) => memoiseByObject((_level: Level) => new Map<number, Prediction[]>()));
   const solve: Solve = (architecture, level, factor) => {
@@ -35,7 +35,7 @@ export function curvesOf(pairs: readonly MetricPair[], fitted: FittedDesign | nu
     return found;
   };
   return [...subjects.values()].slice(0, MAX_SUBJECTS).flatMap((own) => {
-    const byMetric = groupBy(own, ({ observation }) => observation.metric);
+    const byMetric = Map.groupBy(own, ({ observation }) => observation.metric);
     const centre = byMetric.get('mean') ?? byMetric.get('p50');
     const tail = byMetric.get('p99') ?? byMetric.get('p95') ?? byMetric.get('p90');
     return [centre, tail].flatMap((points) => (points ? curveOf(points, fitted, solve) : []));

@@ -1,5 +1,4 @@
 // The execution times that a database reports. They contain no waiting, so they are service times.
-import { groupBy } from '../../../base/index.js';
 import { fieldText, isKind, quantityLiteral, ENDPOINT_OPERATIONS, type Architecture, type Component } from '../../../model/index.js';
 import { fittableNumberOf, timesByOperation } from '../../../catalogue/contracts/fitted-values.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
@@ -19,7 +18,7 @@ interface Executed {
 }
 
 export function statementTimes({ operations }: MatchedSource, architecture: Architecture): Direct[] {
-  return [...groupBy(operations, ({ id }) => id)].flatMap(([id, own]) => {
+  return [...Map.groupBy(operations, ({ id }) => id)].flatMap(([id, own]) => {
     const component = componentAt(architecture, id);
     if (!component || !isKind(component, 'sql_database')) return [];
     const executed = own.flatMap(({ operation, periods }) => executedIn(operation, periods));

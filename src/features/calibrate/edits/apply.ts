@@ -1,6 +1,6 @@
 // Writes calibrated values into the text of a design.
 import { applyEdits, format } from '../../../../language/index.js';
-import { groupBy, isDeepEqual } from '../../../base/index.js';
+import { isDeepEqual } from '../../../base/index.js';
 import {
   asWritten,
   declarationAt,
@@ -49,7 +49,7 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
     const change = changeOf(value, design.architecture, original);
     return { value, change, obstacle: obstacleOf(value, change, design) };
   });
-  const blocked = groupBy(
+  const blocked = Map.groupBy(
     planned.filter(({ value, obstacle }) => obstacle !== null && value.isOptional !== true),
     ({ value }) => value.group,
   );
@@ -90,7 +90,7 @@ export function changesFor(values: readonly NewValue[], design: DesignText): Cha
     const change = changeOf(value, design.architecture, text);
     return change && obstacleOf(value, change, design) === null ? { value, change, call: callOf(value, design.architecture) } : [];
   });
-  return [...groupBy(placed, ({ call }) => call)].flatMap(([call, own]) =>
+  return [...Map.groupBy(placed, ({ call }) => call)].flatMap(([call, own]) =>
     call
       ? callOptionsEdit(call, Object.fromEntries(own.map(({ value }) => [value.property, value.text]))).changes
       : own.map(({ change }) => change),

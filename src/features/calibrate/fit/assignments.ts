@@ -1,5 +1,4 @@
 // The text of the fitted properties.
-import { groupBy } from '../../../base/index.js';
 import {
   quantityLiteral,
   workloadOf,
@@ -23,7 +22,7 @@ const number = (value: number, digits = 3): string => String(Number(value.toPrec
 
 /** The edits that turn the design `before` into the fitted one. */
 export function assignmentsOf(before: Architecture, fitted: Architecture, values: readonly FittedValue[]): FitAssignment[] {
-  return [...groupBy(values, ({ component }) => component)].flatMap(([id, own]) => {
+  return [...Map.groupBy(values, ({ component }) => component)].flatMap(([id, own]) => {
     const [component, after] = [componentAt(before, id), componentAt(fitted, id)];
     if (!component || !after?.fitted) return [];
     const assignment = (property: string, text: string, evidence: string, isAssumed = false): FitAssignment => ({
@@ -34,7 +33,7 @@ export function assignmentsOf(before: Architecture, fitted: Architecture, values
       isAssumed,
       evidence: isAssumed ? `${evidence}; it stays assumed` : evidence,
     });
-    const changed = groupBy(
+    const changed = Map.groupBy(
       own.filter((each) => each.changed),
       ({ name }) => propertyOf(name),
     );
@@ -91,7 +90,7 @@ const factorText = (factor: number): string => `${number(factor, factor > 1 && f
 function fittedText({ source, load, utilisation, values }: Fitted): string {
   const fieldOf = ({ name, factors }: FittedFactors): string =>
     `${name}: { ${factors.map(([label, factor]) => `${label}: ${factorText(factor)}`).join(', ')} }`;
-  const operations = [...groupBy(values, ({ operation }) => operation)].flatMap(([operation, own]) =>
+  const operations = [...Map.groupBy(values, ({ operation }) => operation)].flatMap(([operation, own]) =>
     operation === undefined ? [] : [`${operation}: { ${own.map(fieldOf).join(', ')} }`],
   );
   const fields = [

@@ -1,6 +1,5 @@
 // The endpoints of a server are fitted together. The mean and the variance of one endpoint often pay only as a pair, which a search of one
 // value at a time misses.
-import { groupBy } from '../../../base/index.js';
 import type { Candidate } from './candidates.js';
 import { dot, lossAt, minimise } from './least-squares.js';
 import { moved, Objective, positionOf, type LevelModel, type Point } from './objective.js';
@@ -16,7 +15,7 @@ export const ENDPOINT_SCV = 0.15;
 export function withEndpoints(start: Point, candidates: readonly Candidate[], models: readonly LevelModel[]): Point {
   const objective = new Objective(models, start);
   const hasPercentiles = models.some(({ observations }) => observations.some(({ metric }) => isPercentile(metric)));
-  const servers = groupBy(
+  const servers = Map.groupBy(
     candidates.filter(({ isEndpoint }) => isEndpoint),
     ({ component }) => component,
   );

@@ -1,5 +1,4 @@
 // The loss of a set of values: the weighted distances between the design and the measurements.
-import { groupBy } from '../../../base/index.js';
 import type { Architecture } from '../../../model/index.js';
 import { timePropertyOf, withFittedNumbers, type FittedNumber } from '../../../catalogue/contracts/fitted-values.js';
 import { threadsOf } from '../../../catalogue/contracts/primitives/machine-cores.js';
@@ -204,7 +203,7 @@ export class Objective<Model extends Predictor = Predictor> {
 
   /** The objective of the lowest and the highest level with each set of observed subjects. */
   extremes(): Objective<Model> {
-    const groups = groupBy(this.models, ({ observations }) => [...new Set(observations.map(({ of }) => subjectOf(of)))].sort().join());
+    const groups = Map.groupBy(this.models, ({ observations }) => [...new Set(observations.map(({ of }) => subjectOf(of)))].sort().join());
     const kept = new Set([...groups.values()].flatMap((group) => [group[0], group.at(-1)]));
     return new Objective(
       this.models.filter((model) => kept.has(model)),

@@ -1,5 +1,5 @@
 // The sentences of a fit.
-import { counted, groupBy, shortList } from '../../../base/index.js';
+import { counted, shortList } from '../../../base/index.js';
 import { formatQuantity, type Dimension, type FittedName, type ValueName } from '../../../model/index.js';
 import type { Level, ObservedMetric } from '../levels.js';
 import { isTime } from './candidates.js';
@@ -60,7 +60,7 @@ function balancingText(ids: readonly string[], outcome: Fit['outcome']): string 
 
 /** The endpoints of one pair of components share a sentence. */
 function inseparableTexts({ inseparable, loads, differences }: Fit): string[] {
-  const groups = groupBy(inseparable, (pair) => pair.map(({ component, name }) => `${component} ${name}`).join());
+  const groups = Map.groupBy(inseparable, (pair) => pair.map(({ component, name }) => `${component} ${name}`).join());
   return [...groups.values()].flatMap((pairs) =>
     pairs.slice(0, 1).map(([one, other]) => {
       const [first, second] = [one, other].map((each, side) => {

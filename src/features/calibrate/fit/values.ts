@@ -1,5 +1,4 @@
 // Turns the points of a fit into values with intervals, and into the property `fitted`.
-import { groupBy } from '../../../base/index.js';
 import type { Architecture, FittedFactors, ValueName } from '../../../model/index.js';
 import { withFittedNumbers } from '../../../catalogue/contracts/fitted-values.js';
 import type { Uncertainty } from './alternatives.js';
@@ -33,7 +32,7 @@ const numberAt = (point: Point, { slot, start }: Candidate): number =>
 /** The chosen values, then the others that an alternative changes. */
 export function spreadsOf(point: Point, { alternatives, examined }: Uncertainty): Spread[] {
   const all = [
-    ...groupBy([...[point, ...alternatives].flatMap((each) => [...each.keys()]), ...examined], ({ slot }) => slot).values(),
+    ...Map.groupBy([...[point, ...alternatives].flatMap((each) => [...each.keys()]), ...examined], ({ slot }) => slot).values(),
   ].flatMap(([first]) => first ?? []);
   // The variance of a constant time has no factor.
   const values = all.filter((each) => point.has(each) || each.designed > 0);
@@ -140,7 +139,7 @@ export function fittedDesign(design: Architecture, point: Point, spreads: readon
   const dates = models.flatMap(({ level }) => level.date ?? []).sort();
   const source = [last?.level.source ?? '', ...dates.slice(-1)].join(', ');
   const results = models.map((model) => model.solved(point).results());
-  const byComponent = groupBy(spreads, ({ candidate }) => candidate.component);
+  const byComponent = Map.groupBy(spreads, ({ candidate }) => candidate.component);
   const fitted = withFittedNumbers(design, valuesAt(point));
   const components = fitted.components.map((component) => {
     const own = byComponent.get(component.id);

@@ -1,5 +1,4 @@
 // Waiting that a design does not state. It shows when the latency rises less with the load than its length would cause, or in processor use.
-import { groupBy } from '../../../base/index.js';
 import type { Candidate } from './candidates.js';
 import { lossAt, minimise } from './least-squares.js';
 import { countLoads, withLatencies } from './loads.js';
@@ -25,7 +24,7 @@ export function withWaits(start: Point, models: readonly LevelModel[]): Point {
   if (!showsWaits(models)) return start;
   const objective = new Objective(models, start);
   const times = [...start.keys()].filter(({ canWait }) => canWait);
-  return [...groupBy(times, ({ component }) => component).values()].reduce((point, own) => {
+  return [...Map.groupBy(times, ({ component }) => component).values()].reduce((point, own) => {
     const loss = lossAt(objective, point);
     const found = loss > WAIT_PRICE ? bestSplit(objective, point, own) : point;
     return lossAt(objective, found) < loss - WAIT_PRICE ? found : point;

@@ -1,6 +1,6 @@
 // Searches a source for incidents. An incident widens the noise of its load level, so the comparison of that level can miss it.
 import { loadOf } from '../../../catalogue/kinds/edge/users/behaviour.js';
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import type { Architecture } from '../../../model/index.js';
 import { viewsOf } from '../../../catalogue/contracts/view.js';
 import type { SourceSummary } from '../calibration.js';
@@ -20,27 +20,29 @@ const SAME_LOAD = 1.1;
 /** The worst outage and the worst slowdown of each subject. `metrics` are those of the load levels of the source. */
 export function incidentPairs(source: MatchedSource, { load }: SourceSummary, metrics: readonly MetricPair[], tolerance: number): Pair[] {
   const searched = metrics.filter(({ pair }) => pair.metric === 'errors' || pair.metric === 'mean');
-  return [...groupBy(searched, ({ observation: { of, metric } }) => JSON.stringify([of, metric])).values()].flatMap((levels): Pair[] => {
-    const [first] = levels;
-    const series = first && seriesOf(source, first.observation);
-    if (!first || !series) return [];
-    const { source: name, subject, metric, unit, budget = Infinity } = first.pair;
-    const expected = expectedIn(series, levels, tolerance);
-    // The warm-up and the ramps of a test may be slow.
-    const span =
-      metric === 'errors' ? outageIn(expected, budget) : slowdownIn(expected.filter(({ period }) => load !== 'test' || period !== null));
-    if (span.length === 0) return [];
-    const [amount, count] = metric === 'errors' ? (['failed', 'requests'] as const) : (['time', 'timed'] as const);
-    const requests = sumBy(span, (each) => each[count]);
-    const measured = sumBy(span, (each) => each[amount]) / requests;
-    const designed = sumBy(span, (each) => each.designed * each[count]) / requests;
-    const excuses = span.flatMap(({ excuse }) => excuse ?? []);
-    const decided: Pair['decided'] =
-      2 * excuses.length > span.length
-        ? { verdict: 'unknown', reason: `${timeText(span)}, but ${excuses[0] ?? ''}` }
-        : { verdict: 'drifted', reason: timeText(span) };
-    return [{ source: name, subject, metric, unit, load: null, measured, noise: 0, designed, decided }];
-  });
+  return [...Map.groupBy(searched, ({ observation: { of, metric } }) => JSON.stringify([of, metric])).values()].flatMap(
+    (levels): Pair[] => {
+      const [first] = levels;
+      const series = first && seriesOf(source, first.observation);
+      if (!first || !series) return [];
+      const { source: name, subject, metric, unit, budget = Infinity } = first.pair;
+      const expected = expectedIn(series, levels, tolerance);
+      // The warm-up and the ramps of a test may be slow.
+      const span =
+        metric === 'errors' ? outageIn(expected, budget) : slowdownIn(expected.filter(({ period }) => load !== 'test' || period !== null));
+      if (span.length === 0) return [];
+      const [amount, count] = metric === 'errors' ? (['failed', 'requests'] as const) : (['time', 'timed'] as const);
+      const requests = sumBy(span, (each) => each[count]);
+      const measured = sumBy(span, (each) => each[amount]) / requests;
+      const designed = sumBy(span, (each) => each.designed * each[count]) / requests;
+      const excuses = span.flatMap(({ excuse }) => excuse ?? []);
+      const decided: Pair['decided'] =
+        2 * excuses.length > span.length
+          ? { verdict: 'unknown', reason: `${timeText(span)}, but ${excuses[0] ?? ''}` }
+          : { verdict: 'drifted', reason: timeText(span) };
+      return [{ source: name, subject, metric, unit, load: null, measured, noise: 0, designed, decided }];
+    },
+  );
 }
 
 /** A sentence about a time without requests in production, unless the load of the design can pause too. */

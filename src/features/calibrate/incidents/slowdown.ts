@@ -1,4 +1,4 @@
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { heaviestRun, quantileOf, runsWhere, type Expected } from './incident.js';
 
 /** A window has this many requests, and lasts this many designed latencies, so that the busy periods of a queue end within it. */
@@ -22,7 +22,7 @@ export function slowdownIn(intervals: readonly Expected[]): readonly Expected[] 
   // The lower quartile is outside of an incident that lasts most of the time. It lies 0.67 deviations below the median.
   const usual = Math.max(0, quantileOf(excesses, 0.25) + 0.67 * overall);
   const levelOf = (window: Window): number | undefined => window.intervals[0]?.level;
-  const deviations = new Map([...groupBy(windows, levelOf)].map(([level, own]) => [level, Math.max(overall, deviationOf(own))]));
+  const deviations = new Map([...Map.groupBy(windows, levelOf)].map(([level, own]) => [level, Math.max(overall, deviationOf(own))]));
   const slowness = (window: Window, bound = SLOW): number =>
     (window.excess - usual) / Math.max(Math.log(bound.factor), bound.deviations * (deviations.get(levelOf(window)) ?? 0));
   // One very slow request makes one slow window. An incident has three in a row, or two that are far beyond the bound.

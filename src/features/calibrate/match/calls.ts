@@ -1,5 +1,4 @@
 // The calls that a design declares.
-import { groupBy } from '../../../base/index.js';
 import { isKind, type Architecture, type Component, type CallStep, type Flow } from '../../../model/index.js';
 import { hasTrait } from '../../../catalogue/contracts/traits.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
@@ -8,7 +7,7 @@ import { callColumnOf, callRowsOf } from '../../../catalogue/contracts/call-tabl
 /** The components that each component can call: directly, or through proxies, caches and queues, which traces often do not show. */
 export function calleesIn(architecture: Architecture): (caller: string) => ReadonlySet<string> {
   const calls = [...architecture.connections, ...architecture.flows.flatMap((flow) => callsIn([flow]))];
-  const byCaller = groupBy(calls, ({ from }) => from);
+  const byCaller = Map.groupBy(calls, ({ from }) => from);
   return (caller) => {
     const reached = new Set((byCaller.get(caller) ?? []).map(({ to }) => to));
     for (const id of reached) if (passesOn(componentAt(architecture, id))) for (const { to } of byCaller.get(id) ?? []) reached.add(to);

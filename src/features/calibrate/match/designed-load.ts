@@ -1,5 +1,4 @@
 // The load that a design states.
-import { groupBy } from '../../../base/index.js';
 import { flowShares, type Architecture, type Component, type Flow } from '../../../model/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { MatchedSource } from './index.js';
@@ -14,7 +13,7 @@ export interface Origin {
 }
 
 export function originsIn(architecture: Architecture): Origin[] {
-  return [...groupBy(architecture.flows, ({ origin }) => origin)].flatMap(([id, flows]) => {
+  return [...Map.groupBy(architecture.flows, ({ origin }) => origin)].flatMap(([id, flows]) => {
     const component = componentAt(architecture, id);
     if (!component) return [];
     const { rate, count } = component.properties;

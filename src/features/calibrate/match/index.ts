@@ -1,5 +1,4 @@
 // Gives the series of a source the names of a design.
-import { groupBy } from '../../../base/index.js';
 import { routeOf, type Architecture, type Flow } from '../../../model/index.js';
 import type { Match, Unmatched } from '../calibration.js';
 import type { Figure, Measurements, Period, Series } from '../measurements.js';
@@ -96,7 +95,9 @@ function matchRoutes(series: readonly Series[], flows: readonly Flow[]): Pick<Ma
   const rateOf = (own: readonly { readonly rate: Figure | undefined }[]): Figure => sumOf(own.flatMap(({ rate }) => rate ?? []));
   const free = flows.filter((flow) => found.every((each) => each.flow !== flow));
   return {
-    flows: new Map([...groupBy(found, ({ flow }) => flow.name)].map(([name, own]) => [name, joinedSeries(own.map((each) => each.series))])),
+    flows: new Map(
+      [...Map.groupBy(found, ({ flow }) => flow.name)].map(([name, own]) => [name, joinedSeries(own.map((each) => each.series))]),
+    ),
     strayShare: all > 0 && stray.length > 0 ? shareOf(rateOf(stray), rateOf(found)) : NONE,
     matches: found.map(({ route, flow, by }) => ({ measured: routeText(route), type: 'flow', name: flow.name, by })),
     unmatched: stray
@@ -132,7 +133,7 @@ function matchComponents(
     const [from, to] = [idOf({ name: subject.from }), idOf({ name: subject.to })];
     return from === null || from === to ? [] : { from, to, callee: subject.to, periods };
   });
-  const components = [...groupBy(own, ({ id }) => id)].map(([id, parts]) => {
+  const components = [...Map.groupBy(own, ({ id }) => id)].map(([id, parts]) => {
     // The series of a whole component already contains those of its operations.
     const whole = parts.filter(({ isWhole }) => isWhole);
     return [id, joinedSeries((whole.length > 0 ? whole : parts).map((each) => each.series))] as const;

@@ -1,5 +1,4 @@
 // Latency over load: measured points with their noise, and the lines of the design before and after the fit.
-import { groupBy } from '../../../base/index.js';
 import { formatQuantity } from '../../../model/index.js';
 import { linearAxis, lineChart, type Panel } from '../../diagram/drawing/line-chart.js';
 import { toSvgText } from '../../diagram/drawing/svg.js';
@@ -11,7 +10,7 @@ const SIZE = { width: 380, height: 250, fontSize: 12 } as const;
 /** The chart as SVG. It has one row for each subject, and one panel for each of its metrics. */
 export function latencyChart(curves: readonly Curve[], theme: Theme): string {
   const namesSource = new Set(curves.map(({ source }) => source)).size > 1;
-  const rows = [...groupBy(curves, ({ source, subject }) => `${source}\n${subject}`).values()].map((row) =>
+  const rows = [...Map.groupBy(curves, ({ source, subject }) => `${source}\n${subject}`).values()].map((row) =>
     row.map((curve) => panelOf(curve, namesSource, theme)),
   );
   return toSvgText(lineChart({ title: 'Measured and designed latency over the load', ...SIZE, rows }, theme));

@@ -1,5 +1,5 @@
 // The parts of a calibration in words, for the terminal and for the editor.
-import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
+import { counted, oneLine, shortList } from '../../../base/index.js';
 import { formatQuantity, formatWithin, type Dimension } from '../../../model/index.js';
 import { paragraph, section, type Block } from '../../report/document/blocks.js';
 import { quoted } from '../../report/document/spans.js';
@@ -135,14 +135,14 @@ function unmatchedSection({ unmatched, unmeasured }: Calibration, details: boole
 
 function comparisonSection({ comparisons }: Calibration, details: boolean): Section {
   const kept = new Set(details ? comparisons : byImportance(telling(comparisons)).slice(0, MOST.comparisons));
-  const bySubject = groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, load && subject]));
+  const bySubject = Map.groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, load && subject]));
   const shown = [...bySubject.values()].flat().filter((each) => kept.has(each));
   // A reason that many rows share is printed once.
   const reasons = shown.flatMap(({ verdict, reason, metric }) =>
     verdict === 'unknown' && reason !== null && metric !== 'call' ? reason : [],
   );
   const [common] =
-    [...groupBy(reasons, (reason) => reason).values()].sort((a, b) => b.length - a.length).find(({ length }) => length > 2) ?? [];
+    [...Map.groupBy(reasons, (reason) => reason).values()].sort((a, b) => b.length - a.length).find(({ length }) => length > 2) ?? [];
   const remarkOf = ({ reason }: Comparison): string => (reason === null || reason === common ? '' : reason);
   const columns: readonly (readonly [heading: string, align: 'left' | 'right', cell: (each: Comparison) => Cell, isShown?: boolean])[] = [
     ['Subject', 'left', ({ subject, verdict }) => [MARKS[verdict], { text: ` ${subject}`, tone: 'name' }]],
@@ -157,7 +157,7 @@ function comparisonSection({ comparisons }: Calibration, details: boolean): Sect
   ];
   const used = columns.filter(([, , , isShown = true]) => isShown);
   const hidden = comparisons.filter((each) => !kept.has(each));
-  const marks = [...groupBy(hidden, ({ verdict }) => MARKS[verdict].text)].map(([mark, { length }]) => `${length} ${mark}`);
+  const marks = [...Map.groupBy(hidden, ({ verdict }) => MARKS[verdict].text)].map(([mark, { length }]) => `${length} ${mark}`);
   return {
     heading: 'Measured against designed',
     rows: table(
@@ -178,7 +178,7 @@ function fittedSection({ comparisons, matches }: Calibration): Section {
   const components = new Set(matches.flatMap(({ type, name }) => (type === 'component' ? name : [])));
   const fitted = comparisons.filter((each) => each.fitted !== undefined && !components.has(each.subject));
   const metrics = (['errors', 'mean', 'p99'] as const).filter((metric) => fitted.some((each) => each.metric === metric));
-  const rows = [...groupBy(fitted, ({ subject }) => subject)].flatMap(([subject, own]) => {
+  const rows = [...Map.groupBy(fitted, ({ subject }) => subject)].flatMap(([subject, own]) => {
     const highest = own.reduce((a, b) => ((b.load?.value ?? 0) > (a.load?.value ?? 0) ? b : a));
     const cells = metrics.map((metric) => {
       const pair = own.find((each) => each.metric === metric && loadText(each) === loadText(highest));
@@ -197,7 +197,7 @@ function fittedSection({ comparisons, matches }: Calibration): Section {
 
 /** Leaves out the minor metrics of a subject, unless they are its only ones or have a verdict of their own. */
 function telling(comparisons: readonly Comparison[]): Comparison[] {
-  return [...groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, subject, load])).values()].flatMap((own) => {
+  return [...Map.groupBy(comparisons, ({ source, subject, load }) => JSON.stringify([source, subject, load])).values()].flatMap((own) => {
     const major = own.filter(({ metric, measured }) => !MINOR.includes(metric) || (metric === 'errors' && measured >= 0.01));
     const isTold = ({ verdict, unit }: Comparison): boolean =>
       major.some(

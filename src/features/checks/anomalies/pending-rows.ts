@@ -1,5 +1,5 @@
 import { pollsOf, type CallSite } from '../../../analysis/compile/index.js';
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { itemsPerSecond } from '../../../catalogue/contracts/call-graph.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
 import { designRule } from '../../../catalogue/contracts/rule.js';
@@ -19,7 +19,7 @@ export const pendingRowsGrow = designRule(
     const { architecture } = context;
     const rateOf = ({ call }: CallSite): number =>
       itemsPerSecond(call.to, architecture, context.callRates().demanded, (row) => Number(row.call === call));
-    for (const polls of groupBy(pollsOf(architecture), ({ inserts }) => inserts[0]).values()) {
+    for (const polls of Map.groupBy(pollsOf(architecture), ({ inserts }) => inserts[0]).values()) {
       const [first] = polls;
       if (!first) continue;
       const [inserted, taken] = [sumBy(first.inserts, rateOf), sumBy(polls, ({ take }) => rateOf(take))];

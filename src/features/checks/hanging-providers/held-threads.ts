@@ -1,7 +1,7 @@
 // The workers or threads of a server that wait while an external service hangs, by Little's law.
 import { budgetableCalls } from '../../fixes/candidates/caller-guards.js';
 import { guardLoadOf } from '../../fixes/candidates/guard-load.js';
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import type { ComponentView } from '../../../catalogue/contracts/behaviour.js';
 import { repeatsOf, type CallRow } from '../../../catalogue/contracts/call-table.js';
 import { isOverloaded } from '../../../catalogue/contracts/metrics/resource.js';
@@ -49,7 +49,7 @@ export function exposuresTo(provider: ComponentView<'external_service'>, context
   if (!context.results) return [];
   const rows = context.callsOf(provider.id).map((row, index) => ({ row, index }));
   const waiting = rows.filter(({ row }) => row.isAwaited && row.call.mode === 'sync' && row.call.options.batch === undefined);
-  return [...groupBy(waiting, ({ row }) => row.call.from)].flatMap(([id, own]): Exposure | [] => {
+  return [...Map.groupBy(waiting, ({ row }) => row.call.from)].flatMap(([id, own]): Exposure | [] => {
     const server = viewAt(context.architecture, id, 'app_server');
     const each = server && threadsOf(server.component);
     const pool = each ? context.needs(id).find(({ type }) => type === 'threads') : undefined;
@@ -97,7 +97,7 @@ export function heldThreads(
   const { calls, replicas } = exposure;
   const unguarded = calls.filter(({ row }) => !breakerOpens(row.call, exposure, context));
   // Calls with the same limit share it.
-  const held = sumBy([...groupBy(unguarded, ({ row }) => optionsOf(row.call).concurrency_limit ?? Infinity)], ([limit, own]) =>
+  const held = sumBy([...Map.groupBy(unguarded, ({ row }) => optionsOf(row.call).concurrency_limit ?? Infinity)], ([limit, own]) =>
     Math.min(
       limit * replicas,
       sumBy(own, ({ row: { call }, rate }) => rate * holdTime(optionsOf(call), retriesOf(call, context))),

@@ -1,5 +1,5 @@
 // The one place that turns several findings into one entry. SARIF, baselines and limits on warnings have every finding.
-import { contentHash, groupBy, memoiseByObject } from '../../../base/index.js';
+import { contentHash, memoiseByObject } from '../../../base/index.js';
 import type { Architecture, Finding, Fix, Related, SummaryMark } from '../../../model/index.js';
 import { RULES } from '../index.js';
 import { equalJoin } from './equal.js';
@@ -46,7 +46,7 @@ function groupsOf<T extends Foldable>(
   findings: readonly T[],
   keyOf: (finding: T) => T | string | null,
 ): ReadonlyMap<T | string, readonly T[]> {
-  return groupBy(findings, (each) => (each.grouped ? each : (keyOf(each) ?? each)));
+  return Map.groupBy(findings, (each) => (each.grouped ? each : (keyOf(each) ?? each)));
 }
 
 function summarised(findings: readonly Finding[], join: Join | null): readonly Finding[] {

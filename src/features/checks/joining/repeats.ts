@@ -1,5 +1,5 @@
 // The findings that a list shows below another one: its consequences, and the repeats of a reminder.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import type { Finding, Range } from '../../../model/index.js';
 import { ruleOfFinding } from '../rule-lookup.js';
 import { RULES } from '../index.js';
@@ -20,7 +20,7 @@ export interface Reading<T> {
 export function leadsAmong<T extends Foldable>(findings: readonly T[], { placesOf, scopeOf }: Reading<T>): (finding: T) => T {
   const keysOf = (finding: T, code: string): string[] =>
     placesOf(finding).map(({ file, range: { start } }) => `${code} ${scopeOf(finding)} ${file}:${start.line}:${start.character}`);
-  const leads = groupBy(
+  const leads = Map.groupBy(
     findings.filter(({ code, severity }) => LEADING.has(code) && (severity === 'error' || severity === 'warning')),
     (each) => keysOf(each, each.code)[0],
   );

@@ -1,5 +1,4 @@
 import { measureCalls } from '../../../analysis/measure/index.js';
-import { groupBy } from '../../../base/index.js';
 import { isSketch, withVariant, type Architecture, type Flow } from '../../../model/index.js';
 import { ICONS } from '../../../catalogue/contracts/generated/icons.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
@@ -19,8 +18,8 @@ export function flowDetailOf(architecture: Architecture, name: string, judged: R
   const summary = flowSummaries(architecture, judged).find((each) => each.name === name);
   if (!flow || !summary) throw new RangeError(`the design has no flow ${name}`);
   const calls = callsInOrder(flow.steps);
-  const edges = [...groupBy(calls, ({ from, to, mode }) => arrowKey(from, to, mode)).values()];
-  const callees = [...groupBy(calls, ({ to }) => to)];
+  const edges = [...Map.groupBy(calls, ({ from, to, mode }) => arrowKey(from, to, mode)).values()];
+  const callees = [...Map.groupBy(calls, ({ to }) => to)];
   const groups = [...calls.map((call) => [call]), ...edges, ...callees.map(([, each]) => each)];
   const measures = (results && measureCalls(architecture, groups)) ?? [];
   const rows = rowsOf(flow, { architecture, results, measures: new Map(calls.map((call, index) => [call, measures[index]])) });
@@ -65,6 +64,6 @@ function participantsOf({ origin }: Flow, rows: FlowDetail['rows'], architecture
     };
   });
   // A sequence has no places that tell equal titles apart.
-  const byTitle = groupBy(participants, ({ title }) => title);
+  const byTitle = Map.groupBy(participants, ({ title }) => title);
   return participants.map((each) => (byTitle.get(each.title)?.length === 1 ? each : { ...each, title: `${each.title} (${each.id})` }));
 }

@@ -1,5 +1,5 @@
 // The cards of boxes and the edges of relations.
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import {
   declarationOfBox,
   relationArrow,
@@ -65,7 +65,7 @@ export function boxNode(box: Box, parent: string | null, titleOf: (id: string) =
 
 /** One edge for the relations with the same ends and the same arrow, in source order. */
 export function relationEdges(relations: readonly Relation[]): DiagramEdge[] {
-  const groups = groupBy(relations, (each) => `${each.from} ${relationArrow(each)} ${each.to}`);
+  const groups = Map.groupBy(relations, (each) => `${each.from} ${relationArrow(each)} ${each.to}`);
   return [...groups].flatMap(([id, own]): DiagramEdge[] => {
     const [first] = own;
     if (!first) return [];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import type { DiagramEdge, DiagramGraph } from './graph.js';
 
 /** `faint` is a fallback or a rare call, and `main` an edge of the busiest path. Edges are drawn in this order. */
@@ -38,7 +37,7 @@ function rated(graph: DiagramGraph): Emphasis[] {
   const used = calls.filter((edge) => rateOf(edge) > 0).sort((a, b) => rateOf(b) - rateOf(a));
   const median = used[Math.floor(used.length / 2)];
   if (!median || calls.length < MIN_CALLS) return graph.edges.map(() => 'usual');
-  const outgoing = groupBy(used, ({ from }) => from);
+  const outgoing = Map.groupBy(used, ({ from }) => from);
   const path = busiestPath(graph, used, outgoing);
   const isRare = (edge: DiagramEdge): boolean => rateOf(edge) < RARE * rateOf(median);
   const isSpare = (edge: DiagramEdge): boolean =>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { statesLoad, type Architecture } from '../../../model/index.js';
 import type { DiagramEdge } from './graph.js';
 
@@ -10,7 +9,7 @@ type Ends = Pick<DiagramEdge, 'from' | 'to'>;
  */
 export function loadedComponents({ components }: Architecture, calls: readonly Ends[], references: readonly Ends[]): ReadonlySet<string> {
   const reversed = references.map(({ from, to }) => ({ from: to, to: from }));
-  const byStart = groupBy([...calls, ...references, ...reversed], ({ from }) => from);
+  const byStart = Map.groupBy([...calls, ...references, ...reversed], ({ from }) => from);
   const loaded = new Set(components.filter((each) => statesLoad(each) || each.standby).map(({ id }) => id));
   for (const id of loaded) for (const { to } of byStart.get(id) ?? []) loaded.add(to);
   return loaded;

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { lengthOfFault } from '../../../analysis/measure/index.js';
 import type { Fault, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { formatQuantity } from '../../../model/index.js';
@@ -171,7 +171,7 @@ export function atPoint(graph: DiagramGraph, playback: RunPlayback, point: numbe
     if (!own) return { ...edge, rate: null, errors: null, flowErrors: worstOf(edge.flows) };
     return { ...edge, rate: own.rate[point] ?? null, errors: own.errors?.[point] ?? 0 };
   });
-  const incoming = groupBy(edges, ({ to }) => to);
+  const incoming = Map.groupBy(edges, ({ to }) => to);
   const nodeAt = (node: DiagramNode): DiagramNode => {
     const timeline = timelines.get(node.id);
     const faults = active.filter(({ component }) => component === (node.system?.id ?? node.id)).map(({ text }) => text);

@@ -1,5 +1,4 @@
 // Applies tags to a diagram: the selection of a view, and the chips that show the tags with a colour.
-import { groupBy } from '../../../base/index.js';
 import {
   isSketch,
   tagsSelectedBy,
@@ -38,7 +37,7 @@ export function withTaggedIds(view: View | null, { components, systems = [], box
 /** Finds the tags of a call: its own, those of its flow, and those of the connections outside of flows with the same arrow. */
 export function tagsOfCalls({ connections, tags }: Architecture): (call: CallStep, flow: Flow) => Tagged {
   if (!tags) return () => ({});
-  const byArrow = groupBy(connections, ({ from, to, mode }) => arrowKey(from, to, mode));
+  const byArrow = Map.groupBy(connections, ({ from, to, mode }) => arrowKey(from, to, mode));
   return (call, flow) => {
     const parallel = byArrow.get(arrowKey(call.from, call.to, call.mode)) ?? [];
     const { file, start } = call.source;

@@ -1,4 +1,4 @@
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import type { Architecture } from '../../../model/index.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
@@ -26,7 +26,7 @@ export function trafficOf(
     // The metrics of users are those of their requests, and the calls to them are pushes.
     const errors = (viewAt(architecture, id, 'users') ? endpoints?.push : metrics)?.errors?.value ?? null;
     const failing = sumBy(calls, ({ failed }) => failed) / sumBy(calls, ({ attempted }) => attempted);
-    for (const [key, own] of groupBy(calls, ({ from, mode }) => arrowKey(from, id, mode))) {
+    for (const [key, own] of Map.groupBy(calls, ({ from, mode }) => arrowKey(from, id, mode))) {
       const rate = sumBy(own, ({ attempted }) => attempted);
       if (rate === 0 && loaded && !own.some(({ from }) => loaded.has(from))) continue;
       const weight = failing > 0 && rate > 0 ? sumBy(own, ({ failed }) => failed) / rate / failing : 1;

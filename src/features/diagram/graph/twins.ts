@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import type { DiagramGraph, DiagramNode } from './graph.js';
 import { holdsData, isCall } from './summary.js';
 
@@ -29,5 +28,5 @@ export function twinsIn(nodes: readonly DiagramNode[], neighbours: Neighbours): 
     return [[...callers].sort(), [...callees].sort()];
   };
   const programs = nodes.filter((node) => !holdsData(node) && sidesOf(node).flat().length > 1);
-  return [...groupBy(programs, (node) => JSON.stringify(sidesOf(node))).values()].filter((members) => members.length >= MIN_TWINS);
+  return [...Map.groupBy(programs, (node) => JSON.stringify(sidesOf(node))).values()].filter((members) => members.length >= MIN_TWINS);
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { kindWords, type DiagramGraph, type DiagramNode, type EdgeMode } from '../graph/graph.js';
 import { machinesText } from '../drawing/machines-text.js';
 import { inkOn } from '../drawing/tag-colours.js';
@@ -129,7 +128,7 @@ function groupsOf(parts: readonly Named[], around: readonly Named[] = []): Map<s
 
 /** A software system cannot contain people or other software systems, so they share a group with it. */
 function grouped(elements: readonly Outsider[]): string[] {
-  return [...groupBy(elements, ({ systems }) => systems[0]?.node.system?.id).values()].flatMap((members) => {
+  return [...Map.groupBy(elements, ({ systems }) => systems[0]?.node.system?.id).values()].flatMap((members) => {
     const system = members[0]?.systems[0];
     if (!system) return members.map(({ line }) => line);
     const inside = grouped(members.map(({ systems, line }) => ({ systems: systems.slice(1), line })));

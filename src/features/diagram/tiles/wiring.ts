@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import type { DiagramGraph } from '../graph/graph.js';
 import type { Point } from '../layout/geometry.js';
 import type { Net } from '../packing/items.js';
@@ -76,7 +75,7 @@ function netsOf({ edges }: DiagramGraph, { links }: Board): ReadonlyMap<Link, Ne
   const needsOwnLine = (link: Link): boolean => link.stops.from + link.stops.to > 0 || !!edges[link.index]?.isTwoWay || isParallel(link);
   const bundled = links.filter((link) => (link.to.along > link.from.along || !link.isCall) && !needsOwnLine(link));
   let candidates = (['from', 'to'] as const).flatMap((root) =>
-    [...groupBy(bundled, (link) => `${modes.get(link) ?? ''} ${link[root].node.id}`).values()].map((members) => ({ root, members })),
+    [...Map.groupBy(bundled, (link) => `${modes.get(link) ?? ''} ${link[root].node.id}`).values()].map((members) => ({ root, members })),
   );
   const nets = new Map<Link, Net>();
   for (;;) {

@@ -1,5 +1,4 @@
 // Repairs by the options of the calls to a component: timeouts, retries, hedging and asynchronous calls.
-import { groupBy } from '../../../base/index.js';
 import { callsIn, callsInSteps } from '../../../catalogue/contracts/call-graph.js';
 import { callPathTo } from '../../../catalogue/contracts/call-table.js';
 import { isChangingCall, isWrite } from '../../../catalogue/contracts/data-calls.js';
@@ -114,7 +113,7 @@ function canRetry({ from }: CallStep, { architecture }: FixContext): boolean {
 
 /** A balancer with retries of its own sends them to the next replica, at first only for one that is down. */
 export function redispatchLevers(site: FixContext): FixLever[] {
-  return [...groupBy(callsTo(site), ({ from }) => from)].flatMap(([id, calls]) => {
+  return [...Map.groupBy(callsTo(site), ({ from }) => from)].flatMap(([id, calls]) => {
     const balancer = viewAt(site.architecture, id, 'load_balancer');
     if (!balancer || !engineOf(balancer).retry.isAlwaysOn) return [];
     const retry = retryOf(balancer, replicasOf(site, site.component));

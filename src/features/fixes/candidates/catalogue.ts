@@ -1,5 +1,4 @@
 // The repairs by their cause and their approach, in the order in which they are tried. Sizes are not among them.
-import { groupBy } from '../../../base/index.js';
 import { alertLevers } from './alerts.js';
 import { evenLoadLevers, capacityWeightLevers } from './balance.js';
 import { cacheAsideLevers, largerCacheLevers, staleAnswerLevers, stampedeLockLevers } from './caches.js';
@@ -230,6 +229,6 @@ export function leversForCauses(causes: readonly (readonly [FixableCause, FixCon
 /** The first of the levers with equal edits, without those that have none. */
 export function distinctLevers(levers: readonly FixLever[]): FixLever[] {
   const usable = levers.filter(({ options }) => options.length > 0);
-  const same = groupBy(usable, ({ options }) => JSON.stringify(options.map(({ changes }) => changes)));
+  const same = Map.groupBy(usable, ({ options }) => JSON.stringify(options.map(({ changes }) => changes)));
   return [...same.values()].flatMap((each) => each.slice(0, 1));
 }

@@ -1,5 +1,4 @@
 // Repairs that give a call a second way: the store behind a cache, a standby, a second provider, a stored answer or a queue.
-import { groupBy } from '../../../base/index.js';
 import { providerTimeout } from '../../../catalogue/contracts/advised-values.js';
 import { callPathTo, rowsAfter, type CallRow } from '../../../catalogue/contracts/call-table.js';
 import { isWrite } from '../../../catalogue/contracts/data-calls.js';
@@ -124,7 +123,7 @@ function fallbacksOf(rows: readonly CallRow[], site: FixContext): CandidateEdit[
     const rest = nextHop(row.call, site) ? lineBreak(source, site.text) + to : '';
     return way ? [{ way, edit: textInsertion(source.end, source, ` on failure ${way.hops}${rest}`) }] : [];
   });
-  return [...groupBy(ways, ({ way }) => way.title).values()].flatMap((same) =>
+  return [...Map.groupBy(ways, ({ way }) => way.title).values()].flatMap((same) =>
     same.slice(0, 1).map(({ way }) => ({ ...way, changes: [...same.map(({ edit }) => edit), ...way.changes] })),
   );
 }

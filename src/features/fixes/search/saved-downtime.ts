@@ -12,7 +12,7 @@ import {
   type FaultlessBaseline,
   type TrialOutcome,
 } from '../../../analysis/probe/index.js';
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import type { Architecture, Scenario } from '../../../model/index.js';
 import { flowRisksOf, type FlowRisk } from '../../risks/scorecard/fix-targets.js';
@@ -34,7 +34,7 @@ export async function savedDowntimeOf(
 ): Promise<SavedDowntime | null> {
   const rest = risks[0] && (await remainingRisksOf(risks[0], edited, settings));
   if (!rest) return null;
-  const flows = [...groupBy(risks, ({ flow }) => flow)].map(([flow, before]) => {
+  const flows = [...Map.groupBy(risks, ({ flow }) => flow)].map(([flow, before]) => {
     const after = rest.filter((each) => each.flow === flow);
     // A flow without a measured harm, such as that of a rare schedule, says nothing about the others.
     return { flow, before, after, isMeasured: [...before, ...after].every(({ problem }) => problem === undefined) };

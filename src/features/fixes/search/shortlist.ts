@@ -1,5 +1,4 @@
 // The fixes that a problem shows, of all that have passed the gate.
-import { groupBy } from '../../../base/index.js';
 import { changeKeyOf } from '../candidates/candidate-edit.js';
 import { verdictChangesOf, type TestedFix } from '../record/tested-fix.js';
 import { byRank, isCureRank, stageOfRank, type FixRank } from './rank.js';
@@ -35,7 +34,7 @@ export class FixShortlist {
   /** The best first. Of the fixes that differ only in their values, the best stands for all. A trade-off has another purpose. */
   get ranked(): RankedFix[] {
     const useful = this.all.filter((each) => each !== this.first && !isNeedless(each, this.all)).sort(byRank);
-    const alike = groupBy(this.first ? [this.first, ...useful] : useful, propertiesOf);
+    const alike = Map.groupBy(this.first ? [this.first, ...useful] : useful, propertiesOf);
     return [...alike.values()].flatMap((same) => same.slice(0, 1));
   }
 

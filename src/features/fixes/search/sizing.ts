@@ -7,7 +7,7 @@ import {
   needsInRuns,
   changedDesignIn,
 } from '../../../analysis/measure/index.js';
-import { groupBy, listed, memoiseByObject, wholePercent } from '../../../base/index.js';
+import { listed, memoiseByObject, wholePercent } from '../../../base/index.js';
 import { callsInSteps } from '../../../catalogue/contracts/call-graph.js';
 import { isMessageTime } from '../../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
@@ -103,7 +103,7 @@ async function sizingAt(
       const short = withCatchUpLoad(worstMomentLoadsIn(context, scenario), problem).filter((load) => isShort(load) && !done.has(load.name));
       if (round === 0 && !short.some(({ component }) => isInvolved(component))) return null;
       // More machines also enlarge the pools on them, so a component gets one edit in a round.
-      next = [...groupBy(short, ({ component }) => component).values()].flatMap((own) => {
+      next = [...Map.groupBy(short, ({ component }) => component).values()].flatMap((own) => {
         for (const load of own) {
           done.add(load.name);
           const found = capacityChanges(load, context, problem, target);
@@ -178,14 +178,14 @@ function capacityChanges(
 /** One change for each property: the largest count, or else the last value. */
 function merged(changes: readonly Change[]): Change[] {
   const countOf = (change: Change): number => (change.change === 'set' ? Number(change.value) : NaN);
-  return [...groupBy(changes, changeKeyOf).values()].map((same) =>
+  return [...Map.groupBy(changes, changeKeyOf).values()].map((same) =>
     same.reduce((kept, each) => (countOf(kept) > countOf(each) ? kept : each)),
   );
 }
 
 function optionOf(changes: readonly Change[], architecture: Architecture): CandidateEdit {
   const values = changes.filter((each) => each.change === 'set');
-  const settings = [...groupBy(values, ({ component }) => component)].map(([id, own]) =>
+  const settings = [...Map.groupBy(values, ({ component }) => component)].map(([id, own]) =>
     fixTitleWithPlace(
       own.map((each) => settingText(declarationAt(architecture, id), each.property, each.value.replaceAll(/\s+/g, ' '))).join(', '),
       id,

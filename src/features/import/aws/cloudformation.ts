@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { at, ensure, entries, fromJson, isFields, list, mapFields, only, text, texts } from '../data.js';
 import { baseName, folderOf, join, lineAt, optionalText, type Disk, type Document } from '../input/disk.js';
 import { parseYaml } from '../input/yaml.js';
@@ -202,7 +201,7 @@ class Stack {
   private index(kind: string, keysOf: (stack: Stack) => [key: string, id: string][]): ReadonlyMap<string, { stack: Stack; id: string }[]> {
     return ensure(this.indexes, kind, () => {
       this.indexes.set(kind, new Map());
-      return groupBy(
+      return Map.groupBy(
         this.stacks.flatMap((stack) => keysOf(stack).map(([key, id]) => ({ stack, key, id }))),
         ({ key }) => key,
       );

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { only, text, texts } from '../data.js';
 import { containerComponent, setDuty } from '../containers/workloads.js';
 import { classified, isProgram, isStore } from '../kinds.js';
@@ -59,8 +59,8 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
   const helpers = helpersOf(resources);
   const candidates = resources.all.filter((resource) => KINDS.has(resource.type) && !helpers.has(resource) && !isPart(resource, resources));
   const replicas = replicasAmong(candidates.filter(({ type }) => type === 'instance'));
-  const groups = [...groupBy(candidates, (resource) => replicas.get(resource)?.group ?? groupOf(resource, resources)).values()];
-  const tags = groupBy(
+  const groups = [...Map.groupBy(candidates, (resource) => replicas.get(resource)?.group ?? groupOf(resource, resources)).values()];
+  const tags = Map.groupBy(
     groups.flatMap((group) => group.slice(0, 1)),
     (first) => tagOf(first, 'Component'),
   );

@@ -1,5 +1,4 @@
 // Puts each web ACL on every path into the resources that it is attached to. The sources show an attachment as a call from the firewall.
-import { groupBy } from '../../../base/index.js';
 import type { Call, Component } from '../system.js';
 
 export class Firewalls {
@@ -10,7 +9,7 @@ export class Firewalls {
 
   constructor(links: readonly Call[]) {
     const attachments = links.filter(({ from }) => from.kind === 'waf');
-    for (const [firewall, own] of groupBy(attachments, ({ from }) => from)) {
+    for (const [firewall, own] of Map.groupBy(attachments, ({ from }) => from)) {
       const guards = own.map(({ to }) => {
         const guard = own.length === 1 ? firewall : copyFirewall(firewall, to);
         // Users reach a public resource through its firewall.

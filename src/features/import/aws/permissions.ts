@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { at, list, text, texts, unique } from '../data.js';
 import type { Component } from '../system.js';
 import { withDefinitions } from './programs.js';
@@ -67,7 +66,7 @@ export function admissionsOf(components: ReadonlyMap<Resource, Component>, resou
     // A module that is not on the disk stands for its own security group too.
     return [resource, ...(named.length === 0 && needed.length === 1 ? needed : named)].map((group) => ({ group, component }));
   });
-  const members = groupBy(memberships, ({ group }) => group);
+  const members = Map.groupBy(memberships, ({ group }) => group);
   const inGroups = (groups: readonly Resource[]): Component[] =>
     unique(groups.flatMap((group) => members.get(group) ?? []).map(({ component }) => component));
   return resources.all.flatMap((resource) => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import {
   at,
   deep,
@@ -132,7 +131,7 @@ export class Resources {
     namesOf: (resource: Resource) => string[] = () => [],
   ) {
     this.onlyRegion = only(unique(all.flatMap(({ region }) => region ?? [])));
-    this.byType = groupBy(all, ({ type }) => type);
+    this.byType = Map.groupBy(all, ({ type }) => type);
     for (const resource of all) {
       watch(resource.values);
       const names = NAME_KEYS.get(resource.type)?.split(' ') ?? [];
@@ -189,7 +188,7 @@ export class Resources {
   /** The resources of some types whose keys refer to a resource. */
   attached(resource: Resource, types: string, keys: string): Resource[] {
     const index = ensure(this.referrers, `${types}/${keys}`, () =>
-      groupBy(
+      Map.groupBy(
         this.ofType(types).flatMap((from) => this.targets(from, keys).map((to) => ({ from, to }))),
         ({ to }) => to,
       ),

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { activeSettings, addressesIn, outsideHost } from '../addresses.js';
 import { ExternalStores } from '../containers/external-stores.js';
 import { ensure, only, texts, unique } from '../data.js';
@@ -60,7 +60,7 @@ export function awsSystem(all: readonly Resource[], notes: Notes): System {
   const direct = [...linked, ...programCalls(deployment)];
   const firewalls = new Firewalls(linked);
   const calls = [...direct, ...admittedCalls(deployment, direct)].map((call) => firewalls.route(call));
-  for (const [component, records] of groupBy(resources.ofType('route53_record'), (record) => components.get(record))) {
+  for (const [component, records] of Map.groupBy(resources.ofType('route53_record'), (record) => components.get(record))) {
     if (component)
       setRouting(
         component,
@@ -117,11 +117,11 @@ function programCalls({ resources, components, reached, addressed, external, buc
   const programs = [...components]
     .filter(([{ type }, component]) => isProgram(component) || type === 'ecs_service')
     .map(([resource, from]) => ({ resource, from, grants: grantsOf(resource, resources) }));
-  const holders = groupBy(
+  const holders = Map.groupBy(
     programs.flatMap(({ from, grants }) => grants.map(({ policy }) => ({ from, policy }))),
     ({ policy }) => policy,
   );
-  const hosts = groupBy(serviceHosts(resources), ({ name }) => name);
+  const hosts = Map.groupBy(serviceHosts(resources), ({ name }) => name);
   return programs.flatMap(({ resource, from, grants }) => {
     const evidence = new Map<Component, { note: Note; isAssumed?: true; indirect: boolean }>();
     const add = (targets: readonly Resource[], proof: { note: Note; isAssumed?: true }): void => {
@@ -226,7 +226,7 @@ function serviceHosts(resources: Resources): { name: string; target: Resource }[
 /** An ingress rule shows a call when each of its groups has one member. Listeners say more about a load balancer than its groups do. */
 function admittedCalls({ resources, components }: Deployment, known: readonly Call[]): Call[] {
   const hasListeners = resources.ofType('lb_listener').length > 0;
-  const outgoing = groupBy(known, ({ from }) => from);
+  const outgoing = Map.groupBy(known, ({ from }) => from);
   const reaches = (a: Component, b: Component): boolean => outgoing.get(a)?.some(({ to }) => to === b) === true;
   const isKnown = (a: Component, b: Component): boolean => a === b || reaches(a, b) || reaches(b, a);
   const unproven: string[] = [];

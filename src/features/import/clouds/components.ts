@@ -1,5 +1,5 @@
 import { INFRASTRUCTURES } from '../../../catalogue/providers/infrastructure.js';
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { isUnknown, withoutMarks } from '../aws/references.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { only, stringsIn, text, texts, unique } from '../data.js';
@@ -19,10 +19,10 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
     resources.targets(resource, 'sourceserverid creationsourceserverid masterinstancename').find(({ type }) => type === resource.type);
   const regions = new Map(candidates.map((resource) => [resource, regionOf(resource, resources)]));
   const usual = new Map(
-    [...groupBy(candidates, cloudOf)].map(([cloud, own]) => [cloud, only(unique(own.flatMap((each) => regions.get(each) ?? [])))]),
+    [...Map.groupBy(candidates, cloudOf)].map(([cloud, own]) => [cloud, only(unique(own.flatMap((each) => regions.get(each) ?? [])))]),
   );
   const replicas = replicasAmong(candidates.filter(({ type }) => MACHINE.test(type)));
-  const groups = groupBy(candidates, (resource) => {
+  const groups = Map.groupBy(candidates, (resource) => {
     const primary = primaryOf(resource);
     if (primary && regions.get(primary) === regions.get(resource)) return primary.id;
     const replica = replicas.get(resource);
@@ -30,7 +30,7 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
     return MACHINE.test(resource.type) ? resource.id.replace(/\[\d+\]$/, '') : resource.id;
   });
   const firstOf = (group: readonly Resource[]): Resource[] => [group.find((each) => !primaryOf(each)) ?? group.slice(0, 1)].flat();
-  const namesakes = groupBy([...groups.values()].flatMap(firstOf), ({ type, name }) => `${type} ${name}`);
+  const namesakes = Map.groupBy([...groups.values()].flatMap(firstOf), ({ type, name }) => `${type} ${name}`);
   const components = new Map<Resource, Component>();
   const unplaced: Component[] = [];
   for (const group of groups.values()) {
@@ -54,7 +54,7 @@ export function componentsOf(resources: Resources): Map<Resource, Component> {
       for (const resource of group) components.set(resource, component);
     }
   }
-  for (const [provider = '', own] of groupBy(unplaced, ({ region }) => region))
+  for (const [provider = '', own] of Map.groupBy(unplaced, ({ region }) => region))
     resources.notes.questions.add(
       'value',
       `In which region is ${shortList(own.map(({ name }) => name))}? Write it as the title of \`${provider}\`.`,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { ensure, only, stringsIn, unique } from '../data.js';
 import { withTemplates } from './properties.js';
@@ -22,7 +21,7 @@ export function grantsOf(programs: readonly Resource[], resources: Resources): M
     withTemplates(program, resources).flatMap((each) =>
       resources.targets(each, 'serviceaccount serviceaccountname serviceaccountemail identityids userassignedresourceids'),
     );
-  const holders = groupBy(
+  const holders = Map.groupBy(
     programs.flatMap((program) => [program, ...identitiesOf(program)].map((identity) => ({ identity, program }))),
     ({ identity }) => identity,
   );

@@ -1,5 +1,5 @@
 // Reads the resources of the Terraform providers `azurerm` and `google`.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { addressesIn, outsideHost } from '../addresses.js';
 import { withoutMarks } from '../aws/references.js';
 import { Resources, textOf, valuesOf, type Resource } from '../aws/resources.js';
@@ -155,7 +155,7 @@ function programCalls(program: Resource, from: Component, grants: readonly Grant
       ? parts.map((to) => ({ ...use, to }))
       : targets.map((to) => ({ ...use, to, ...alsoAssumed(use, 'it uses each part') }));
   });
-  return [...groupBy(found, ({ to }) => to)].flatMap(([to, own]): Call[] => {
+  return [...Map.groupBy(found, ({ to }) => to)].flatMap(([to, own]): Call[] => {
     const { note, isAssumed } = own.find((each) => !each.isAssumed) ?? own[0] ?? {};
     // A program that has the address of its own balancer builds links with it.
     if (to === from || (isRouter(to) && /public|base|site|app_?url|origin/i.test(noteText(note)))) return [];

@@ -1,5 +1,4 @@
 // The availability zones of the components on AWS, Azure and Google Cloud.
-import { groupBy } from '../../../base/index.js';
 import { isUnknown } from '../aws/references.js';
 import { textOf, valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { ensure, texts, unique } from '../data.js';
@@ -12,7 +11,7 @@ const ZONES = 3;
 export function setZones(components: ReadonlyMap<Resource, Component>, resources: Resources): void {
   // The language counts zones from 1, so each name gets the next number of its region.
   const byRegion = new Map<string | undefined, Map<string, number>>();
-  for (const [component, group] of groupBy([...components.keys()], (each) => components.get(each))) {
+  for (const [component, group] of Map.groupBy([...components.keys()], (each) => components.get(each))) {
     if (component?.region === undefined || !component.properties.has(countKey(component)) || !(isProgram(component) || isStore(component)))
       continue;
     const isSameZone = group.some((each) => textOf({ values: valuesOf(each, 'highavailability') }, 'mode') === 'SameZone');

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { activeSettings, addressesIn, outsideHost, type Address, type Setting } from '../addresses.js';
 import { ensure, only, unique } from '../data.js';
 import {
@@ -63,7 +63,7 @@ export function addressedCalls<W extends Workload>(
     ),
   );
   for (const [note, callers] of unresolved) notes.leftOut.add(`${shortList(callers, 3)}: ${note}`);
-  const uses = [...groupBy(found, ({ setting }) => setting.file)].flatMap(([file, own]) =>
+  const uses = [...Map.groupBy(found, ({ setting }) => setting.file)].flatMap(([file, own]) =>
     file === undefined ? own : provenBy(file, own, notes),
   );
   const proven = new Set(withoutInherited(uses, workloads, notes));
@@ -121,7 +121,7 @@ function withoutInherited(uses: readonly Use[], workloads: readonly Workload[], 
     const all = [...(variables.get(server) ?? [])];
     return all.length > 2 && all.filter((each) => variables.get(program)?.has(each)).length >= all.length * SHARED_VARIABLES;
   };
-  const ofServers = groupBy(
+  const ofServers = Map.groupBy(
     uses.filter(({ from }) => runsCode(from) && !isBackground(from)),
     ({ setting }) => keyOf(setting),
   );

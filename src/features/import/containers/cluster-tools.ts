@@ -1,5 +1,4 @@
 // Workloads that operate or observe a cluster, and serve none of its users.
-import { groupBy } from '../../../base/index.js';
 import { addressesIn } from '../addresses.js';
 import { deep, list, text, texts } from '../data.js';
 import { CLUSTER_CHART } from '../helm/charts.js';
@@ -24,7 +23,7 @@ export function clusterTools(pods: readonly Pods[], cluster: Cluster, resolve: R
   const isNamed = ({ manifest }: Pods): boolean => CLUSTER_CHART.test(manifest.name);
   const routed = new Set(cluster.all(...ENTRIES, ...ROUTES).flatMap((entry) => backendsOf(entry, resolve)));
   const tools = new Set(
-    [...groupBy(pods, ({ manifest }) => manifest.namespace).values()].flatMap((own) => {
+    [...Map.groupBy(pods, ({ manifest }) => manifest.namespace).values()].flatMap((own) => {
       const programs = own.filter(({ component }) => isProgram(component));
       const isTool = (each: Pods): boolean => (operates(each) ? isNamed(each) || !routed.has(each) : isNamed(each) && !routed.has(each));
       const isForTools = own.some((each) => operates(each) || isTelemetry(each.component)) && programs.every(isTool);

@@ -1,4 +1,4 @@
-import { groupBy, shortList, sum } from '../../../base/index.js';
+import { shortList, sum } from '../../../base/index.js';
 import { addressesIn } from '../addresses.js';
 import { ensure, unique } from '../data.js';
 import { doubtAboutMachines, isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';
@@ -18,7 +18,7 @@ export function joinClusters<W extends Workload>(workloads: readonly W[], resolv
     ({ component }) => (isQueue(component) || isStore(component)) && !/^(?:sql_database|cache)$/.test(component.kind),
   );
   const groups = [
-    ...groupBy(candidates, ({ component }) => `${component.origin} ${component.scope ?? ''} ${stemOf(component)}`).values(),
+    ...Map.groupBy(candidates, ({ component }) => `${component.origin} ${component.scope ?? ''} ${stemOf(component)}`).values(),
   ].filter((nodes) => nodes.length > 1);
   if (groups.length === 0) return;
   const listedWith = new Map<Component, Set<Component>>();

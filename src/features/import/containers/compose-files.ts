@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { at, ensure, entries, isFields, list, mapFields, text, texts, unique, type Fields } from '../data.js';
 import { foreignContent } from '../input/contents.js';
 import { baseName, folderOf, join, lineAt, optionalText, readText, type Disk } from '../input/disk.js';
@@ -31,7 +31,7 @@ export interface Project {
 export function loadProjects(sources: readonly Source[], disk: Disk, notes: Notes): Project[] {
   const loader = new Loader(disk, notes, new Map(sources.toReversed().map(({ path, value }) => [path, value])));
   const unused: string[] = [];
-  const projects = [...groupBy(sources, ({ path, named, project }) => (named ? null : (project ?? folderOf(path))))].flatMap(
+  const projects = [...Map.groupBy(sources, ({ path, named, project }) => (named ? null : (project ?? folderOf(path))))].flatMap(
     ([folder, group]) => {
       const all = unique(group.map(({ path }) => path));
       const main = folder === null || group[0]?.project !== undefined ? undefined : all.find((path) => DEFAULT_FILE.test(baseName(path)));

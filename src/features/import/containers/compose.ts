@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { addressesIn, commandSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, isFields, list, number, text, texts, unique, watch } from '../data.js';
 import { join, optionalText, type Disk } from '../input/disk.js';
@@ -39,7 +38,7 @@ export function readCompose(sources: readonly Source[], disk: Disk, notes: Notes
     markEntries(services);
     if (projects.length > 1)
       for (const { component, project } of services) component.system = component.scope = project.name === '.' ? 'main' : project.name;
-    const byHost = groupBy(
+    const byHost = Map.groupBy(
       services.flatMap((service) => service.hosts.map((host) => ({ host, service }))),
       ({ host }) => host.toLowerCase(),
     );

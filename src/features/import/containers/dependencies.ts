@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { isProgram, isQueue, isStore, isTelemetry } from '../kinds.js';
 import { assumed, type Call, type Component, type Notes } from '../system.js';
 
@@ -9,7 +9,7 @@ const holdsData = (component: Component): boolean => isStore(component) || isQue
 
 /** A shared file shows no call from a program without `depends_on`, if another reader depends on the store. */
 export function withoutInherited(calls: readonly Call[], dependencies: Dependencies): Call[] {
-  const byTarget = groupBy(calls, ({ to }) => to);
+  const byTarget = Map.groupBy(calls, ({ to }) => to);
   return calls.filter(({ from, to, file }) => {
     if (file === undefined || !holdsData(to) || dependencies.get(from)?.length !== 0 || from.duty !== undefined) return true;
     return !byTarget
@@ -23,7 +23,7 @@ export function withoutInherited(calls: readonly Call[], dependencies: Dependenc
  * from a balancer without targets. The other entries become a question. `listed` has the components that the files of each one name.
  */
 export function assumedCalls(calls: readonly Call[], dependencies: Dependencies, listed: Dependencies, notes: Notes): Call[] {
-  const [outgoing, incoming] = [groupBy(calls, ({ from }) => from), groupBy(calls, ({ to }) => to)];
+  const [outgoing, incoming] = [Map.groupBy(calls, ({ from }) => from), Map.groupBy(calls, ({ to }) => to)];
   const unproven: Call[] = [];
   const found = [...dependencies].flatMap(([from, targets]) => {
     const own = outgoing.get(from) ?? [];

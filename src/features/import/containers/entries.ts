@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { at, deep, entries, list, number, only, text, texts, unique } from '../data.js';
 import { UNCERTAIN } from '../input/templates.js';
 import { isProgram } from '../kinds.js';
@@ -61,9 +61,9 @@ export function addEntries(
       return { gateway: cluster.find('Gateway', name, namespace) ?? `${namespace}/${name}`, name, route };
     });
   });
-  const routes = groupBy(attached, ({ gateway }) => gateway);
+  const routes = Map.groupBy(attached, ({ gateway }) => gateway);
   const routed = (gateway: Manifest | string): Pods[] => routes.get(gateway)?.flatMap(({ route }) => backends(route)) ?? [];
-  const byController = groupBy(
+  const byController = Map.groupBy(
     cluster.all(...ENTRIES).filter((each) => !isOmitted(each)),
     controllerOf,
   );

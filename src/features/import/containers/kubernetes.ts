@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { at, deep, ensure, entries, list, number, only, text, texts, unique, watch } from '../data.js';
 import { stageOfName } from '../deployments/stages.js';
 import { withReleases } from '../helm/flux.js';
@@ -228,7 +228,7 @@ function markUnreachable(cluster: Cluster, pods: readonly Pods[], resolve: Resol
 
 /** Versions of a program behind one Service, such as `api-v1` and `api-canary`, are one component: a request reaches only one of them. */
 function joinVersions(cluster: Cluster, pods: readonly Pods[], resolve: Resolve): void {
-  const members = groupBy(pods, ({ component }) => component);
+  const members = Map.groupBy(pods, ({ component }) => component);
   for (const { name, namespace } of cluster.all('Service')) {
     const behind = unique(resolve(name, namespace).map(({ component }) => component));
     const [first, ...others] = behind;
@@ -283,7 +283,7 @@ function noteUnread(cluster: Cluster, pods: readonly Pods[], disk: Disk, notes: 
     ...pods.map(({ manifest }) => manifest.kind),
   ]);
   const custom = cluster.objects.filter(({ kind, group }) => group.includes('.') && !PASSIVE_GROUP.test(group) && !read.has(kind));
-  for (const [kind, objects] of groupBy(custom, (each) => each.kind)) {
+  for (const [kind, objects] of Map.groupBy(custom, (each) => each.kind)) {
     const path = objects[0]?.path ?? '';
     const content = optionalText(disk, path) ?? '';
     const line = lineAt(content, Math.max(0, content.indexOf(`kind: ${kind}\n`), content.indexOf(`"kind": "${kind}"`)));

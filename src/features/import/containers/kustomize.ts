@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { at, deep, ensure, entries, isFields, list, mapFields, only, text, texts, type Fields } from '../data.js';
 import { baseName, folderOf, join, optionalText, type Disk } from '../input/disk.js';
 import type { Source } from '../input/sources.js';
@@ -51,7 +51,7 @@ export class Kustomize {
     sources: readonly Source[],
     standsAlone?: (base: string, overlays: readonly string[]) => boolean,
   ): { overlays: Overlay[]; variants: string[]; manifests: Source[] } {
-    this.manifests = groupBy(
+    this.manifests = Map.groupBy(
       sources.filter(({ format }) => format === 'Kubernetes'),
       ({ path }) => path,
     );
@@ -81,7 +81,7 @@ export class Kustomize {
     const isComponent = (path: string): boolean => text(this.documents(path)[0], 'kind') === 'Component';
     const outermost = new Set(overlays.filter(({ path }) => !this.used.has(path) && !isComponent(path)));
     const whole = new Map(
-      [...groupBy([...outermost], ({ path }) => only(this.bases.get(path)))]
+      [...Map.groupBy([...outermost], ({ path }) => only(this.bases.get(path)))]
         .map(([base, own]) => [base, own.map(({ folder }) => folder)] as const)
         .filter(([base, folders]) => base !== undefined && standsAlone?.(folderOf(base), folders)),
     );

@@ -1,5 +1,5 @@
 // The pods and ReplicaSets in a dump of a cluster are instances of their owners.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { at, list, number, text } from '../data.js';
 import type { Document } from '../input/disk.js';
 import { Cluster, type Manifest } from './cluster.js';
@@ -16,7 +16,7 @@ function workloadOf({ kind, value }: Manifest): { readonly kind: string; readonl
 
 /** The cluster without instances. Those whose workload is not in the dump become one. */
 export function withoutInstances(cluster: Cluster): Cluster {
-  const groups = groupBy(cluster.objects, (each) => {
+  const groups = Map.groupBy(cluster.objects, (each) => {
     const owner = workloadOf(each);
     return owner ? `${each.namespace} ${owner.name}` : each;
   });

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { at, entries, isFields, list, mapFields, text } from '../data.js';
 import { checkLimit, type Budget } from '../limits.js';
 
@@ -10,7 +9,7 @@ export function patched(base: unknown, patch: unknown): unknown {
   if (!Array.isArray(base) || !Array.isArray(patch) || !patch.every((item) => text(item, 'name') !== '')) return patch ?? undefined;
   // A volume can be mounted at several paths.
   const keyOf = (item: unknown): string => `${text(item, 'name')} ${text(item, 'mountPath')}`;
-  return [...groupBy([...list(base), ...list(patch)], keyOf).values()].flatMap((items) => items.reduce(patched) ?? []);
+  return [...Map.groupBy([...list(base), ...list(patch)], keyOf).values()].flatMap((items) => items.reduce(patched) ?? []);
 }
 
 /** A JSON patch of RFC 6902. */

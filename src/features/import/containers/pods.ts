@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { commandSettings, fileSettings, type Setting } from '../addresses.js';
 import { at, deep, entries, list, number, text, texts } from '../data.js';
 import { TEMPLATED, UNCERTAIN } from '../input/templates.js';
@@ -216,7 +216,7 @@ function settingsOf(container: unknown, template: unknown, { name, namespace }: 
     const entry = reference === undefined ? undefined : `${namespace} ${text(reference, 'name')} ${text(reference, 'key')}`;
     variables.set(key, found ? { ...found, key, file: undefined } : expanded({ key, value: own, isHidden: entry !== undefined, entry }));
   }
-  const mounts = groupBy(list(container, 'volumeMounts'), (mount) => text(mount, 'name'));
+  const mounts = Map.groupBy(list(container, 'volumeMounts'), (mount) => text(mount, 'name'));
   const files = list(template, 'spec', 'volumes').flatMap((volume) => {
     const subPaths = mounts.get(text(volume, 'name'))?.map((mount) => text(mount, 'subPath')) ?? [];
     return [volume, ...list(volume, 'projected', 'sources')].flatMap((source) => {

@@ -1,5 +1,4 @@
 import { cacheEngineOf } from '../engines.js';
-import { groupBy } from '../../../base/index.js';
 import { ensure, only, unique } from '../data.js';
 import { doubtAboutMachines, isProgram, isQueue, isStore, machinesSetFor, setMachines } from '../kinds.js';
 import { assumed, newComponent, noteText, set, type Call, type Component, type Notes, type System } from '../system.js';
@@ -31,7 +30,7 @@ function withReplicas({ components, calls }: System): System {
 function namedReplications(components: readonly Component[]): Call[] {
   const stores = components.filter((each) => isStore(each) && each.image !== undefined);
   const keyOf = ({ scope = '', image = '' }: Component, stem: string): string => `${scope} ${image} ${stem}`;
-  const primaries = groupBy(stores, (each) => keyOf(each, snakeCase(each.name).replace(/_(?:primary|master|leader)$/, '')));
+  const primaries = Map.groupBy(stores, (each) => keyOf(each, snakeCase(each.name).replace(/_(?:primary|master|leader)$/, '')));
   return stores.flatMap((from) => {
     const [, stem] = /^(.+?)_(?:read_)?(?:replica|slave|secondary|standby|follower)s?(?:_?\d+)?$/.exec(snakeCase(from.name)) ?? [];
     const to = stem === undefined ? undefined : only(primaries.get(keyOf(from, stem)));
@@ -42,7 +41,7 @@ function namedReplications(components: readonly Component[]): Call[] {
 /** A pooler before one database is a property of it. */
 function withPoolers({ components, calls }: System): System {
   const databases = new Map<Component, Component>();
-  for (const [pooler, own] of groupBy(calls, ({ from }) => from)) {
+  for (const [pooler, own] of Map.groupBy(calls, ({ from }) => from)) {
     const database = only(unique(own.map(({ to }) => to)));
     if (pooler.duty?.role !== 'pooler' || database?.kind !== 'sql_database') continue;
     databases.set(pooler, database);
@@ -94,7 +93,7 @@ export function withJobQueues({ components, calls }: System, source: 'containers
     (source === 'cloud' ? !each.properties.has('shards') : each.properties.has('engine')) && cacheEngineOf(each)?.hasLists === true;
   const isForCache = ({ to, note }: Call): boolean => /cache|session|result/i.test(`${noteText(note)} ${to.name}`);
   const isNamed = ({ from, to, note }: Call): boolean => isRedis(to) && isProgram(from) && JOB_SETTING.test(snakeCase(noteText(note)));
-  const outgoing = groupBy(calls, ({ from }) => from);
+  const outgoing = Map.groupBy(calls, ({ from }) => from);
   const consumers = new Set(calls.filter(({ from }) => isQueue(from)).map(({ to }) => to));
   // A worker without a broker takes its jobs from its Redis. The other programs of its image put them there.
   const images = new Map<Component, Set<string | undefined>>();
@@ -105,7 +104,7 @@ export function withJobQueues({ components, calls }: System, source: 'containers
     const redis = only(targets(all.filter((call) => !isForCache(call)))) ?? (worker.duty.hasJobs === true ? only(targets(all)) : undefined);
     if (redis) ensure(images, redis, () => new Set()).add(worker.image);
   }
-  const incoming = groupBy(calls, ({ to }) => to);
+  const incoming = Map.groupBy(calls, ({ to }) => to);
   const isForJobs = (call: Call): boolean => {
     const { from, to, note } = call;
     const own = images.get(to);

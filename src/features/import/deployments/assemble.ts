@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { at, ensure, entries, sorted, text } from '../data.js';
 import { baseName, folderOf } from '../input/disk.js';
 import { isProgram, isStore } from '../kinds.js';
@@ -82,7 +81,7 @@ export function assembled(first: Candidate, all: readonly Candidate[]): Candidat
 
 /** Adds the parts of each folder next to those of `outer`, all or none. */
 function addBranches(assembly: Assembly, candidates: readonly Candidate[], outer: ReadonlySet<string>): Assembly {
-  const branches = groupBy(candidates, (each) => ancestorsOf(each.part.folder).findLast((folder) => !outer.has(folder)) ?? each);
+  const branches = Map.groupBy(candidates, (each) => ancestorsOf(each.part.folder).findLast((folder) => !outer.has(folder)) ?? each);
   for (const [folder, all] of branches) {
     const own = typeof folder === 'string' ? addBranches(new Assembly(), all, new Set(ancestorsOf(folder))).members : all;
     if (own.some((each) => assembly.repeats(each)) || assembly.hasMost(own.flatMap(({ names }) => names))) continue;

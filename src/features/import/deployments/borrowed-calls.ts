@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { only } from '../data.js';
 import { isProgram } from '../kinds.js';
 import { withoutSecrets } from '../secrets/index.js';
@@ -11,7 +10,7 @@ import { stemOf } from './stages.js';
  * image, and Compose leads to the Dockerfile with its configurations.
  */
 export function borrowedCalls({ components, calls }: System, others: readonly Deployment[]): Call[] {
-  const byName = groupBy(components, ({ name }) => stemOf(name));
+  const byName = Map.groupBy(components, ({ name }) => stemOf(name));
   const twinOf = (other: Component): Component | undefined => {
     const found = byName.get(stemOf(other.name));
     return only(found) ?? only(found?.filter(isProgram));

@@ -1,5 +1,5 @@
 // The distance between the imported deployment and production.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { only, unique } from '../data.js';
 import { join, type Disk } from '../input/disk.js';
 import { isProgram } from '../kinds.js';
@@ -30,7 +30,7 @@ export function caveatOf(choice: Choice, components: readonly Component[], paths
     if (gaps.length > 0 && isTransient(sources)) sign ??= `${shortList(files, 1)} builds its programs and does not restart them`;
   }
   const unread = shortList(
-    [...groupBy(gaps, ([, noun]) => noun)].map(
+    [...Map.groupBy(gaps, ([, noun]) => noun)].map(
       ([noun, own]) =>
         `${noun} (${shortList(
           own.map(([path]) => path),
@@ -55,7 +55,7 @@ export function caveatOf(choice: Choice, components: readonly Component[], paths
     };
   }
   if (gaps.length > 0) {
-    for (const [noun, own] of [...groupBy(gaps, ([, each]) => each)].slice(0, 3))
+    for (const [noun, own] of [...Map.groupBy(gaps, ([, each]) => each)].slice(0, 3))
       notes.questions.add(
         'deployment',
         `What does production run beside this design? Not read: ${noun}.`,

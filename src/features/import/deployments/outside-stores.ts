@@ -1,5 +1,5 @@
 // Stores that the files of the programs do not run.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { only, unique } from '../data.js';
 import { engineForCallers } from '../engines.js';
 import { isProgram, isQueue, isStore } from '../kinds.js';
@@ -14,7 +14,7 @@ export function withCloudStores(system: System): System {
   if (system.routes?.length) return system;
   const called = new Set(system.calls.map(({ to }) => to));
   const twins = new Map<Component, Component>();
-  for (const alike of groupBy(
+  for (const alike of Map.groupBy(
     system.components.filter((each) => isStore(each) || isQueue(each)),
     ({ kind }) => kind,
   ).values()) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { DEFAULT_FILE, OVERRIDE_FILE, pairs } from '../containers/compose-files.js';
 import { Kustomize } from '../containers/kustomize.js';
 import { sameNamespace } from '../containers/cluster.js';
@@ -59,7 +58,7 @@ export function partsOf(sources: readonly Source[], named: readonly Source[], st
     ...byStage(of('CloudFormation', 'Serverless Framework'), 'cloud', stageOf),
     ...chartParts(sources, named, stageOf, disk),
     ...kubernetesParts(of('Kubernetes'), stageOf, disk),
-    ...[...groupBy(compose, projectOf)].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
+    ...[...Map.groupBy(compose, projectOf)].flatMap(([folder, files]) => composeParts(folder, files, stageOf)),
   ];
 }
 
@@ -75,11 +74,11 @@ export function ancestorsOf(folder: string): string[] {
 
 /** One part for the files of each folder and environment. Each file of `apart` is a part of its own. */
 function byStage(sources: readonly Source[], platform: Part['platform'], stageOf: StageOf, apart = new Set<string>()): Part[] {
-  const folders = groupBy(sources, ({ path }) => folderOf(path));
+  const folders = Map.groupBy(sources, ({ path }) => folderOf(path));
   // The name of a folder would also import the folders below it.
   const outer = new Set([...folders.keys()].flatMap((folder) => ancestorsOf(folder).slice(1)));
   return [...folders].flatMap(([folder, files]) => {
-    const groups = [...groupBy(files, ({ path }) => (apart.has(path) ? path : stageOf(path))).values()];
+    const groups = [...Map.groupBy(files, ({ path }) => (apart.has(path) ? path : stageOf(path))).values()];
     return groups.map((own) => {
       const paths = unique(own.map(({ path }) => path));
       return {
@@ -99,7 +98,7 @@ function terraformParts(sources: readonly Source[], variables: readonly Source[]
   const roots = rootsOf(modules, disk);
   const rootOf = (path: string): string | undefined =>
     [...roots.keys()].filter((root) => isBelow(path, root)).sort((a, b) => b.length - a.length)[0] ?? only([...roots.keys()]);
-  const files = groupBy(variables, ({ path }) => rootOf(path));
+  const files = Map.groupBy(variables, ({ path }) => rootOf(path));
   const applied = sources.filter(({ path, format }) => format !== 'Terraform' || roots.has(folderOf(path)));
   return byStage(applied, 'cloud', (path) => stageOf(folderOf(path))).flatMap((part) => {
     // A file outside of all root modules belongs to those that declare most of its variables.
@@ -109,7 +108,7 @@ function terraformParts(sources: readonly Source[], variables: readonly Source[]
     const isAutomatic = ({ path }: Source): boolean =>
       folderOf(path) === part.folder && /(?:^|\/)terraform\.tfvars|\.auto\.tfvars/.test(path);
     const optional = all.filter((file) => !isAutomatic(file));
-    const variants = [...groupBy(optional, ({ path }) => stageOf(path))].flatMap(([stage, own]) =>
+    const variants = [...Map.groupBy(optional, ({ path }) => stageOf(path))].flatMap(([stage, own]) =>
       // Files of one environment add to each other, unless each has the same variables, as those of two regions do.
       (stage === undefined || new Set(own.map(({ value }) => String(value))).size < own.length ? own.map((file) => [file]) : [own]).map(
         (each): Part => ({
@@ -127,7 +126,7 @@ function terraformParts(sources: readonly Source[], variables: readonly Source[]
 
 /** The units of one environment are a part. */
 function terragruntParts(units: readonly Source[], stageOf: StageOf): Part[] {
-  return [...groupBy(units, ({ path }) => stageOf(folderOf(path)))].map(([stage, own]) => {
+  return [...Map.groupBy(units, ({ path }) => stageOf(folderOf(path)))].map(([stage, own]) => {
     const folders = own.map(({ path }) => folderOf(path));
     const folder = ancestorsOf(folders[0] ?? '.').find((each) => folders.every((other) => isBelow(other, each))) ?? '.';
     const isWhole = units.filter(({ path }) => isBelow(path, folder)).length === own.length;
@@ -146,8 +145,10 @@ function kubernetesParts(sources: readonly Source[], stageOf: StageOf, disk: Dis
   const { overlays, variants, manifests } = new Kustomize(disk).render(objects, standsAlone);
   const workloads = manifests.filter(({ value }) => isWorkload(value));
   const namespaceOf = ({ value }: Source): string => text(value, 'metadata', 'namespace');
-  const repeated = [...groupBy(workloads, ({ path, value }) => `${folderOf(path)} ${text(value, 'metadata', 'name')}`).values()].flatMap(
-    (same) => same.filter((one) => same.some((other) => other.path !== one.path && sameNamespace(namespaceOf(one), namespaceOf(other)))),
+  const repeated = [
+    ...Map.groupBy(workloads, ({ path, value }) => `${folderOf(path)} ${text(value, 'metadata', 'name')}`).values(),
+  ].flatMap((same) =>
+    same.filter((one) => same.some((other) => other.path !== one.path && sameNamespace(namespaceOf(one), namespaceOf(other)))),
   );
   const allInOne = manifests.filter(
     ({ value }) => (isWorkload(value) || text(value, 'kind') === 'Pod') && ALL_IN_ONE.test(text(value, 'metadata', 'name')),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { unique } from '../data.js';
 
 export const PRODUCTION = 'production';
@@ -58,7 +57,7 @@ export function isAside(path: string): boolean {
 
 /** Finds the environment that a path names. `all` has the paths of the repository, because `app-dev` needs a sibling such as `app-prod`. */
 export function stagesIn(all: readonly string[]): (path: string) => string | undefined {
-  const siblings = groupBy(unique(all.flatMap((path) => path.split('/'))), stemOf);
+  const siblings = Map.groupBy(unique(all.flatMap((path) => path.split('/'))), stemOf);
   return (path) =>
     path
       // A pipeline also keeps the files that it deploys.

@@ -1,5 +1,4 @@
 // The marks of assumptions in an imported design, and the values to fill in first.
-import { groupBy } from '../../../base/index.js';
 import { doubtAboutMachines, isProgram } from '../kinds.js';
 import { ABSENT, callsIn, numberOf, set, type Component, type Note } from '../system.js';
 import type { Flow } from './flows.js';
@@ -51,7 +50,7 @@ export function openValues(
   };
   const valueOf = (property: string) => (component: Component) =>
     at(new RegExp(`^${component.kind} ${nameOf(component)}\\b`), `\`${property}\` of ${nameOf(component)}`);
-  const calls = groupBy(
+  const calls = Map.groupBy(
     flows.flatMap(({ source, steps }) => [...callsIn(source, steps)]),
     ({ to }) => to,
   );

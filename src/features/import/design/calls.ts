@@ -1,4 +1,4 @@
-import { groupBy, shortList, sum } from '../../../base/index.js';
+import { shortList, sum } from '../../../base/index.js';
 import { only, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, isTelemetry } from '../kinds.js';
 import { alsoAssumed, assumed, noteText, set, type Call, type Component, type Notes, type System } from '../system.js';
@@ -10,7 +10,7 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
   const requests = all.filter(
     (call) => call.from !== call.to && !isOwn(call) && !isSource(call.to) && !takeTelemetry(call) && !takeAuthorizer(call),
   );
-  const incoming = groupBy(requests, ({ to }) => to);
+  const incoming = Map.groupBy(requests, ({ to }) => to);
   const isDirected = (a: Component, b: Component): boolean =>
     incoming.get(b)?.some(({ from, undirected }) => from === a && undirected !== true) === true;
   // A program that nothing else gives work probably gets it from the queue.
@@ -49,8 +49,8 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
       return [{ from: queue, to: client, ...alsoAssumed(call, 'it consumes') }];
     return [{ from: client, to: queue, ...alsoAssumed(call, 'it publishes') }];
   });
-  const calls = [...groupBy(directed, ({ from }) => from).values()]
-    .flatMap((own) => [...groupBy(own, ({ to }) => to).values()])
+  const calls = [...Map.groupBy(directed, ({ from }) => from).values()]
+    .flatMap((own) => [...Map.groupBy(own, ({ to }) => to).values()])
     .flatMap((same) =>
       same.slice(0, 1).map((call) => ({
         ...call,
@@ -58,7 +58,7 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
         async: isQueue(call.from) || same.some(({ async }) => async),
       })),
     );
-  for (const [component, own] of groupBy(calls, ({ to }) => to)) {
+  for (const [component, own] of Map.groupBy(calls, ({ to }) => to)) {
     if (component.guessed && component.kind === 'app_server' && own.every(({ from }) => isQueue(from))) component.kind = 'worker';
   }
   for (const component of components) {
@@ -85,7 +85,7 @@ export function settleCalls({ components, calls: all }: System, notes: Notes): C
 
 /** Finds the settings with the public address of a program, which it puts into links: they name a router that leads back to it. */
 function ownAddresses(calls: readonly Call[]): (call: Call) => boolean {
-  const outgoing = groupBy(calls, ({ from }) => from);
+  const outgoing = Map.groupBy(calls, ({ from }) => from);
   return ({ from, to, note = '', count }) => {
     if (!isProgram(from) || !isRouter(to) || count !== undefined) return false;
     const reached = new Set([to]);

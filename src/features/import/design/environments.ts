@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { only } from '../data.js';
 import { stemOf } from '../deployments/stages.js';
 import { isRouter, isSource } from '../kinds.js';
@@ -23,7 +22,7 @@ export function environmentOf(
   base: readonly Component[],
   variant: readonly Component[],
 ): Environment | undefined {
-  const byName = groupBy(variant, (each) => `${each.kind} ${stemOf(each.name)}`);
+  const byName = Map.groupBy(variant, (each) => `${each.kind} ${stemOf(each.name)}`);
   const same = new Map(
     base.flatMap((component) => {
       const found = byName.get(`${component.kind} ${stemOf(component.name)}`) ?? [];
@@ -60,7 +59,7 @@ export function unusedIn({ missing }: Environment, flows: readonly Flow[]): (Flo
       if ('block' in step) return arrives(step.steps);
       return isRouter(step.to) && step.steps.length > 0 ? arrives(step.steps) : !missing.has(step.to);
     });
-  return [...groupBy(flows, ({ source }) => source)].flatMap(([source, own]): (Flow | Component)[] => {
+  return [...Map.groupBy(flows, ({ source }) => source)].flatMap(([source, own]): (Flow | Component)[] => {
     const unused = own.filter(({ steps }) => missing.has(source) || !arrives(steps));
     return unused.length === own.length && isSource(source) && !missing.has(source) ? [source, ...unused] : unused;
   });

@@ -1,4 +1,4 @@
-import { groupBy, shortList, sum } from '../../../base/index.js';
+import { shortList, sum } from '../../../base/index.js';
 import { ensure } from '../data.js';
 import { isBackground, isProgram, isQueue, isRouter, isSource, isStore } from '../kinds.js';
 import { checkLimit } from '../limits.js';
@@ -193,8 +193,8 @@ class Graph {
   private routes = 0;
 
   constructor(calls: readonly Call[]) {
-    this.outgoing = groupBy(calls, ({ from }) => from);
-    this.incoming = groupBy(calls, ({ to }) => to);
+    this.outgoing = Map.groupBy(calls, ({ from }) => from);
+    this.incoming = Map.groupBy(calls, ({ to }) => to);
   }
 
   /** A traced call, behind the load balancers and other routers that lead to it and report no spans. */

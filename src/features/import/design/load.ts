@@ -1,6 +1,6 @@
 import { dropRuntimeDefaults } from '../evidence/runtimes.js';
 import { isPartitionedLog } from '../engines.js';
-import { groupBy, percent, sum } from '../../../base/index.js';
+import { percent, sum } from '../../../base/index.js';
 import { isExternal, isProgram } from '../kinds.js';
 import { assumed, callsIn, numberOf, set, type Call, type Component, type Evidence, type Notes, type Step } from '../system.js';
 import { setTracedTimes } from '../telemetry/traced-times.js';
@@ -20,7 +20,7 @@ const CALL_TIMES: Readonly<Record<string, number>> = { object_storage: 0.1, exte
 export function sharesOf(flows: readonly Flow[]): Map<Flow, number> {
   const weight = ({ count }: Flow): number => count || 1;
   return new Map(
-    [...groupBy(flows, ({ source }) => source).values()].flatMap((own) => {
+    [...Map.groupBy(flows, ({ source }) => source).values()].flatMap((own) => {
       const total = sum(own.map(weight));
       return own.map((flow) => [flow, weight(flow) / total] as const);
     }),
@@ -45,7 +45,9 @@ export function roundedShares(flows: readonly Flow[]): Map<Flow, number> {
 
 /** Sets the rates of all users, the traced times, and the concurrency that measured times need. `period` is the time in which the flows were counted. */
 export function setLoad(components: readonly Component[], flows: readonly Flow[], period: number | undefined, notes: Notes): void {
-  const counts = new Map([...groupBy(flows, ({ source }) => source)].map(([source, own]) => [source, sum(own.map(({ count }) => count))]));
+  const counts = new Map(
+    [...Map.groupBy(flows, ({ source }) => source)].map(([source, own]) => [source, sum(own.map(({ count }) => count))]),
+  );
   const measured = (source: Component): number | undefined =>
     period !== undefined && counts.get(source) ? (counts.get(source) ?? 0) / period : undefined;
   const ratesAt = (rateOf: (source: Component) => number): Map<Component, number> => {
@@ -139,7 +141,7 @@ function waitsOf(flows: readonly Flow[]): Map<Component, number> {
 
 /** Gives a log without a stated number of partitions one for each consumer. The default of one would leave the others idle. */
 export function setPartitions(calls: readonly Call[]): void {
-  for (const [queue, deliveries] of groupBy(calls, ({ from }) => from)) {
+  for (const [queue, deliveries] of Map.groupBy(calls, ({ from }) => from)) {
     const consumers = Math.max(...deliveries.map(({ to }) => replicasOf(to) * consumersOf(to)));
     if (isPartitionedLog(queue) && consumers > 1 && !queue.properties.has('partitions'))
       set(queue, 'partitions', Math.min(100_000, consumers), assumed('one for each consumer'));

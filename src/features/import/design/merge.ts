@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { forkOriginOf } from '../../../catalogue/kinds/wire-protocols.js';
 import { ensure, only, sorted, unique } from '../data.js';
 import { withCloudStores } from '../deployments/outside-stores.js';
@@ -123,7 +123,7 @@ function matches({ components, calls, observed = false }: System, known: System,
         ((a.guessed || b.guessed) && (observed || family(a) === family(b))) ||
         [a, b].every((each) => isProgram(each) || isRouter(each))));
   const match = (keysOf: (component: Component) => string[], onMatch?: (a: Component, b: Component) => void): void => {
-    const index = groupBy(
+    const index = Map.groupBy(
       known.components.flatMap((component) =>
         keysOf(component)
           .filter(Boolean)
@@ -152,7 +152,7 @@ function matches({ components, calls, observed = false }: System, known: System,
   match(({ origin }) => (AWS_ADDRESS.test(origin) ? [origin] : []));
   match(({ name, aliases }) => [name, ...aliases].map(loose));
   // A local container and the managed service that it stands for seldom have the same name.
-  const incoming = groupBy([...known.calls, ...calls], ({ to }) => to);
+  const incoming = Map.groupBy([...known.calls, ...calls], ({ to }) => to);
   const uses = (component: Component): string[] => {
     const engine = engineForCallers(component);
     if (engine === undefined || taken.has(component)) return [];

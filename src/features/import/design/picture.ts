@@ -1,5 +1,5 @@
 // The parts of the drawings that are no components and no calls, and the words of those that are.
-import { groupBy, oneLine } from '../../../base/index.js';
+import { oneLine } from '../../../base/index.js';
 import { quoteText } from '../../../model/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isSource, isStore, isTelemetry } from '../kinds.js';
@@ -152,7 +152,7 @@ function impliedCalls(lines: readonly Line[]): Line[] {
 
 /** Marks the calls whose arrows all say that they write. */
 export function withDrawnWrites(calls: readonly Call[], picture: Picture | undefined): Call[] {
-  const lines = groupBy(picture?.lines.filter(isCall) ?? [], ({ from }) => from);
+  const lines = Map.groupBy(picture?.lines.filter(isCall) ?? [], ({ from }) => from);
   return calls.map((call) => {
     const own = lines.get(call.from)?.filter(({ to }) => to === call.to) ?? [];
     return picture ? { ...call, onlyWrites: own.length > 0 && own.every(({ writes }) => writes) } : call;
@@ -211,7 +211,7 @@ export function withWords(components: readonly Component[], flows: readonly Flow
     if (kind === 'box' && drawn.shape !== 'plain') set(component, 'shape', drawn.shape);
     for (const [name, value] of optionsOf(drawn, 'technology')) set(component, name, value);
   }
-  const steps = groupBy(
+  const steps = Map.groupBy(
     flows.flatMap(({ source, steps: own }) => [...callsIn(source, own)]),
     ({ from }) => from,
   );

@@ -1,5 +1,5 @@
 import { STORE_SPELLINGS, withName, type Spelling } from '../../../model/index.js';
-import { counted, groupBy, oneLine, shortList } from '../../../base/index.js';
+import { counted, oneLine, shortList } from '../../../base/index.js';
 import { errorsText } from '../../../analysis/measure/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isTelemetry } from '../kinds.js';
@@ -74,7 +74,7 @@ export function printDesign(
     }),
     [...printer.systems].map(([name, owner]) => `system ${printer.name(owner, name, `${name}_system`)} ${quoted(name)}`),
     declared(shapes.filter(({ kind }) => kind === 'system')),
-    ...[...groupBy(components, sectionOf)].sort(([a], [b]) => a - b).map(([, own]) => declared(own)),
+    ...[...Map.groupBy(components, sectionOf)].sort(([a], [b]) => a - b).map(([, own]) => declared(own)),
     declared(shapes.filter(({ kind }) => kind === 'box')),
     arrows.flatMap((line) => printer.arrow(line)),
     ...printer.flows(flows),
@@ -140,7 +140,7 @@ class Printer {
     this.systems = new Map(
       systems.length > 1 || components.some(({ keepsSystem }) => keepsSystem) ? systems.map((name) => [name, {}]) : [],
     );
-    const homonyms = groupBy(components, ({ name }) => snakeCase(name));
+    const homonyms = Map.groupBy(components, ({ name }) => snakeCase(name));
     // Where components of different kinds share a name, the program keeps it.
     for (const component of [
       ...components.filter(isProgram),
@@ -257,7 +257,7 @@ class Printer {
 
   /** A section for each flow, and one for the objectives. */
   flows(flows: readonly Flow[]): string[][] {
-    const bySource = groupBy(flows, ({ source }) => source);
+    const bySource = Map.groupBy(flows, ({ source }) => source);
     const shares = new Map([...bySource.values()].flatMap((own) => [...roundedShares(own)]));
     const sections = flows.map((flow) => {
       const { name, title, source, steps, count, route } = flow;

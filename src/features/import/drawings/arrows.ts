@@ -1,5 +1,4 @@
 // Arrows that are no calls, or that point against their calls.
-import { groupBy } from '../../../base/index.js';
 import { isProgram, isRouter, isSource, isStore } from '../kinds.js';
 import type { Component } from '../system.js';
 import type { Arrow, Box } from './drawing.js';
@@ -24,7 +23,7 @@ export function isEvent(label: string): boolean {
  */
 export function dataFlow(arrows: readonly Arrow[], components: ReadonlyMap<Box, Component>): Set<Arrow> {
   const directed = arrows.filter(({ isDirected }) => isDirected);
-  const [incoming, outgoing] = [groupBy(directed, ({ to }) => to), groupBy(directed, ({ from }) => from)];
+  const [incoming, outgoing] = [Map.groupBy(directed, ({ to }) => to), Map.groupBy(directed, ({ from }) => from)];
   const is = (test: (component: Component) => boolean, box: Box): boolean => {
     const component = components.get(box);
     return component !== undefined && test(component);

@@ -1,5 +1,5 @@
 // draw.io files: pages of cells, each with a style. https://www.drawio.com/doc/faq/diagram-source-edit
-import { counted, groupBy } from '../../../base/index.js';
+import { counted } from '../../../base/index.js';
 import { checkLimit } from '../limits.js';
 import { ImportError } from '../system.js';
 import { unwrapped } from './box-kinds.js';
@@ -132,7 +132,7 @@ function pageOf(cells: ReadonlyMap<string, Cell>, isExported: boolean): Drawing 
     box.parent ??= container && boxes.get(container);
   }
 
-  const labels = groupBy(
+  const labels = Map.groupBy(
     shown.filter((cell) => is('edge', parentOf(cell))),
     parentOf,
   );
@@ -170,7 +170,7 @@ function withCaptions(boxes: readonly Box[], arrows: readonly Arrow[]): Box[] {
   const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const parents = new Set(boxes.map(({ parent }) => parent));
   const parts = new Set<Box>();
-  for (const [frame, inner] of groupBy(boxes, ({ parent }) => parent)) {
+  for (const [frame, inner] of Map.groupBy(boxes, ({ parent }) => parent)) {
     const [icon, ...others] = inner.filter(({ shape }) => shape !== 'note');
     if (!frame || others.length > 0 || inner.some((each) => parents.has(each))) continue;
     const card = linked.has(frame) && !inner.some((each) => linked.has(each)) ? frame : icon;

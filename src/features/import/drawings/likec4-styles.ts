@@ -1,5 +1,4 @@
 // The colours and the shapes that a LikeC4 model gives to its kinds, its tags and the nodes of its views.
-import { groupBy } from '../../../base/index.js';
 import { entries, list, text, texts, unique } from '../data.js';
 import type { TagStyle } from './drawing.js';
 
@@ -36,12 +35,12 @@ interface Looks {
 export function looksOf(model: unknown): Looks {
   const kinds = new Map(entries(model, 'specification', 'elements'));
   const ofKind = (element: unknown, key: string): string => text(kinds.get(text(element, 'kind')), 'style', key);
-  const nodes = groupBy(
+  const nodes = Map.groupBy(
     entries(model, 'views').flatMap(([, view]) => list(view, 'nodes')),
     (node) => text(node, 'modelRef'),
   );
   const inViews = (id: string, key: string): string[] => unique(nodes.get(id)?.map((node) => text(node, key)) ?? []);
-  const members = groupBy(
+  const members = Map.groupBy(
     entries(model, 'elements').flatMap(([id, element]) =>
       texts(element, 'tags').map((tag) => ({
         tag,
@@ -52,7 +51,7 @@ export function looksOf(model: unknown): Looks {
   );
   const drawnColorOf = (tag: string): string | undefined => {
     const own = members.get(tag) ?? [];
-    const counts = groupBy(
+    const counts = Map.groupBy(
       own.flatMap(({ colors }) => colors),
       (color) => color,
     );

@@ -1,5 +1,4 @@
 // The output of `likec4 export json`: https://likec4.dev/tooling/cli/
-import { groupBy } from '../../../base/index.js';
 import { at, entries, isFields, list, text, texts } from '../data.js';
 import { isQueue, isStore, softwareOf } from '../kinds.js';
 import { checkLimit } from '../limits.js';
@@ -61,9 +60,9 @@ export function parseLikeC4(value: unknown): Drawing[] {
     });
     checkLimit('arrows', arrows.length);
     const instances = entries(model, 'deployments', 'elements').filter(([, node]) => at(node, 'element') !== undefined);
-    const environments = [...groupBy(instances, ([id]) => id.split('.')[0] ?? '')];
+    const environments = [...Map.groupBy(instances, ([id]) => id.split('.')[0] ?? '')];
     const [, chosen = []] = environments.find(([name]) => /^(?:prod|live)/i.test(name)) ?? environments.at(-1) ?? [];
-    for (const [id, own] of groupBy(chosen, ([, node]) => text(node, 'element'))) {
+    for (const [id, own] of Map.groupBy(chosen, ([, node]) => text(node, 'element'))) {
       const box = byId.get(id);
       if (box) box.machines = Math.max(box.machines ?? 0, own.length);
     }

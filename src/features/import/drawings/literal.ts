@@ -1,5 +1,5 @@
 // Reads a drawing as it is drawn: every element, frame and arrow with its words. design/picture.ts finds the calls after the merge.
-import { groupBy, oneLine, shortList } from '../../../base/index.js';
+import { oneLine, shortList } from '../../../base/index.js';
 import { tagColorOf } from '../../../model/index.js';
 import { unique } from '../data.js';
 import { isExternal, isSource } from '../kinds.js';
@@ -39,7 +39,7 @@ export function literalSystem(drawing: Drawing, notation: string, path: string, 
     shown.filter((box) => !isLegend(box) && (linked.has(box) || titleOf(box) !== '' || (box.icon !== undefined && !outers.has(box)))),
   );
   const parentOf = (box: Box): Box | undefined => outerOf(box).find((each) => kept.has(each));
-  const children = groupBy([...kept], parentOf);
+  const children = Map.groupBy([...kept], parentOf);
   const tagsOf = ({ tags = [] }: Words): DrawnTag[] =>
     unique(tags.map((tag) => tag.trim())).flatMap((tag) => {
       const { title: legendText = tag, color = '' } = drawing.styles?.get(tag) ?? {};

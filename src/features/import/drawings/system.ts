@@ -1,5 +1,5 @@
 // Guesses the servers and calls that a drawing stands for. Designs of earlier releases are updated with it, and it ranks the drawings of a folder.
-import { counted, groupBy, shortList } from '../../../base/index.js';
+import { counted, shortList } from '../../../base/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, setMachineCount } from '../kinds.js';
 import { Budget, checkLimit } from '../limits.js';
@@ -89,7 +89,7 @@ function isDecision({ lines }: Box): boolean {
 /** The arrows, with those into a decision or a part of the network continued to its targets. */
 function withoutPassages({ boxes, arrows }: Drawing): Arrow[] {
   const passages = new Set(boxes.filter((box) => isDecision(box) || auxiliaryOf(box) === 'passage'));
-  const outgoing = groupBy(arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(arrows, ({ from }) => from);
   let steps = 0;
   return arrows.flatMap((arrow) => {
     if (passages.has(arrow.from)) return [];
@@ -191,7 +191,7 @@ function callOf(from: Component, to: Component, { label, isDashed, isDirected }:
 function withReplicas(components: readonly Component[], all: readonly Call[]): System {
   const stemOf = ({ name }: Component): string => name.replace(/[ _#-]{0,3}\d{1,3}$|[ _-][A-C]$/, '');
   const calls = all.filter(({ replicates }) => replicates !== true);
-  const [incoming, outgoing] = [groupBy(calls, ({ to }) => to), groupBy(calls, ({ from }) => from)];
+  const [incoming, outgoing] = [Map.groupBy(calls, ({ to }) => to), Map.groupBy(calls, ({ from }) => from)];
   const keyOf = (component: Component): unknown => {
     const callers = incoming.get(component)?.map(({ from }) => from) ?? [];
     const isBalanced = callers.some((each) => each.kind === 'load_balancer' || isQueue(each));
@@ -207,8 +207,8 @@ function withReplicas(components: readonly Component[], all: readonly Call[]): S
     primaries.set(to, primaryOf(from));
     hasReplicas.add(primaryOf(from));
   }
-  for (const [first, ...others] of groupBy(components, keyOf).values()) for (const each of others) primaries.set(each, first ?? each);
-  const merged = groupBy(components, primaryOf);
+  for (const [first, ...others] of Map.groupBy(components, keyOf).values()) for (const each of others) primaries.set(each, first ?? each);
+  const merged = Map.groupBy(components, primaryOf);
   for (const [component, { length }] of merged) {
     if (length === 1) continue;
     component.name = stemOf(component) || component.name;

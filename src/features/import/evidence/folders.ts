@@ -1,5 +1,4 @@
 // Finds the folder with the source code of each program.
-import { groupBy } from '../../../base/index.js';
 import { imageName } from '../containers/workloads.js';
 import { only, sorted, unique } from '../data.js';
 import { stemOf } from '../deployments/stages.js';
@@ -36,7 +35,7 @@ export function findFolders(programs: readonly Component[], repository: Reposito
   const built = foldersWith(DOCKERFILE);
   // A folder such as `docker/web` has only the Dockerfile of a program.
   const all = unique([...projects, ...built.filter((folder) => !/docker|deploy|compose/i.test(repository.relative(folder)))]);
-  const byName = groupBy(all, (folder) =>
+  const byName = Map.groupBy(all, (folder) =>
     plainName(
       baseName(
         all.includes(folderOf(folder))
@@ -50,7 +49,7 @@ export function findFolders(programs: readonly Component[], repository: Reposito
   const namesOf = ({ image = '', name }: Component): string[] => [baseName(imageName(image)), name];
   const hasCode = (folder: string): boolean =>
     projects.has(folder) || (all.includes(folder) && repository.filesBelow(folder).some((path) => roleOf(baseName(path)) === 'code'));
-  const builds = groupBy(programs, ({ code }) => code);
+  const builds = Map.groupBy(programs, ({ code }) => code);
   for (const program of programs) {
     const { code, dockerfile = '' } = program;
     if (code === undefined) program.code = named(namesOf(program));
@@ -64,9 +63,9 @@ export function findFolders(programs: readonly Component[], repository: Reposito
   const isOneImage = (own: readonly Component[]): boolean => unique(own.map((each) => each.image ?? each)).length === 1;
   // Names often begin with that of the product, as in `shop-orders`.
   const endings = (name: string): string[] => [...name.matchAll(/[-_]/g)].map(({ index }) => name.slice(index + 1));
-  for (const [folder, own] of groupBy(open(), (each) => named(namesOf(each).flatMap(endings))))
+  for (const [folder, own] of Map.groupBy(open(), (each) => named(namesOf(each).flatMap(endings))))
     if (!taken.has(folder) && isOneImage(own)) for (const program of own) program.code = folder;
-  const byImage = groupBy(programs, ({ image }) => image);
+  const byImage = Map.groupBy(programs, ({ image }) => image);
   for (const program of open().filter(({ image }) => image))
     program.code = only(unique(byImage.get(program.image)?.flatMap(({ code }) => code ?? []) ?? []));
 
@@ -84,7 +83,7 @@ function programsOfApplication(folder: string, programs: readonly Component[], i
   const configurations = repository.filesBelow(folder).filter((path) => roleOf(repository.relative(path)) === 'configuration');
   const read = new Set(configurations.flatMap((path) => repository.text(path).match(/\b[A-Z]+_\w+/g) ?? []));
   const title = plainName(/^#+ .*|^\w.*/m.exec(repository.text(join(folder, 'README.md')))?.[0].slice(0, 100) ?? '');
-  const images = [...groupBy(programs, ({ image = '' }) => imageName(image))].map(([image, own]) => {
+  const images = [...Map.groupBy(programs, ({ image = '' }) => imageName(image))].map(([image, own]) => {
     const keys = unique(own.flatMap(({ settings = [] }) => settings.map(({ key }) => key)));
     const isFilledIn = /^$|[$<{]|[A-Z]{3}/.test(image);
     const name = plainName(baseName(image));

@@ -1,5 +1,5 @@
 // Stores that a deployment shows only by the name of a variable, because their address is a secret.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { activeSettings, addressesIn, type Setting } from '../addresses.js';
 import { ensure, only, sorted, unique } from '../data.js';
 import { cacheEngineOf } from '../engines.js';
@@ -87,7 +87,7 @@ function hiddenOf({ component, variables, lines }: Program, files: Programs): Hi
 
 /** The assumed calls to such stores, and the stores that the system lacks. The programs of one application share them. */
 export function hiddenStores(programs: readonly Program[], { components, calls }: System, files: Programs, notes: Notes): System {
-  const [outgoing, incoming] = [groupBy(calls, ({ from }) => from), groupBy(calls, ({ to }) => to)];
+  const [outgoing, incoming] = [Map.groupBy(calls, ({ from }) => from), Map.groupBy(calls, ({ to }) => to)];
   const stores = components.filter((each) => isStore(each) || isQueue(each));
   const applicationOf = ({ code, image = '' }: Component): string => code ?? image;
   const added = new Map<string, Component>();

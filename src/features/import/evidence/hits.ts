@@ -1,5 +1,4 @@
 // The names and addresses of known components in the files of programs.
-import { groupBy } from '../../../base/index.js';
 import { activeSettings, addressesIn, type Address } from '../addresses.js';
 import { ensure, only, unique } from '../data.js';
 import { isBackground, isProgram, isQueue, isRouter, isSource, isStore, isExternal } from '../kinds.js';
@@ -34,7 +33,7 @@ export function hitsOf(
   files: Programs,
   within?: ReadonlySet<string>,
 ): Hit[] {
-  const byHost = groupBy(
+  const byHost = Map.groupBy(
     components
       .filter((each) => !isSource(each) && !isExternal(each) && !isBackground(each))
       .flatMap((component) => unique([component.name, ...component.aliases]).map((name) => ({ name, component }))),

@@ -1,5 +1,4 @@
 // One search of the files of all programs, whichever format deploys them.
-import { groupBy } from '../../../base/index.js';
 import { withJobQueues } from '../containers/stores.js';
 import { makeAppServer } from '../containers/workloads.js';
 import { ensure, sorted } from '../data.js';
@@ -63,9 +62,9 @@ export class EvidenceSearch {
 
   /** The calls that the system lacks or only assumes. Weak hits become questions. */
   private newCalls(hits: readonly Hit[], { calls }: System, notes: Notes): Call[] {
-    const [outgoing, incoming] = [groupBy(calls, ({ from }) => from), groupBy(calls, ({ to }) => to)];
+    const [outgoing, incoming] = [Map.groupBy(calls, ({ from }) => from), Map.groupBy(calls, ({ to }) => to)];
     const ranked = sorted(hits, ({ strength }) => [strength === 'weak', strength === 'default']);
-    const pairs = [...groupBy(ranked, ({ from }) => from).values()].flatMap((own) => [...groupBy(own, ({ to }) => to).values()]);
+    const pairs = [...Map.groupBy(ranked, ({ from }) => from).values()].flatMap((own) => [...Map.groupBy(own, ({ to }) => to).values()]);
     const weak: Hit[] = [];
     const found: Call[] = [];
     for (const hit of pairs.flatMap((same) => same.slice(0, 1))) {
@@ -112,7 +111,7 @@ export class EvidenceSearch {
 
 /** Adds calls in place of the assumed ones. They can show that a Redis has jobs. */
 function withCalls(system: System, added: readonly Call[]): System {
-  const byTarget = groupBy(added, ({ to }) => to);
+  const byTarget = Map.groupBy(added, ({ to }) => to);
   const calls = [...system.calls.filter(({ from, to }) => !byTarget.get(to)?.some((call) => call.from === from)), ...added];
   const jobStores = new Set(system.components.map(({ jobsIn }) => jobsIn));
   const isOpen = (cache: Component): boolean =>

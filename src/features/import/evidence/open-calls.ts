@@ -1,5 +1,5 @@
 // Questions about the calls that the search could not settle.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { sorted, unique } from '../data.js';
 import { engineForCallers } from '../engines.js';
 import { isQueue, isStore } from '../kinds.js';
@@ -22,13 +22,13 @@ const USES: Readonly<Record<string, string>> = {
 };
 
 function inGroups<T>(items: readonly T[]): T[][] {
-  return [...groupBy([...items.entries()], ([index]) => Math.min(index, MOST_QUESTIONS - 1)).values()].map((own) =>
+  return [...Map.groupBy([...items.entries()], ([index]) => Math.min(index, MOST_QUESTIONS - 1)).values()].map((own) =>
     own.map(([, item]) => item),
   );
 }
 
 export function askAboutHits(weak: readonly Hit[], notes: Notes): void {
-  for (const own of inGroups([...groupBy(weak, ({ to }) => to).values()]).map((each) => each.flat()))
+  for (const own of inGroups([...Map.groupBy(weak, ({ to }) => to).values()]).map((each) => each.flat()))
     notes.questions.add(
       'call',
       `Are these calls? The files name the callee, but do not prove its use: ${shortList(unique(own.map(({ from, to }) => `${from.name} -> ${to.name}`)), 6)}.`,
@@ -50,7 +50,7 @@ export function askAboutGaps(programs: readonly Program[], { components, calls }
   };
   const [callers, called] = [new Set(calls.map(({ from }) => from)), new Set(calls.map(({ to }) => to))];
   const silent = programs.filter(({ component }) => !callers.has(component) && component.code !== undefined);
-  const folders = [...groupBy(silent, ({ component }) => component.code).values()].map((own) => ({
+  const folders = [...Map.groupBy(silent, ({ component }) => component.code).values()].map((own) => ({
     own: own.map(({ component }) => component),
     leads: best(own.slice(0, 1).flatMap(filesOf), CLIENT),
   }));
@@ -68,7 +68,7 @@ export function askAboutGaps(programs: readonly Program[], { components, calls }
   }
   const unused = components.filter((each) => (isStore(each) || isQueue(each)) && !called.has(each)).slice(0, MOST_STORES);
   const paths =
-    unused.length === 0 ? [] : [...groupBy(programs, ({ code }) => code).values()].flatMap((own) => own.slice(0, 1).flatMap(filesOf));
+    unused.length === 0 ? [] : [...Map.groupBy(programs, ({ code }) => code).values()].flatMap((own) => own.slice(0, 1).flatMap(filesOf));
   for (const store of unused) {
     const words = unique([store.properties.get('engine')?.value, engineForCallers(store), USES[store.kind]]).filter(
       (each) => typeof each === 'string',

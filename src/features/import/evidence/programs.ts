@@ -1,5 +1,4 @@
 // Collects the files, the variables and the command of each program.
-import { groupBy } from '../../../base/index.js';
 import { commandSettings, type Setting } from '../addresses.js';
 import { parseDockerfile } from '../containers/dockerfile.js';
 import { softwareOfImage } from '../containers/workloads.js';
@@ -46,7 +45,7 @@ export class Programs {
     private readonly definitions: Repository,
     private readonly sources: ReadonlySet<string>,
   ) {
-    this.sourcesByFolder = groupBy([...sources], folderOf);
+    this.sourcesByFolder = Map.groupBy([...sources], folderOf);
   }
 
   lines(path: string): readonly Line[] {
@@ -94,7 +93,7 @@ export class Programs {
     const withoutCode = system.filter(({ code }) => code === undefined);
     const foreignNames = new Set(withoutCode.filter(({ image }) => image).map(({ name }) => name));
     const foreignFiles = new Set(withoutCode.flatMap(({ settings = [] }) => settings.map(({ file }) => file)));
-    const byFolder = groupBy(components, ({ code }) => code);
+    const byFolder = Map.groupBy(components, ({ code }) => code);
     const all = unique(unique([...repository.roots, ...byFolder.keys()]).flatMap((each) => (each ? repository.filesBelow(each) : [])));
     // An application that is not deployed is no part of the one around it.
     for (const folder of applicationsIn(all)) ensure(byFolder, folder, () => []);
@@ -103,18 +102,18 @@ export class Programs {
       while (folder !== '.' && !byFolder.has(folder)) folder = folder.slice(0, Math.max(0, folder.lastIndexOf('/'))) || '.';
       return folder;
     };
-    const owned = groupBy(all, ownerOf);
-    const byName = groupBy(components, ({ name }) => plainName(name));
+    const owned = Map.groupBy(all, ownerOf);
+    const byName = Map.groupBy(components, ({ name }) => plainName(name));
     const namesake = (path: string): Component | undefined => only(byName.get(plainName(baseName(path).replace(DATA, ''))));
     const data = all.filter(
       (path) => DATA.test(path) && !this.sources.has(path) && roleOf(repository.relative(path).replace(/[^/]*$/, 'config/$&')),
     );
-    const neighbours = groupBy(data, folderOf);
+    const neighbours = Map.groupBy(data, folderOf);
     // A folder with the files of several programs belongs to none, like that of a configuration server.
     const central = new Set(
       [...neighbours].filter(([, own]) => unique(own.flatMap((path) => namesake(path) ?? [])).length > 1).map(([each]) => each),
     );
-    const named = groupBy(
+    const named = Map.groupBy(
       // In the folder of one program, a file with the name of another one configures a client.
       data.filter(
         (path) => /conf|settings|\.env$/.test(repository.relative(path)) && (central.has(folderOf(path)) || !byFolder.has(ownerOf(path))),
@@ -126,7 +125,7 @@ export class Programs {
       const { code = '', settings = [] } = component;
       const files = owned.get(code) ?? [];
       const inside = (path: string): string => (path.startsWith(`${code}/`) ? path.slice(code.length + 1) : repository.relative(path));
-      const byRole = ensure(roles, code, () => groupBy(files, (path) => (this.sources.has(path) ? undefined : roleOf(inside(path)))));
+      const byRole = ensure(roles, code, () => Map.groupBy(files, (path) => (this.sources.has(path) ? undefined : roleOf(inside(path)))));
       // Compose has applied the Dockerfile of a build.
       const isBuilt = component.dockerfile !== undefined;
       if (code !== '') component.dockerfile ??= join(code, 'Dockerfile');

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { isOperated } from '../containers/pods.js';
 import { at, deep, entries, isFields, list, only, text } from '../data.js';
 import { PRODUCTION, stagesIn } from '../deployments/stages.js';
@@ -24,7 +23,7 @@ export function assumedReleases(
   const found = files.filter(
     (path) => /values[^/]*(?:\/[^/]+)?\.ya?ml$/.test(path) && stageOf(path.split('/').slice(-2).join('/')) === PRODUCTION,
   );
-  return [...groupBy(found, (path) => chartOf(path, charts.map(folderOf)))].flatMap(([folder, [path]]) => {
+  return [...Map.groupBy(found, (path) => chartOf(path, charts.map(folderOf)))].flatMap(([folder, [path]]) => {
     if (folder === undefined || path === undefined) return [];
     const chart = read(join(folder, 'Chart.yaml'));
     const name = text(chart, 'name');

@@ -1,4 +1,4 @@
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { notRead, type Notes } from '../system.js';
 import { baseName, folderOf, join } from './disk.js';
 
@@ -93,7 +93,7 @@ export function unreadFormat(path: string, head: () => string): Unread | undefin
 
 /** Notes the files of each format, with the next step for the first one. */
 export function noteUnread(files: ReadonlyMap<string, Unread>, notes: Notes): void {
-  const byFormat = groupBy(files.keys(), (path) => files.get(path));
+  const byFormat = Map.groupBy(files.keys(), (path) => files.get(path));
   for (const unread of UNREAD) {
     const paths = byFormat.get(unread)?.sort((a, b) => a.split('/').length - b.split('/').length) ?? [];
     for (const path of DESCRIPTION.test(unread.format) ? [] : paths)

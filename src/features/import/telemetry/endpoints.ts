@@ -1,6 +1,5 @@
 // Groups the traced calls of a component into endpoints, each with one time.
 import { takeEndpointName } from '../../../analysis/measure/index.js';
-import { groupBy } from '../../../base/index.js';
 import type { CallStep, Spans } from '../system.js';
 import { snakeCase } from '../words.js';
 import { meanOf, percentile } from './times.js';
@@ -35,7 +34,7 @@ export interface Endpoint {
 export function endpointsOf(uses: readonly Use[]): Endpoint[] {
   const taken = new Set<string>();
   const ranked = uses.toSorted((a, b) => b.times.length - a.times.length);
-  return [...groupBy(ranked, ({ step, spans }) => `${step.operation ?? ''} ${spans.endpoint}`).values()].flatMap((alike) => {
+  return [...Map.groupBy(ranked, ({ step, spans }) => `${step.operation ?? ''} ${spans.endpoint}`).values()].flatMap((alike) => {
     const found: (Endpoint & { readonly mean: number; readonly p99: number })[] = [];
     for (const use of alike) {
       const { operation } = use.step;

@@ -1,5 +1,5 @@
 // Chooses the routes that get a flow of their own.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import type { Component, Route } from '../system.js';
 import { meanOf, percentile } from './times.js';
 import type { Visit } from './visits.js';
@@ -71,7 +71,7 @@ export function patternOf(titles: readonly string[]): string | undefined {
 }
 
 function grouped(requests: readonly Request[], titleOf = ({ title }: Request): string => title): Request[][] {
-  return [...groupBy(requests, ({ entry }) => entry).values()].flatMap((own) => [
-    ...groupBy(own, (each) => `${each.sender} ${titleOf(each)}`).values(),
+  return [...Map.groupBy(requests, ({ entry }) => entry).values()].flatMap((own) => [
+    ...Map.groupBy(own, (each) => `${each.sender} ${titleOf(each)}`).values(),
   ]);
 }

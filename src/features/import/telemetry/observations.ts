@@ -1,5 +1,5 @@
 // The measured values of the traced flows, and the facts with which a summary begins.
-import { groupBy, percent, sum } from '../../../base/index.js';
+import { percent, sum } from '../../../base/index.js';
 import { callsIn, type Component, type Route } from '../system.js';
 import { duration } from '../words.js';
 import { meanOf } from './times.js';
@@ -79,7 +79,7 @@ function partsOf(flow: string, route: Route, nameOf: (component: Component) => s
   const background = new Set(all.flatMap(({ from, step }) => (step.async ? [...callsIn(from, [step])].map((each) => each.step) : [])));
   const caught = new Set(all.flatMap(({ from, step }) => (step.isOptional ? [...callsIn(from, [step])].map((each) => each.step) : [])));
   const traced = all.flatMap((each) => (each.step.spans ? { ...each, ...each.step.spans } : []));
-  return [...groupBy(traced, ({ to }) => to)].map(([to, own]) => ({
+  return [...Map.groupBy(traced, ({ to }) => to)].map(([to, own]) => ({
     flow,
     route,
     name: nameOf(to),

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { at, deep, ensure, entries, list, number, text } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
 import type { Document } from '../input/disk.js';
@@ -56,37 +56,37 @@ export function readServiceGraph(documents: readonly Document[], notes: Notes): 
               knownBy: 'telemetry' as const,
             },
     );
-  const edges = [...groupBy(values, (sample) => `${endOf(sample, 'client', 'source')}\n${endOf(sample, 'server', 'destination')}`)].flatMap(
-    ([ends, all]) => {
-      // Both proxies of a mesh report each request.
-      const atServer = all.filter(({ labels }) => labels.get('reporter') === 'destination');
-      const own = atServer.length > 0 ? atServer : all;
-      const total = (pattern: RegExp): number =>
-        sum(
-          own.filter(({ name }) => pattern.test(name)).map(({ name, value }) => (name.endsWith('milliseconds_sum') ? value / 1000 : value)),
-        );
-      const [client = '', server = ''] = ends.split('\n');
-      const type = own[0]?.labels.get('connection_type');
-      const count = total(REQUESTS);
-      if (count <= 0 || client === server) return [];
-      const async =
-        type === 'messaging_system' || [...(own[0]?.labels ?? [])].some(([key, value]) => /messaging.system/.test(key) && value !== '');
-      const from = named(client === 'user' && type === 'virtual_node' ? '' : client, false);
-      const call: Call = {
-        from,
-        to: named(server, type === 'database'),
-        count,
-        async,
-        note: async ? 'through a broker that the metrics do not name' : undefined,
-      };
-      return [{ call, count, busy: (count * total(/_sum$/)) / total(/_count$/) }];
-    },
-  );
-  const outgoing = groupBy(
+  const edges = [
+    ...Map.groupBy(values, (sample) => `${endOf(sample, 'client', 'source')}\n${endOf(sample, 'server', 'destination')}`),
+  ].flatMap(([ends, all]) => {
+    // Both proxies of a mesh report each request.
+    const atServer = all.filter(({ labels }) => labels.get('reporter') === 'destination');
+    const own = atServer.length > 0 ? atServer : all;
+    const total = (pattern: RegExp): number =>
+      sum(
+        own.filter(({ name }) => pattern.test(name)).map(({ name, value }) => (name.endsWith('milliseconds_sum') ? value / 1000 : value)),
+      );
+    const [client = '', server = ''] = ends.split('\n');
+    const type = own[0]?.labels.get('connection_type');
+    const count = total(REQUESTS);
+    if (count <= 0 || client === server) return [];
+    const async =
+      type === 'messaging_system' || [...(own[0]?.labels ?? [])].some(([key, value]) => /messaging.system/.test(key) && value !== '');
+    const from = named(client === 'user' && type === 'virtual_node' ? '' : client, false);
+    const call: Call = {
+      from,
+      to: named(server, type === 'database'),
+      count,
+      async,
+      note: async ? 'through a broker that the metrics do not name' : undefined,
+    };
+    return [{ call, count, busy: (count * total(/_sum$/)) / total(/_count$/) }];
+  });
+  const outgoing = Map.groupBy(
     edges.filter(({ call }) => call.async !== true),
     ({ call }) => call.from,
   );
-  for (const [component, incoming] of groupBy(edges, ({ call }) => call.to)) {
+  for (const [component, incoming] of Map.groupBy(edges, ({ call }) => call.to)) {
     const own = sum(incoming.map(({ busy }) => busy)) - sum(outgoing.get(component)?.map(({ busy }) => busy) ?? []);
     if (!(own > 0) || !Number.isFinite(own) || isSource(component)) continue;
     component.meanTime = own / sum(incoming.map(({ count }) => count));
@@ -102,7 +102,7 @@ function endOf({ labels }: Sample, graph: string, istio: string): string {
 
 /** Scrapes at several times give the increase of each counter in a known period. A single scrape gives only totals. */
 function increases(samples: readonly Sample[]): { values: readonly Sample[]; period: number | undefined } {
-  const series = [...groupBy(samples, ({ name, labels }) => name + JSON.stringify([...labels])).values()].map((each) =>
+  const series = [...Map.groupBy(samples, ({ name, labels }) => name + JSON.stringify([...labels])).values()].map((each) =>
     each.sort((a, b) => (a.time ?? 0) - (b.time ?? 0)),
   );
   const reduced = (valueOf: (values: number[]) => number): Sample[] =>

@@ -1,5 +1,5 @@
 // Arranges the calls of many visits: stages follow each other, and the branches of a stage are concurrent.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import type { Component } from '../system.js';
 import { meanOf, meanOfLongest } from './times.js';
 import { areConcurrent, isAwaited, type Visit } from './visits.js';
@@ -38,16 +38,16 @@ export function stagesOf(parents: readonly Visit[], naming: Naming): Stage[] {
 
 function branchesOf(parents: readonly Visit[], naming: Naming): Branch[] {
   const all = parents.flatMap((parent) => parent.calls.map((call, index) => ({ parent, call, index })));
-  const branches = [...groupBy(all, ({ call }) => naming.componentOf(call.target))].flatMap(([callee, own]) =>
-    [...groupBy(own, ({ call }) => `${operationOf(call) ?? ''} ${String(call.async)}`).values()].flatMap((alike) => {
-      const ranked = [...groupBy(alike, ({ call }) => naming.endpointOf(call))].sort(([, a], [, b]) => b.length - a.length);
+  const branches = [...Map.groupBy(all, ({ call }) => naming.componentOf(call.target))].flatMap(([callee, own]) =>
+    [...Map.groupBy(own, ({ call }) => `${operationOf(call) ?? ''} ${String(call.async)}`).values()].flatMap((alike) => {
+      const ranked = [...Map.groupBy(alike, ({ call }) => naming.endpointOf(call))].sort(([, a], [, b]) => b.length - a.length);
       if (ranked.length > MAX_ENDPOINTS) {
         const rest = ranked.splice(MAX_ENDPOINTS - 1).flatMap(([, group]) => group);
         ranked.push(['other', rest.sort((a, b) => a.index - b.index)]);
       }
       return ranked.map(([endpoint, group]) => {
         const byParent = new Map(
-          [...groupBy(group, ({ parent }) => parent)].map(([parent, some]) => [parent, some.map(({ call }) => call)]),
+          [...Map.groupBy(group, ({ parent }) => parent)].map(([parent, some]) => [parent, some.map(({ call }) => call)]),
         );
         const position = meanOf(group.map(({ index }) => index));
         return { callee, endpoint, byParent, position, calls: group.map(({ call }) => call), fansOut: fansOut([...byParent.values()]) };

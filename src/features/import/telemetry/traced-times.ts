@@ -1,5 +1,5 @@
 // Writes the times of spans into a design. A span shows elapsed time, so its part on a processor stays an assumption.
-import { counted, groupBy, shortList, sum } from '../../../base/index.js';
+import { counted, shortList, sum } from '../../../base/index.js';
 import { isNetworkTimeNotable } from '../../../analysis/measure/index.js';
 import { isExternal, isProgram, isSource, isStore } from '../kinds.js';
 import { lacksProperty } from '../own-machines.js';
@@ -41,7 +41,7 @@ export function setTracedTimes(flows: readonly RatedFlow[], notes: Notes): Set<C
         : [];
     }),
   );
-  const byComponent = groupBy(withoutHiddenStores(measured), ({ step }) => step.to);
+  const byComponent = Map.groupBy(withoutHiddenStores(measured), ({ step }) => step.to);
   for (const [component, uses] of byComponent) {
     if (!/^(?:app_server|web_server|worker|function|external_service)$|_(?:database|store|engine)$/.test(component.kind)) {
       setPassing(component, uses);

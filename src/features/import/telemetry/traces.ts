@@ -1,4 +1,4 @@
-import { counted, groupBy, shortList, sum } from '../../../base/index.js';
+import { counted, shortList, sum } from '../../../base/index.js';
 import { isSamplingProbability } from '../../../analysis/measure/index.js';
 import { ensure, unique } from '../data.js';
 import { externalService, isPublicHost } from '../external-services.js';
@@ -25,7 +25,7 @@ const YEAR = 3e13;
 export function readTraces(documents: readonly Document[], notes: Notes): System {
   const spans = documents.flatMap(({ value }) => [...spansOf(value)]);
   const files = unique(documents.map(({ path }) => path));
-  const traces = groupBy(spans, ({ trace }) => trace);
+  const traces = Map.groupBy(spans, ({ trace }) => trace);
   const all = joinLinked(traces)
     .flatMap((each) =>
       visitsOf(each, (text) => {

@@ -1,5 +1,5 @@
 // Stores that the deployment shows, and that have no spans.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { unique } from '../data.js';
 import { isStore } from '../kinds.js';
 import { assumed, callsIn, type Call, type CallStep, type Component, type Notes, type Route, type Step } from '../system.js';
@@ -18,7 +18,7 @@ export function withUntracedStores(
   const stores = unique(hidden.map(({ to }) => to));
   const names = shortList(stores.map(({ name }) => name));
   notes.questions.add('call', `Which requests use ${names}? No span shows it, so each request of a caller is assumed to.`, stores);
-  const byCaller = groupBy(hidden, ({ from }) => from);
+  const byCaller = Map.groupBy(hidden, ({ from }) => from);
   const extended = (step: Step): Step => ('block' in step ? { ...step, steps: step.steps.map(extended) } : withStores(step));
   const withStores = (step: CallStep): CallStep => {
     const added = (byCaller.get(step.to) ?? []).flatMap(({ from, to }) =>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import type { Peer, Span } from './spans.js';
 
 /** Flows of the language nest at most 100 blocks, and a call can need four. */
@@ -29,7 +28,7 @@ export interface Visit extends Interval {
 /** Turns the spans of a trace into trees of calls, one for each span without a parent. `assume` receives each assumption. */
 export function visitsOf(spans: readonly Span[], assume: (text: string) => void): { root: Span; visit: Visit }[] {
   const byId = new Map(withOwnIds(spans).map((span) => [span.id, span]));
-  const children = groupBy(byId.values(), (span) => (span.parent === span.id ? undefined : byId.get(span.parent)));
+  const children = Map.groupBy(byId.values(), (span) => (span.parent === span.id ? undefined : byId.get(span.parent)));
   const peerVisit = ({ start, end, failed }: Span, target: Peer, calls: readonly Visit[]): Visit => ({
     target,
     start,

@@ -1,5 +1,4 @@
 // The workspace, and the variable for the environment. A pipeline sets both outside of the files.
-import { groupBy } from '../../../base/index.js';
 import { PRODUCTION, STAGE_VARIABLE, stageOfName, stagesIn, stemOf } from '../deployments/stages.js';
 import { baseName, folderOf } from '../input/disk.js';
 import type { Notes } from '../system.js';
@@ -30,7 +29,7 @@ export function selectEnvironment(
   const given = [...selectors.map(({ labels }) => dotted(values.get(labels[0] ?? ''))), workspace ?? ''].map(stageOfName).find(Boolean);
   if (given !== undefined) notes.stages.add(given);
   const stage = given ?? [...named, folder].map((path) => stagesIn([])(path.split('/').slice(-2).join('/'))).find(Boolean) ?? PRODUCTION;
-  const codes = [...groupBy([...files], ([path]) => folderOf(path)).values()].map((own) =>
+  const codes = [...Map.groupBy([...files], ([path]) => folderOf(path)).values()].map((own) =>
     own.map(([, content]) => content.replace(/^[ \t]*(?:#|\/\/|description\b).*/gm, '')).join('\n'),
   );
   const code = codes.join('\n');

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import { alternatives, isUnknown, unevaluated, unknownFrom } from '../aws/references.js';
 import { at, isFields, list, text, type Fields } from '../data.js';
 import type { Budget } from '../limits.js';
@@ -94,7 +94,7 @@ function loop({ names, collection, key, value, condition, grouped }: Loop, outer
   const values = scopes.map((scope) => evaluate(value, scope));
   const keys = key && scopes.map((scope) => apply('tostring', [evaluate(key, scope)], outer.budget) ?? undefined);
   if ([tests, values, keys].some((each) => each?.includes(undefined))) return undefined;
-  const groups = keys && [...groupBy([...values.keys()], (index) => text(keys[index]))];
+  const groups = keys && [...Map.groupBy([...values.keys()], (index) => text(keys[index]))];
   if (grouped !== true && groups?.some(([name, own]) => own.length > 1 && !isUnknown(name))) return undefined;
   const result = groups
     ? Object.fromEntries(groups.map(([name, own]) => [name, grouped === true ? own.map((index) => values[index]) : values[own[0] ?? 0]]))

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { isUnknown, reference, unevaluated, unknownFrom, unsetMessages, unsetVariable } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { cloudModuleType } from '../clouds/catalogue.js';
@@ -81,7 +80,7 @@ function modulesOf(
   sources: readonly Source[],
   disk: Disk,
 ): { roots: string[] } & Record<'blocksOf' | 'validBlocksOf', (folder: string) => HclBlock[]> {
-  const folders = groupBy(
+  const folders = Map.groupBy(
     sources.map(({ path }) => path),
     folderOf,
   );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { reference } from '../aws/references.js';
 import { newResource, type Resource } from '../aws/resources.js';
 import { at, entries, isFields, list, mapFields, text, texts } from '../data.js';
@@ -63,7 +62,7 @@ class PlanConfiguration {
     private readonly plan: unknown,
     addresses: readonly string[],
   ) {
-    this.instances = groupBy(addresses, (address) => address.replace(INDEX, ''));
+    this.instances = Map.groupBy(addresses, (address) => address.replace(INDEX, ''));
   }
 
   completed(address: string, planned: unknown): { values: unknown; region: string } {

@@ -1,5 +1,4 @@
 // Virtual machines that are replicas of one service.
-import { groupBy } from '../../../base/index.js';
 import { tagOf, valuesOf, type Resource } from '../aws/resources.js';
 import { unique } from '../data.js';
 import { nameOfAddress } from './names.js';
@@ -17,7 +16,7 @@ function withoutPositions(address: string): string {
  * addresses and tags differ only in a number or a zone.
  */
 export function replicasAmong(machines: readonly Resource[]): Map<Resource, { readonly group: string; readonly name: string }> {
-  const alike = groupBy(machines, (each) =>
+  const alike = Map.groupBy(machines, (each) =>
     JSON.stringify([
       withoutPositions(each.address),
       withoutPositions(tagOf(each, 'Name')),

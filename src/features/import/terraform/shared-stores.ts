@@ -1,5 +1,4 @@
 // Stores that one root module creates, and another one finds by a data source or in its remote state.
-import { groupBy } from '../../../base/index.js';
 import { isUnknown, marksIn, nameReference, reference } from '../aws/references.js';
 import type { Resource } from '../aws/resources.js';
 import { isFields, mapFields, only, text } from '../data.js';
@@ -32,7 +31,7 @@ export function withSharedStores(roots: Resource[][]): Resource[][] {
   const stores = roots.flatMap((all, root) =>
     all.filter(({ type }) => STORE.test(type) && !type.startsWith('data.')).map((store) => ({ store, root, id: `${root}:${store.id}` })),
   );
-  const byKey = groupBy(stores, ({ store }) => keyOf(store));
+  const byKey = Map.groupBy(stores, ({ store }) => keyOf(store));
   const byMark = new Map(stores.flatMap((each) => [reference(each.id), nameReference(each.id)].map((mark) => [mark, each] as const)));
   const linked = roots.map((all, index) => {
     const copies = new Map<string, Resource>();

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { isUnknown } from '../aws/references.js';
 import type { Resource } from '../aws/resources.js';
 import { entries, fromJson, isFields, unique } from '../data.js';
@@ -111,7 +110,7 @@ function providersOf({ generated, path }: Unit): HclBlock[] {
 
 /** The name of the folder of each unit. Equal names get the folders that tell them apart. */
 function labelsOf(units: readonly Unit[]): Map<string, string> {
-  const labels = [...groupBy(units, ({ path }) => baseName(folderOf(path)))].flatMap(([name, same]) =>
+  const labels = [...Map.groupBy(units, ({ path }) => baseName(folderOf(path)))].flatMap(([name, same]) =>
     same.map(({ path }): [string, string] => {
       const own = path.split('/').filter((segment) => !same.every((other) => other.path.split('/').includes(segment)));
       return [

@@ -1,5 +1,4 @@
 // Accounts for the definitions of Kubernetes, Helm releases and Compose.
-import { groupBy } from '../../../base/index.js';
 import { sameNamespace, type Cluster } from '../containers/cluster.js';
 import type { Pods } from '../containers/pods.js';
 import { at, deep, entries, text, texts } from '../data.js';
@@ -36,7 +35,7 @@ function doubtBackup(component: Component, volumes: readonly string[], suspects:
 
 /** The objects of the cluster must be watched before they are read. */
 export function accountForCluster(cluster: Cluster, pods: readonly Pods[], components: readonly Component[], notes: Notes): void {
-  const scalers = groupBy(cluster.objects, ({ spec }) => text(at(spec, 'scaleTargetRef') ?? at(spec, 'targetRef'), 'name'));
+  const scalers = Map.groupBy(cluster.objects, ({ spec }) => text(at(spec, 'scaleTargetRef') ?? at(spec, 'targetRef'), 'name'));
   const suspects = components.some(hasBackups)
     ? cluster.objects.flatMap(({ kind, name, value }) => (/Secret|Role|Definition/.test(kind) ? [] : suspect(`${kind} ${name}`, value)))
     : [];

@@ -1,5 +1,5 @@
 // Accounts for the resources around each component of Terraform and CloudFormation.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { valuesOf, type Resource, type Resources } from '../aws/resources.js';
 import { entries, stringsIn, unique } from '../data.js';
 import { isQueue, isStore, machinesSetFor } from '../kinds.js';
@@ -38,7 +38,7 @@ export function accountForResources(components: ReadonlyMap<Resource, Component>
   const targetsOf = ({ values }: Resource): Resource[] => resources.named(textsIn(values), false);
   const used = new Map([...components.keys()].map((each) => [each, targetsOf(each).filter(isPart)]));
   const templates = new Set([...used.values()].flat());
-  const references = groupBy(
+  const references = Map.groupBy(
     resources.all
       .filter((each) => isPart(each) && !templates.has(each))
       .flatMap((from) => {
@@ -55,7 +55,7 @@ export function accountForResources(components: ReadonlyMap<Resource, Component>
     .ofType('backup_selection')
     .find((each) => valuesOf(each, 'selectiontag listoftags').length > 0 || stringsIn(valuesOf(each, 'resources')).join().includes('*'));
   const guessed: Component[] = [];
-  for (const [component, group] of groupBy([...components.keys()], (each) => components.get(each))) {
+  for (const [component, group] of Map.groupBy([...components.keys()], (each) => components.get(each))) {
     const [first] = group;
     if (!component || !first) continue;
     component.place ??= first.place?.();

@@ -1,5 +1,5 @@
 // Finds the settings about zones, scaling, sizes and timeouts that no reader has imported.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { isUnknown } from '../aws/references.js';
 import { ensure, isFields, list, number, plainKey, spelledEntries, sorted, text, texts, unique, wasRead } from '../data.js';
 import { countKey, assumed, set, type Component, type Notes } from '../system.js';
@@ -126,7 +126,7 @@ export function noteUnreadSettings(
     doubt(component, COUNT.decides, `${label} is not a number`);
     notes.questions.add('value', `How many instances has ${component.name}? Its \`${label}\` is not a number.`, [component]);
   }
-  for (const [about, settings] of groupBy(all, (each) => each.subject)) {
+  for (const [about, settings] of Map.groupBy(all, (each) => each.subject)) {
     const hasProperty = [...about.decides, ...about.shows].some(has);
     // A replica often repeats the settings of its primary.
     const imported = new Set(settings.filter(({ isRead }) => isRead && hasProperty).map(({ content }) => content));
@@ -149,7 +149,7 @@ export function unreadLines({ unread }: Notes, components: readonly Component[],
     return component ? { who: `${nameOf(component)} (${own.place ?? own.origin})`, settings: shortList(labels.toSorted(), 30) } : [];
   });
   const ranked = sorted(all, ({ settings }) => [!/zone|topology|scal|replica|count|capacity/i.test(settings)]);
-  return [...groupBy(ranked, ({ settings }) => settings)].flatMap(([settings, same]) => {
+  return [...Map.groupBy(ranked, ({ settings }) => settings)].flatMap(([settings, same]) => {
     const names = unique(same.map(({ who }) => who));
     return names.flatMap((_, index) =>
       index % COMPONENTS_PER_LINE === 0 ? `${names.slice(index, index + COMPONENTS_PER_LINE).join(', ')}: ${settings}` : [],

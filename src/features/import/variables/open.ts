@@ -1,5 +1,5 @@
 // Variables that may have another value in production, and the facts that follow from them.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { sorted } from '../data.js';
 import { PRODUCTION, stageOfName, stemOf } from '../deployments/stages.js';
 import type { Repository } from '../evidence/repository.js';
@@ -37,12 +37,12 @@ export function openVariables({ uses, values }: GivenVariables, repository: Repo
 /** The most frequent word for production in the strings and keys of some files. */
 function spellingIn(paths: readonly string[], disk: Disk): string {
   const words = paths.flatMap((path) => optionalText(disk, path)?.match(/(?<=["'\s])(?:prod|prd|production)(?=["':]| *=)/g) ?? []);
-  return sorted([...groupBy(words, (word) => word)], ([, all]) => [-all.length])[0]?.[0] ?? PRODUCTION;
+  return sorted([...Map.groupBy(words, (word) => word)], ([, all]) => [-all.length])[0]?.[0] ?? PRODUCTION;
 }
 
 /** The identity of each component in all environments. */
 function keysOf({ components }: System): Map<Component, string> {
-  const alike = groupBy(components, ({ kind, name, scope = '' }) => `${kind} ${stemOf(name)} ${stemOf(scope)}`);
+  const alike = Map.groupBy(components, ({ kind, name, scope = '' }) => `${kind} ${stemOf(name)} ${stemOf(scope)}`);
   return new Map([...alike].flatMap(([key, own]) => own.map((each, index) => [each, `${key} ${index}`] as const)));
 }
 

@@ -1,5 +1,5 @@
 // The edits that state which events start a target.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { callGraph, callsByCallee } from '../../../catalogue/contracts/call-graph.js';
 import { unusedName } from '../../../catalogue/contracts/design-index.js';
 import { keyFiltersOf } from '../../../catalogue/contracts/event-calls.js';
@@ -42,7 +42,7 @@ export function ownQueueEdits(id: string, site: ObstacleSite): ObstacleCandidate
 export function queuePerTypeEdits(id: string, site: ObstacleSite): ObstacleCandidate[] {
   const { architecture } = site;
   const queue = componentAt(architecture, id);
-  const types = groupBy(callsByCallee(architecture).get(id) ?? [], (row) => [...sharesOf(row).keys()].sort().join());
+  const types = Map.groupBy(callsByCallee(architecture).get(id) ?? [], (row) => [...sharesOf(row).keys()].sort().join());
   const groups = [...types.values()].map((rows) => [...new Set(rows.map(({ flow }) => flow))]);
   const all = groups.flat();
   if (!queue || groups.length < 2 || new Set(all).size < all.length) return [];

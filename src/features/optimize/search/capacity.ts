@@ -8,7 +8,7 @@ import {
   resourceNeedsAt,
   resourceNeedsOf,
 } from '../../../analysis/measure/index.js';
-import { counted, groupBy } from '../../../base/index.js';
+import { counted } from '../../../base/index.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
 import { formatQuantity } from '../../../model/index.js';
 import { capacityText, loadedStation, stationName } from '../../checks/load.js';
@@ -25,7 +25,7 @@ export function capacityConditions(context: RuleContext, factor: number, load: L
     (each) =>
       each.size > 0 && (!isClosed || each.type === 'sockets') && (each.type !== 'rate limit' || !isOverloaded(saturationOf(each) / factor)),
   );
-  return [...groupBy(needs, ({ component }) => component)].flatMap(([id, own]): Condition[] => {
+  return [...Map.groupBy(needs, ({ component }) => component)].flatMap(([id, own]): Condition[] => {
     const need = bottleneckOf(own);
     if (!need) return [];
     const [name, means] = wordsOf(need, context);

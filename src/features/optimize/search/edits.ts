@@ -1,5 +1,5 @@
 import { solveCandidate } from '../../../analysis/judge/index.js';
-import { groupBy, memoiseByObject } from '../../../base/index.js';
+import { memoiseByObject } from '../../../base/index.js';
 import type { Change } from '../../../model/index.js';
 import type { MetricValue, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import type { Answer, Edit } from '../answer.js';
@@ -31,7 +31,7 @@ export function editsOf(
   });
   let current = written;
   return [
-    ...groupBy(
+    ...Map.groupBy(
       changed.toSorted((a, b) => b.saved - a.saved),
       ({ of }) => of.statement.id,
     ),

@@ -2,7 +2,7 @@
 import { saturationOf } from '../../../catalogue/contracts/metrics/resource.js';
 import { MAX_LOAD_FACTOR } from '../../../analysis/probe/index.js';
 import { minutesText, riskName } from '../../../analysis/measure/index.js';
-import { counted, groupBy, shortList } from '../../../base/index.js';
+import { counted, shortList } from '../../../base/index.js';
 import type { MetricValue, BaseUnit } from '../../../catalogue/contracts/metrics/results.js';
 import { likelyRangeText } from '../../../catalogue/contracts/metrics/value-text.js';
 import {
@@ -264,7 +264,7 @@ const DRAWBACKS: Readonly<Record<Drawback, (names: string) => string>> = {
 function partsWords({ parts }: PartsCell): CellWords {
   const machines = Math.round(parts.reduce((sum, part) => sum + (part.machines ?? 0), 0));
   const all = parts.flatMap(({ component, drawbacks }) => drawbacks.map((drawback) => ({ component, drawback })));
-  const remarks = [...groupBy(all, ({ drawback }) => drawback)].map(([drawback, own]) =>
+  const remarks = [...Map.groupBy(all, ({ drawback }) => drawback)].map(([drawback, own]) =>
     DRAWBACKS[drawback](
       shortList(
         own.map(({ component }) => component),

@@ -1,5 +1,5 @@
 // The one owner of the words of a comparison. Every format and the panel show this document.
-import { counted, groupBy, listed, shortList } from '../../../base/index.js';
+import { counted, listed, shortList } from '../../../base/index.js';
 import type { DesignAssumption } from '../../../analysis/measure/index.js';
 import { likelyRangeText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { defaultValueName } from '../../../analysis/judge/index.js';
@@ -142,7 +142,7 @@ function legendOf(rows: readonly DocumentRow[]): string {
 
 /** One clause for each value. It names all components that have it. */
 function defaultClauses({ defaults }: ComparedOption): string[] {
-  const alike = groupBy(defaults, ({ clause, property, value, low, high, unit }) =>
+  const alike = Map.groupBy(defaults, ({ clause, property, value, low, high, unit }) =>
     JSON.stringify([clause === undefined ? null : property, value, low, high, unit]),
   );
   return [...alike.values()].flatMap(([first, ...others]) => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/index.js';
 import { valuesOverTime } from '../../../queueing/simulator/primitives/intervals.js';
 import type { Order } from '../../export/programs/stand-in/program/rehearsal/order.js';
 import type { Action } from '../plan.js';
@@ -17,7 +16,7 @@ export function actionsOf(periods: readonly FaultPeriod[]): Action[] {
     const own = periods.filter(({ processes }) => processes.includes(name));
     return [...signalsOf(own, [name]), ...ordersOf(own, [name])];
   });
-  const equal = groupBy(single, (action) => JSON.stringify({ ...action, processes: [] }));
+  const equal = Map.groupBy(single, (action) => JSON.stringify({ ...action, processes: [] }));
   // A process that starts during a pause is paused afterwards.
   const rankOf = (action: Action): number => Number(action.do !== 'start');
   return [...equal.values()]
@@ -48,7 +47,7 @@ function signalsOf(periods: readonly FaultPeriod[], processes: readonly string[]
 }
 
 function ordersOf(periods: readonly FaultPeriod[], processes: readonly string[]): Action[] {
-  const subjects = groupBy(periods, ({ state }) => (typeof state === 'string' ? state : `${state.do} ${state.component}`));
+  const subjects = Map.groupBy(periods, ({ state }) => (typeof state === 'string' ? state : `${state.do} ${state.component}`));
   return [...subjects.values()].flatMap((own) => {
     const first = own[0]?.state;
     if (typeof first !== 'object') return [];

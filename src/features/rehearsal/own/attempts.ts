@@ -1,5 +1,4 @@
 // The attempts of a call, from the counts while it fails. Ordinary code does not mark its retries.
-import { groupBy } from '../../../base/index.js';
 import type { Assessment } from './comparison.js';
 import { expectedTries, isAnswered, isLost, LEAST, MIN_CALLS, MOST, untested, type Evidence } from './evidence.js';
 import type { Exchange } from './tap.js';
@@ -54,8 +53,8 @@ function leastTries(evidence: Evidence, { from, next }: Period): number {
 
 /** The attempts in the traces whose calls all failed, or 0 without enough traces. Retries of the program's caller share a trace. */
 function tracedAttempts(evidence: Evidence): number {
-  const arrivals = groupBy(evidence.arrivals, ({ trace }) => trace);
-  const counts = [...groupBy(evidence.calls, ({ trace }) => trace)].flatMap(([trace, calls]) => {
+  const arrivals = Map.groupBy(evidence.arrivals, ({ trace }) => trace);
+  const counts = [...Map.groupBy(evidence.calls, ({ trace }) => trace)].flatMap(([trace, calls]) => {
     const own = arrivals.get(trace);
     if (trace === undefined || !own || !calls.every(isLost) || own.some(({ outcome }) => outcome === 'waiting')) return [];
     const { mean } = expectedTries(evidence, own, { ...MOST, fails: true, takesAllBranches: true }, Math.max);

@@ -1,5 +1,4 @@
 // Compares the records of the taps with the design.
-import { groupBy } from '../../../base/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../model/index.js';
 import type { Entry } from '../../export/programs/stand-in/program/service.js';
@@ -28,7 +27,7 @@ const firstOf = (actions: readonly Action[]): number => Math.min(...actions.map(
 /** `architecture` has the size of the rehearsal. */
 export function compareCode(architecture: Architecture, plan: Plan, records: readonly TapRecord[]): CodeComparison {
   const recorded = plan.taps.flatMap((tap) => records.filter(({ port }) => port === tap.port).map((record) => ({ ...tap, ...record })));
-  const results = [...groupBy(recorded, ({ component }) => component)].flatMap(([id, taps]) => {
+  const results = [...Map.groupBy(recorded, ({ component }) => component)].flatMap(([id, taps]) => {
     const component = componentAt(architecture, id);
     const isCode = component && !isProvider(component) && plan.roles.some((role) => role.component === id && role.playedBy === 'command');
     const program = isCode && programOf(component, architecture);
@@ -50,7 +49,7 @@ export function compareCode(architecture: Architecture, plan: Plan, records: rea
 function evidenceOf(program: Program, taps: readonly Recorded[], { roles, actions }: Plan): Evidence[] {
   const faults = actions.filter((action) => action.do !== 'tell' || !['begin', 'run'].includes(action.order.do));
   const arrivals = taps.flatMap((tap) => arrivalsAt(tap, program)).sort(byStart);
-  return [...groupBy(writtenCalls(program), ({ call }) => call.to)].map(([callee, written]) => {
+  return [...Map.groupBy(writtenCalls(program), ({ call }) => call.to)].map(([callee, written]) => {
     const others = [program, ...program.links].map(({ id }) => id).filter((id) => id !== callee);
     const processes = roles.filter(({ component }) => others.includes(component)).flatMap((role) => role.processes);
     const isAtOther = (action: Action): boolean =>
@@ -66,7 +65,7 @@ function arrivalsAt({ callees, requests, messages }: Recorded, { entries }: Prog
     return consumed.length > 0 ? messages.map((message) => ({ ...message, entries: consumed })) : [];
   }
   const served = entries.filter(({ trigger, schedule }) => trigger === undefined || schedule !== undefined);
-  const named = groupBy(served, ({ call }) => call);
+  const named = Map.groupBy(served, ({ call }) => call);
   const unnamed = [...served, null];
   return requests.map((request) => ({ ...request, entries: named.get(request.call ?? '') ?? unnamed }));
 }

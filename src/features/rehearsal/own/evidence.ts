@@ -1,5 +1,4 @@
 // The observations for one link, and the calls that the design expects for them.
-import { groupBy } from '../../../base/index.js';
 import type { Entry } from '../../export/programs/stand-in/program/service.js';
 import type { Assessment, UntestedReason } from './comparison.js';
 import type { Exchange } from './tap.js';
@@ -50,7 +49,7 @@ export function expectedTries(
 ): Expected {
   let mean = 0;
   let variance = 0;
-  for (const [entries, { length }] of groupBy(arrivals, (each) => each.entries)) {
+  for (const [entries, { length }] of Map.groupBy(arrivals, (each) => each.entries)) {
     const tries = (values: Assumptions): number[] =>
       entries.map((entry) => {
         if (!entry) return 0;

@@ -1,5 +1,4 @@
 // A rehearsal for a terminal.
-import { groupBy } from '../../../base/index.js';
 import { metricText } from '../../../catalogue/contracts/metrics/value-text.js';
 import { group, paragraph, type Block } from '../../report/document/blocks.js';
 import { documentLines } from '../../report/document/terminal.js';
@@ -55,7 +54,7 @@ function flowRows({ measured, simulated }: Rehearsal): Cell[][] {
 
 /** Verdicts with the same remark share its line. */
 function remarksOf({ verdicts }: Rehearsal): string[] {
-  return [...groupBy(verdicts, verdictRemark)].flatMap(([remark, own]) => {
+  return [...Map.groupBy(verdicts, verdictRemark)].flatMap(([remark, own]) => {
     const subject = own.length > 1 && own.length === verdicts.length ? 'All' : own.map(({ measured }) => measured.text).join(', ');
     return remark === null ? [] : `${subject}: ${remark}`;
   });

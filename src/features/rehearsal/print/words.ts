@@ -1,5 +1,5 @@
 // The sentences of a rehearsal, for the command and the panel.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import { hasValueToShow, expectationValueText, verdictRemarks } from '../../../analysis/judge/index.js';
 import { formatQuantity } from '../../../model/index.js';
@@ -80,7 +80,7 @@ export function unplayedFaultTexts({ unplayedFaults }: Pick<Rehearsal, 'unplayed
 
 /** Expectations with the same reason share a sentence. */
 export function withheldTexts({ withheld }: Pick<Rehearsal, 'withheld'>): string[] {
-  return [...groupBy(withheld, ({ reason }) => reason)].map(([reason, own]) => {
+  return [...Map.groupBy(withheld, ({ reason }) => reason)].map(([reason, own]) => {
     const subject = own.map(({ text }) => text).join(', ');
     if (!own.every(({ isSimulatedOnly }) => isSimulatedOnly)) return `${subject} cannot pass: ${reason}`;
     return `${subject} ${own.length > 1 ? 'are' : 'is'} simulated only: ${reason}`;

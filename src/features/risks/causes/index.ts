@@ -1,6 +1,5 @@
 // From the runs of trials to their weaknesses. Each has a measured harm, and a cause only if a run without that cause has shown that the
 // harm goes. All harms with one suspected cause share that run, and one weakness.
-import { groupBy } from '../../../base/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { removalKey, type CauseRemoval } from '../../../catalogue/contracts/scenarios/fault-cause.js';
 import type { Weakness } from '../weaknesses/weakness.js';
@@ -28,12 +27,12 @@ const reruns = new WeakMap<RunResults, Map<string, Promise<RunResults>>>();
 /** The weaknesses in the order of their first trials. The counterfactual runs of different causes start side by side. */
 export async function weaknessesOfTrials(trials: readonly ObservedTrial[], rerun: Rerun): Promise<Weakness[]> {
   const findings = trials.flatMap((trial) => (trial.run.run ? findingsIn(trial) : []));
-  const groups = [...groupBy(findings, ({ harm }) => suspicionOf(harm)).values()];
+  const groups = [...Map.groupBy(findings, ({ harm }) => suspicionOf(harm)).values()];
   const judged = (await Promise.all(groups.map((same) => withCauses(widestFirst(same), rerun)))).flat();
   const shown = judged
     .filter(({ harm, cause }) => cause !== null || !NEED_CAUSE.includes(harm.type))
     .sort((a, b) => trials.indexOf(a.trial) - trials.indexOf(b.trial));
-  const weaknesses = [...groupBy(shown, entryKeyOf).values()]
+  const weaknesses = [...Map.groupBy(shown, entryKeyOf).values()]
     .map(widestFirst)
     .flatMap(([first, ...others]) => (first ? weaknessOfFindings(first, others) : []));
   // Two resources of one component, and two trials without a cause, can have one id.
@@ -57,7 +56,7 @@ export function weaknessOfHarm(harm: TrialHarm, trial: ObservedTrial): Weakness 
 /** The harms of a trial, with the flows that have the same first suspect together. */
 function findingsIn(trial: ObservedTrial): Finding[] {
   const keyOf = (harm: TrialHarm): string => `${weaknessIdOf({ harm, trial, cause: null })} ${harm.type} ${suspicionOf(harm)}`;
-  return [...groupBy(trialHarmsIn(trial), keyOf).values()].map((same) => ({ harm: same.reduce(joined), trial, cause: null }));
+  return [...Map.groupBy(trialHarmsIn(trial), keyOf).values()].map((same) => ({ harm: same.reduce(joined), trial, cause: null }));
 }
 
 function joined(one: TrialHarm, other: TrialHarm): TrialHarm {

@@ -1,6 +1,6 @@
 // The sentences of a weakness. They state its fault and its measured harm, and they name a cause only from a `ConfirmedCause`.
 import { hasLoadShape } from '../../../analysis/judge/index.js';
-import { capitalise as capital, counted, groupBy, listed, shortList } from '../../../base/index.js';
+import { capitalise as capital, counted, listed, shortList } from '../../../base/index.js';
 import { diagnosisSentence } from '../../../catalogue/contracts/scenarios/diagnosis.js';
 import type { CauseRemoval } from '../../../catalogue/contracts/scenarios/fault-cause.js';
 import { impactText, type Impact } from '../../../catalogue/contracts/scenarios/impact.js';
@@ -40,7 +40,7 @@ export function findingText(finding: Finding, further: readonly Finding[]): stri
 function furtherTriggers(further: readonly Finding[], named: readonly string[]): string[][] {
   const known = new Set(named);
   const [wider, hung, rest]: [string[], string[], string[]] = [[], [], []];
-  for (const [text, [first]] of groupBy(further, ({ trial }) => triggerText(trial, false))) {
+  for (const [text, [first]] of Map.groupBy(further, ({ trial }) => triggerText(trial, false))) {
     const fault = first && mainFaultOf(first.trial);
     const added = first?.harm.type === 'spreads' ? bystandersIn(first.trial).filter((flow) => !known.has(flow)) : [];
     for (const flow of added) known.add(flow);
@@ -109,7 +109,7 @@ function effectsText({ harm, trial }: Finding): string {
     const impact = impactOn(flow, trial);
     return !impact || ('share' in impact && impact.share < MOST) ? 'disrupts' : VERBS[impact.effect];
   };
-  return [...groupBy(flows, verbOf)].map(([verb, own]) => `${verb} ${isAll(own) ? 'all flows' : names(own)}`).join(', and ');
+  return [...Map.groupBy(flows, verbOf)].map(([verb, own]) => `${verb} ${isAll(own) ? 'all flows' : names(own)}`).join(', and ');
 }
 
 function predicateOf(finding: Finding): string {

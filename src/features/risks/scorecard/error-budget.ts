@@ -2,7 +2,7 @@
 import type { BudgetRisk, FlowBudget } from '../../../analysis/probe/index.js';
 import { omitsTypicalFailures } from '../../../analysis/judge/index.js';
 import { minutesText } from '../../../analysis/measure/index.js';
-import { groupBy, percent } from '../../../base/index.js';
+import { percent } from '../../../base/index.js';
 import type { ExpectationResult } from '../../../catalogue/contracts/metrics/results.js';
 import { verdictWith, verdictWithout } from '../../../catalogue/contracts/scenarios/verdict.js';
 import { SECONDS_PER_YEAR, type Expectation } from '../../../model/index.js';
@@ -24,7 +24,7 @@ export function isMissed(budget: FlowBudget): boolean {
 
 /** The risks of a flow, with the zones of a region together. */
 export function groupedRisks({ risks }: FlowBudget): BudgetRisk[][] {
-  return [...groupBy(risks, riskId).values()];
+  return [...Map.groupBy(risks, riskId).values()];
 }
 
 /** Lets the error budget say whether a met `availability` fails over a year. Its trials replace the estimate of the formulas. */

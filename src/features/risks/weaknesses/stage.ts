@@ -10,7 +10,6 @@ import { isDailyShape, peakPeriod } from '../../../queueing/network/index.js';
 import { offeredRateOf, pathOf, reaches } from './exposure.js';
 import { componentLimit, recoversWithin, type TrialHarm } from '../causes/harm.js';
 import { weaknessOfHarm } from '../causes/index.js';
-import { groupBy } from '../../../base/index.js';
 import { fullAmong, lossesIn, outageIn, type Observation } from './observation.js';
 import { probeOf, type Stage } from './probe.js';
 import type { Prober } from './prober.js';
@@ -113,7 +112,7 @@ function overloadsAtPeak({ architecture }: Design, users: Component, period: Non
 /** The outages that only a run shows: those of a spike, or of a load that autoscaling follows too late. */
 function outagesAtPeak(seen: Observation): TrialHarm[] {
   const down = legitimateFlows(seen.stage.architecture).filter(({ name }) => outageIn(seen.run, name) > LEAD.least);
-  return [...groupBy(down, (flow) => fullAmong(pathOf(flow, 'awaited'), seen).at(-1))].flatMap(([component, flows]): TrialHarm | [] => {
+  return [...Map.groupBy(down, (flow) => fullAmong(pathOf(flow, 'awaited'), seen).at(-1))].flatMap(([component, flows]): TrialHarm | [] => {
     const witnesses = flows.map((flow) => recoversWithin(flow, LEAD.least));
     return component === undefined ? [] : { type: 'overload', component, flows: flows.map(({ name }) => name), witnesses };
   });

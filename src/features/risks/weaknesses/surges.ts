@@ -1,6 +1,5 @@
 // The surge of each flow that fills its first resource.
 import { fillFactorOf, flowExposureOf } from '../../../analysis/measure/index.js';
-import { groupBy } from '../../../base/index.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
 import type { Component } from '../../../model/index.js';
 import { viewAt, viewsOf } from '../../../catalogue/contracts/view.js';
@@ -39,7 +38,7 @@ export function surgesOf({ architecture, results }: Design): Trigger[] {
 
 /** Each flow alone. Only Poisson arrivals divide into flows, so other users surge as a whole. Users who wait for their answers fill no queue. */
 function surgingOf({ architecture, compiled }: RuleContext): { readonly users: Component; readonly flows: readonly string[] }[] {
-  return [...groupBy(legitimateFlows(architecture), ({ origin }) => origin)].flatMap(([origin, own]) => {
+  return [...Map.groupBy(legitimateFlows(architecture), ({ origin }) => origin)].flatMap(([origin, own]) => {
     const users = viewAt(architecture, origin, 'users')?.component;
     const load = compiled.network.sources.find(({ owner }) => owner === origin)?.load;
     if (!users || !load || load.type === 'closed') return [];

@@ -1,5 +1,5 @@
 // The words that all outputs of the weaknesses share. This file does not load the trials.
-import { counted, groupBy, wholePercent } from '../../../base/index.js';
+import { counted, wholePercent } from '../../../base/index.js';
 import { fixText } from '../../report/fix-text.js';
 import { priceText } from '../../fixes/record/price-text.js';
 import type { WeaknessFix } from '../../fixes/record/report-views.js';
@@ -44,7 +44,7 @@ export function loadText(load: number, hasPeak = false): string {
 }
 
 export function coverageText({ tried, leftOut, load, hasPeak, skipped }: Coverage): string {
-  const omissions = [...groupBy(leftOut, ({ reason }) => reason)].map(([reason, faults]) => ` Left out ${faults.length}: ${reason}.`);
+  const omissions = [...Map.groupBy(leftOut, ({ reason }) => reason)].map(([reason, faults]) => ` Left out ${faults.length}: ${reason}.`);
   const extent =
     tried.length === 0
       ? 'The search for weaknesses tried no fault.'

@@ -1,5 +1,5 @@
 // The warning of `--strict` about demands above their limits. Only verdicts decide the exit code, so it can be 0 beside such a demand.
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import type { CapacityRow } from '../../../catalogue/contracts/capacity/capacity-row.js';
 import { capacityCells } from '../../../features/report/capacity-cells.js';
 import { scenarioOfRow } from '../../../features/report/capacity-problems.js';
@@ -11,7 +11,7 @@ const MOST_NAMES = 3;
 /** Prints one line for each environment and each scenario with an excess, also with `--quiet`. */
 export function printExcesses(rows: readonly CapacityRow[], notRun: NotRun | null, terminal: Terminal): void {
   const excesses = rows.filter(({ state }) => state === 'exceeded' || state === 'question');
-  for (const [place, own] of groupBy(excesses, (row) => placeText(row, notRun))) {
+  for (const [place, own] of Map.groupBy(excesses, (row) => placeText(row, notRun))) {
     const names = new Set(own.map((row) => capacityCells(row).resource));
     const isCertain = own.every(({ state }) => state === 'exceeded');
     const verb = isCertain ? 'exceeds' : 'may exceed';

@@ -1,7 +1,7 @@
 // The last lines of a judging command, and its exit code.
 import { hasUntestedGuess, verdictForm } from '../../../analysis/judge/index.js';
 import { findMainReason, type AskedDesign, type Outcome, type OutcomeReason } from '../../../api/outcome.js';
-import { groupBy, shortList } from '../../../base/index.js';
+import { shortList } from '../../../base/index.js';
 import { EXIT } from '../host.js';
 import { plural } from './findings.js';
 import type { Terminal } from './terminal.js';
@@ -44,7 +44,7 @@ interface Places {
 
 /** One line for the reasons of one type in one run. */
 function describeReasons({ reasons }: Outcome, places: Places): string[] {
-  const groups = groupBy(reasons, ({ type, scenario, environment }) => JSON.stringify([type, scenario, environment]));
+  const groups = Map.groupBy(reasons, ({ type, scenario, environment }) => JSON.stringify([type, scenario, environment]));
   return [...groups.values()].flatMap((group) => (group[0] ? describeGroup(group[0], group, places) : []));
 }
 

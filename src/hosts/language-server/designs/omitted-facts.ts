@@ -1,4 +1,4 @@
-import { groupBy, listed } from '../../../base/index.js';
+import { listed } from '../../../base/index.js';
 import { resolvedFactsOf, roundedFactsOf, type FactOrigin } from '../../../catalogue/kinds/resolved-facts.js';
 import type { Architecture, Component } from '../../../model/index.js';
 
@@ -18,7 +18,7 @@ const ORIGINS: Readonly<Record<Exclude<FactOrigin, 'written'>, string>> = {
 
 /** The facts that a component does not state, with their origins, in Markdown. Empty without any. */
 export function omittedFactsText(component: Component, architecture: Architecture): string {
-  return [...groupBy([...resolvedFactsOf(component, architecture), ...roundedFactsOf(component)], ({ origin }) => origin)]
+  return [...Map.groupBy([...resolvedFactsOf(component, architecture), ...roundedFactsOf(component)], ({ origin }) => origin)]
     .flatMap(([origin, facts]) =>
       origin === 'written' ? [] : `${ORIGINS[origin]}: ${listed(facts.map(({ property, text }) => `\`${property}: ${text}\``))}.`,
     )

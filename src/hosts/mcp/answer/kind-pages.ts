@@ -1,5 +1,5 @@
 // The pages of `describe` about kinds. A property that several kinds share has its text on one page.
-import { groupBy, oneLine } from '../../../base/index.js';
+import { oneLine } from '../../../base/index.js';
 import { conditionalWordsText, withOfferedWords, type KindDeclaration, type PropertyDeclaration } from '../../../model/index.js';
 
 /** The properties of a program that only the exports read. */
@@ -28,7 +28,7 @@ export function kindPage(declared: KindDeclaration, kinds: readonly KindDeclarat
   const kind = withOfferedWords(declared);
   const { name, doc, metrics, operations, parts } = kind;
   const isCommon = (declaredBy: string): boolean => declaredBy !== name && (declaredBy === 'placed' || declaredBy === 'component');
-  const topics = groupBy(settable(kind), (property) => {
+  const topics = Map.groupBy(settable(kind), (property) => {
     const parent = kinds.find((each) => each.name === property.declaredBy);
     if (parent?.properties.find((each) => each.name === property.name)?.default !== property.default) return name;
     if (isCommon(parent.name) || EXPORTED.has(property.name)) return 'shared';

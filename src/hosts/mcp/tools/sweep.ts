@@ -1,6 +1,6 @@
 import { sweep as sweepDesign } from '../../../api/sweep.js';
 import { filesOf, withStatements } from '../../../api/what-if/draft.js';
-import { counted, groupBy } from '../../../base/index.js';
+import { counted } from '../../../base/index.js';
 import type { Point, SweepHead } from '../../../features/sweep/sweep.js';
 import { cellText, engineText } from '../../../features/sweep/table.js';
 import { CommandError } from '../../cli/host.js';
@@ -29,7 +29,7 @@ export async function sweep(
   const { source, disk } = filesOf(draft, workspace.disk);
   const options = { vary, metric, scenario, seed, replications, duration, simulate: true, names: NAMES, onPlanned: checkSize };
   const done = await sweepDesign(source, disk, options, { onProgress: (_, ratio) => onProgress?.(ratio) });
-  const counts = [...groupBy(done.points, verdictOf)].map(([verdict, points]) => `${verdict}: ${points.length}`);
+  const counts = [...Map.groupBy(done.points, verdictOf)].map(([verdict, points]) => `${verdict}: ${points.length}`);
   const summary = inVariant(done, `${counted(done.points.length, 'design')} (${counts.join(', ')}), ${engineText(done)}.`);
   return fitted(
     { summary, faults: [], expectations: [], flows: [], components: [], assumed: [] },

@@ -1,7 +1,7 @@
 // Records the traffic between components over time in one simulated run. After each time step it reads the cumulative counters of the event
 // loop (the kernel), and stores their increases. A site is the place of a call in the design's text, and the network says which sites form
 // a group. An owner is a component.
-import { groupBy, sum } from '../../../base/index.js';
+import { sum } from '../../../base/index.js';
 import type { ReplicationEngine } from '../engine.js';
 import { FAILED_TRIES, CALL_TRIES } from '../kernel/calls.js';
 import { ANSWERED, FAILED, ANSWER_SECONDS, TIMEOUT_SECONDS } from '../kernel/call-totals.js';
@@ -49,7 +49,7 @@ export class TrafficRecorder {
       const of = (column: number): number[] => this.count((kernel) => own.reduce((sum, call) => sum + kernel.tries(call, column), 0));
       return { tries: of(CALL_TRIES), failures: of(FAILED_TRIES), answers: [] };
     });
-    const byOwner = groupBy([...calls.entries()], ([group]) => code.calls.owner[members[group]?.[0] ?? -1] ?? -1);
+    const byOwner = Map.groupBy([...calls.entries()], ([group]) => code.calls.owner[members[group]?.[0] ?? -1] ?? -1);
     this.callees = [...byOwner].map(([owner, own]) => ({ answers: answers[owner] ?? [], groups: own.map(([, tries]) => tries) }));
     this.course = { owners, calls };
   }

@@ -1,7 +1,6 @@
 // Creates the independent failures of a network for the availability model. A failure is a part that can be down: the machines of a station
 // (the servers of a component), a quorum of replicas, or an external provider. It has its failed states, each with its share of the time.
 // The states of a station depend on its load, its load balancers and its autoscaler, which this file gathers.
-import { groupBy } from '../../../base/index.js';
 import { sourceRates, offeredLoad, type NetworkExperiment, type Network, type MachineQuorum } from '../../network/index.js';
 import { withScaledReplicas } from '../stations/scaling.js';
 import { failedStates, totalOutageState, timeWithoutQuorum, type FailedState, type StationMachines } from './machine-states.js';
@@ -33,9 +32,9 @@ export function failureRegistryOf(design: Network, experiment: NetworkExperiment
   // Only sources with a given rate count. Users who wait for their answers slow down, and cannot overload the remaining machines.
   const rates = sourceRates(network, experiment).map((rate, source) => (network.sources[source]?.load.type === 'open' ? rate : 0));
   const load = offeredLoad(network, rates, hitRatio);
-  const routers = groupBy(network.routers, ({ station }) => station);
-  const scalers = groupBy(network.scalers ?? [], ({ station }) => station);
-  const pools = groupBy([...(network.pools ?? []).entries()], ([, { replicas }]) => replicas?.station);
+  const routers = Map.groupBy(network.routers, ({ station }) => station);
+  const scalers = Map.groupBy(network.scalers ?? [], ({ station }) => station);
+  const pools = Map.groupBy([...(network.pools ?? []).entries()], ([, { replicas }]) => replicas?.station);
   const known = new Map<number | string, IndependentFailure>();
   const once = (key: number | string, create: () => IndependentFailure): IndependentFailure => {
     const failure = known.get(key) ?? create();

@@ -3,7 +3,7 @@
 //
 // A holder is a function whose instances keep connections of a shared pool. A single holder reuses its idle connections, so the solver is
 // right for it. Several holders, or a holder beside other pools, cause a doubt only when their peaks together exceed the limit.
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 import { componentOfOwner, type ResourcePool } from '../../network/index.js';
 import { poolHoldTime } from '../rates/pool-load.js';
 import type { SteadyState } from '../rates/steady-state.js';
@@ -14,7 +14,7 @@ const PEAK_DEVIATIONS = 5;
 
 export function idleConnectionDoubts(state: SteadyState): PlacedDoubt[] {
   const { pools = [] } = state.network;
-  const byDatabase = groupBy(
+  const byDatabase = Map.groupBy(
     [...pools.entries()].filter(([, { kept }]) => kept),
     ([, { kept }]) => kept?.database ?? '',
   );
@@ -37,7 +37,9 @@ function canLockOut(state: SteadyState, pools: readonly (readonly [index: number
 
 /** The most connections that each holder keeps. */
 function peaksOfHolders(state: SteadyState, index: number, { kept }: ResourcePool): number[] {
-  const byHolder = groupBy(state.pools.loadOf(index)?.calls ?? [], ({ call }) => componentOfOwner(state.network.owners[call.owner] ?? ''));
+  const byHolder = Map.groupBy(state.pools.loadOf(index)?.calls ?? [], ({ call }) =>
+    componentOfOwner(state.network.owners[call.owner] ?? ''),
+  );
   return (kept?.holders ?? []).map(({ owner, least }) => {
     const calls = [...(byHolder.get(owner) ?? [])];
     const rate = sumBy(calls, (each) => each.rate);

@@ -23,7 +23,7 @@ import { meanStepTime, type TimingState } from './mean-time.js';
 import { addOtherCaller, withFewConsumers, type OtherCallers } from '../stations/consumer-waits.js';
 import type { OfferedLoad, StationResult } from '../stations/offered-load.js';
 import type { RequestStream } from '../stations/stream.js';
-import { groupBy, sumBy } from '../../../base/index.js';
+import { sumBy } from '../../../base/index.js';
 
 /** The consumers of a group of a log. Each takes its next message after it has finished the last one. */
 interface GroupState {
@@ -112,7 +112,7 @@ export class ConsumerSolver {
       }),
     );
     const shared = this.groups.flat().filter(({ settings }) => settings.isShared);
-    for (const all of groupBy(shared, ({ settings }) => settings.name).values())
+    for (const all of Map.groupBy(shared, ({ settings }) => settings.name).values())
       for (const group of all) group.peers.push(...all.filter((each) => each !== group));
   }
 

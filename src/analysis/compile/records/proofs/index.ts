@@ -1,7 +1,6 @@
 // Collects the open cases of a design. An open case is a call at which a consistency anomaly remains possible, because no proof rules it
 // out for every interleaving and every crash. A simulation without a case of an anomaly proves nothing, so these cases tell a possible
 // anomaly from an impossible one.
-import { groupBy } from '../../../../base/index.js';
 import type { AnomalyMetric } from '../../../../catalogue/contracts/metrics/anomalies.js';
 import { selector } from '../../../../catalogue/contracts/selector.js';
 import type { Architecture } from '../../../../model/index.js';
@@ -35,7 +34,7 @@ export const openCasesByComponent = selector((architecture) => {
     ...openDivergedWrites(architecture),
     ...openCasesBetweenRequests(architecture),
   ];
-  return groupBy(cases, ({ site }) => site.call.to);
+  return Map.groupBy(cases, ({ site }) => site.call.to);
 });
 
 export function openCasesAt(id: string, metric: AnomalyMetric, architecture: Architecture): OpenCase[] {

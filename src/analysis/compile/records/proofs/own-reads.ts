@@ -2,7 +2,6 @@
 // of the write. A read of a replica, a cache or a second store is safe only when it always ends before the write begins. Any other read
 // becomes an open case, where the anomaly remains possible. A second store, such as a search index, gets its records after a first store. A
 // `CallSite` is one call at its position in a flow.
-import { groupBy } from '../../../../base/index.js';
 import { selector } from '../../../../catalogue/contracts/selector.js';
 import type { Architecture } from '../../../../model/index.js';
 import { callChainOf, precedes, sameRecordOf, separationOf, transactionOf, type CallSite } from '../../call-sites/call-sites.js';
@@ -55,7 +54,7 @@ export function openMissedOwnWrites(architecture: Architecture): OpenCase[] {
 
 /** The calls of each flow that repeat their reads after a conflict. */
 const conditionalCallsByFlow = selector((architecture) =>
-  groupBy(
+  Map.groupBy(
     dataCallsOf(architecture).filter(({ call }) => call.options.conditional === true),
     ({ flow }) => flow,
   ),

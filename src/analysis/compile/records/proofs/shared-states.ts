@@ -6,7 +6,6 @@
 // write marks it as done), a later read (users miss their earlier write at a replica), a separate copy (different flows write one record to
 // two systems), and a reconciliation (a schedule copies a record between systems).
 import { selector } from '../../../../catalogue/contracts/selector.js';
-import { groupBy } from '../../../../base/index.js';
 import type { Architecture } from '../../../../model/index.js';
 import { callChainOf, precedes, sameRecordOf, type CallSite } from '../../call-sites/call-sites.js';
 import { isLaggingRead } from '../../call-sites/store-guarantees.js';
@@ -48,8 +47,8 @@ export function sharedStatesOf(
   );
 }
 
-const callsByStore = selector((architecture) => groupBy(dataCallsOf(architecture), ({ store }) => store));
-const callsByRecord = selector((architecture) => groupBy(dataCallsOf(architecture), ({ call }) => call.options.record));
+const callsByStore = selector((architecture) => Map.groupBy(dataCallsOf(architecture), ({ store }) => store));
+const callsByRecord = selector((architecture) => Map.groupBy(dataCallsOf(architecture), ({ call }) => call.options.record));
 
 /** The calls of the same users in their other requests, to the store and possibly the record of a call. */
 function callsOfOtherRequests(site: CallSite, architecture: Architecture): CallSite[] {

@@ -1,6 +1,5 @@
 // Finds the calls of all flows to one table, which is a dataset (the `record` option) in one store. The searches for polls, forms and
 // reconciliation jobs use it to connect the calls of different requests. A `CallSite` is one call at its position in a flow.
-import { groupBy } from '../../../../base/index.js';
 import { selector } from '../../../../catalogue/contracts/selector.js';
 import { viewAt } from '../../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../../model/index.js';
@@ -11,7 +10,7 @@ function tableOf({ store, call }: CallSite): string {
   return `${store} ${call.options.record ?? ''}`;
 }
 
-const callsByTable = selector((architecture) => groupBy(dataCallsOf(architecture), tableOf));
+const callsByTable = selector((architecture) => Map.groupBy(dataCallsOf(architecture), tableOf));
 
 /** The calls with the store and the `record` of a call. None without a `record`. */
 export function tableCallsOf(site: CallSite, architecture: Architecture): readonly CallSite[] {

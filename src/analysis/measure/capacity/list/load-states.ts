@@ -1,6 +1,6 @@
 // Lists the times at which the resources of a design are compared with their limits: normal operation, the peak of its load shapes, the run
 // of each schedule, and each moment of a scenario. A load state has the steady load of one such time, and the runs that add to it.
-import { groupBy, lazy } from '../../../../base/index.js';
+import { lazy } from '../../../../base/index.js';
 import type { DemandTime } from '../../../../catalogue/contracts/capacity/resource-use.js';
 import type { RunResults } from '../../../../catalogue/contracts/metrics/results.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
@@ -137,7 +137,7 @@ export function scenarioStatesOf(design: ListedDesign, scenario: Scenario, exper
   const course = experiment ? courseIn(compiled.network, scenario, experiment) : scenarioCourseOf(compiled, scenario);
   const { load } = course.experiment;
   const lasting = lazy(() => demandedTimes(design, load));
-  const loads = groupBy(course.moments, ({ effects }) => JSON.stringify(effects.filter(({ effect }) => LOAD_EFFECTS.has(effect))));
+  const loads = Map.groupBy(course.moments, ({ effects }) => JSON.stringify(effects.filter(({ effect }) => LOAD_EFFECTS.has(effect))));
   return [...loads.values()].flatMap((moments): LoadState[] => {
     const [moment] = moments;
     if (!moment) return [];

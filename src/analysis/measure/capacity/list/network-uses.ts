@@ -1,6 +1,6 @@
 // Writes the resources of the queueing network as entries of the list: processors, disks, pools, locks, consumers, rate limits and sockets.
 // The demand is a rate times a time, plus the peak of each active run. The numbers are those that the rules and the sizer read.
-import { groupBy, lazy, sumBy } from '../../../../base/index.js';
+import { lazy, sumBy } from '../../../../base/index.js';
 import { calculatedValue, figureOf, plus, times, WRITTEN_ORIGIN } from '../../../../catalogue/contracts/capacity/calculation.js';
 import type { Calculation, FigureOrigin } from '../../../../catalogue/contracts/capacity/calculation.js';
 import { queuedExcessOf } from '../../../../catalogue/contracts/capacity/queued-excess.js';
@@ -50,7 +50,7 @@ export function networkUsesOf(design: ListedDesign, state: LoadState, resources 
     return type === 'disk' || type === 'network' ? () => WRITTEN_ORIGIN : originOfOwnTime(component, architecture);
   };
   const own = resources.filter(({ part, component }) => part.primitive !== 'limiter' || !isQuotaLimiter(compiled, component, part.index));
-  const distinct = [...groupBy(own, ({ component, name }) => `${component} ${name}`).values()].flatMap(
+  const distinct = [...Map.groupBy(own, ({ component, name }) => `${component} ${name}`).values()].flatMap(
     (same) => fullestResourceOf(same) ?? [],
   );
   // Functions that share the instances of their account have one entry, that of the first.

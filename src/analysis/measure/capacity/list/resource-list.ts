@@ -1,7 +1,6 @@
 // The list of resources: each demand of a design beside its limit, at each time. It joins the resources of the queueing network with those
 // of the sources. An entry of a source replaces that of the network with the same name.
 import { statedQuotasOf } from '../../../../catalogue/contracts/quotas/stated.js';
-import { groupBy } from '../../../../base/index.js';
 import { isBeyondLimit, usedShareOf, type TimedResourceUse } from '../../../../catalogue/contracts/capacity/resource-use.js';
 import { RESOURCE_SOURCES } from '../../../../catalogue/kinds/resource-sources.js';
 import { withScenarioConstants, type Scenario } from '../../../../model/index.js';
@@ -52,7 +51,7 @@ export function withTimeAtPeak(usual: TimedResourceUse, other: TimedResourceUse)
 
 /** Each resource at the time that fills it most, or soonest. An excess outranks a backlog, and one in normal operation keeps that time. */
 export function fullestUses(uses: readonly TimedResourceUse[]): TimedResourceUse[] {
-  return [...groupBy(uses, keyOfUse).values()].map((same) =>
+  return [...Map.groupBy(uses, keyOfUse).values()].map((same) =>
     same.reduce((fullest, each) => {
       if (isBeyondLimit(fullest) !== isBeyondLimit(each)) return isBeyondLimit(each) ? each : fullest;
       if (isBeyondLimit(fullest) && fullest.when.type === 'normal') return withTimeAtPeak(fullest, each);
@@ -123,7 +122,7 @@ export function usualUsesOf(design: ListedDesign): TimedResourceUse[] {
 export function scenarioUsesOf(written: ListedDesign, scenario: Scenario): TimedResourceUse[] {
   const design = listedDesignIn(scenario, written);
   const states = scenarioStatesOf(design, scenario);
-  const worst = groupBy(worstLoadsOf(design, scenario, 'lasting'), ({ moment }) =>
+  const worst = Map.groupBy(worstLoadsOf(design, scenario, 'lasting'), ({ moment }) =>
     states.findLast(({ when }) => when.type === 'scenario' && when.at <= moment),
   );
   const ofNetwork = states.flatMap((state) => {

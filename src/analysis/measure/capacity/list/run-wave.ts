@@ -4,7 +4,6 @@
 // A wave is some executions of a step that arrive within a span of time. Servers and pools that are too narrow for it widen the span, and so
 // does the spread of each time. A call that outlasts its timeout is repeated while its first attempt still runs. A function without
 // provisioned instances starts cold, because no instance is free before the first cold start has ended.
-import { groupBy } from '../../../../base/index.js';
 import {
   consumersAt,
   distributionMean,
@@ -126,7 +125,7 @@ function pass(step: ProgramStep, wave: Wave, walk: Walk): Passage {
       );
     case 'fork':
       return passBranches(
-        [...groupBy(step.branches, (each) => each)].map(([each, same]) => [each, same.length]),
+        [...Map.groupBy(step.branches, (each) => each)].map(([each, same]) => [each, same.length]),
         wave,
         walk,
       );

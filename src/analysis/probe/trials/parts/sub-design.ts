@@ -1,13 +1,13 @@
 // Builds a copy of a design with only some of its flows and components, so that an independent part can be solved or simulated alone. The
 // rates of the users and the shares of the flows are adjusted, so that each remaining flow keeps its rate.
-import { groupBy, sum } from '../../../../base/index.js';
+import { sum } from '../../../../base/index.js';
 import { copyTable, isKind, flowShares, type Architecture, type Component, type Flow } from '../../../../model/index.js';
 
 /** Users send only the requests of their remaining flows. The result has no expectations and no scenarios. */
 export function subDesign(design: Architecture, hasFlow: (flow: Flow) => boolean, hasComponent: (id: string) => boolean): Architecture {
   const loads = new Map<string, number>();
   const shares = new Map<Flow, number>();
-  for (const [origin, flows] of groupBy(design.flows, (flow) => flow.origin)) {
+  for (const [origin, flows] of Map.groupBy(design.flows, (flow) => flow.origin)) {
     if (flows.every(hasFlow)) continue;
     const written = flowShares(flows);
     const load = sum(flows.map((flow, index) => (hasFlow(flow) ? (written[index] ?? 0) : 0)));

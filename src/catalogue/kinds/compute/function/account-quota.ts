@@ -1,5 +1,5 @@
 import { infrastructureOf } from '../../../providers/infrastructure.js';
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import type { Architecture } from '../../../../model/index.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
 import { regionOf } from '../../../contracts/primitives/network-distance.js';
@@ -29,7 +29,7 @@ export interface Account {
 }
 
 const byRegion = selector((architecture) =>
-  groupBy(viewsOf(architecture, 'function'), ({ component }) => regionOf(architecture, component)?.id ?? null),
+  Map.groupBy(viewsOf(architecture, 'function'), ({ component }) => regionOf(architecture, component)?.id ?? null),
 );
 
 /** The accounts of a design: one for each region with functions. */
@@ -76,7 +76,7 @@ export function maxInstances(view: Function, architecture: Architecture): number
 
 /** Maximum number of instances of several functions at once. The functions of an account that share instances count once. */
 export function maxInstancesTogether(functions: readonly Function[], architecture: Architecture): number {
-  const accounts = groupBy(functions, ({ component }) => regionOf(architecture, component)?.id ?? null);
+  const accounts = Map.groupBy(functions, ({ component }) => regionOf(architecture, component)?.id ?? null);
   return sumBy([...accounts.values()], (own) => {
     const sharing = own.filter((each) => !hasOwnLimit(each));
     const shared = sharing[0] ? accountOf(sharing[0], architecture).shared : 0;

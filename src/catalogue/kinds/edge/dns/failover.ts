@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/index.js';
 import { componentsOf } from '../../../contracts/view.js';
 import { locationsOf } from '../../../contracts/primitives/network-distance.js';
 import type { CallStep } from '../../../../model/index.js';
@@ -73,7 +72,7 @@ function roleOf(targets: readonly string[], location: string | null): string {
 
 /** Calls with several targets, by their callee. */
 const choicesOf = selector(({ flows }) =>
-  groupBy(
+  Map.groupBy(
     flows.flatMap((flow) => callsIn(flow).filter((call) => targetsOf(call).length > 0)),
     ({ to }) => to,
   ),

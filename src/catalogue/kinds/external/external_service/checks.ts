@@ -1,4 +1,4 @@
-import { groupBy, listed } from '../../../../base/index.js';
+import { listed } from '../../../../base/index.js';
 import { formatQuantity, isKind, calledName, type CallStep, type Expectation } from '../../../../model/index.js';
 import { callsIn, callsInSteps } from '../../../contracts/call-graph.js';
 import { requiredAvailability, availabilityPercentText } from '../../../contracts/metrics/required-availability.js';
@@ -169,7 +169,7 @@ export const externalServiceRules: readonly Rule[] = [
 ];
 
 const objectivesByFlow = selector(({ expectations }) =>
-  groupBy(
+  Map.groupBy(
     expectations.filter(({ subjectKind }) => subjectKind === 'flow'),
     ({ subject }) => subject,
   ),

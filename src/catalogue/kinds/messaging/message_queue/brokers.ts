@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/index.js';
 import { hostIdOf, isKind, type Component } from '../../../../model/index.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
 import { selector } from '../../../contracts/selector.js';
@@ -54,5 +53,5 @@ export function sharedBrokers(component: Component, find: Find): Component | nul
 
 /** All queues on the brokers of each queue, including the queue itself, in the order of the design. */
 export const queuesOnBrokers = selector((architecture) =>
-  groupBy(viewsOf(architecture, 'message_queue'), (queue) => brokersFor(queue, (id) => componentAt(architecture, id)).id),
+  Map.groupBy(viewsOf(architecture, 'message_queue'), (queue) => brokersFor(queue, (id) => componentAt(architecture, id)).id),
 );

@@ -1,5 +1,4 @@
 // The notes on the readers of a bucket.
-import { groupBy } from '../../../../base/index.js';
 import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import { accessOf } from '../../../aws-resources/permissions.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
@@ -37,7 +36,7 @@ export function noteAccess(view: ComponentView<'object_storage'>, context: PlanC
 /** Storage libraries ask for an object before they write it. S3 has no permission for HeadObject alone. */
 function noteWriters({ id }: ComponentView<'object_storage'>, context: PlanContext): void {
   const { design } = context;
-  for (const [from, calls] of groupBy(callsByCallee(design).get(id) ?? [], ({ call }) => call.from)) {
+  for (const [from, calls] of Map.groupBy(callsByCallee(design).get(id) ?? [], ({ call }) => call.from)) {
     const program = context.find(from);
     if (!program?.written.some(({ name }) => ['image', 'handler', 'env'].includes(name))) continue;
     const access = accessOf({ operations: calls.map(({ call }) => call.operation) });

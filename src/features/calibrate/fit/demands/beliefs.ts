@@ -1,6 +1,6 @@
 // Latencies give the sum of the times of each route, and a utilisation gives the sum of those of each component. These beliefs divide the
 // sums where the measurements do not.
-import { groupBy, sum } from '../../../../base/index.js';
+import { sum } from '../../../../base/index.js';
 import { isTime, type Candidate } from '../candidates.js';
 import { ENDPOINT_SCV } from '../endpoints.js';
 import { shiftOf } from '../least-squares.js';
@@ -18,7 +18,7 @@ const average = (values: readonly number[]): number => sum(values) / values.leng
 
 /** The times of each component, and its waits. */
 export function timeGroups(candidates: readonly Candidate[]): Candidate[][] {
-  return [...groupBy(candidates.filter(isTime), ({ component, name }) => `${component} ${name}`).values()];
+  return [...Map.groupBy(candidates.filter(isTime), ({ component, name }) => `${component} ${name}`).values()];
 }
 
 /** The values of a group with their endpoints, if these differ. */

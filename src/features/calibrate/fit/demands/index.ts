@@ -1,6 +1,5 @@
 // Estimates the times of an application with endpoints together, from the laws of queueing. The solver only refines the result. A search of
 // one value at a time needs thousands of solves there, and gives the whole demand of a database to one query.
-import { groupBy } from '../../../../base/index.js';
 import type { Budget } from '../../../../base/budget.js';
 import { callRowsOf } from '../../../../catalogue/contracts/call-table.js';
 import { isServerCount, isTime, type Candidate } from '../candidates.js';
@@ -66,7 +65,7 @@ function isApplication(models: readonly LevelModel[], candidates: readonly Candi
   const isOutside = ({ name, origin, isInteger }: Candidate): boolean =>
     !['time', 'wait', 'scv', 'cores', 'concurrency'].includes(name) && (origin === 'guess' || (hasHitRatio && !isInteger));
   return (
-    groupBy(endpoints, ({ component }) => component).size < endpoints.length &&
+    Map.groupBy(endpoints, ({ component }) => component).size < endpoints.length &&
     observations.some(({ of, metric }) => of.type === 'flow' && metric === 'mean') &&
     !candidates.some(isOutside) &&
     models.every(

@@ -1,7 +1,7 @@
 // The metrics of a level from closed formulas, which take microseconds. The utilisation is the sum of rate × time (the service demand law).
 // Shared processors stretch each time by one factor, 1 / (1 − ρ) for one processor, and a queue adds one wait to all times. A solve gives
 // the error of these formulas at one point.
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import { Z99 } from '../../../../catalogue/contracts/primitives/service-time.js';
 import { compileDesign } from '../../../../analysis/compile/index.js';
 import { erlangC } from '../../../../queueing/solver/stations/erlang.js';
@@ -80,7 +80,7 @@ export class Laws implements Predictor {
     this.level = model.level;
     this.observations = model.observations;
     this.visits = visitsIn(model, solved, candidates);
-    this.queues = [...groupBy(this.visits, ({ row }) => row.call.to)].flatMap(([id, visits]) => {
+    this.queues = [...Map.groupBy(this.visits, ({ row }) => row.call.to)].flatMap(([id, visits]) => {
       const station = stations.findIndex(({ owner }, index) => owner === id && solved.measurements.stations[index]?.arrivalRate.value);
       const { replicas = 1, servers = Infinity, queueing, timeSlice } = stations[station] ?? {};
       const lines = queueing === 'per_replica' || model.separate.includes(id) ? replicas : 1;

@@ -1,5 +1,5 @@
 // The visits that the requests of a level make to the times of a design.
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import { timeKey } from '../../../../model/index.js';
 import { callPathTo, callRowsOf, type CallRow } from '../../../../catalogue/contracts/call-table.js';
 import { fittableNumberOf, timesByOperation, type TimeProperty } from '../../../../catalogue/contracts/fitted-values.js';
@@ -27,7 +27,7 @@ export interface Visit extends Readonly<Record<TimeProperty | 'scv', Variable>> 
 export function visitsIn({ design, level }: LevelModel, solved: Solved, candidates: readonly Candidate[]): Visit[] {
   const isClosed = level.users !== undefined;
   const { components } = solved.results();
-  const byComponent = groupBy(candidates, ({ component }) => component);
+  const byComponent = Map.groupBy(candidates, ({ component }) => component);
   const hitRatio = (id: string): number => (components[id]?.metrics.hit_ratio ?? components[id]?.metrics.cache_hit_ratio)?.value ?? 0;
   const resultRatio = (id: string): number => {
     const { output_rate: output, throughput } = components[id]?.metrics ?? {};

@@ -1,4 +1,4 @@
-import { groupBy, percent, sum, sumBy } from '../../../../base/index.js';
+import { percent, sum, sumBy } from '../../../../base/index.js';
 import type { Exclusion, Period, Series, SourceNote } from '../../measurements.js';
 import { cellsOf, countOf, headingKey, numberOf, rowSink, separatorOf, type Row } from '../csv.js';
 import { figure, rateOf } from '../figures.js';
@@ -162,7 +162,7 @@ interface Entry extends Statement {
 
 /** Splits readings that were appended to one file: by their clock, or else where statements repeat with counters that grow. */
 function readingsIn(entries: readonly Entry[]): (readonly Entry[])[] {
-  if (entries.some(({ now }) => now !== undefined)) return [...groupBy(entries, ({ now }) => now).values()];
+  if (entries.some(({ now }) => now !== undefined)) return [...Map.groupBy(entries, ({ now }) => now).values()];
   const readings = [new Map<string, Entry>()];
   let [grown, fallen] = [0, 0];
   for (const entry of entries) {

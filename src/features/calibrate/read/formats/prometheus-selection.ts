@@ -1,5 +1,5 @@
 // Selects the series of Prometheus that show the load of a design, and counts the requests of the others.
-import { groupBy, sum, sumBy } from '../../../../base/index.js';
+import { sum, sumBy } from '../../../../base/index.js';
 import { unique } from '../../../import/data.js';
 import type { Exclusion } from '../../measurements.js';
 import type { Tally } from '../format.js';
@@ -30,9 +30,9 @@ function requestsOf(readings: readonly Reading[]): number {
         return isCounter ? value - (value < before ? 0 : before) : value * (time - from);
       }),
     );
-  const services = groupBy(totals.length > 0 ? totals : counters, ({ subjects }) => JSON.stringify(subjects[0]));
+  const services = Map.groupBy(totals.length > 0 ? totals : counters, ({ subjects }) => JSON.stringify(subjects[0]));
   return sumBy([...services.values()], (own) =>
-    Math.max(...[...groupBy(own, ({ metric }) => metric).values()].map((same) => sumBy(same, growth))),
+    Math.max(...[...Map.groupBy(own, ({ metric }) => metric).values()].map((same) => sumBy(same, growth))),
   );
 }
 
@@ -41,7 +41,7 @@ function copiesIn(all: readonly Hinted[]): Set<Hinted> {
   const replicated = all.filter(({ labels }) => [...labels.keys()].some((label) => REPLICA.test(label)));
   const keyOf = ({ hint, labels }: Hinted): string => JSON.stringify([hint, [...labels].filter(([label]) => !REPLICA.test(label))]);
   return new Set(
-    [...groupBy(replicated, keyOf).values()].flatMap((own) => own.toSorted((a, b) => b.points.length - a.points.length).slice(1)),
+    [...Map.groupBy(replicated, keyOf).values()].flatMap((own) => own.toSorted((a, b) => b.points.length - a.points.length).slice(1)),
   );
 }
 
@@ -67,7 +67,7 @@ export function selectedReadings(given: readonly Hinted[], tally: Tally): Readin
   const names = new Set(unique(given.map(({ name }) => name)).filter((name, _, others) => !isForeignCounter(name, others)));
   const all = given.filter(({ name }) => names.has(name));
   const copies = copiesIn(all);
-  const groups = groupBy(all, (series) => (copies.has(series) ? 'duplicate' : exclusionOf(series, tally)));
+  const groups = Map.groupBy(all, (series) => (copies.has(series) ? 'duplicate' : exclusionOf(series, tally)));
   const readingsIn = (own: readonly Hinted[], peers = own): Reading[] => {
     const services = new Set(peers.filter(({ name }) => !/^(?:process|haproxy)_/.test(name)).map(serviceOf));
     const isOnlyService = services.size === 1 && ![...names].some((name) => name.startsWith('haproxy_frontend'));

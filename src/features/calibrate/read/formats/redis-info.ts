@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../../base/index.js';
+import { sum } from '../../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { figure, rateOf, shareOf } from '../figures.js';
 import { present, ReadError, textSink, type Content, type Format, type Reader, type Tally } from '../format.js';
@@ -91,7 +91,7 @@ function periodOf(servers: readonly Growth[], operation: string, hasCpu: boolean
 function contentOf(infos: readonly Info[], tally: Tally): Content {
   const notes = new Set<SourceNote>();
   const sorted = infos.toSorted((a, b) => (a.time ?? 0) - (b.time ?? 0) || a.uptime - b.uptime);
-  const all = [...groupBy(sorted, ({ id }) => id).values()];
+  const all = [...Map.groupBy(sorted, ({ id }) => id).values()];
   // A server whose last reading is before the start of another one was restarted.
   const latestStart = Math.max(...sorted.map(({ time = 0, uptime }) => time - uptime || 0));
   const servers = all.filter((own) => own === all.at(-1) || (own.at(-1)?.time ?? Infinity) > latestStart + 1);

@@ -1,5 +1,4 @@
 // A table of load against latency, as people type it in a spreadsheet.
-import { groupBy } from '../../../../base/index.js';
 import type { Period, Series, SourceNote } from '../../measurements.js';
 import { cellsOf, recordSink } from '../csv.js';
 import { figure, SECONDS } from '../figures.js';
@@ -79,7 +78,7 @@ class Table {
     );
     proven.delete(undefined);
     this.decimal = proven.size === 1 ? [...proven][0] : undefined;
-    for (const [meaning, same] of groupBy(this.columns, (column) => column.meaning)) {
+    for (const [meaning, same] of Map.groupBy(this.columns, (column) => column.meaning)) {
       if (meaning !== undefined && meaning !== 'utilisation' && meaning !== 'hitRatio' && same.length > 1)
         throw new ReadError(`has ${same.length} columns for ${meaning}; remove or rename all but one`);
     }
@@ -87,7 +86,7 @@ class Table {
 
   series(): Series[] {
     const route = this.indexOf('route');
-    const groups = [...groupBy(this.rows, ({ cells }) => cells[route] ?? '')];
+    const groups = [...Map.groupBy(this.rows, ({ cells }) => cells[route] ?? '')];
     const length = Math.max(...groups.map(([, rows]) => rows.length));
     if (groups.some(([, rows]) => rows.length < length))
       throw new ReadError('has more rows for some routes than for others; give each route one row for each load level');

@@ -7,7 +7,7 @@ import { joinLinked } from '../../../import/telemetry/links.js';
 import { compactBatch, compactSpan, spansOf, type Span } from '../../../import/telemetry/spans.js';
 import { routeTitle } from '../../../import/telemetry/traces.js';
 import { isAwaited, visitsOf, type Visit } from '../../../import/telemetry/visits.js';
-import { counted, groupBy, percent } from '../../../../base/index.js';
+import { counted, percent } from '../../../../base/index.js';
 import { isSamplingProbability } from '../../../../analysis/measure/index.js';
 import type { Exclusion, SourceNote, TracedCall } from '../../measurements.js';
 import { ReadError, type Content, type Format, type Reader, type Sink, type Tally } from '../format.js';
@@ -140,11 +140,11 @@ class Traces implements Reader {
 
   private countAttempts(visit: Visit, title: string): void {
     const from = nameOf(visit);
-    for (const [to, calls] of groupBy(visit.calls.filter(isAwaited), nameOf)) {
+    for (const [to, calls] of Map.groupBy(visit.calls.filter(isAwaited), nameOf)) {
       const key = `${title}\n${from}\n${to}`;
       if (this.attempts.size >= MAX_CALLS && !this.attempts.has(key)) continue;
       const { counts } = ensure(this.attempts, key, () => ({ title, from: cleanLabel(from), to: cleanLabel(to), counts: new Attempts() }));
-      for (const run of groupBy(calls, (call) => operationOf(call) ?? call.route).values()) counts.add(run);
+      for (const run of Map.groupBy(calls, (call) => operationOf(call) ?? call.route).values()) counts.add(run);
     }
     for (const call of visit.calls) this.countAttempts(call, title);
   }

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../../base/index.js';
+import { sum } from '../../../../base/index.js';
 import { ReadError, wholeFile, type Content, type Format, type Tally } from '../format.js';
 import { routeSubject } from '../names.js';
 import { CLOSED_LOAD, failureNotes, WHOLE_RUN } from '../notes.js';
@@ -67,7 +67,7 @@ function readRuns(text: string, tally: Tally): Content {
       return { ...summary, subject: routeSubject(path) };
     });
   if (runs.length > MAX_RUNS) throw new ReadError(`has more than ${MAX_RUNS} runs, the limit`);
-  const routes = [...groupBy(runs, ({ subject }) => JSON.stringify(subject)).values()].flatMap((own) =>
+  const routes = [...Map.groupBy(runs, ({ subject }) => JSON.stringify(subject)).values()].flatMap((own) =>
     own.slice(0, 1).map(({ subject }) => ({ subject, periods: runs.map((run) => (own.includes(run) ? summaryPeriod(run) : IDLE)) })),
   );
   const total = (key: 'failed' | 'requests'): number => sum(runs.map((run) => run[key] ?? 0));

@@ -1,7 +1,6 @@
 // The rows whose harm rests on values or calls that the design marks as `assumed`. As for a finding or a verdict, an assumption counts for
 // the load of everything that is connected to it. Harm that follows from the stated structure, such as a single machine, stays a fact.
 import { assumptionsBehind, assumptionsText, type DesignAssumption } from '../../../../analysis/measure/index.js';
-import { groupBy } from '../../../../base/index.js';
 import { componentAt } from '../../../../catalogue/contracts/view.js';
 import type { Architecture } from '../../../../model/index.js';
 import { isHarmfulCell, type FaultRow, type FaultTable } from '../../table/fault-table.js';
@@ -48,7 +47,7 @@ export function askedOn(assumptions: readonly DesignAssumption[], row: RankedRis
  * verdict that still fails needs no assumption, and neither does a row with the same cause.
  */
 export function withAssumedHarms(rows: readonly RankedRisk[], design: Architecture): RankedRisk[] {
-  const byJudged = groupBy(rows, (row) => isRuleRow(row) || row.expectations.length > 0 || row.scenarios.length > 0);
+  const byJudged = Map.groupBy(rows, (row) => isRuleRow(row) || row.expectations.length > 0 || row.scenarios.length > 0);
   const certain = new Set(byJudged.get(true)?.flatMap(({ section, covers }) => covers.map((id) => `${section} ${id}`)));
   const open = new Set(byJudged.get(false)?.filter(({ section, covers }) => !covers.some((id) => certain.has(`${section} ${id}`))));
   return rows.map((row) => (open.has(row) ? askedOn(assumptionsOfHarm(row, design), row) : row));

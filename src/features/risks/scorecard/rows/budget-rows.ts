@@ -1,7 +1,7 @@
 // The rows of the error budget. The rows of the table and of the scenarios take their minutes from these.
 import { TOLERATED_ERROR_RATIO, type BudgetRisk, type FlowBudget } from '../../../../analysis/probe/index.js';
 import { frequencyText, minutesText, riskName, yearlyBadSecondsOf, type DowntimeRisk } from '../../../../analysis/measure/index.js';
-import { capitalise, groupBy, sumBy } from '../../../../base/index.js';
+import { capitalise, sumBy } from '../../../../base/index.js';
 import { componentAt, viewAt } from '../../../../catalogue/contracts/view.js';
 import { formatQuantity, property, SECONDS_PER_YEAR, type Architecture } from '../../../../model/index.js';
 import { groupedRisks, isOverspent } from '../error-budget.js';
@@ -29,7 +29,7 @@ export function budgetRows(budgets: readonly FlowBudget[], architecture: Archite
   );
   const keyOf = ({ worst }: FlowRisk): string => riskId(worst.type === 'steady' ? { ...worst, subject: worst.component ?? '' } : worst);
   const possible = all.filter(({ worst }) => worst.type !== 'provider' || !neverFails(worst.subject, architecture));
-  return [...groupBy(possible, keyOf).values()].map((same) => rowOf(same.reduce(moreAffected), same, architecture));
+  return [...Map.groupBy(possible, keyOf).values()].map((same) => rowOf(same.reduce(moreAffected), same, architecture));
 }
 
 /** The more urgent flow gives the minutes, unless it meets its objective and the other one loses twice as many. */

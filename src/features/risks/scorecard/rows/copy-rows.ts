@@ -5,7 +5,6 @@ import { isSet } from '../../../../catalogue/contracts/stated-values.js';
 import { viewsOf } from '../../../../catalogue/contracts/view.js';
 import { protectorOf } from '../../../../catalogue/pricing/provider.js';
 import { isKind, property, type Component, type Finding } from '../../../../model/index.js';
-import { groupBy } from '../../../../base/index.js';
 import { ruleOfFinding } from '../../../checks/rule-lookup.js';
 import { codeNames, durationText } from './cell-words.js';
 import { findingId, proposal } from './finding-rows.js';
@@ -13,7 +12,7 @@ import { placeOf, riskRow, type RankedRisk } from './ranked-risk.js';
 
 export function copyRows(findings: readonly Finding[], context: RuleContext): RankedRisk[] {
   const { architecture } = context;
-  const stores = [...groupBy(findings, ({ component }) => component)].flatMap(([id, own]) => {
+  const stores = [...Map.groupBy(findings, ({ component }) => component)].flatMap(([id, own]) => {
     const store = id === undefined ? null : context.component(id);
     if (!store) return [];
     const backup = own.find((each) => ruleOfFinding(each)?.missingCopy === 'backup');

@@ -1,5 +1,5 @@
 // The rows of the data and the work that the runs of a scorecard have lost or damaged.
-import { capitalise, counted, groupBy, roughlyCounted, shortList } from '../../../../base/index.js';
+import { capitalise, counted, roughlyCounted, shortList } from '../../../../base/index.js';
 import { callsInSteps } from '../../../../catalogue/contracts/call-graph.js';
 import { componentAt, viewAt } from '../../../../catalogue/contracts/view.js';
 import { isKind, property, type Architecture } from '../../../../model/index.js';
@@ -94,7 +94,7 @@ export function lostWorkRows(table: FaultTable | undefined, design: Architecture
   const all = (table?.rows ?? []).flatMap((trial) => (trial.losses ?? []).map((loss) => ({ trial, ...loss })));
   const sorted = all.filter(({ count, component }) => count > 0 && !isDisposable(component, design)).sort((a, b) => b.count - a.count);
   const idOf = ({ metric, component, flow }: LostWork): string => (flow === undefined ? dataId(metric, component) : `lost-work/${flow}`);
-  return [...groupBy(sorted, idOf)].flatMap(([id, [worst, ...others]]) => {
+  return [...Map.groupBy(sorted, idOf)].flatMap(([id, [worst, ...others]]) => {
     if (!worst) return [];
     const { trial, component, metric, count, of, flow, scenario } = worst;
     const name = `\`${flow ?? component}\``;

@@ -1,7 +1,7 @@
 // The guesses on which the harm of a trial rests. They come from the assumed structure and the list of resources, without a further run.
 import { assumptionsBehind } from '../../../../analysis/measure/index.js';
 import { hasOneMachine, LOSS_SCOPES, lossDiagnosisOf, questionAboutFact } from '../../../../analysis/probe/index.js';
-import { capitalise, groupBy, listed } from '../../../../base/index.js';
+import { capitalise, listed } from '../../../../base/index.js';
 import { figureOf, times } from '../../../../catalogue/contracts/capacity/calculation.js';
 import { guessesOfUse, usedShareOf, type ResourceUse } from '../../../../catalogue/contracts/capacity/resource-use.js';
 import { isTimeOrDataSize, turningGuessesOf } from '../../../../catalogue/contracts/capacity/turning-guesses.js';
@@ -120,7 +120,7 @@ export function loadGuessOf(id: string, blamed: CauseRemoval | undefined, contex
   const uses = context.usesOf(id).filter(({ type, isModelled }) => (isBlamed ? type === blamed.resource : isModelled));
   const [fullest] = uses.toSorted((a, b) => usedShareOf(b) - usedShareOf(a));
   const guesses = fullest ? guessesOfUse(fullest) : [];
-  const names = [...groupBy(guesses, ({ component }) => component)].map(
+  const names = [...Map.groupBy(guesses, ({ component }) => component)].map(
     ([component, own]) => `${codeNames(own.map((each) => each.property))} of \`${component}\``,
   );
   return names.length > 0 ? `That rests on the assumed ${listed(names)}` : null;
@@ -128,7 +128,7 @@ export function loadGuessOf(id: string, blamed: CauseRemoval | undefined, contex
 
 /** The rows of one question have one line: the question, and the harm of the first two. */
 export function withJointQuestions(rows: readonly RankedRisk[]): RankedRisk[] {
-  const byQuestion = groupBy(rows, ({ question }) => question?.text);
+  const byQuestion = Map.groupBy(rows, ({ question }) => question?.text);
   return rows.map((row) => {
     if (!row.question) return row;
     const [first = '', second] = (byQuestion.get(row.question.text) ?? []).map(({ statement = '' }) => statement);

@@ -1,6 +1,6 @@
 // All rows of a scorecard, in the order of the sections. Nothing is ranked across sections.
 import type { ScheduledOutcome } from '../../../../analysis/probe/index.js';
-import { groupBy, memoiseByObject } from '../../../../base/index.js';
+import { memoiseByObject } from '../../../../base/index.js';
 import type { RunResults } from '../../../../catalogue/contracts/metrics/results.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
 import type { Architecture, Finding } from '../../../../model/index.js';
@@ -66,7 +66,7 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
   const ids = new Set(card.table?.rows.map(({ id }) => id));
   const isListed = ({ trials, trigger }: Weakness): boolean => trigger.faults.length === 0 || trials.some((id) => ids.has(id));
   const tried = new Set(card.table?.rows.map(({ fault }) => fault));
-  const losses = groupBy(faults, ({ fault }) => tried.has(fault));
+  const losses = Map.groupBy(faults, ({ fault }) => tried.has(fault));
   const lostWrites = lostWriteRows(losses.get(true) ?? [], card, design);
   const own = [
     ...copyRows(findings, context),
@@ -109,7 +109,7 @@ export function riskRows(card: Measurements, sources: RowSources): Pick<Scorecar
   const brief = new Set(card.table?.rows.flatMap((trial) => (isExpected(trial, explained.has(trial.id)) ? trial.id : [])));
   const isRepeated = (row: RankedRisk): boolean =>
     !!row.question && !!row.statement && rows.find((each) => each.statement === row.statement) !== row;
-  const byBrevity = groupBy(rows, (row) => brief.has(row.id) || isRepeated(row));
+  const byBrevity = Map.groupBy(rows, (row) => brief.has(row.id) || isRepeated(row));
   const ordered = [byBrevity.get(false) ?? [], byBrevity.get(true) ?? [], added].flatMap((some) =>
     bySection(some.filter((row) => !isAdvice(row))),
   );

@@ -1,5 +1,4 @@
 // The scenarios that replay all harmful cells of a row of the table.
-import { groupBy } from '../../../../base/index.js';
 import { isHarmfulCell, type FaultCell } from '../../table/fault-table.js';
 
 function isExpectation(line: string): boolean {
@@ -10,7 +9,7 @@ function isExpectation(line: string): boolean {
 export function scenariosOfCells(cells: readonly FaultCell[]): string[] {
   const all = cells.filter(isHarmfulCell).map(({ scenario }) => scenario.trimEnd().split('\n'));
   const eventsOf = (lines: readonly string[]): string[] => lines.filter((line) => !isExpectation(line));
-  return [...groupBy(all, (lines) => eventsOf(lines).slice(1).join('\n')).values()].map((same) => {
+  return [...Map.groupBy(all, (lines) => eventsOf(lines).slice(1).join('\n')).values()].map((same) => {
     const events = eventsOf(same[0] ?? []);
     return [...events.slice(0, -1), ...new Set(same.flat().filter(isExpectation)), ...events.slice(-1)].join('\n');
   });

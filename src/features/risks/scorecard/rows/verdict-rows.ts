@@ -1,6 +1,6 @@
 // The rows of expectations and scenarios that fail, or that leave a question.
 import { answersToCondition, ERROR_METRICS, type FlowBudget } from '../../../../analysis/probe/index.js';
-import { capitalise, counted, groupBy } from '../../../../base/index.js';
+import { capitalise, counted } from '../../../../base/index.js';
 import { isOverloaded } from '../../../../catalogue/contracts/metrics/resource.js';
 import type { ExpectationResult } from '../../../../catalogue/contracts/metrics/results.js';
 import type { VerdictCause } from '../../../../catalogue/contracts/scenarios/cause.js';
@@ -160,7 +160,7 @@ export function openVerdictRows({ expectations, scenarios }: Pick<Scorecard, 'ex
   ];
   const open = all.filter(({ result }) => result.passed === null || (result.passed && verdictQualifier(result) !== ''));
   const wordsOf = ({ result }: (typeof all)[number]): string => verdictStatement(withoutRunAdvice(result)).slice(result.text.length + 1);
-  return [...groupBy(open, wordsOf)].flatMap(([words, same]) => {
+  return [...Map.groupBy(open, wordsOf)].flatMap(([words, same]) => {
     const [first] = same;
     if (!first) return [];
     const { passed, subject = null, file, line } = first.result;

@@ -1,7 +1,6 @@
 // The rows of the weaknesses. The harm that spreads from a shared component, or that outlasts its fault there, has one row.
 import { sentencesOf } from '../rows/cell-words.js';
 import { assumptionsBehind } from '../../../../analysis/measure/index.js';
-import { groupBy } from '../../../../base/index.js';
 import type { RuleContext } from '../../../../catalogue/contracts/rule.js';
 import { outageSeconds } from '../../../../catalogue/contracts/scenarios/impact.js';
 import type { HarmType } from '../../causes/confirmed-cause.js';
@@ -34,7 +33,7 @@ export function weaknessRows(weaknesses: readonly Weakness[], asked: ReadonlySet
     .filter(({ harm, component }) => !(harm === 'data-loss' && isDisposable(component, context.architecture)))
     .map((each) => rowOf(each, each.trials.length > 0 && each.trials.every((id) => asked.has(id)), context))
     .sort((a, b) => Number(b.harm === LASTING) - Number(a.harm === LASTING));
-  const shared = groupBy(rows, (row) => (row.section === 'spreads' ? row.component : row));
+  const shared = Map.groupBy(rows, (row) => (row.section === 'spreads' ? row.component : row));
   return [...shared.values()].flatMap(([first, ...others]) => {
     if (!first) return [];
     const all = [first, ...others];

@@ -1,5 +1,4 @@
 // The one view of a scorecard, which the text, the documents, the MCP server and the panel show.
-import { groupBy } from '../../../../base/index.js';
 import { assumedLineOf } from '../../../report/assumed-structure.js';
 import { isHarmfulCell } from '../../table/fault-table.js';
 import type { Scorecard } from '../card.js';
@@ -43,7 +42,7 @@ export function reportView(card: Scorecard): ReportView {
 }
 
 function linesOf(risks: readonly NumberedRisk[]): ViewLine[] {
-  return [...groupBy(risks, ({ row }) => statementOf(row))].flatMap(([text, [first, ...others]]) =>
+  return [...Map.groupBy(risks, ({ row }) => statementOf(row))].flatMap(([text, [first, ...others]]) =>
     first ? { ...first, others, text, detail: detailOf(first.row, text) } : [],
   );
 }

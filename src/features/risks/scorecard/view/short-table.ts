@@ -1,5 +1,5 @@
 // The table of the short text: equal rows are joined, and the rows and the columns without room are folded.
-import { counted, groupBy, sumBy } from '../../../../base/index.js';
+import { counted, sumBy } from '../../../../base/index.js';
 import type { Block } from '../../../report/document/blocks.js';
 import { shortenedName } from '../../../report/text.js';
 import { isHarmfulCell } from '../../table/fault-table.js';
@@ -94,7 +94,7 @@ function restCell(cells: readonly ViewCell[]): Pick<ViewCell, 'text' | 'grade'> 
 /** The sentences about the trials without a row. The worst ones are named while the text has at most `length` characters. */
 export function foldedText({ rows, unharmed, columns }: ViewTable, shown: readonly JoinedRows[], length: number): string {
   const visible = new Set(shown.flat());
-  const rest = groupBy(
+  const rest = Map.groupBy(
     rows.filter((row) => !visible.has(row) && row.risk?.row.section !== 'questions'),
     (row) => {
       if (!isHarmful(row)) return row.risk ? 'listed' : 'unmeasured';
@@ -134,7 +134,7 @@ export function limitsText({ rows, unharmed }: ViewTable): string {
   const isNear = (each: (typeof surges)[number]): boolean =>
     each.factor < NEAR_LIMIT || (each === first && surges.some((one) => one.isExplained));
   const near = surges.filter((each) => isNear(each) && !each.isExplained && each.risk?.row.guess === undefined);
-  return [...groupBy(near, ({ resource }) => resource).values()]
+  return [...Map.groupBy(near, ({ resource }) => resource).values()]
     .flatMap((same) => same.slice(0, 1))
     .slice(0, 2)
     .map(({ subject, resource, factor }) => `\`${subject}\` fills ${resource} at ${Number(factor.toPrecision(2))}× its load.`)

@@ -1,6 +1,6 @@
 // The default text of a report, which fits one screen. Its start is printed while the trials run, so no later result changes a line.
 import { expectationCountText } from '../../../../analysis/judge/index.js';
-import { counted, groupBy, isDeepEqual, listed, sumBy } from '../../../../base/index.js';
+import { counted, isDeepEqual, listed, sumBy } from '../../../../base/index.js';
 import { withVariant } from '../../../../model/index.js';
 import { priceText } from '../../../fixes/record/price-text.js';
 import { fixEffectLabel } from '../../../fixes/record/wording.js';
@@ -126,7 +126,9 @@ function partOf({ id, title: heading, table, lines, notes: own }: ViewSection): 
       items.indexOf(each) < count ? `Row ${each.number}: ${startOf(each.text, LENGTHS.usual)}` : [],
     );
     const risks = shown.flatMap((same) => same.flatMap(({ risk }) => risk ?? [])).sort((a, b) => a.number - b.number);
-    const guesses = [...groupBy(risks, ({ row }) => row.guess)].map(([guess, same]) => (guess ? `? in ${rowsText(same)}: ${guess}.` : ''));
+    const guesses = [...Map.groupBy(risks, ({ row }) => row.guess)].map(([guess, same]) =>
+      guess ? `? in ${rowsText(same)}: ${guess}.` : '',
+    );
     return section(tableHeading(heading, legend), [
       ...grid,
       numbered(shownLines),

@@ -1,5 +1,5 @@
 // The table of fault against flow, in words.
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import { formatQuantity } from '../../../../model/index.js';
 import {
   isHarmfulCell,
@@ -44,7 +44,7 @@ export function tableView({ flows, rows }: FaultTable, risks: readonly NumberedR
   const isUnharmed = ({ trial, risk }: ViewRow): boolean => risk === null && trial.cells.every(({ outcome }) => outcome === 'ok');
   const unharmed = all.filter(isUnharmed);
   const place = ({ risk }: ViewRow): number => risk?.number ?? Number.MAX_SAFE_INTEGER;
-  const byType = groupBy(
+  const byType = Map.groupBy(
     all.filter((row) => !isUnharmed(row)),
     ({ trial }) => trial.type,
   );
@@ -76,7 +76,7 @@ export function legendOf(rows: readonly ViewRow[]): string {
 /** ``machine lost (`a`, `b`), flush (`c`)``. */
 export function trialNames(rows: readonly ViewRow[]): string {
   const nameOf = ({ subject, cells }: ViewRow): string => `\`${subject}\`${cells.some(isMarked) ? '?' : ''}`;
-  return [...groupBy(rows, ({ trial, kind }) => (trial.type === 'hang' ? KINDS.hang : kind))]
+  return [...Map.groupBy(rows, ({ trial, kind }) => (trial.type === 'hang' ? KINDS.hang : kind))]
     .map(([kind, same]) => `${kind} (${same.map(nameOf).join(', ')})`)
     .join(', ');
 }

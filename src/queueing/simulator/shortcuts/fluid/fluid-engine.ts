@@ -4,7 +4,7 @@
 // It works in two phases. First it computes the rates and backlogs of all queues in short time steps (ticks), which is the `course`. Then
 // it sends probes: sampled requests that pass through the recorded queues and add no load. Each probe counts with a weight, and gives a
 // latency and an outcome. The other methods return counters by their column number.
-import { groupBy, sum, sumBy } from '../../../../base/index.js';
+import { sum, sumBy } from '../../../../base/index.js';
 import type { ProgramCall } from '../../../network/index.js';
 import type { ReplicationEngine, EngineSetup } from '../../engine.js';
 import { DROPPED, HIGHEST_AGE, LAG, LAG_CHANGE, OLDEST_AGE } from '../../kernel/logs/group-columns.js';
@@ -66,7 +66,7 @@ export class FluidEngine implements ReplicationEngine {
   private attach(): void {
     const { setup, system } = this;
     system.measure({ from: setup.warmup, until: setup.horizon, step: setup.step, pending: this.pending });
-    this.calls = groupBy(system.calls, ({ step }) => step);
+    this.calls = Map.groupBy(system.calls, ({ step }) => step);
   }
 
   private tick(): void {

@@ -4,7 +4,7 @@
 //
 // A draw is a random decision that retries keep, such as a branch, and its results are ways. Where one way decides whether retries fail,
 // the call is built once for each class of requests. Watches find those draws during the run.
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import {
   awaitedDraws,
   batchCalls,
@@ -383,7 +383,7 @@ export class FluidSystem {
 
   private fork({ branches, need }: Extract<ProgramStep, { do: 'fork' }>, scope: StepScope): FluidFork {
     const groups = branchGroups(branches);
-    const equal = [...groupBy(branches, (each) => each)].map(([each, { length }]): FluidBranch => {
+    const equal = [...Map.groupBy(branches, (each) => each)].map(([each, { length }]): FluidBranch => {
       const own = { step: this.stepOf(each, { ...scope, holder: null }), count: length };
       const group = groups.find(({ step }) => step === each);
       if (!group?.copy) return { ...own, sent: () => length };

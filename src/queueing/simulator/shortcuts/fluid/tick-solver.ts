@@ -4,7 +4,7 @@
 // before it let pass. The outer one adjusts the time for which requests hold threads, connections and consumers (holders), because that
 // time limits the rates and depends on the waits. The recorded rates later decide how many probes, which are sampled requests, measure the
 // latency.
-import { groupBy, sumBy } from '../../../../base/index.js';
+import { sumBy } from '../../../../base/index.js';
 import { scheduleFluidFaults } from './faults.js';
 import type { PartWithPlaces } from './holding-time.js';
 import type { FluidPart } from './context.js';
@@ -84,7 +84,7 @@ export class FluidTickSolver {
   }
 
   private checkConnections(): void {
-    for (const pools of groupBy(this.system.pools, ({ settings }) => settings.kept?.database).values()) {
+    for (const pools of Map.groupBy(this.system.pools, ({ settings }) => settings.kept?.database).values()) {
       const kept = pools[0]?.settings.kept;
       if (kept && sumBy(pools, ({ opened }) => opened) > kept.limit) this.system.run.omit(kept.database, 'the connection limit');
     }

@@ -3,7 +3,6 @@
 //
 // The code first removes replicas, as far as each fault still hits the same share of them. It then removes servers from each replica. What
 // rounding leaves over is made up by stretching the service times.
-import { groupBy } from '../../../../base/index.js';
 import {
   initialReplicas,
   type DisruptionEffect,
@@ -57,11 +56,11 @@ export function scaledStations(
   scale: number,
   targets: readonly number[],
 ): ScaledStation[] {
-  const merged = groupBy(targets, (target) => target);
+  const merged = Map.groupBy(targets, (target) => target);
   const fixed = fixedReplicas(network);
   // At these stations, a dead replica attracts requests. The loss depends on the requests at each replica, so they keep their servers.
   const blackHoles = blackHolesOf(network, experiment);
-  const faults = groupBy(
+  const faults = Map.groupBy(
     experiment.disruptions.flatMap(({ effects }) => effects.flatMap(machinesOf)),
     ({ station }) => station,
   );

@@ -3,7 +3,6 @@
 // "SHRiNK", IEEE/ACM Transactions on Networking, 2005.
 //
 // A station is a group of replicas with servers, a store is a cache, and primitives are all such parts of the network.
-import { groupBy } from '../../../../base/index.js';
 import {
   initialReplicas,
   limitedParts,
@@ -95,7 +94,7 @@ export function scaledSystem(real: SystemAtStart, scale: number): ScaledSystem {
 }
 
 function lostBrokers({ disruptions }: NetworkExperiment, log: number): number[][] {
-  return [...groupBy(disruptions, ({ at }) => at).values()].map((together) =>
+  return [...Map.groupBy(disruptions, ({ at }) => at).values()].map((together) =>
     together.flatMap(({ effects }) => effects.flatMap((each) => (each.effect === 'broker_down' && each.log === log ? each.broker : []))),
   );
 }

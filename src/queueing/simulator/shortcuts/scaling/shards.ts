@@ -1,7 +1,6 @@
 // Merges equal shards of a replicated database, for a simulation of a smaller system. The members of a shard cannot be reduced, but the
 // number of shards can. The code groups the shards by their load, their machines (stations) and their faults. It keeps one in `scale` of
 // each group, and sends the requests of the others there.
-import { groupBy } from '../../../../base/index.js';
 import type { NetworkExperiment, Network } from '../../../network/index.js';
 
 /** Shards with the same load and the same faults behave alike, so one of them can take the requests of several. */
@@ -17,8 +16,8 @@ const LOAD_TOLERANCE = 0.02;
 
 export function mergedShards(network: Network, { disruptions }: NetworkExperiment, scale: number): MergedShards {
   const stations = [...network.stations.keys()];
-  const devices = groupBy(stations, (station) => network.stations[station]?.deviceOf?.station);
-  const faults = groupBy(
+  const devices = Map.groupBy(stations, (station) => network.stations[station]?.deviceOf?.station);
+  const faults = Map.groupBy(
     disruptions.flatMap(({ at, duration, effects }) =>
       effects.flatMap((effect) => ('station' in effect ? { ...effect, at, duration } : [])),
     ),
@@ -36,7 +35,7 @@ export function mergedShards(network: Network, { disruptions }: NetworkExperimen
     const members = primaries.map((primary, shard) =>
       [primary, followers[shard] ?? []].flat().flatMap((station) => [station, ...(devices.get(station) ?? [])]),
     );
-    const classes = groupBy(primaries.keys(), (shard) =>
+    const classes = Map.groupBy(primaries.keys(), (shard) =>
       JSON.stringify([
         Math.round(Math.log((shardShares[shard] ?? 0) * primaries.length) / LOAD_TOLERANCE),
         members[shard]?.map(signatureOf),
