@@ -1,23 +1,21 @@
 // The record of an export into an empty folder, before the design is judged as deployed.
 import { startExport } from '../../src/api/export.js';
-import type { Decisions } from '../../src/features/export/index.js';
 import { README, type ExportFile } from '../../src/features/export/output/files.js';
 import { architectureOf, type RecordedDesign } from './designs.js';
 import { recordText, withoutPriceDates } from './lines.js';
 
-export interface RecordedExport {
+interface RecordedExport {
   readonly target: 'terraform' | 'cdk';
-  readonly decisions?: Decisions;
   /** Also records the files that are nearly the same for every design. */
-  readonly isWhole?: boolean;
+  readonly isWhole: boolean;
 }
 
 const COMMON = /^(?:README\.md|\.gitignore|\.gitattributes|terraform\.tf|backend\.tf\.example|package\.json|tsconfig\.json)$/;
 /** The files that pin tools and packages. */
 const PINNING = /^(?:terraform\.tf|package\.json)$/;
 
-export async function exportText(design: RecordedDesign, { target, decisions, isWhole = false }: RecordedExport): Promise<string> {
-  const { draft } = await startExport({ architecture: await architectureOf(design) }, { target, previous: null, decisions });
+export async function exportText(design: RecordedDesign, { target, isWhole }: RecordedExport): Promise<string> {
+  const { draft } = await startExport({ architecture: await architectureOf(design) }, { target, previous: null });
   const isPrinted = ({ path, isLibrary }: ExportFile): boolean => !isLibrary && (isWhole || !COMMON.test(path));
   const others = draft.files.flatMap((file) => (isPrinted(file) ? [] : file.path.replace(/^(modules\/[^/]+\/).*/, '$1')));
   return recordText([

@@ -5,7 +5,7 @@ import { withStore } from '../support/store.js';
 import { answerText } from './answer-text.js';
 import { conditionText } from './condition-text.js';
 import { ANSWERED, COVERING } from './designs.js';
-import { exportText, type RecordedExport } from './export-text.js';
+import { exportText } from './export-text.js';
 import { reportText } from './report-text.js';
 
 interface OutputRecord {
@@ -16,17 +16,8 @@ interface OutputRecord {
   readonly isLong?: boolean;
 }
 
-/** The design that has records of whole exports, also in the default layout. */
+/** The design that has records of whole exports. */
 const WHOLE = 'forum';
-
-function exportsOf(name: string): Record<string, RecordedExport> {
-  const isWhole = name === WHOLE;
-  return {
-    terraform: { target: 'terraform', decisions: { terraform: { layout: 'modules' } }, isWhole },
-    cdk: { target: 'cdk', isWhole },
-    ...(isWhole && { 'terraform-default': { target: 'terraform' } }),
-  };
-}
 
 export const ANSWERS: readonly OutputRecord[] = ANSWERED.map((design) => ({
   file: `answers/${design.name}.txt`,
@@ -43,9 +34,9 @@ export const CONDITIONS: readonly OutputRecord[] = [...SETS].map(([set, designs]
 }));
 
 export const EXPORTS: readonly OutputRecord[] = COVERING.flatMap((design) =>
-  Object.entries(exportsOf(design.name)).map(([form, options]) => ({
-    file: `exports/${design.name}.${form}.txt`,
-    print: () => exportText(design, options),
+  (['terraform', 'cdk'] as const).map((target) => ({
+    file: `exports/${design.name}.${target}.txt`,
+    print: () => exportText(design, { target, isWhole: design.name === WHOLE }),
   })),
 );
 

@@ -41,7 +41,7 @@ export class ModularFolder {
   ) {
     const had = new Set(this.entries('roles').flat());
     this.roles = TERRAFORM_ROLES.filter((role) => isNew || settings.layout === 'modules' || had.has(role));
-    this.hasUnknownState = isNew && settings.layout === undefined;
+    this.hasUnknownState = false;
     const startsEmpty = isNew && !this.hasUnknownState;
     this.adopted = startsEmpty ? [] : this.roles.filter((role) => !had.has(role));
     const hasAll = last.system !== undefined || (!startsEmpty && !last.calls);
