@@ -3,7 +3,7 @@
  * test/export-tools/exports.test.ts compares these resources with the state of Terraform.
  */
 import type { ExportFile } from '../../../../src/features/export/index.js';
-import { printBlock } from '../../../../src/features/export/targets/terraform/print.js';
+import { printBlock } from '../../../../src/features/export/targets/terraform/syntax/print.js';
 import { reference } from '../../../../src/features/import/aws/references.js';
 import { evaluate, evaluateBody } from '../../../../src/features/import/terraform/evaluate.js';
 import { dotted } from '../../../../src/features/import/terraform/hcl-syntax.js';

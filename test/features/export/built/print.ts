@@ -1,5 +1,5 @@
 /** Prints evaluated blocks. A value that is known only after a deployment is a reference with its whole address. */
-import type { Expression, Item } from '../../../../src/features/export/targets/terraform/hcl.js';
+import type { Expression, Item } from '../../../../src/features/export/targets/terraform/syntax/hcl.js';
 import { isUnknown, unsetMessages } from '../../../../src/features/import/aws/references.js';
 import { fromJson } from '../../../../src/features/import/data.js';
 import { evaluate, itemsOf, withNames, type Scope } from '../../../../src/features/import/terraform/evaluate.js';

@@ -9,7 +9,7 @@ import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-e
 import { referencesOf, type Architecture, type Attribute, type Component } from '../../../../model/index.js';
 import type { Decisions } from '../../edits/decisions.js';
 import { MANIFEST } from '../../folder/manifest.js';
-import { programSteps } from '../../targets/aws-parts/take-over/steps.js';
+import { programSteps } from '../take-over-steps.js';
 import { generatedVariables } from '../../targets/terraform/program.js';
 import { isFunction, type ProgramPlan } from './aws-endpoints.js';
 import { prefixesOf } from './aws-references.js';

@@ -1,5 +1,5 @@
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
-import { LOGINS } from '../aws-parts/connections/ways.js';
+import { LOGINS } from '../../programs/application/connection-fields.js';
 import { connectedName, connectedSecrets, connectedVariables, given } from './connections.js';
 import { connectedAt, withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import type { ManagedPlan, UsePlan } from '../../../../catalogue/aws-resources/managed-services.js';

@@ -1,7 +1,7 @@
 // The values of the components with users beyond the border.
 import type { RegionPlan, RegionResource } from '../../../../catalogue/aws-resources/plan.js';
 import { outputFields } from '../aws-parts/connections/outputs.js';
-import { GROUP, KEY, LOGINS } from '../aws-parts/connections/ways.js';
+import { GROUP, KEY, LOGINS } from '../../programs/application/connection-fields.js';
 import { balancerName } from './balancer.js';
 import { calledAddress } from './certificate.js';
 import { assign, call, GAP, method, object, path, sum, type Code, type Statement } from './code.js';

@@ -1,4 +1,4 @@
-import { binary, call, not, ref, template } from './hcl.js';
+import { binary, call, not, ref, template } from './syntax/hcl.js';
 import { matches, optionalText, unlessNull, type Input } from './input.js';
 import type { Scope } from './scope.js';
 

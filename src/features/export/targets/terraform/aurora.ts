@@ -4,7 +4,7 @@ import { smallClass } from '../../../../catalogue/aws-plan/small-environment.js'
 import { instancesAddress, shardsAddress } from './database-addresses.js';
 import { logGroupDependency, monitoringArguments } from './database-logs.js';
 import { finalSnapshot, ignoreChanges } from './final-snapshot.js';
-import { list, nested, ref, type Body, type Expression } from './hcl.js';
+import { list, nested, ref, type Body, type Expression } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 import { passwordArguments } from './secret.js';
 import { keyArn } from './security.js';

@@ -3,7 +3,7 @@ import type { GatewayPlan } from '../../../../catalogue/aws-resources/managed-se
 import type { BalancerPlan, Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { authenticationInputsOf, type AuthenticationSetting } from '../aws-parts/authentication-inputs.js';
 import { givenOr, issuerOf } from './connections.js';
-import { call, list, nested, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { call, list, nested, ref, template, type Body, type Expression, type Item } from './syntax/hcl.js';
 import { matches, type Input } from './input.js';
 import type { Scope } from './scope.js';
 

@@ -1,6 +1,6 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import type { BudgetPlan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { call, choice, binary, list, nested, object, ref, template, type Expression, type Item } from './hcl.js';
+import { call, choice, binary, list, nested, object, ref, template, type Expression, type Item } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 
 const SENDER = 'budgets.amazonaws.com';

@@ -1,6 +1,6 @@
 import type { Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { domainName, hostName, zoneId } from './domain.js';
-import { access, forEach, list, nested, object, ref, type Body } from './hcl.js';
+import { access, forEach, list, nested, object, ref, type Body } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 
 const FILE = 'edge.tf';

@@ -3,7 +3,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import { CLOUDFRONT_PREFIX_LIST, listTokenReplicas, listTokenSenders } from '../../../../catalogue/aws-resources/closed-origins.js';
 import type { Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { shared } from './existing.js';
-import { list, nested, ref, template, type Expression } from './hcl.js';
+import { list, nested, ref, template, type Expression } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 
 const FILE = 'edge.tf';

@@ -3,7 +3,7 @@
  * (docs.aws.amazon.com/AmazonElastiCache/latest/dg/modify-cluster-mode.html). A variable selects the step, so each environment has its own pace.
  */
 import type { CachePlan } from '../../../../catalogue/aws-resources/plan.js';
-import { binary, call, choice, list, ref, type Given } from './hcl.js';
+import { binary, call, choice, list, ref, type Given } from './syntax/hcl.js';
 import type { Input } from './input.js';
 
 const STEPS = { compatible: 1, clients: 2, enabled: 3, shards: 4 } as const;

@@ -1,7 +1,7 @@
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { isCreated, printShared, shared, unlessGiven } from './existing.js';
-import { choice, list, nested, type Expression } from './hcl.js';
+import { choice, list, nested, type Expression } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 import { usesFargateSpot } from '../../../../catalogue/aws-resources/spot-capacity.js';
 import { ignoreChanges } from './final-snapshot.js';

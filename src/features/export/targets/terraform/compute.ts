@@ -1,9 +1,9 @@
-import { targetField } from '../aws-parts/connections/ways.js';
+import { targetField } from '../../programs/application/connection-fields.js';
 import { given, givenOr, keysOf } from './connections.js';
 import { connectedAt, withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { Origin, RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
-import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { call, comment, forEach, list, nested, object, ref, template, type Body, type Expression, type Item } from './syntax/hcl.js';
 import { DEFAULT_MAXIMUM_PERCENT, lifecycleOf } from '../../../../catalogue/aws-resources/task-lifecycle.js';
 import { TMPFS_OPTIONS, writableFoldersOf } from '../../../../catalogue/aws-resources/writable-folders.js';
 import { mountPath, mountsOf } from '../../../../catalogue/aws-plan/file-system-mounts.js';

@@ -4,8 +4,8 @@ import { descriptionText } from '../../../../catalogue/aws-resources/texts.js';
 import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../../programs/application/contract.js';
 import { connectedCallees, getsSecretOf, connectionsOf, leftOutCalls } from '../aws-parts/connections/inputs.js';
-import { filled, KEY, secretField, wayTo, keyUse } from '../aws-parts/connections/ways.js';
-import { binary, call, choice, object, ref, template, type Expression } from './hcl.js';
+import { filled, KEY, secretField, wayTo, keyUse } from '../../programs/application/connection-fields.js';
+import { binary, call, choice, object, ref, template, type Expression } from './syntax/hcl.js';
 import { matches, type Input } from './input.js';
 import type { Scope } from './scope.js';
 

@@ -2,7 +2,7 @@ import type { CachePlan, RegionPlan } from '../../../../catalogue/aws-resources/
 import { smallNode } from '../../../../catalogue/aws-plan/small-environment.js';
 import { fromStep } from './cluster-migration.js';
 import { printDatabase, printMonitoringRole } from './database.js';
-import { comment, list, nested, ref, template, type Body } from './hcl.js';
+import { comment, list, nested, ref, template, type Body } from './syntax/hcl.js';
 import { cacheAddress, hasToken } from './links.js';
 import { subnetIds } from './network.js';
 import { printSecret } from './secret.js';

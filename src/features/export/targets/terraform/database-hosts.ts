@@ -3,7 +3,7 @@ import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.j
 import type { DatabasePlan } from '../../../../catalogue/aws-resources/plan.js';
 import { shardOrder } from '../../../../catalogue/plan-parts/shard-order.js';
 import { shardsAddress } from './database-addresses.js';
-import { access, call, forEach, list, ref, template, type Expression } from './hcl.js';
+import { access, call, forEach, list, ref, template, type Expression } from './syntax/hcl.js';
 import { replicaNumbers } from './small.js';
 
 /** `key` is that of the database, or of the one that it follows. */

@@ -1,6 +1,6 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import type { DatabasePlan, Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { call, forEach, list, ref, template, type Body, type Expression } from './hcl.js';
+import { call, forEach, list, ref, template, type Body, type Expression } from './syntax/hcl.js';
 import { keyArn } from './security.js';
 import type { Scope } from './scope.js';
 

@@ -7,7 +7,7 @@ import { USERS_TEMPLATE } from '../../programs/database-users/template.js';
 import { instancesAddress } from './database-addresses.js';
 import { primaryHosts } from './database-hosts.js';
 import { ownNetwork, shared } from './existing.js';
-import { binary, call, choice, list, object, ref, template, type Expression } from './hcl.js';
+import { binary, call, choice, list, object, ref, template, type Expression } from './syntax/hcl.js';
 import { isSharded, userLabel } from './links.js';
 import { subnetIds } from './network.js';
 import type { Scope } from './scope.js';

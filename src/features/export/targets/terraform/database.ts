@@ -7,7 +7,20 @@ import { shardsAddress } from './database-addresses.js';
 import { logGroupDependency, monitoringArguments, printDatabaseLogs } from './database-logs.js';
 import { printUsers } from './database-users.js';
 import { finalSnapshot, ignoreChanges } from './final-snapshot.js';
-import { access, call, choice, comment, forEach, list, nested, ref, template, type Body, type Expression, type Given } from './hcl.js';
+import {
+  access,
+  call,
+  choice,
+  comment,
+  forEach,
+  list,
+  nested,
+  ref,
+  template,
+  type Body,
+  type Expression,
+  type Given,
+} from './syntax/hcl.js';
 import { isSharded } from './links.js';
 import { assumedBy } from './policy.js';
 import { passwordArguments, printSecret } from './secret.js';

@@ -5,7 +5,7 @@ import type { DerivedVariable, VariableTerm } from '../../../../catalogue/contra
 import type { ProgramPlan } from '../../programs/application/aws-endpoints.js';
 import { hasSecret, secretSources, type SecretSource } from '../../programs/application/aws-secrets.js';
 import { joined, pieceOf } from '../../programs/application/references.js';
-import { access, call, comment, expression, list, ref, template, type Expression } from './hcl.js';
+import { access, call, comment, expression, list, ref, template, type Expression } from './syntax/hcl.js';
 import { secretsOf, type SecretLink, type Variable } from './links.js';
 import { referencesIn } from './references.js';
 import type { Scope } from './scope.js';

@@ -1,5 +1,5 @@
 import type { BalancerPlan, DomainPlan, RecordPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { access, binary, call, choice, expression, nested, ref, template, type Expression, type Item } from './hcl.js';
+import { access, binary, call, choice, expression, nested, ref, template, type Expression, type Item } from './syntax/hcl.js';
 import type { Validation } from './input.js';
 import type { Scope } from './scope.js';
 import { isRetired } from './take-over.js';

@@ -5,7 +5,7 @@ import { ORIGIN_TOKEN_HEADER, storesToken } from '../../../../catalogue/aws-reso
 import { listSenderAddresses, ORIGIN_TOKEN, printOriginToken } from './closed-origins.js';
 import { listenerRules } from '../../../../catalogue/aws-plan/listener-rules.js';
 import { printCertificate } from './certificate.js';
-import { comment, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { comment, list, nested, object, ref, template, type Body, type Expression, type Item } from './syntax/hcl.js';
 import { printLogBucket } from './log-bucket.js';
 import { subnetIds } from './network.js';
 import { policy, statement } from './policy.js';

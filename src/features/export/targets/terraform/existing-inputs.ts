@@ -1,7 +1,7 @@
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { EXAMPLE_VPC, exampleSubnets, usedLayers } from '../../../../catalogue/aws-plan/subnet-layers.js';
 import { isCreated } from './existing.js';
-import { binary, call, forEach, list, object, ref, type Expression } from './hcl.js';
+import { binary, call, forEach, list, object, ref, type Expression } from './syntax/hcl.js';
 import { matches, unlessNull, type Input, type Validation } from './input.js';
 import type { Scope } from './scope.js';
 import { zonesVariable } from '../aws-parts/account-zones.js';

@@ -1,6 +1,6 @@
 /** The VPC, the ECS cluster and the KMS keys of a region: the module creates each one, unless a variable names an existing one. */
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { binary, call, choice, ref, template, type Body, type Expression } from './hcl.js';
+import { binary, call, choice, ref, template, type Body, type Expression } from './syntax/hcl.js';
 import type { FileName, Scope } from './scope.js';
 
 /** The variables, by their names in the home region. */

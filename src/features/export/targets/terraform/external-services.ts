@@ -8,7 +8,7 @@ import {
   SECRET_PATTERN,
   URL_PATTERN,
 } from '../aws-parts/external-services.js';
-import { call, ref } from './hcl.js';
+import { call, ref } from './syntax/hcl.js';
 import type { Input } from './input.js';
 
 /** The names of the variables for an external service. */

@@ -1,4 +1,4 @@
-import { call, list, nested, ref, template, type Expression } from './hcl.js';
+import { call, list, nested, ref, template, type Expression } from './syntax/hcl.js';
 
 /**
  * The name of the snapshot that AWS takes when a database is destroyed. It contains the time of the creation, because AWS refuses a name that exists, so

@@ -1,6 +1,6 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import type { FirewallPlan, Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { comment, list, nested, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { comment, list, nested, ref, template, type Body, type Expression, type Item } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 import { shared } from './existing.js';
 

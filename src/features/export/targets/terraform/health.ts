@@ -1,5 +1,5 @@
 import type { TaskHealth } from '../../../../catalogue/aws-resources/task-lifecycle.js';
-import { binary, choice, list, object, ref, type Expression } from './hcl.js';
+import { binary, choice, list, object, ref, type Expression } from './syntax/hcl.js';
 import type { ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
 import { STAND_IN } from '../../programs/stand-in/layout.js';
 

@@ -1,4 +1,4 @@
-import { binary, block, call, choice, nested, ref, type Expression, type Given, type Item } from './hcl.js';
+import { binary, block, call, choice, nested, ref, type Expression, type Given, type Item } from './syntax/hcl.js';
 
 export interface Validation {
   readonly condition: Expression;

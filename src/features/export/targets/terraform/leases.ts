@@ -1,7 +1,7 @@
 import { streamReadersOf, type StreamReader } from '../../../../catalogue/aws-plan/stream-leases.js';
 import type { RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../../programs/application/contract.js';
-import { object, ref, template, type Expression } from './hcl.js';
+import { object, ref, template, type Expression } from './syntax/hcl.js';
 import { statement } from './policy.js';
 
 const ACTIONS = ['CreateTable', 'DeleteItem', 'DescribeTable', 'GetItem', 'PutItem', 'Query', 'Scan', 'UpdateItem', 'UpdateTable'];

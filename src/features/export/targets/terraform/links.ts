@@ -10,7 +10,7 @@ import { calledHost } from './domain.js';
 import { fromStep } from './cluster-migration.js';
 import { externalInputNames } from './external-services.js';
 import { variableName } from '../../programs/application/contract.js';
-import { expression, call, choice, object, ref, template, type Expression } from './hcl.js';
+import { expression, call, choice, object, ref, template, type Expression } from './syntax/hcl.js';
 import { primaryHosts, replicaHosts } from './database-hosts.js';
 import { arnsOf, linksOf } from './managed-links.js';
 import { statement } from './policy.js';

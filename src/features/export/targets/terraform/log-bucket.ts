@@ -1,5 +1,5 @@
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { binary, nested, ref, template, type Body, type Given } from './hcl.js';
+import { binary, nested, ref, template, type Body, type Given } from './syntax/hcl.js';
 import { PREFIX_LENGTH, type FileName, type Scope } from './scope.js';
 
 interface LogBucket {

@@ -1,6 +1,6 @@
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { ref, template } from './hcl.js';
+import { ref, template } from './syntax/hcl.js';
 import { keyArn } from './security.js';
 import type { FileName, Scope } from './scope.js';
 

@@ -1,10 +1,10 @@
 import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.js';
-import { LOGINS } from '../aws-parts/connections/ways.js';
+import { LOGINS } from '../../programs/application/connection-fields.js';
 import { given } from './connections.js';
 import { connectedAt, withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import type { DatabasePlan, Dependency, Origin, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { instancesAddress, shardsAddress } from './database-addresses.js';
-import { forEach, list, ref, template, type Expression, call } from './hcl.js';
+import { forEach, list, ref, template, type Expression, call } from './syntax/hcl.js';
 import { isSharded } from './links.js';
 import { statement } from './policy.js';
 

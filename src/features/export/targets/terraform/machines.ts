@@ -1,6 +1,6 @@
 import type { RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { MachinePlan } from '../../../../catalogue/plan-parts/container-sizes.js';
-import { list, nested, ref, template, type Expression } from './hcl.js';
+import { list, nested, ref, template, type Expression } from './syntax/hcl.js';
 import { subnetIds } from './network.js';
 import { assumedBy } from './policy.js';
 import type { Scope } from './scope.js';

@@ -1,7 +1,7 @@
 import type { FunctionPlan, ManagedPlan } from '../../../../catalogue/aws-resources/managed-services.js';
 import type { Followed, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { mountPath } from '../../../../catalogue/aws-plan/file-system-mounts.js';
-import { call, ref, template, type Expression } from './hcl.js';
+import { call, ref, template, type Expression } from './syntax/hcl.js';
 
 const ACCOUNT = ref('data.aws_caller_identity.current.account_id');
 

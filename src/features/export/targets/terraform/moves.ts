@@ -1,5 +1,5 @@
 import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
-import { block, comment, ref, type Block, type Item } from './hcl.js';
+import { block, comment, ref, type Block, type Item } from './syntax/hcl.js';
 import { withReferences } from './references.js';
 import type { Declared } from './scope.js';
 

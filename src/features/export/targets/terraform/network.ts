@@ -1,5 +1,5 @@
 import { MAX_ZONES, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { access, binary, call, choice, forEach, list, object, ref, template, type Expression } from './hcl.js';
+import { access, binary, call, choice, forEach, list, object, ref, template, type Expression } from './syntax/hcl.js';
 import { assumedBy, policy, statement } from './policy.js';
 import { describeOrigin, type Scope } from './scope.js';
 import { created, instanceOf, isCreated, printShared, shared, unlessGiven } from './existing.js';

@@ -15,7 +15,7 @@ import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import { isMailed } from '../../readme/last-steps.js';
 import { smallThreshold } from '../../../../catalogue/aws-plan/small-environment.js';
 import { budgetsMay, printBudget } from './budget.js';
-import { binary, call, choice, list, nested, object, ref, template, type Body, type Expression, type Item } from './hcl.js';
+import { binary, call, choice, list, nested, object, ref, template, type Body, type Expression, type Item } from './syntax/hcl.js';
 import { encryptedOnly, policy, statement } from './policy.js';
 import { ADMINISTRATION, keyArn } from './security.js';
 import type { Scope } from './scope.js';

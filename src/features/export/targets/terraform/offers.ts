@@ -2,11 +2,11 @@ import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.j
 import type { DatabasePlan, OfferedPlan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { variableName } from '../../programs/application/contract.js';
 import { hasFirstStep, outputFields } from '../aws-parts/connections/outputs.js';
-import { GROUP, KEY, LOGINS } from '../aws-parts/connections/ways.js';
+import { GROUP, KEY, LOGINS } from '../../programs/application/connection-fields.js';
 import { connectionName } from './connections.js';
 import { instancesAddress, shardsAddress } from './database-addresses.js';
 import { forwarderOf } from './edge.js';
-import { call, expression, forEach, list, object, ref, template, type Expression } from './hcl.js';
+import { call, expression, forEach, list, object, ref, template, type Expression } from './syntax/hcl.js';
 import { environmentOf, isSharded, secretsOf } from './links.js';
 import { arnsOf } from './managed-links.js';
 import type { Scope } from './scope.js';

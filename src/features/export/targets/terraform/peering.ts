@@ -1,5 +1,5 @@
 import type { PeeringPlan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { object, ref } from './hcl.js';
+import { object, ref } from './syntax/hcl.js';
 import { created, shared, unlessGiven } from './existing.js';
 import { createdZones } from './network.js';
 import type { Scope } from './scope.js';

@@ -1,4 +1,4 @@
-import { call, list, object, type Expression, type Given } from './hcl.js';
+import { call, list, object, type Expression, type Given } from './syntax/hcl.js';
 
 interface StatementParts {
   readonly sid?: string;

@@ -8,7 +8,7 @@ import { callerAliases, commonVariables, isFunction, type ProgramPlan } from '..
 import { ARCHIVE_PATTERN, archiveOf, exampleArchive } from '../../programs/application/archives.js';
 import { LOGIN_VARIABLES, variableName } from '../../programs/application/contract.js';
 import { exampleSecret, SECRET_PATTERN } from '../aws-parts/external-services.js';
-import { binary, call, choice, forEach, list, not, object, ref, template, type Expression, type Given } from './hcl.js';
+import { binary, call, choice, forEach, list, not, object, ref, template, type Expression, type Given } from './syntax/hcl.js';
 import type { Input } from './input.js';
 import { environmentOf, secretsOf, serviceEnvironmentOf, type SecretLink, type Variable } from './links.js';
 import { policy, statement } from './policy.js';

@@ -1,7 +1,7 @@
 import type { ExportFile } from '../../output/files.js';
-import { block, comment, nested, ref, type Body, type Item } from './hcl.js';
+import { block, comment, nested, ref, type Body, type Item } from './syntax/hcl.js';
 import type { Moves } from './moves.js';
-import { printFile } from './print.js';
+import { printFile } from './syntax/print.js';
 import type { Declared } from './scope.js';
 
 /** The lists in the manifest of the last export, and the paths of its files. */

@@ -1,5 +1,5 @@
 import { homeOf, type Plan } from '../../../../catalogue/aws-resources/plan.js';
-import { block, comment, nested, ref, type Body, type Item } from './hcl.js';
+import { block, comment, nested, ref, type Body, type Item } from './syntax/hcl.js';
 import { optionalText, variableBlocks } from './input.js';
 import { hasAccountInputs } from '../../../../catalogue/aws-plan/network-needs.js';
 

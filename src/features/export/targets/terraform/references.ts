@@ -1,4 +1,4 @@
-import type { Expression, Item } from './hcl.js';
+import type { Expression, Item } from './syntax/hcl.js';
 
 type Change = (part: Expression) => Expression;
 

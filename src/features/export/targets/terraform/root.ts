@@ -19,7 +19,7 @@ import {
   type Expression,
   type Given,
   type Item,
-} from './hcl.js';
+} from './syntax/hcl.js';
 import { canBeSmall, SMALL } from '../../../../catalogue/aws-plan/small-environment.js';
 import { domainValidation, zoneVariable } from './domain.js';
 import { externalInputs } from './external-services.js';

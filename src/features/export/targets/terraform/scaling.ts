@@ -1,7 +1,7 @@
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
 import { BACKLOG_METRICS, scalingPolicies } from '../../../../catalogue/aws-resources/scaling-policies.js';
-import { nested, ref, template, type Expression, type Item } from './hcl.js';
+import { nested, ref, template, type Expression, type Item } from './syntax/hcl.js';
 import type { Scope } from './scope.js';
 import { tasks } from './small.js';
 import { shared } from './existing.js';

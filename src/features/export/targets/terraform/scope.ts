@@ -1,6 +1,18 @@
 import { ENVIRONMENT_LENGTH, kebab, PROJECT_LENGTH, shorten } from '../../../../catalogue/plan-parts/names.js';
 import { homeOf, type Origin, type Plan, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { block, comment, nested, object, ref, template, type Block, type Body, type Expression, type Given, type Item } from './hcl.js';
+import {
+  block,
+  comment,
+  nested,
+  object,
+  ref,
+  template,
+  type Block,
+  type Body,
+  type Expression,
+  type Given,
+  type Item,
+} from './syntax/hcl.js';
 import { isRegional } from './relocation.js';
 import { hasAccountInputs } from '../../../../catalogue/aws-plan/network-needs.js';
 

@@ -1,6 +1,6 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
 import type { Origin, Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { access, call, nested, object, ref, template, type Body, type Expression } from './hcl.js';
+import { access, call, nested, object, ref, template, type Body, type Expression } from './syntax/hcl.js';
 import { hasToken } from './links.js';
 import { keyArn } from './security.js';
 import type { Scope } from './scope.js';

@@ -1,11 +1,11 @@
 import { BASELINE } from '../../../../catalogue/aws-plan/security-defaults.js';
-import { GROUP } from '../aws-parts/connections/ways.js';
+import { GROUP } from '../../programs/application/connection-fields.js';
 import { givenOr } from './connections.js';
 import { connectedAt } from '../../../../catalogue/aws-resources/connected.js';
 import { homeOf, type AccessRule, type Origin, type Party, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { securityGroupMembers, cdnReadersOf, groupsOf } from '../../../../catalogue/aws-plan/security-group-members.js';
 import { budgetsMay } from './budget.js';
-import { list, nested, object, ref, template, type Body, type Expression } from './hcl.js';
+import { list, nested, object, ref, template, type Body, type Expression } from './syntax/hcl.js';
 import { printPrefixList } from './closed-origins.js';
 import { encryptedOnly, policy, statement } from './policy.js';
 import type { Scope } from './scope.js';

@@ -1,7 +1,7 @@
 /** Names and addresses of database instances. The first shard keeps its instances and their host names when the number of shards changes. */
 import type { DatabasePlan } from '../../../../catalogue/aws-resources/plan.js';
 import { instancesAddress, shardsAddress } from './database-addresses.js';
-import { call, template, type Expression } from './hcl.js';
+import { call, template, type Expression } from './syntax/hcl.js';
 import { isSharded } from './links.js';
 import type { Scope } from './scope.js';
 

@@ -2,7 +2,7 @@ import type { BalancerPlan, RegionPlan } from '../../../../catalogue/aws-resourc
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import { needsDomainInput, signInDomains } from '../../../../catalogue/aws-plan/sign-in.js';
 import { domainValidation } from './domain.js';
-import { list, nested, ref, template, type Item } from './hcl.js';
+import { list, nested, ref, template, type Item } from './syntax/hcl.js';
 import type { Input } from './input.js';
 import type { Scope } from './scope.js';
 

@@ -1,6 +1,6 @@
 import type { RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { taskCount } from '../../../../catalogue/aws-plan/small-environment.js';
-import { call, choice, list, not, ref, type Expression, type Given } from './hcl.js';
+import { call, choice, list, not, ref, type Expression, type Given } from './syntax/hcl.js';
 import { takesOver } from './take-over.js';
 
 const SMALL = ref('var.small');

@@ -1,6 +1,6 @@
 import type { Plan, RecordPlan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { programSteps, takeOverSteps } from '../aws-parts/take-over/steps.js';
-import { binary, call, ref, type Expression } from './hcl.js';
+import { programSteps, takeOverSteps } from '../../programs/take-over-steps.js';
+import { binary, call, ref, type Expression } from './syntax/hcl.js';
 import { listed } from '../../../../base/index.js';
 
 /** True if a region has a variable for its takeover. A cache needs none, because Terraform ignores its membership of a datastore. */

@@ -6,7 +6,7 @@ import type { Plan, RegionPlan, ServicePlan } from '../../../../catalogue/aws-re
 import type { LogsPlan, TelemetryStore } from '../../../../catalogue/aws-resources/telemetry.js';
 import { COLLECTOR_IMAGE, LOG_ROUTER_IMAGE } from '../../programs/application/sidecar-images.js';
 import { collectorLines, endpointPattern, telemetryStoresOf } from '../../programs/application/sidecars.js';
-import { binary, call, choice, list, object, ref, template, type Expression, type Given } from './hcl.js';
+import { binary, call, choice, list, object, ref, template, type Expression, type Given } from './syntax/hcl.js';
 import type { Input } from './input.js';
 import { linksOf } from './managed-links.js';
 import { statement } from './policy.js';

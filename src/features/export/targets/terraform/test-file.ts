@@ -1,7 +1,7 @@
 import { isAurora } from '../../../../catalogue/aws-resources/database-cluster.js';
 import { instancesAddress, shardsAddress } from './database-addresses.js';
 import { homeOf, type Plan, type RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
-import { binary, block, call, comment, nested, ref, type Expression, type Given, type Item } from './hcl.js';
+import { binary, block, call, comment, nested, ref, type Expression, type Given, type Item } from './syntax/hcl.js';
 import { exampleFile } from './root.js';
 import type { Scope } from './scope.js';
 import { hasGeneratedPasswords } from './secret.js';

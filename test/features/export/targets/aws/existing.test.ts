@@ -3,7 +3,7 @@ import { solveArchitecture } from '../../../../../src/analysis/judge/solve.js';
 import { gapsOf } from '../../../../../src/catalogue/aws-plan/tracing/gaps.js';
 import { plan } from '../../../../../src/catalogue/aws-plan/plan.js';
 import { programsOf } from '../../../../../src/features/export/programs/application/aws-endpoints.js';
-import { wayTo } from '../../../../../src/features/export/targets/aws-parts/connections/ways.js';
+import { wayTo } from '../../../../../src/features/export/programs/application/connection-fields.js';
 import { exportArchitecture, type Exported } from '../../../../../src/features/export/index.js';
 import { arnsOf } from '../../../../../src/features/export/targets/terraform/managed-links.js';
 import { takenNames } from '../../../../../src/features/export/targets/terraform/program.js';

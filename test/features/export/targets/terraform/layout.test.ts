@@ -1,9 +1,9 @@
 /** The local modules of the flat layout. */
 import { describe, expect, test } from 'vitest';
 import { exportArchitecture, type Exported } from '../../../../../src/features/export/index.js';
-import { block, nested, ref, type Body } from '../../../../../src/features/export/targets/terraform/hcl.js';
+import { block, nested, ref, type Body } from '../../../../../src/features/export/targets/terraform/syntax/hcl.js';
 import { LocalModule } from '../../../../../src/features/export/targets/terraform/modules/local-module.js';
-import { printFile } from '../../../../../src/features/export/targets/terraform/print.js';
+import { printFile } from '../../../../../src/features/export/targets/terraform/syntax/print.js';
 import { importFiles } from '../../../import/imported.js';
 import { design, FLAT, FLAT_LAYOUT } from '../../design.js';
 import { manifestOf, VARIED } from './layout.js';

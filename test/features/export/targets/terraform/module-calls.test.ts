@@ -5,7 +5,7 @@ import { NO_PREVIOUS_EXPORT } from '../../../../../src/catalogue/plan-parts/prev
 import { configurationOf } from '../../../../../src/features/checks/index.js';
 import { exportArchitecture, reconcile, type Exported } from '../../../../../src/features/export/index.js';
 import { MODULES } from '../../../../../src/features/export/targets/terraform/generated/library.js';
-import type { Block } from '../../../../../src/features/export/targets/terraform/hcl.js';
+import type { Block } from '../../../../../src/features/export/targets/terraform/syntax/hcl.js';
 import { terraformModule } from '../../../../../src/features/export/targets/terraform/index.js';
 import { modularFolder } from '../../../../../src/features/export/targets/terraform/roles/folder.js';
 import { textOf } from '../../../../../src/features/export/targets/terraform/roles/printed.js';

@@ -1,7 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { block, call, comment, list, nested, object, ref, template } from '../../../../../src/features/export/targets/terraform/hcl.js';
-import { printFile, quote } from '../../../../../src/features/export/targets/terraform/print.js';
+import {
+  block,
+  call,
+  comment,
+  list,
+  nested,
+  object,
+  ref,
+  template,
+} from '../../../../../src/features/export/targets/terraform/syntax/hcl.js';
+import { printFile, quote } from '../../../../../src/features/export/targets/terraform/syntax/print.js';
 import { HOSTILE } from '../../output/hostile.js';
 
 /** Parses a quoted string by the HCL specification. Throws if it contains a template or ends early. */

@@ -5,7 +5,7 @@ import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import type { ConnectedPlan, Dependency, Origin, Plan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { SECRET_PATTERN, URL_PATTERN } from '../external-services.js';
 import { securityGroupMembers } from '../../../../../catalogue/aws-plan/security-group-members.js';
-import { fieldsOf, GROUP, KEY, targetField, targetsOf, wayTo } from './ways.js';
+import { fieldsOf, GROUP, KEY, targetField, targetsOf, wayTo } from '../../../programs/application/connection-fields.js';
 
 export interface Field {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import type { Plan, RegionPlan, RegionResource, TargetPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { securityGroupMembers } from '../../../../../catalogue/aws-plan/security-group-members.js';
-import { fieldsOf, GROUP, secretField, targetField, targetsOf, wayTo } from './ways.js';
+import { fieldsOf, GROUP, secretField, targetField, targetsOf, wayTo } from '../../../programs/application/connection-fields.js';
 
 /** The values of a built resource in Terraform or in the CDK. */
 interface Values<T> {

@@ -1,7 +1,7 @@
 import type { Plan } from '../../../../../catalogue/aws-resources/plan.js';
 import { plain, table } from '../../../output/markdown.js';
 import { connectionsOf } from './inputs.js';
-import { GROUP, KEY, LOGINS } from './ways.js';
+import { GROUP, KEY, LOGINS } from '../../../programs/application/connection-fields.js';
 
 const MEANINGS = [
   [GROUP, 'A security group of the component. This export adds its rules to it, for the port of the design.'],

@@ -3,7 +3,7 @@ import type { Plan, RegionPlan } from '../../../../../catalogue/aws-resources/pl
 import { programsOf } from '../../../programs/application/aws-endpoints.js';
 import { table } from '../../../output/markdown.js';
 import { TAKE_OVER_SCRIPT } from './script.js';
-import { programSteps, storeSteps, takeOverSteps, type TakeOverStep } from './steps.js';
+import { programSteps, storeSteps, takeOverSteps, type TakeOverStep } from '../../../programs/take-over-steps.js';
 
 /** The steps that bring the state of a tool in line with a takeover. */
 type Alignment = (region: RegionPlan) => readonly string[];

@@ -4,7 +4,7 @@ import { variableName } from '../../../programs/application/contract.js';
 import { shellCommand } from '../../../output/shell.js';
 import type { ExportFile } from '../../../output/files.js';
 import { CACHE, CLUSTER, COMMON, DATABASE, FILES, FUNCTION, RECORDS, REDIRECT, RUN, SERVICE } from './shell-parts.js';
-import { takeOverSteps, type TakeOverStep } from './steps.js';
+import { takeOverSteps, type TakeOverStep } from '../../../programs/take-over-steps.js';
 
 export const TAKE_OVER_SCRIPT = 'take-over.sh';
 

@@ -1,6 +1,6 @@
 import type { UsersPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, list, nested, object, ref, template, type Expression } from '../hcl.js';
+import { call, list, nested, object, ref, template, type Expression } from '../syntax/hcl.js';
 import type { Scope } from '../scope.js';
 import { hasSignInPages } from '../../../../../catalogue/aws-plan/sign-in.js';
 

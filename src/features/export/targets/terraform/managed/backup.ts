@@ -4,7 +4,7 @@ import { isAurora } from '../../../../../catalogue/aws-resources/database-cluste
 import { shardsAddress } from '../database-addresses.js';
 import type { BackupPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, forEach, list, nested, ref, template, type Body, type Expression } from '../hcl.js';
+import { call, forEach, list, nested, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { assumedBy, policy } from '../policy.js';
 import { ADMINISTRATION, keyArn } from '../security.js';
 import type { Scope } from '../scope.js';

@@ -1,7 +1,7 @@
 import { BASELINE } from '../../../../../catalogue/aws-plan/security-defaults.js';
 import type { BrokerPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { access, call, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
+import { access, call, list, nested, object, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { brokerUrl } from '../managed-links.js';
 import { subnetIds } from '../network.js';
 import { PREVENT_DESTROY_KEEP_USERS, type Scope } from '../scope.js';

@@ -1,7 +1,7 @@
 import type { BucketEventPlan, BucketPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { RECORD_PATHS, RECORD_TEMPLATE } from '../../../../../catalogue/aws-plan/bucket-records.js';
-import { call, nested, object, ref, type Body } from '../hcl.js';
+import { call, nested, object, ref, type Body } from '../syntax/hcl.js';
 import { arnsOf } from '../managed-links.js';
 import { assumedBy, policy, statement } from '../policy.js';
 import type { Scope } from '../scope.js';

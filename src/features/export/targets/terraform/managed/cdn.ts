@@ -13,7 +13,7 @@ import { ORIGIN_TOKEN_HEADER, VIEWER_ADDRESS_FUNCTION } from '../../../../../cat
 import { ORIGIN_TOKEN } from '../closed-origins.js';
 import { printCertificate } from '../certificate.js';
 import { printAcl } from '../firewall.js';
-import { call, comment, list, nested, ref, template, type Body, type Expression, type Item } from '../hcl.js';
+import { call, comment, list, nested, ref, template, type Body, type Expression, type Item } from '../syntax/hcl.js';
 import { printLogBucket } from '../log-bucket.js';
 import { policy } from '../policy.js';
 import { ADMINISTRATION, encryptedTransportOnly, keyArn, logWriters } from '../security.js';

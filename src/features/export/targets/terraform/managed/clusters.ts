@@ -2,7 +2,7 @@ import type { DocumentsPlan, GraphPlan } from '../../../../../catalogue/aws-reso
 import type { Origin, Parameter, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { logGroupDependency, printDatabaseLogs } from '../database-logs.js';
 import { finalSnapshot, ignoreChanges } from '../final-snapshot.js';
-import { call, choice, list, nested, ref, template, type Body } from '../hcl.js';
+import { call, choice, list, nested, ref, template, type Body } from '../syntax/hcl.js';
 import { subnetIds } from '../network.js';
 import { passwordArguments, printSecret } from '../secret.js';
 import { keyArn } from '../security.js';

@@ -4,7 +4,7 @@ import { connectedAt, withConnected } from '../../../../../catalogue/aws-resourc
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { mountPath, mountsOf } from '../../../../../catalogue/aws-plan/file-system-mounts.js';
 import { archiveOf, layersOf } from '../../../programs/application/archives.js';
-import { call, choice, comment, list, nested, ref, template, type Body, type Expression } from '../hcl.js';
+import { call, choice, comment, list, nested, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { listUserStacks } from '../database-users.js';
 import { loginsOf } from '../logins.js';
 import { grantsOf, secretsOf } from '../links.js';

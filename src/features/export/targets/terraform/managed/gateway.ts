@@ -5,7 +5,7 @@ import { BASELINE, CORS } from '../../../../../catalogue/aws-plan/security-defau
 import { gatewayRoutes, preflightRoutes } from '../../../../../catalogue/aws-plan/listener-rules.js';
 import { printCertificate } from '../certificate.js';
 import { domainName } from '../domain.js';
-import { binary, call, choice, comment, forEach, list, nested, object, ref, template, type Body } from '../hcl.js';
+import { binary, call, choice, comment, forEach, list, nested, object, ref, template, type Body } from '../syntax/hcl.js';
 import { calledFunction } from '../managed-links.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds, subnetsOf } from '../network.js';

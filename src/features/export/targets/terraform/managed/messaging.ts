@@ -1,6 +1,6 @@
 import type { FanOutPlan, KafkaPlan, QueuePlan, StreamPlan, TopicPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { Origin, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
+import { call, list, nested, object, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds } from '../network.js';
 import { encryptedOnly, policy, statement } from '../policy.js';

@@ -1,6 +1,6 @@
 import type { BucketPlan, FileSystemPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { Followed, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { choice, list, nested, ref, template, type Expression } from '../hcl.js';
+import { choice, list, nested, ref, template, type Expression } from '../syntax/hcl.js';
 import { assumedBy, policy, statement } from '../policy.js';
 import { keyArn } from '../security.js';
 import type { Scope } from '../scope.js';

@@ -3,7 +3,7 @@ import type { Origin, RegionPlan, ServicePlan } from '../../../../../catalogue/a
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { runVariables } from '../../../../../catalogue/plan-parts/runs.js';
 import { shared } from '../existing.js';
-import { call, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
+import { call, list, nested, object, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { arnsOf } from '../managed-links.js';
 import { subnetIds } from '../network.js';
 import { assumedBy, policy, statement } from '../policy.js';

@@ -1,7 +1,7 @@
 import type { SearchPlan, SparkPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { BASELINE } from '../../../../../catalogue/aws-plan/security-defaults.js';
-import { list, nested, object, ref, template, type Body } from '../hcl.js';
+import { list, nested, object, ref, template, type Body } from '../syntax/hcl.js';
 import { printLogGroup } from '../log-group.js';
 import { subnetIds } from '../network.js';
 import { grantsOf } from '../links.js';

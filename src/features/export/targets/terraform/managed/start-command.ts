@@ -4,7 +4,7 @@ import type { RegionPlan, ServicePlan } from '../../../../../catalogue/aws-resou
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { runVariables } from '../../../../../catalogue/plan-parts/runs.js';
 import { shared } from '../existing.js';
-import { call, ref, template, type Expression } from '../hcl.js';
+import { call, ref, template, type Expression } from '../syntax/hcl.js';
 import { arnsOf } from '../managed-links.js';
 import { subnetIds } from '../network.js';
 import type { Scope } from '../scope.js';

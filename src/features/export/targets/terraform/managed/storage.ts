@@ -3,7 +3,7 @@ import type { BucketPlan, FileSystemPlan, VolumePlan } from '../../../../../cata
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { cdnReadersOf } from '../../../../../catalogue/aws-plan/security-group-members.js';
-import { access, forEach, list, nested, object, ref, template, type Body, type Expression } from '../hcl.js';
+import { access, forEach, list, nested, object, ref, template, type Body, type Expression } from '../syntax/hcl.js';
 import { realZone, subnetsOf, zonesOf } from '../network.js';
 import { assumedBy, encryptedOnly, policy, statement } from '../policy.js';
 import { printFileReplication, printReplication } from './replication.js';

@@ -1,6 +1,6 @@
 import type { KeyspacePlan, TablePlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, list, nested, ref, template } from '../hcl.js';
+import { call, list, nested, ref, template } from '../syntax/hcl.js';
 import { subnetIds } from '../network.js';
 import { keyArn } from '../security.js';
 import { PREVENT_DESTROY, type Scope } from '../scope.js';

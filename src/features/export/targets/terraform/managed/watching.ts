@@ -1,7 +1,7 @@
 import type { DashboardsPlan, MetricsPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { BOARD_READS, METRIC_READS } from '../../../../../catalogue/aws-plan/grafana-permissions.js';
-import { list, object, ref } from '../hcl.js';
+import { list, object, ref } from '../syntax/hcl.js';
 import { policy, statement } from '../policy.js';
 import { keyArn } from '../security.js';
 import { PREVENT_DESTROY, type Scope } from '../scope.js';

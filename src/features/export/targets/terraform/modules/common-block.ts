@@ -1,6 +1,6 @@
 /** Makes one block from the blocks of all callers. It has what they share, and an input for each value that differs or refers to the root. */
-import { block, call, forEach, list, nested, object, ref, type Block, type Expression, type Item } from '../hcl.js';
-import { printBlock } from '../print.js';
+import { block, call, forEach, list, nested, object, ref, type Block, type Expression, type Item } from '../syntax/hcl.js';
+import { printBlock } from '../syntax/print.js';
 import { referencesIn } from '../references.js';
 import { textOf, typeOf, type Inputs, type Path, type Values } from './inputs.js';
 

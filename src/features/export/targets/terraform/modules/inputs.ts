@@ -1,5 +1,5 @@
-import { call, object, ref, type Expression, type Given } from '../hcl.js';
-import { printExpression } from '../print.js';
+import { call, object, ref, type Expression, type Given } from '../syntax/hcl.js';
+import { printExpression } from '../syntax/print.js';
 import type { ModuleKind, NamedInput } from './kinds.js';
 
 /** One value for each caller of a module. Undefined where a caller has none. */

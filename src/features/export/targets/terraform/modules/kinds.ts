@@ -1,5 +1,5 @@
 import type { Origin, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, ref, type Expression } from '../hcl.js';
+import { call, ref, type Expression } from '../syntax/hcl.js';
 
 /** A resource that each caller of a module has. */
 export interface Member {

@@ -1,6 +1,6 @@
 import type { ExportFile } from '../../../output/files.js';
-import { block, comment, object, ref, type Block, type Body, type Item } from '../hcl.js';
-import { printFile } from '../print.js';
+import { block, comment, object, ref, type Block, type Body, type Item } from '../syntax/hcl.js';
+import { printFile } from '../syntax/print.js';
 import { withReferences } from '../references.js';
 import { terraformFile } from '../root.js';
 import { argumentOf, commonItems, SELF } from './common-block.js';

@@ -1,6 +1,6 @@
 /** The input `alarms`: the differences between the alarms of the plan and the defaults of a module. */
 import type { AlarmPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import type { Expression, Given } from '../hcl.js';
+import type { Expression, Given } from '../syntax/hcl.js';
 import type { Call } from './call.js';
 import { ALARM_BASE, defaultAlarmsOf, type AlarmFields } from './library.js';
 import { at, mapOf, record, textOf, type Fields } from './printed.js';

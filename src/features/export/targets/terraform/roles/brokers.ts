@@ -1,7 +1,7 @@
 import type { BrokerPlan, KafkaPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import { deadLetterTopics } from '../../../../../catalogue/aws-resources/dead-letter-topic.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { list } from '../hcl.js';
+import { list } from '../syntax/hcl.js';
 import { takeAlarms, usedAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';
 import { takeGroup } from './connections.js';

@@ -2,7 +2,7 @@ import { describedAs, type Origin } from '../../../../../catalogue/aws-resources
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import type { ModuleSource, TerraformRole } from '../../../../../model/terraform-settings.js';
-import { access, block, ref, template, type Block, type Expression, type Given } from '../hcl.js';
+import { access, block, ref, template, type Block, type Expression, type Given } from '../syntax/hcl.js';
 import type { Scope } from '../scope.js';
 import { inputsOf } from './library.js';
 import { addressIn, addressOfItem, argumentsOf, at, entriesOf, mapOf, record, textOf, type Fields, type RootFiles } from './printed.js';

@@ -1,7 +1,7 @@
 /** The security group of a component, and the input `calls`. Both rules of a connection are in the module of its caller. */
 import { groupBy } from '../../../../../base/index.js';
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
-import { ref, type Block, type Expression } from '../hcl.js';
+import { ref, type Block, type Expression } from '../syntax/hcl.js';
 import type { Call, Calls } from './call.js';
 import { inputsOf } from './library.js';
 import { at, mapOf, plain, record, textOf } from './printed.js';

@@ -1,6 +1,6 @@
 import type { DocumentsPlan, GraphPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { ref } from '../hcl.js';
+import { ref } from '../syntax/hcl.js';
 import { takesOver } from '../take-over.js';
 import { takeAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';

@@ -2,7 +2,7 @@ import { isAurora } from '../../../../../catalogue/aws-resources/database-cluste
 import type { DatabasePlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { instancesAddress } from '../database-addresses.js';
 import { stackLabel } from '../database-users.js';
-import { ref } from '../hcl.js';
+import { ref } from '../syntax/hcl.js';
 import { userLabel } from '../links.js';
 import { Call, type Calls } from './call.js';
 import { at, entriesOf } from './printed.js';

@@ -1,6 +1,6 @@
 import type { DomainPlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { domainName, zoneVariable } from '../domain.js';
-import { call, choice } from '../hcl.js';
+import { call, choice } from '../syntax/hcl.js';
 import { isRetired } from '../take-over.js';
 import { Call, type Calls } from './call.js';
 import { at, mapOf, record } from './printed.js';

@@ -1,7 +1,7 @@
 import type { FunctionPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { shared } from '../existing.js';
-import type { Expression } from '../hcl.js';
+import type { Expression } from '../syntax/hcl.js';
 import { archiveOf } from '../../../programs/application/archives.js';
 import { generatedVariables, imageOf } from '../program.js';
 import { takeAlarms } from './alarms.js';

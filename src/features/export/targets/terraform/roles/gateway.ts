@@ -1,7 +1,7 @@
 import type { GatewayPlan, RoutePlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { gatewayRoutes } from '../../../../../catalogue/aws-plan/listener-rules.js';
-import type { Expression } from '../hcl.js';
+import type { Expression } from '../syntax/hcl.js';
 import { takeAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';
 import { takeGroup } from './connections.js';

@@ -4,7 +4,7 @@ import type { PlanNote } from '../../../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../../../catalogue/plan-parts/previous-export.js';
 import type { ModuleSource } from '../../../../../model/terraform-settings.js';
 import type { ExportFile } from '../../../output/files.js';
-import { comment, list, ref, type Block, type Expression, type Item } from '../hcl.js';
+import { comment, list, ref, type Block, type Expression, type Item } from '../syntax/hcl.js';
 import type { PreviousLayout } from '../modules/layout.js';
 import { readdressed, type Moves } from '../moves.js';
 import type { PreviousModule } from '../protection.js';

@@ -3,7 +3,7 @@ import { memoise } from '../../../../../base/index.js';
 import { MODULES } from '../generated/library.js';
 import { TERRAFORM_ROLES, type TerraformRole } from '../../../../../model/terraform-settings.js';
 import type { ExportFile } from '../../../output/files.js';
-import { printFile } from '../print.js';
+import { printFile } from '../syntax/print.js';
 import { ALLOW_DESTROY } from '../protection.js';
 import { terraformFile } from '../root.js';
 

@@ -1,7 +1,7 @@
 import type { BalancerPlan, RegionPlan, TargetPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { listenerRules } from '../../../../../catalogue/aws-plan/listener-rules.js';
 import { listSenderAddresses, ORIGIN_TOKEN } from '../closed-origins.js';
-import { ref, type Expression } from '../hcl.js';
+import { ref, type Expression } from '../syntax/hcl.js';
 import { takeAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';
 import { takeGroup } from './connections.js';

@@ -1,6 +1,6 @@
 import type { FanOutPlan, QueuePlan, StreamPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { ref } from '../hcl.js';
+import { ref } from '../syntax/hcl.js';
 import { takeAlarms, usedAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';
 import { at, fieldOf, mapOf, statementsOf } from './printed.js';

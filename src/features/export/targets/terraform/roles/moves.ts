@@ -1,5 +1,5 @@
 /** The `moved` blocks of a folder with module calls: for adopted resources, renamed calls, and variants of a resource. */
-import type { Item } from '../hcl.js';
+import type { Item } from '../syntax/hcl.js';
 import { Layout, type PreviousLayout } from '../modules/layout.js';
 import { addressOf, movedBlock, movesOf, readdressed, type Moves } from '../moves.js';
 import type { PreviousModule } from '../protection.js';

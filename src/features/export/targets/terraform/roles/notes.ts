@@ -2,7 +2,7 @@
 import { groupBy, listed } from '../../../../../base/index.js';
 import type { PlanNote } from '../../../../../catalogue/plan-parts/note.js';
 import { TERRAFORM_ROLES, type TerraformSettings } from '../../../../../model/terraform-settings.js';
-import type { Block } from '../hcl.js';
+import type { Block } from '../syntax/hcl.js';
 import { ALLOW_DESTROY } from '../protection.js';
 import type { Call, Calls } from './call.js';
 import type { ModularFolder } from './folder.js';

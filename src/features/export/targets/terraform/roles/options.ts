@@ -1,6 +1,6 @@
 /** The optional variables and outputs of the root. One that is not exposed is left out, and its default takes its place. */
 import { LAYERS } from '../../../../../catalogue/aws-plan/subnet-layers.js';
-import { expression, object, template, type Block, type Expression, type Item } from '../hcl.js';
+import { expression, object, template, type Block, type Expression, type Item } from '../syntax/hcl.js';
 import { RETIRED } from '../input.js';
 import { withExpressions } from '../references.js';
 import type { Calls } from './call.js';

@@ -1,7 +1,7 @@
 /** Reads the blocks of the printers, from which a call takes its inputs. */
-import { expression, type Block, type Expression, type Given, type Item } from '../hcl.js';
+import { expression, type Block, type Expression, type Given, type Item } from '../syntax/hcl.js';
 import { argumentOf, nestedOf } from '../modules/common-block.js';
-import { printExpression } from '../print.js';
+import { printExpression } from '../syntax/print.js';
 import { partsOf, referencesIn } from '../references.js';
 
 /** The items of the files of the root, by path. */

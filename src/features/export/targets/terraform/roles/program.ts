@@ -1,7 +1,7 @@
 /** The inputs that services and functions share. */
 import type { FunctionPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { ServicePlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { call, object, ref, type Block, type Expression, type Given } from '../hcl.js';
+import { call, object, ref, type Block, type Expression, type Given } from '../syntax/hcl.js';
 import type { Call } from './call.js';
 import { at, entriesOf, fieldOf, itemsOf, mapOf, record, textOf, type Fields } from './printed.js';
 

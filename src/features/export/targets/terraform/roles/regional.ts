@@ -4,7 +4,7 @@ import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { zonesVariable } from '../../aws-parts/account-zones.js';
 import { LAYERS } from '../../../../../catalogue/aws-plan/subnet-layers.js';
 import { isCreated } from '../existing.js';
-import { call, choice, nested, ref, type Block, type Item } from '../hcl.js';
+import { call, choice, nested, ref, type Block, type Item } from '../syntax/hcl.js';
 import { cidrVariable } from '../network.js';
 import { Call, type Calls } from './call.js';
 import { at, fieldOf, mapOf, plain, statementsOf } from './printed.js';

@@ -2,7 +2,7 @@
  * Retains a store or key that leaves a call while its module still declares the resource, such as one topic of a cluster. `removed` accepts neither an
  * instance nor a declared resource, so the instance first moves to an unused address of the root.
  */
-import { comment, nested, ref, type Item } from '../hcl.js';
+import { comment, nested, ref, type Item } from '../syntax/hcl.js';
 import { addressOf, movedBlock, type Moves } from '../moves.js';
 import type { Calls } from './call.js';
 import type { ModularFolder } from './folder.js';

@@ -1,6 +1,6 @@
 import type { SchedulePlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { ref } from '../hcl.js';
+import { ref } from '../syntax/hcl.js';
 import { Call, type Calls } from './call.js';
 import { at, blocksAt, fieldOf, itemsOf, record, statementsOf } from './printed.js';
 

@@ -3,7 +3,7 @@ import { scalingPolicies } from '../../../../../catalogue/aws-resources/scaling-
 import { kebab } from '../../../../../catalogue/plan-parts/names.js';
 import { mountPath, mountsOf } from '../../../../../catalogue/aws-plan/file-system-mounts.js';
 import { shared } from '../existing.js';
-import { object, ref, type Block, type Expression } from '../hcl.js';
+import { object, ref, type Block, type Expression } from '../syntax/hcl.js';
 import { generatedVariables } from '../program.js';
 import { takeAlarms } from './alarms.js';
 import { Call, type Calls } from './call.js';

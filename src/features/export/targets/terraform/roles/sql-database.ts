@@ -2,7 +2,7 @@ import { isAurora } from '../../../../../catalogue/aws-resources/database-cluste
 import type { DatabasePlan, RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
 import { versionLine } from '../../../../../catalogue/aws-plan/engine-version.js';
 import { instancesAddress } from '../database-addresses.js';
-import { ref, type Block, type Expression } from '../hcl.js';
+import { ref, type Block, type Expression } from '../syntax/hcl.js';
 import { isSharded } from '../links.js';
 import { baseName } from '../shards.js';
 import { sized } from '../small.js';

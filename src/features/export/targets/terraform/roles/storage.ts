@@ -1,6 +1,6 @@
 import type { BucketPlan, KeyspacePlan, TablePlan } from '../../../../../catalogue/aws-resources/managed-services.js';
 import type { RegionPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import type { Block } from '../hcl.js';
+import type { Block } from '../syntax/hcl.js';
 import { Call, type Calls } from './call.js';
 import { takeGroup } from './connections.js';
 import { at, blocksAt, fieldOf, mapOf, plain, record, statementsOf } from './printed.js';

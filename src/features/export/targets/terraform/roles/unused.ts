@@ -1,6 +1,6 @@
 /** Removes the parts of the root that only the replaced blocks needed. */
 import type { TerraformRole } from '../../../../../model/terraform-settings.js';
-import { object, type Item } from '../hcl.js';
+import { object, type Item } from '../syntax/hcl.js';
 import { referencesIn, withExpressions } from '../references.js';
 import type { Calls } from './call.js';
 import { inputsOf } from './library.js';

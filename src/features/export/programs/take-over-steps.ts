@@ -1,6 +1,6 @@
 // The changes that let a second region work without the first one. The script, the README and the switches of both tools read them.
-import type { Origin, RegionPlan, Retirement } from '../../../../../catalogue/aws-resources/plan.js';
-import { programsOf } from '../../../programs/application/aws-endpoints.js';
+import type { Origin, RegionPlan, Retirement } from '../../../catalogue/aws-resources/plan.js';
+import { programsOf } from './application/aws-endpoints.js';
 
 /** A read-only copy that becomes a store of its own. */
 interface StoreStep {

@@ -1,7 +1,7 @@
 // The values that a caller needs of a resource. `{name}` in a text is a field of the input, and of the output that fits it.
-import type { ManagedPlan } from '../../../../../catalogue/aws-resources/managed-services.js';
-import type { ConnectedPlan, DatabasePlan, RegionResource, TargetPlan } from '../../../../../catalogue/aws-resources/plan.js';
-import { linksOf } from '../../terraform/managed-links.js';
+import type { ManagedPlan } from '../../../../catalogue/aws-resources/managed-services.js';
+import type { ConnectedPlan, DatabasePlan, RegionResource, TargetPlan } from '../../../../catalogue/aws-resources/plan.js';
+import { linksOf } from '../../targets/terraform/managed-links.js';
 
 export interface Way {
   /** By the end of their names. */
