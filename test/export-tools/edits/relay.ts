@@ -113,6 +113,7 @@ function applied(type: string, planned: Values | null, block: ReturnType<typeof 
       state[name] = /policy$|policies$|^fifo_|^deduplication_scope$|^stream_view_type$/.test(name) ? '' : value.replaceAll('_', '-');
   }
   if (type === 'aws_msk_configuration') state.latest_revision = 1;
+  if (type === 'aws_ecs_cluster') state.id = state.arn;
   if (type === 'aws_acm_certificate')
     for (const option of state.domain_validation_options as Values[]) option.resource_record_type = 'CNAME';
   if (type === 'aws_lb_target_group' && String(state.protocol).startsWith('HTTP')) state.protocol_version = 'HTTP1';

@@ -10,7 +10,8 @@ import { ENVIRONMENT, run, writeFiles } from '../terraform/run.js';
 import { keepState } from '../terraform/state.js';
 import type { Relay } from './relay.js';
 
-const WITH_DATA = new RegExp(
+/** The resource types that hold data. */
+export const WITH_DATA = new RegExp(
   '^aws_(?:db_instance|elasticache_replication_group|dynamodb_table|s3_bucket|efs_file_system|ebs_volume|sqs_queue|kinesis_stream|msk_cluster|msk_topic|' +
     'mq_broker|rds_cluster|docdb_cluster|neptune_cluster|keyspaces_keyspace|opensearch_domain|backup_vault|cognito_user_pool|prometheus_workspace|grafana_workspace)$',
 );

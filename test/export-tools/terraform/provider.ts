@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import loader from '@grpc/proto-loader';
 import { decode, encode, ExtData } from '@msgpack/msgpack';
 import { serveUnary } from './grpc.js';
@@ -23,18 +24,25 @@ export interface AttachedProvider {
   stop(): Promise<void>;
 }
 
+/** Decides whether a change of an argument replaces its resource. The schema does not say that. */
+export type ForcesReplacement = (type: string, argument: string) => boolean;
+
 /**
  * Starts the provider in this process. Its schema has only what `text` uses, because Terraform reads the schema with every command, and converts
  * whole resources for every step.
  */
-export async function attachProvider(whole: ProviderSchema, text: string): Promise<AttachedProvider> {
+export async function attachProvider(whole: ProviderSchema, text: string, forces?: ForcesReplacement): Promise<AttachedProvider> {
   const schema = usedBy(text, whole);
   const folder = mkdtempSync(path.join(os.tmpdir(), 'tf-'));
   const socket = path.join(folder, 'provider.sock');
   const { GetSchema } = SERVICE;
   const message = GetSchema!.responseSerialize(schemaMessage(schema));
   // The schema is the same for every command, so it is serialised once.
-  const stop = await serveUnary(socket, { ...SERVICE, GetSchema: { ...GetSchema!, responseSerialize: () => message } }, methodsOf(schema));
+  const stop = await serveUnary(
+    socket,
+    { ...SERVICE, GetSchema: { ...GetSchema!, responseSerialize: () => message } },
+    methodsOf(schema, forces),
+  );
   return {
     reattach: JSON.stringify({
       'registry.terraform.io/hashicorp/aws': {
@@ -73,7 +81,7 @@ function schemaMessage({ provider, resource, data, ephemeral }: Used): object {
   };
 }
 
-function methodsOf(schema: Used): Record<string, (request: Request) => object> {
+function methodsOf(schema: Used, forces: ForcesReplacement | undefined): Record<string, (request: Request) => object> {
   const resource = (type: string): Block => found(schema.resource, type);
   return {
     GetSchema: () => ({}),
@@ -87,7 +95,12 @@ function methodsOf(schema: Used): Record<string, (request: Request) => object> {
       upgraded_state: write({ ...blank(resource(type_name)), ...(JSON.parse(raw_state.json.toString()) as Values) }),
     }),
     ReadResource: ({ current_state, private: state }) => ({ new_state: current_state, private: state }),
-    PlanResourceChange: ({ type_name, proposed_new_state }) => ({
+    PlanResourceChange: ({ type_name, prior_state, proposed_new_state }) => ({
+      requires_replace: forces
+        ? changedArguments(read(prior_state), read(proposed_new_state))
+            .filter((name) => forces(type_name, name))
+            .map((name) => ({ steps: [{ attribute_name: name }] }))
+        : [],
       planned_state: write(planned(type_name, plan(resource(type_name), read(proposed_new_state)))),
       legacy_type_system: true,
     }),
@@ -104,6 +117,10 @@ function methodsOf(schema: Used): Record<string, (request: Request) => object> {
     }),
     CloseEphemeralResource: () => ({}),
   };
+}
+
+function changedArguments(before: Values | null, after: Values | null): string[] {
+  return before && after ? Object.keys(after).filter((name) => !isDeepStrictEqual(before[name], after[name])) : [];
 }
 
 function found(blocks: Record<string, Block>, type: string): Block {

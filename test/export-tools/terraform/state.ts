@@ -9,6 +9,8 @@ export interface StateKeeper {
   readonly file: ExportFile;
   /** The resources in the state. */
   resources(): Resource[];
+  /** The state as Terraform has sent it. */
+  text(): string;
   stop(): void;
 }
 
@@ -27,8 +29,8 @@ interface State {
   }[];
 }
 
-export async function keepState(): Promise<StateKeeper> {
-  let state: Buffer | null = null;
+export async function keepState(first?: Buffer): Promise<StateKeeper> {
+  let state = first ?? null;
   const server = createServer((request, response) => {
     const parts: Buffer[] = [];
     request.on('data', (part: Buffer) => parts.push(part));
@@ -57,6 +59,7 @@ export async function keepState(): Promise<StateKeeper> {
             })),
       );
     },
+    text: () => String(state),
     stop: () => {
       server.close();
       server.closeAllConnections();
