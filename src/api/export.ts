@@ -9,7 +9,7 @@ import {
 } from '../features/export/folder/choices.js';
 import { draftWith, type Exported } from '../features/export/judgement/draft.js';
 import { loadExporter } from '../features/export/load-exporter.js';
-import { choicesIn } from '../features/export/folder/manifest.js';
+import { choicesIn, isOutdated } from '../features/export/folder/manifest.js';
 import { EXPORT_TARGETS, isExportTarget, type ExportTarget } from '../features/export/output/target-names.js';
 import { variantOf } from '../model/index.js';
 import { didYouMean } from './did-you-mean.js';
@@ -63,7 +63,8 @@ export async function startExport(design: Design, options: ExportOptions): Promi
     const standInFiles = choicesFor(target, decisions, choicesIn(previous))?.standIns
       ? (await import('../features/export/programs/stand-in/index.js')).standInFiles
       : undefined;
-    const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions, system, standInFiles });
+    const migrate = isOutdated(previous) ? (await import('../features/export/migration/index.js')).migrateFolder : undefined;
+    const built = draftWith(await loadExporter(target), architecture, { target, previous, decisions, system, standInFiles }, migrate);
     const draft = withDifferences(architecture, built);
     if (draft.files.length === 0) return finished(draft);
     return {

@@ -4,7 +4,7 @@ import type { ExportFolder } from '../features/export/output/files.js';
 import { exportInto, type Comparison, type Options, type Unfinished } from '../features/export/folder/folder.js';
 import { decideExport, type ExportDecision, type GateOptions } from '../features/export/judgement/gate.js';
 import type { Exported } from '../features/export/index.js';
-import { besideOwnFiles } from '../features/export/folder/own-files/index.js';
+import { besideOwnMarks, readOwnMarks } from '../features/export/folder/generated-marks.js';
 import { Refusal, UnreadableFolder } from './refusal.js';
 
 export interface WriteOptions extends Omit<Options, 'mayWrite'>, GateOptions {
@@ -34,11 +34,14 @@ export async function writeExport(
   const mayWrite = ({ conflicts }: Comparison, exported: Exported): boolean =>
     conflicts.length === 0 && decideExport(exported, { strict, keepData }).outcome !== 'refused';
   const start = async (previous: string | null): Promise<Exported | Unfinished<Exported>> => {
-    const made = await besideOwnFiles(folder, previous, make);
-    if (!('finish' in made)) return made;
+    const made = await make(previous);
+    const marks = await readOwnMarks(folder, previous);
+    if (!('finish' in made)) return besideOwnMarks(made, marks);
+    const draft = besideOwnMarks(made.draft, marks);
+    const finish = async (isWritten: boolean): Promise<Exported> => besideOwnMarks(await made.finish(isWritten), marks);
     // No judgement changes such a refusal.
-    if (decideExport(made.draft, { keepData }).outcome === 'refused') return made.draft;
-    return strict ? made.finish(false) : made;
+    if (decideExport(draft, { keepData }).outcome === 'refused') return draft;
+    return strict ? finish(false) : { draft, finish };
   };
   try {
     const { exported, comparison, isOvertaken } = await exportInto(folder, holder, start, { ...options, mayWrite });

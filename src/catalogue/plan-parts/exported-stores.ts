@@ -67,9 +67,9 @@ export interface StoreSettings {
   readonly migratedFrom?: string;
   /** The node type of a primary before its global datastore was resized. */
   readonly joinedAs?: string;
-  /** False for a Valkey group without data of its own. Versions up to 0.4.0 wrote false for each one without snapshots. */
+  /** False for a Valkey group without data of its own. */
   readonly persistent?: boolean;
-  /** True for a Valkey group with data that such a version exported as a cache. */
+  /** True for a Valkey group with data that was exported as a cache, without its protections. */
   readonly unprotected?: boolean;
   /** Keys of the other queues whose messages it stores. */
   readonly queues?: readonly string[];
@@ -110,78 +110,4 @@ type StoreIdentity = Pick<ExportedStore, 'key' | 'type' | 'region'>;
 
 export function isSameStore(one: StoreIdentity, other: StoreIdentity): boolean {
   return one.key === other.key && one.type === other.type && one.region === other.region;
-}
-
-const isFlag = (value: unknown): boolean => typeof value === 'boolean';
-const isName = (value: unknown): value is string => typeof value === 'string' && /^[a-z0-9][\w.-]{0,63}$/.test(value);
-const isNames = (value: unknown): boolean => Array.isArray(value) && value.length > 0 && value.every(isName);
-const within =
-  (min: number, max: number) =>
-  (value: unknown): boolean =>
-    Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
-
-const VALIDATORS: Readonly<Record<keyof StoreSettings, (value: unknown) => boolean>> = {
-  storage: within(1, 65_536),
-  shards: within(1, 500),
-  sortedAsText: within(0, 500),
-  replicas: within(0, 5),
-  brokers: within(1, 1000),
-  partitions: within(1, 100_000),
-  zones: isNames,
-  version: isName,
-  instance: isName,
-  databaseName: isName,
-  plainPassword: isFlag,
-  source: isName,
-  layout: (value) => value === 'single' || value === 'replicated' || value === 'sharded',
-  resharded: isFlag,
-  enterprise: isFlag,
-  clustered: isFlag,
-  migratable: isFlag,
-  migratedFrom: isName,
-  joinedAs: isName,
-  persistent: isFlag,
-  unprotected: isFlag,
-  queues: isNames,
-  objectLock: isFlag,
-  lockDays: within(1, 36_500),
-  hadTtl: isFlag,
-  fileOwner: within(0, 2 ** 31 - 1),
-  deadLetters: isFlag,
-  keys: isName,
-  consumer: isName,
-  fanOut: (value) => value === 'new' || value === 'added',
-  endpoint: isFlag,
-  iamOnly: isFlag,
-  ignoresCase: isFlag,
-  replicated: isFlag,
-};
-
-/** Reads the stores of a manifest. The entries are untrusted: invalid stores and settings are dropped. */
-export function readStores(entries: readonly unknown[]): ExportedStore[] {
-  return entries.flatMap((entry): ExportedStore[] => {
-    const { key, component, type, region, settings, removed } = Object(entry) as Record<string, unknown>;
-    if (!isName(key) || !isName(region) || typeof component !== 'string' || !isName(type) || !Object.hasOwn(STORE_NAMES, type)) return [];
-    const valid = Object.entries(Object(settings) as object).filter(
-      ([name, value]) => Object.hasOwn(VALIDATORS, name) && VALIDATORS[name as keyof StoreSettings](value),
-    );
-    return [{ key, component, type: type as StoreType, region, settings: Object.fromEntries(valid), ...(removed === true && { removed }) }];
-  });
-}
-
-/** False for an entry that `readStores` drops, or that has a setting of a wrong type. A design can give a setting a value beyond its limits. */
-export function isIntactStore(entry: unknown): boolean {
-  const { settings, removed = false } = Object(entry) as Record<string, unknown>;
-  if (readStores([entry]).length === 0 || !isFlag(removed) || typeof settings !== 'object' || settings === null) return false;
-  return Object.entries(settings).every(([name, value]) => {
-    if (!Object.hasOwn(VALIDATORS, name)) return true;
-    const isValid = VALIDATORS[name as keyof StoreSettings];
-    return isValid(value) || isValid(simplestOfType(value));
-  });
-}
-
-function simplestOfType(value: unknown): unknown {
-  if (Array.isArray(value)) return ['a'];
-  if (typeof value === 'string') return 'a';
-  return typeof value === 'number' ? 1 : value;
 }

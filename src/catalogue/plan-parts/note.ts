@@ -51,6 +51,8 @@ export interface PlanNote {
   readonly harm?: Harm;
   /** Set for a change that an upgrade makes. Only the export that makes it has the note, so the notes of the README lack it. */
   readonly isUpgrade?: true;
+  /** Set for a setting that the migration of a folder drops. Only that export has the note, and no README has it. */
+  readonly isMigration?: true;
 }
 
 type NoteContent = Pick<

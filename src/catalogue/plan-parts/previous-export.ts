@@ -1,5 +1,4 @@
-import { ENVIRONMENT_KEY } from './environment-names.js';
-import { readStores, type ExportedStore } from './exported-stores.js';
+import type { ExportedStore } from './exported-stores.js';
 
 /**
  * The names of an export, stored in its manifest. The next export uses them again, because AWS would replace renamed resources, and their data would
@@ -109,99 +108,6 @@ export interface PreviousComponent {
 }
 
 export const NO_PREVIOUS_EXPORT: PreviousExport = { project: null, home: null, components: [] };
-
-/** Reads the names of a previous export. The value is untrusted: invalid entries are dropped. */
-export function readPreviousExport(value: unknown): PreviousExport {
-  const components = entriesOf(value, 'components').flatMap((entry): PreviousComponent[] => {
-    const { id, firstId, kind, key, labels, print, network, zones, apart, part } = Object(entry) as Record<string, unknown>;
-    if (![id, kind, print].every((text) => typeof text === 'string') || !isKey(key)) return [];
-    if (!Array.isArray(labels) || labels.length === 0 || !labels.every(isKey)) return [];
-    return [
-      {
-        id: id as string,
-        ...(typeof firstId === 'string' && /^[\p{L}\p{N}_.]{1,200}$/u.test(firstId) ? { firstId } : {}),
-        kind: kind as string,
-        key,
-        labels,
-        print: print as string,
-        ...(isWithin(network, 0, 255) ? { network } : {}),
-        ...(isWithin(zones, 1, 99) ? { zones } : {}),
-        ...(apart === true ? { apart } : {}),
-        ...(isWithin(part, 2, 99) ? { part } : {}),
-      },
-    ];
-  });
-  const history = entriesOf(value, 'history')
-    .map(readRevision)
-    .filter((revision) => revision.length > 0);
-  const { home, project, system, unbuilt, environment, extras, sizes, networks, modules } = Object(value) as Record<string, unknown>;
-  const { namespace, clusters, lost, behaviour, written } = Object(value) as Record<string, unknown>;
-  return {
-    project: typeof project === 'string' && /^[a-z][a-z0-9-]{0,23}$/.test(project) ? project : null,
-    ...(typeof environment === 'string' && ENVIRONMENT_KEY.test(environment) && { environment }),
-    ...(typeof system === 'string' && { system }),
-    ...(Array.isArray(unbuilt) && { unbuilt: unbuilt.filter(isKey) }),
-    ...(typeof namespace === 'string' && /^[a-z][a-z0-9-]{0,62}$/.test(namespace) && { namespace }),
-    ...(Array.isArray(clusters) && { clusters: textsOf(value, 'clusters', /^[a-z0-9-]+$/) }),
-    ...(Array.isArray(lost) && { lost: textsOf(value, 'lost', /^[\w./ -]+$/) }),
-    ...('hosts' in Object(value) && { hosts: textsOf(value, 'hosts', /^\w+=\w+$/) }),
-    ...('sensitive' in Object(value) && { sensitive: textsOf(value, 'sensitive', /^\w+\.\w+=/) }),
-    ...('accepted' in Object(value) && { accepted: textsOf(value, 'accepted', /^\w+\../) }),
-    home: isKey(home) ? home : null,
-    components: components.filter(({ key }, index) => components.findIndex((each) => each.key === key) === index),
-    ...('stores' in Object(value) && { stores: readStores(entriesOf(value, 'stores')) }),
-    ...(history.length > 0 && { history }),
-    fixed: textsOf(value, 'fixed', /^\w+=\w+$/),
-    sources: textsOf(value, 'sources', /^\w+=\w+$/),
-    retained: textsOf(value, 'retained', /^(?:(?:module\.[a-z][\w-]*\.)?aws_\w+\.[a-z]\w*|module\.[a-z][\w-]*)$/),
-    places: textsOf(value, 'places', /^\w+@[\w-]+$/),
-    providers: textsOf(value, 'providers', /^[a-z]\w*@[\w-]+$/),
-    ...(Array.isArray(networks) && { networks: textsOf(value, 'networks', /^\w+=\w+$/) }),
-    ...('calls' in Object(value) && { calls: textsOf(value, 'calls', CALL_ENTRY) }),
-    ...('constructs' in Object(value) && { constructs: textsOf(value, 'constructs', /^\w+=[\w.]+$/) }),
-    ...('hasGivenVpc' in Object(value) && { hasGivenVpc: true }),
-    ...(Array.isArray(modules) && { modules: textsOf(value, 'modules', /^\w+:\w+(?:[=,](?:module\.)?[a-z]\w*)+$/) }),
-    ...('types' in Object(value) && { types: textsOf(value, 'types', /^\w+@[\w.:-]+=[a-z\d.]{1,40}$/) }),
-    ...('contract' in Object(value) && { contract: textsOf(value, 'contract', /^\w+=\w+$/) }),
-    ...('variables' in Object(value) && { variables: textsOf(value, 'variables', /^\w+=[\w,]*$/) }),
-    ...(Array.isArray(sizes) && { sizes: textsOf(value, 'sizes', /^\w+=\w+$/) }),
-    ...(Array.isArray(behaviour) && { behaviour: textsOf(value, 'behaviour', /^\w+\.\w+=[\w.,-]+$/) }),
-    ...(typeof written === 'string' && { written }),
-    ...(entriesOf(value, 'changes').length > 0 && { changes: textsOf(value, 'changes', /^\P{Cc}+$/u) }),
-    ...(Array.isArray(extras) && { extras: textsOf(value, 'extras', /^\w+=\w+$/) }),
-  };
-}
-
-function readRevision(revision: unknown): EarlierState[] {
-  return (Array.isArray(revision) ? revision : []).flatMap((entry): EarlierState[] => {
-    const { key, zones, openLoss } = Object(entry) as Record<string, unknown>;
-    if (!isKey(key)) return [];
-    const stores = readStores(entriesOf(entry, 'stores'));
-    return [{ key, stores, ...(isWithin(zones, 1, 99) && { zones }), ...(openLoss === true && { openLoss }) }];
-  });
-}
-
-function entriesOf(value: unknown, name: string): readonly unknown[] {
-  const entries: unknown = typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : null;
-  return Array.isArray(entries) ? entries : [];
-}
-
-function textsOf(value: unknown, name: string, pattern: RegExp): string[] {
-  return entriesOf(value, name).filter((each): each is string => typeof each === 'string' && pattern.test(each));
-}
-
-function isWithin(value: unknown, min: number, max: number): value is number {
-  return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max;
-}
-
-function isKey(text: unknown): text is string {
-  return typeof text === 'string' && /^[a-z][a-z0-9_]{0,59}$/.test(text);
-}
-
-const ADDRESS = String.raw` [a-z]\w*(?:\.[a-z][\w-]*|\[(?:\d+|"[\w-]+")\])+`;
-const CALL_ENTRY = new RegExp(
-  String.raw`^(?:(?:roles|expose|sources|store|group)(?: [\w*]+)+|(?:labels|variants|guarded|retired) [\w-]+(?:${ADDRESS})+|moved${ADDRESS}${ADDRESS})$`,
-);
 
 /** The releases after which defaults were corrected, each with the stamps of all versions up to it. */
 const STAMPS_UP_TO = { '0.3.0': /^0\.(?:[12]\.\d+|3\.0) /, '0.4.0': /^0\.(?:[1-3]\.\d+|4\.0) /, '0.5.0': /^0\.(?:[1-4]\.\d+|5\.0) / };

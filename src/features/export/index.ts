@@ -5,6 +5,8 @@ import { composeExporter } from './targets/compose/index.js';
 import { draftWith, type Draft, type Exported } from './judgement/draft.js';
 import type { Exporter } from './targets/exporter.js';
 import type { Decisions } from './edits/decisions.js';
+import { isOutdated } from './folder/manifest.js';
+import { migrateFolder } from './migration/index.js';
 import { k6Exporter } from './targets/k6/index.js';
 import { kubernetesExporter } from './targets/kubernetes/index.js';
 import { monitoringExporter } from './targets/monitoring/index.js';
@@ -53,5 +55,10 @@ export function draftOf(
   decisions: Decisions = {},
   system?: string,
 ): Draft {
-  return draftWith(EXPORTERS[target], architecture, { target, previous, decisions, system, standInFiles });
+  return draftWith(
+    EXPORTERS[target],
+    architecture,
+    { target, previous, decisions, system, standInFiles },
+    isOutdated(previous) ? migrateFolder : undefined,
+  );
 }

@@ -1,20 +1,8 @@
 // The states of a folder in which an export could not notice a loss of data. No option overrides these refusals.
 import { ExportRefused, ManifestRefused } from './export-lock.js';
 import { README, type ExportFile } from '../output/files.js';
-import { findDamage } from './manifest-damage.js';
-import { MANIFEST, newerManifest } from './manifest.js';
+import { MANIFEST, UNKNOWN_STORES } from './manifest.js';
 import { reconcile } from './reconcile.js';
-
-const UNKNOWN_STORES = 'so the export cannot tell which data a deployment would destroy';
-const RESTORE = `Restore it from version control. Without a copy, export the design as it is deployed into an empty folder, and take the ${MANIFEST} from there`;
-
-export function requireReadableManifest(manifest: string | null): void {
-  if (manifest === null) return;
-  const newer = newerManifest(manifest);
-  if (newer !== null) throw new ManifestRefused(newer);
-  const damage = findDamage(manifest);
-  if (damage !== null) throw new ManifestRefused(`${MANIFEST} ${damage}, ${UNKNOWN_STORES}. ${RESTORE}`);
-}
 
 /** The targets that deploy stores, each with a file that all its exports have. */
 const DEPLOYING_TARGETS: readonly (readonly [target: string, file: RegExp])[] = [
@@ -47,6 +35,6 @@ export function requireNoEarlierExport(files: readonly ExportFile[], current: Re
   const isExport = SIGNATURE.test(current.get(README) ?? '') || unchanged.some((path) => !path.startsWith('.'));
   if (!isExport || conflicts.every(({ path }) => path === README)) return;
   throw new ManifestRefused(
-    `the folder has the files of an export without their ${MANIFEST}, ${UNKNOWN_STORES}. ${RESTORE}. If nothing is deployed, empty the folder`,
+    `the folder has the files of an export without their ${MANIFEST}, ${UNKNOWN_STORES}. If nothing is deployed, empty the folder`,
   );
 }

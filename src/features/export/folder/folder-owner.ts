@@ -22,7 +22,7 @@ export interface Owner {
 export async function ownerOf(manifest: string | null, { path = '', identify }: DesignFile): Promise<Owner | null> {
   const { source, design } = designIn(manifest);
   if (source === '') return null;
-  // Up to version 0.2, a manifest has only the name. The path also leads nowhere after the folder was moved.
+  // The path can be absent, and leads nowhere after the folder was moved.
   const nearby = [path.slice(0, path.lastIndexOf('/') + 1), '', '../', '../../../'].map((folder) => folder + source);
   for (const candidate of design === undefined ? nearby : [design, ...nearby]) {
     const is = await identify(candidate);

@@ -2,9 +2,10 @@ import { isDeepEqual } from '../../../base/index.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import type { Choices } from './choices.js';
 import { README, type ExportFile, type ExportFolder } from '../output/files.js';
-import { requireNoEarlierExport, requireReadableManifest, requireSameTarget } from './folder-checks.js';
+import { requireNoEarlierExport, requireSameTarget } from './folder-checks.js';
 import { differenceOf, ownerOf, type DesignFile } from './folder-owner.js';
 import { completed, digest, keptIn, MANIFEST, otherEnvironment, pathsIn, withTexts, writtenFilesIn } from './manifest.js';
+import { afterRenames, applyRenames, type Rename } from './renamed-files.js';
 import { isSafePath } from '../output/paths.js';
 import { pathsToRead, reconcile, type ReconcileOptions, type Reconciliation } from './reconcile.js';
 import { ExportRefused, inTurn, isLocked, type Holder } from './export-lock.js';
@@ -15,6 +16,13 @@ export interface Exportable {
   readonly choices?: Choices;
   readonly files: readonly ExportFile[];
   readonly kept: PreviousExport | null;
+  readonly migrated?: MigratedFolder;
+}
+
+/** The folder of an outdated manifest as a current one. It is stored only when the export is written. */
+export interface MigratedFolder {
+  readonly manifest: string;
+  readonly renames: readonly Rename[];
 }
 
 /** An export whose README takes long. `isWritten` tells whether the draft is in the folder. */
@@ -61,7 +69,6 @@ export async function exportInto<E extends Exportable>(
 ): Promise<Result<E>> {
   for (;;) {
     const previous = await folder.read(MANIFEST);
-    requireReadableManifest(previous);
     const owner = options.design && !options.force ? await ownerOf(previous, options.design) : null;
     if (owner?.is === 'other')
       throw new ExportRefused(`this folder belongs to ${owner.name}; choose another folder for ${options.source ?? 'this design'}`);
@@ -78,7 +85,8 @@ export async function exportInto<E extends Exportable>(
       requireNoEarlierExport(draft.files, current);
     }
     if (owner?.is === 'missing') await refuseStranger(owner.name, previous, draft, options);
-    const turn: Turn<E> = { folder, holder, previous, options };
+    const { manifest: last = previous, renames = [] } = draft.migrated ?? {};
+    const turn: Turn<E> = { folder, holder, stored: previous, previous: last, renames, options };
     if ('finish' in made && (await goesFirst(turn, draft, texts))) {
       const first = await put(turn, draft);
       if (!first) continue;
@@ -101,11 +109,14 @@ async function refuseStranger<E>(owner: string, previous: string | null, { files
   throw new ExportRefused(`${problem}; choose another folder, or replace that deployment with \`spandrel export --adopt\``);
 }
 
-/** An export into a folder that has the manifest `previous`. */
+/** An export into a folder that has the manifest `stored`. */
 interface Turn<E> {
   readonly folder: ExportFolder;
   readonly holder: Holder;
+  readonly stored: string | null;
+  /** The same manifest in the current format. */
   readonly previous: string | null;
+  readonly renames: readonly Rename[];
   readonly options: Options<E>;
 }
 
@@ -127,16 +138,19 @@ async function goesFirst<E>(
 }
 
 /** Compares an export with the folder, and writes it if it may. Null when another export has written in the meantime, whose names must be used. */
-async function put<E extends Exportable>({ folder, holder, previous, options }: Turn<E>, exported: E): Promise<Comparison | null> {
+async function put<E extends Exportable>(turn: Turn<E>, exported: E): Promise<Comparison | null> {
+  const { folder, holder, stored, renames, options } = turn;
   const mayWrite = (comparison: Comparison): boolean => !options.dryRun && options.mayWrite(comparison, exported);
-  const preview = await compare(folder, exported, previous, options);
+  const preview = await compare(turn, exported);
   const isDone = preview.write.length === 0 && !preview.isNew && !(await isLocked(folder));
   // A conflict can be a file that another export is writing now. It is checked again with the lock.
   if (preview.conflicts.length === 0 && (isDone || !mayWrite(preview))) return preview;
   return inTurn(folder, holder, async (hold) => {
-    if ((await folder.read(MANIFEST)) !== previous) return null;
-    const compared = await compare(folder, exported, previous, options);
-    if (mayWrite(compared)) await write(folder, compared, hold);
+    if ((await folder.read(MANIFEST)) !== stored) return null;
+    const compared = await compare(turn, exported);
+    if (!mayWrite(compared)) return compared;
+    await applyRenames(folder, renames, hold);
+    await write(folder, compared, hold);
     return compared;
   });
 }
@@ -149,25 +163,26 @@ async function afterDraft<E extends Exportable>(turn: Turn<E>, { draft, finish }
   // The user can edit the files during the judgement, and has not agreed to lose these edits.
   const options = { ...turn.options, force: false, markers: false };
   const readme = { ...exported, files: exported.files.filter(({ path }) => path === README) };
-  const second = await put({ ...turn, previous: first.manifest.text, options }, readme);
+  const second = await put({ ...turn, stored: first.manifest.text, previous: first.manifest.text, renames: [], options }, readme);
   const isOvertaken = second === null || second.conflicts.length > 0;
-  return { exported, comparison: comparedWith(first.current, exported, turn.previous, turn.options), isOvertaken };
+  return { exported, comparison: comparedWith(first.current, exported, turn), isOvertaken };
 }
 
-async function compare(folder: ExportFolder, exported: Exportable, previous: string | null, options: Options): Promise<Comparison> {
-  return comparedWith(await textsOf(folder, pathsToRead(exported.files, previous)), exported, previous, options);
+async function compare<E extends Exportable>(turn: Turn<E>, exported: E): Promise<Comparison> {
+  const folder = await afterRenames(turn.folder, turn.renames);
+  return comparedWith(await textsOf(folder, pathsToRead(exported.files, turn.previous)), exported, turn);
 }
 
-function comparedWith(
+function comparedWith<E>(
   current: Comparison['current'],
   { files, kept, environment, choices }: Exportable,
-  previous: string | null,
-  options: Options,
+  { stored, previous, options }: Turn<E>,
 ): Comparison {
-  return { ...reconcile(files, previous, current, { ...options, design: options.design?.path, kept, environment, choices }), current };
+  const result = reconcile(files, previous, current, { ...options, design: options.design?.path, kept, environment, choices });
+  return { ...result, isNew: result.isNew || stored !== previous, current };
 }
 
-async function textsOf(folder: ExportFolder, paths: readonly string[]): Promise<Map<string, string>> {
+async function textsOf(folder: Pick<ExportFolder, 'read'>, paths: readonly string[]): Promise<Map<string, string>> {
   const texts = new Map<string, string>();
   for (const path of paths) {
     const text = await folder.read(path);

@@ -1,6 +1,6 @@
 // Marks the files that nobody has to review, so that GitHub and GitLab fold them in a pull request.
-import { README, type ExportFile } from '../output/files.js';
-import { MANIFEST } from './manifest.js';
+import { README, type ExportFile, type ExportFolder } from '../output/files.js';
+import { MANIFEST, pathsIn } from './manifest.js';
 
 export const GIT_ATTRIBUTES = '.gitattributes';
 
@@ -25,13 +25,25 @@ function patternOf({ path, isLibrary }: ExportFile): string[] {
   return [folder === undefined ? path : `${folder}**`];
 }
 
-/** True for a `.gitattributes` that an export has written. */
-export function isExportedMarks(text: string): boolean {
-  return text.includes(HEADER);
+/** The text of the owner's `.gitattributes`, or null. */
+export async function readOwnMarks(folder: ExportFolder, manifest: string | null): Promise<string | null> {
+  if (pathsIn(manifest).includes(GIT_ATTRIBUTES)) return null;
+  const text = await folder.read(GIT_ATTRIBUTES);
+  return text?.includes(HEADER) ? null : text;
 }
 
-/** The note for a folder with a `.gitattributes` of its owner. An owner who marks generated files needs none. */
-export function ownMarksNotes(own: string, files: readonly ExportFile[]): string[] {
+/** Git reads no other name, so an export writes no marks beside those of the owner. */
+export function besideOwnMarks<E extends { readonly files: readonly ExportFile[]; readonly notes: readonly string[] }>(
+  exported: E,
+  own: string | null,
+): E {
+  const files = exported.files.filter(({ path }) => path !== GIT_ATTRIBUTES);
+  if (own === null || files.length === exported.files.length) return exported;
+  return { ...exported, files, notes: [...exported.notes, ...ownMarksNotes(own, files)] };
+}
+
+/** An owner who marks generated files needs no note. */
+function ownMarksNotes(own: string, files: readonly ExportFile[]): string[] {
   if (ATTRIBUTES.some((attribute) => own.includes(attribute))) return [];
   const library = files.some(({ path }) => path.endsWith('.tf')) ? 'modules' : 'lib/constructs';
   return [

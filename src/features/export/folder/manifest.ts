@@ -1,8 +1,10 @@
+import * as v from 'valibot';
 import { memoise } from '../../../base/index.js';
-import { readPreviousExport, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import { NO_PREVIOUS_EXPORT, type PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { newerFormat } from '../../../model/index.js';
-import { readChoices, type Choices } from './choices.js';
-import { isSafePath } from '../output/paths.js';
+import type { Choices } from './choices.js';
+import { ManifestRefused } from './export-lock.js';
+import { StoredManifest, type StoredExport, type StoredFile } from './manifest-schema.js';
 import { sha256 } from '../output/sha256.js';
 
 /**
@@ -12,12 +14,12 @@ import { sha256 } from '../output/sha256.js';
 export const MANIFEST = '.spandrel.json';
 
 /** The version of the manifest's format. */
-const VERSION = 1;
+const VERSION = 2;
 
 /** An exported file in a manifest. */
 export interface WrittenFile {
   readonly sha256: string;
-  /** The exported text. Version 0.1 did not store it, and a file of the library has `lineDigests` instead. */
+  /** The exported text. A file of the library has `lineDigests` instead. */
   readonly text: string | null;
   readonly lineDigests?: string;
   /** The digest of the file with the edits of a user. It is stored only while the export is being written. */
@@ -33,7 +35,7 @@ export interface WrittenFile {
 export interface Written {
   /** The name of the architecture's file. */
   readonly source: string;
-  /** The path of that file from the folder. Version 0.2 did not store it. */
+  /** The path of that file from the folder. Undefined for a design without a file. */
   readonly design: string | undefined;
   /** The environment of the design. Undefined for the base design. */
   readonly environment: string | undefined;
@@ -43,9 +45,15 @@ export interface Written {
   readonly files: ReadonlyMap<string, WrittenFile>;
 }
 
+export interface Manifest extends Written {
+  readonly version: number;
+  /** An export that was interrupted. */
+  readonly next: Written | null;
+}
+
 /** The text of a manifest. `next` is the export that is about to be written: until it is complete, the digests of both exports count. */
-export function manifestText(written: Written, next: Written | null = null): string {
-  return `${JSON.stringify({ version: VERSION, ...valueOf(written, false), ...(next && { next: valueOf(next, true) }) }, null, 2)}\n`;
+export function manifestText(written: Written, next: Written | null = null, version = VERSION): string {
+  return `${JSON.stringify({ version, ...valueOf(written, false), ...(next && { next: valueOf(next, true) }) }, null, 2)}\n`;
 }
 
 /** Texts are stored as lines, so that version control shows and merges their changes. */
@@ -78,59 +86,132 @@ export const digest = memoise(
   512,
 );
 
-/** The message for a manifest that a newer version wrote; null for one that can be read. */
-export function newerManifest(manifest: string | null): string | null {
-  return newerFormat(MANIFEST, field(parseManifest(manifest), 'version'), VERSION);
+const EMPTY: Manifest = {
+  version: VERSION,
+  source: '',
+  design: undefined,
+  environment: undefined,
+  kept: null,
+  files: new Map(),
+  next: null,
+};
+
+/** Throws `ManifestRefused` for a manifest that is damaged, or of a newer version. An export reads the same text many times, so callers share the result. */
+export function readManifest(text: string | null): Manifest {
+  return text === null ? EMPTY : parseOnce(text);
+}
+
+const parseOnce = memoise((text: string) => text, parseManifest, 4);
+
+function parseManifest(text: string): Manifest {
+  if (/^(?:<{7}|={7}|>{7})/m.test(text)) throw describeDamage('has conflict markers');
+  if (text.trim() === '') throw describeDamage('is empty');
+  const value = parseJson(text);
+  if (!v.is(v.object({ version: v.number() }), value)) throw describeDamage('is not a manifest of Spandrel');
+  const newer = newerFormat(MANIFEST, value.version, VERSION);
+  if (newer !== null) throw new ManifestRefused(newer);
+  const stored = requireValid(StoredManifest, value);
+  return { ...readExport(stored), version: stored.version, next: stored.next ? readExport(stored.next) : null };
+}
+
+/** A user who deletes a line can leave a comma before a bracket. No string of JSON has a line break. */
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text.replace(/^\uFEFF|,(?=\r?\n\s*[\]}])/g, ''));
+  } catch {
+    throw describeDamage('is incomplete, or is not JSON');
+  }
+}
+
+/** Validates fields of a manifest. The refusal names the first invalid one. */
+export function requireValid<S extends v.GenericSchema>(schema: S, value: unknown): v.InferOutput<S> {
+  const result = v.safeParse(schema, value, { abortEarly: true });
+  if (result.success) return result.output;
+  const path = v.getDotPath(result.issues[0]) ?? '';
+  throw describeDamage(`has an invalid value in \`${/kept\.\w+|kept|files/.exec(path)?.[0] ?? path}\``);
+}
+
+export const UNKNOWN_STORES = `so the export cannot tell which data a deployment would destroy. Restore it from version control. Without a copy, export the design as it is deployed into an empty folder, and take the ${MANIFEST} from there`;
+
+function describeDamage(damage: string): ManifestRefused {
+  return new ManifestRefused(`${MANIFEST} ${damage}, ${UNKNOWN_STORES}`);
+}
+
+function readExport({ source, design, environment, choices, kept, files }: StoredExport): Written {
+  const entries = files
+    .filter(({ path }) => path !== MANIFEST)
+    .map(
+      ({ path, beforeMarkers, ...file }) =>
+        [path, { ...readFile(file), ...(beforeMarkers && { beforeMarkers: readFile(beforeMarkers) }) }] as const,
+    );
+  return { source, design, environment, choices, kept: kept ?? null, files: new Map(entries) };
+}
+
+function readFile({ lines, ...digests }: StoredFile): WrittenFile {
+  return { ...digests, text: lines?.join('\n') ?? null };
+}
+
+/** True for a manifest that needs the migration before an export can read it. */
+export function isOutdated(manifest: string | null): boolean {
+  return readManifest(manifest).version < VERSION;
+}
+
+/** The exports of a manifest that have files. */
+function listExports(text: string | null): Written[] {
+  const manifest = readManifest(text);
+  return [manifest, manifest.next ?? EMPTY].filter(({ files }) => files.size > 0);
 }
 
 /** The message for the folder of another environment, whose deployment the export would change; null for any other folder. */
 export function otherEnvironment(manifest: string | null, environment: string | undefined): string | null {
-  const value = parseManifest(manifest);
-  const owner = [value, field(value, 'next')].find((each) => filesIn(each).size > 0 && environmentIn(each) !== environment);
+  const owner = listExports(manifest).find((each) => each.environment !== environment);
   if (owner === undefined) return null;
   const named = (name: string | undefined): string => (name === undefined ? 'the base design' : `the environment ${name}`);
-  return `the folder has the export of ${named(environmentIn(owner))}; choose another folder for ${named(environment)}`;
+  return `the folder has the export of ${named(owner.environment)}; choose another folder for ${named(environment)}`;
 }
 
 /** The message for the folder of another system, whose resources the export would remove; null for any other folder. */
 export function otherSystem(manifest: string | null, system: string | undefined): string | null {
-  const value = parseManifest(manifest);
-  const owner = [value, field(value, 'next')].find((each) => filesIn(each).size > 0 && keptOf(each)?.system !== system);
+  const owner = listExports(manifest).find(({ kept }) => kept?.system !== system);
   if (owner === undefined) return null;
   const named = (name: string | undefined): string => (name === undefined ? 'the whole design' : `the system ${name}`);
-  return `the folder has the export of ${named(keptOf(owner)?.system)}; choose another folder for ${named(system)}`;
+  return `the folder has the export of ${named(owner.kept?.system)}; choose another folder for ${named(system)}`;
 }
 
 /** The file of the design that was exported last, also by an interrupted export. */
-export function designIn(manifest: string | null): Pick<Written, 'source' | 'design'> {
-  const value = parseManifest(manifest);
-  return sourceIn(field(value, 'next') ?? value);
+export function designIn(text: string | null): Pick<Written, 'source' | 'design'> {
+  const manifest = readManifest(text);
+  return manifest.next ?? manifest;
+}
+
+/** The choices of the last export, also of an interrupted one. */
+export function choicesIn(text: string | null): Choices | undefined {
+  const manifest = readManifest(text);
+  return (manifest.next ?? manifest).choices;
 }
 
 /** The names that an export used, from its manifest. */
 export function keptIn(manifest: string | null): PreviousExport {
-  return readPreviousExport(field(parseManifest(manifest), 'kept'));
+  return readManifest(manifest).kept ?? NO_PREVIOUS_EXPORT;
 }
 
 /**
  * The last complete export, plus the files that an interrupted one has written since. `current` has the texts in the folder. If a file has two
  * digests, the one of its current text is used.
  */
-export function writtenBy(manifest: string | null, current: ReadonlyMap<string, string>): Written {
-  const value = parseManifest(manifest);
-  const files = filesIn(value);
-  for (const [path, next] of filesIn(field(value, 'next')))
-    if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
+export function writtenBy(text: string | null, current: ReadonlyMap<string, string>): Written {
+  const manifest = readManifest(text);
+  const files = new Map(manifest.files);
+  for (const [path, next] of manifest.next?.files ?? []) if (!files.has(path) || isWritten(next, current.get(path))) files.set(path, next);
   for (const [path, { beforeMarkers }] of files)
     if (beforeMarkers && isRestored(beforeMarkers, current.get(path))) files.set(path, beforeMarkers);
   // A text that was changed in the manifest would be a wrong base for a merge.
   for (const [path, file] of files) if (file.text !== null && digest(file.text) !== file.sha256) files.set(path, { ...file, text: null });
-  return { ...headOf(isFirstExport(value) ? field(value, 'next') : value), files };
+  return { ...(isEmpty(manifest) ? (manifest.next ?? manifest) : manifest), files };
 }
 
-/** True for the manifest of an interrupted export into a folder without an earlier one. */
-function isFirstExport(value: unknown): boolean {
-  return field(value, 'next') !== undefined && field(value, 'kept') === undefined && filesIn(value).size === 0;
+function isEmpty({ kept, files }: Written): boolean {
+  return kept === null && files.size === 0;
 }
 
 function isWritten({ sha256: hash, merged }: WrittenFile, present: string | undefined): boolean {
@@ -144,118 +225,38 @@ function isRestored({ sha256: hash, merged }: WrittenFile, present: string | und
 
 /** The paths of all files in a manifest. */
 export function pathsIn(manifest: string | null): string[] {
-  const value = parseManifest(manifest);
-  return [...new Set([...filesIn(value).keys(), ...filesIn(field(value, 'next')).keys()])];
-}
-
-/** The exported texts in a manifest, by path. */
-export function textsIn(manifest: string | null): Map<string, string> {
-  return new Map([...filesIn(parseManifest(manifest))].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
-}
-
-/** Gives each file without a stored text that of the folder, which can have edits of a user. */
-export function withTexts(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
-  const value = parseManifest(manifest);
-  const entries = [...filesIn(value)];
-  if (entries.every(([, { text }]) => text !== null)) return manifest;
-  const files = entries.map(([path, { sha256: hash, text, lineDigests }]) => ({
-    path,
-    sha256: hash,
-    lineDigests,
-    lines: (text ?? current.get(path))?.split(/\r?\n/),
-  }));
-  return withFiles(manifest, files);
-}
-
-/** A manifest with other entries for its files. */
-export function withFiles(manifest: string | null, files: readonly object[]): string {
-  return JSON.stringify({ ...(parseManifest(manifest) as object), files });
-}
-
-/**
- * Completes the manifest of an interrupted export that had written all its files, because a user can have applied them. An interrupted first export
- * is always completed: it has chosen the layout and the names of the folder. Any other manifest is returned unchanged.
- */
-export function completed(manifest: string | null, current: ReadonlyMap<string, string>): string | null {
-  const value = parseManifest(manifest);
-  const next = field(value, 'next');
-  if (next === undefined) return manifest;
-  const [before, after] = [filesIn(value), filesIn(next)];
-  const isComplete = [...after].every(([path, file]) => file.sha256 === before.get(path)?.sha256 || isWritten(file, current.get(path)));
-  return isComplete || isFirstExport(value) ? manifestText({ ...headOf(next), files: after }) : manifest;
+  return [...new Set(listExports(manifest).flatMap(({ files }) => [...files.keys()]))];
 }
 
 /** The files of the last complete export. */
 export function writtenFilesIn(manifest: string | null): ReadonlyMap<string, WrittenFile> {
-  return filesIn(parseManifest(manifest));
+  return readManifest(manifest).files;
 }
 
-/** The choices of the last export, also of an interrupted one. */
-export function choicesIn(manifest: string | null): Choices | undefined {
-  const value = parseManifest(manifest);
-  return readChoices(field(field(value, 'next') ?? value, 'choices'));
+/** The exported texts in a manifest, by path. */
+export function textsIn(manifest: string | null): Map<string, string> {
+  return new Map([...writtenFilesIn(manifest)].flatMap(([path, { text }]) => (text === null ? [] : [[path, text] as const])));
 }
 
-function headOf(value: unknown): Omit<Written, 'files'> {
-  return { ...sourceIn(value), environment: environmentIn(value), choices: readChoices(field(value, 'choices')), kept: keptOf(value) };
-}
-
-function keptOf(value: unknown): PreviousExport | null {
-  const kept = field(value, 'kept');
-  return kept === undefined ? null : readPreviousExport(kept);
-}
-
-function sourceIn(value: unknown): Pick<Written, 'source' | 'design'> {
-  const source = field(value, 'source');
-  const design = field(value, 'design');
-  return { source: typeof source === 'string' ? source : '', design: typeof design === 'string' ? design : undefined };
-}
-
-function environmentIn(value: unknown): string | undefined {
-  const environment = field(value, 'environment');
-  return typeof environment === 'string' ? environment : undefined;
+/** Gives each file without a stored text that of the folder, which can have edits of a user. */
+export function withTexts(text: string | null, current: ReadonlyMap<string, string>): string | null {
+  const manifest = readManifest(text);
+  const entries = [...manifest.files];
+  if (entries.every(([, file]) => file.text !== null)) return text;
+  const files = new Map(
+    entries.map(([path, file]) => [path, { ...file, text: file.text ?? current.get(path)?.replaceAll('\r\n', '\n') ?? null }]),
+  );
+  return manifestText({ ...manifest, files }, manifest.next, manifest.version);
 }
 
 /**
- * The value of a manifest, or null if it is not JSON. Notes ask users to delete a line, which can leave a comma before a bracket. No string of JSON
- * has a line break. An export reads the same text many times, so callers share the value and must not change it.
+ * Completes the manifest of an interrupted export that had written all its files, because a user can have applied them. An interrupted first export
+ * is always completed: it has chosen the names of the folder. Any other manifest is returned unchanged.
  */
-export const parseManifest = memoise((text: string | null) => text ?? 'null', parsed, 4);
-
-function parsed(text: string | null): unknown {
-  try {
-    return JSON.parse(text?.replace(/^\uFEFF|,(?=\r?\n\s*[\]}])/g, '') ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
-function field(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? (value as Record<string, unknown>)[name] : undefined;
-}
-
-/** The files by path. The manifest is untrusted: paths outside the folder are dropped. */
-function filesIn(value: unknown): Map<string, WrittenFile> {
-  const found = new Map<string, WrittenFile>();
-  const files = field(value, 'files');
-  if (!Array.isArray(files)) return found;
-  for (const entry of files as unknown[]) {
-    const path = field(entry, 'path');
-    const file = readEntry(entry);
-    if (typeof path !== 'string' || !file || !isSafePath(path) || path === MANIFEST) continue;
-    const beforeMarkers = readEntry(field(entry, 'beforeMarkers'));
-    found.set(path, { ...file, ...(beforeMarkers && { beforeMarkers }) });
-  }
-  return found;
-}
-
-function readEntry(entry: unknown): WrittenFile | null {
-  const [hash, merged, lines, lineDigests] = ['sha256', 'merged', 'lines', 'lineDigests'].map((name) => field(entry, name));
-  if (typeof hash !== 'string') return null;
-  return {
-    sha256: hash,
-    text: Array.isArray(lines) && lines.every((line) => typeof line === 'string') ? lines.join('\n') : null,
-    ...(typeof lineDigests === 'string' && { lineDigests }),
-    ...(typeof merged === 'string' && { merged }),
-  };
+export function completed(text: string | null, current: ReadonlyMap<string, string>): string | null {
+  const manifest = readManifest(text);
+  const { next, files, version } = manifest;
+  if (next === null) return text;
+  const isComplete = [...next.files].every(([path, file]) => file.sha256 === files.get(path)?.sha256 || isWritten(file, current.get(path)));
+  return isComplete || isEmpty(manifest) ? manifestText(next, null, version) : text;
 }

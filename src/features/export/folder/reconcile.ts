@@ -64,7 +64,7 @@ export function pathsToRead(files: readonly ExportFile[], previous: string | nul
 
 /**
  * Compares an export with the folder, and merges it with the edits since the last export. `previous` is the text of the manifest, and `current` has
- * the texts of existing files. The manifest is untrusted: an unreadable one counts as empty, and paths outside the folder are dropped.
+ * the texts of existing files. The manifest is untrusted: paths outside the folder are dropped.
  */
 export function reconcile(
   files: readonly ExportFile[],
@@ -138,7 +138,7 @@ function update(
   const refused = (cause: Conflict['cause']): ReturnType<typeof update> => ({ text, conflict: { path, cause, overlaps: [] } });
   const hash = digest(present);
   if (hash === last?.sha256 || hash === digest(text)) return { text };
-  // An interrupted export of version 0.1.0 left the start of a file without an entry. Nothing is lost by overwriting it.
+  // Nothing is lost by overwriting a file that has only the start of the new text.
   if (!last) return text.startsWith(present) ? { text } : refused('foreign');
   if (hasMarkers(present)) return refused('markers');
   if (last.sha256 === digest(text)) return { text: present };

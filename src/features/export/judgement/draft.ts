@@ -10,8 +10,10 @@ import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { Deployment } from '../../../catalogue/plan/deployed-design.js';
 import { withMovedQueues } from '../edits/moved-queues.js';
-import { withChanges } from '../edits/upgrade.js';
+import type { MigratedFolder } from '../folder/folder.js';
+import type { migrateFolder } from '../migration/index.js';
 import { protectionsOf, type CoveredProtection } from '../protections/stated.js';
+import { withMigrationSteps } from './migration-steps.js';
 import { withRefusals, type ExportRefusal } from './refusals.js';
 import type { Consequence } from './differences/consequence.js';
 import type { Decisions } from '../edits/decisions.js';
@@ -44,6 +46,8 @@ export interface Exported extends Variant {
   readonly kept: PreviousExport | null;
   /** For the manifest. Absent when all have their defaults. */
   readonly choices?: Choices;
+  /** Set for the export that migrates its folder. */
+  readonly migrated?: MigratedFolder;
 }
 
 /** An export before it is compared with its design. */
@@ -62,11 +66,12 @@ export interface Draft {
   readonly outputOf: (other: Architecture) => string;
 }
 
-export function draftWith(exporter: Exporter, architecture: Architecture, request: ExportRequest): Draft {
-  const { target, previous, decisions: given, system } = request;
-  const refusal = otherSystem(previous, system);
+/** An outdated manifest needs `migrate`. The caller loads it, so that other exports do not. */
+export function draftWith(exporter: Exporter, architecture: Architecture, request: ExportRequest, migrate?: typeof migrateFolder): Draft {
+  const { target, previous: stored, decisions: given, system } = request;
+  const refusal = otherSystem(stored, system);
   if (refusal !== null) throw new ExportRefused(refusal);
-  const choices = choicesFor(target, given, choicesIn(previous));
+  const choices = choicesFor(target, given, choicesIn(stored));
   const decisions: Decisions = {
     notDeployed: given.notDeployed,
     acceptLoss: given.acceptLoss,
@@ -76,7 +81,10 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     terraform: given.terraform,
     ...choices,
   };
-  const decided = { ...request, decisions, standInFiles: choices?.standIns ? request.standInFiles : undefined };
+  const migration = migrate?.(stored, { design: architecture, target, decisions });
+  const previous = migration?.folder.manifest ?? stored;
+  const decided = { ...request, previous, decisions, standInFiles: choices?.standIns ? request.standInFiles : undefined };
+  const output = exporter(architecture, decided);
   const {
     files,
     notes,
@@ -87,35 +95,31 @@ export function draftWith(exporter: Exporter, architecture: Architecture, reques
     noted = plan?.notes ?? [],
     deployment,
     protects = null,
-  } = exporter(architecture, decided);
+  } = output;
   const paths = files.map(({ path }) => path);
   const unsafe = [...paths.filter((path) => !isSafePath(path)), ...collisions(paths)];
   if (unsafe.length > 0) throw new Error(`the export would write to ${unsafe.map((path) => JSON.stringify(path)).join(', ')}`);
   const built: Exported = { ...variantOf(architecture), files, notes, warnings, losses, refusals: [], kept, ...(choices && { choices }) };
   const hasContainers = target === 'kubernetes' || target === 'compose';
-  const upgraded = hasContainers ? withUpgrade(architecture, built, previous, decisions) : built;
+  const assessed =
+    hasContainers && kept ? { ...built, ...withMovedQueues(architecture, { kept, losses }, keptIn(previous), decisions) } : built;
+  const steps = migration?.review(output) ?? [];
   const protections = protects ? protectionsOf(plan ? architecture : withoutStandbys(architecture), protects) : [];
+  const reviewed = withRefusals(assessed, {
+    design: architecture,
+    notes: [...noted, ...warnings],
+    protections,
+    previous,
+    decisions,
+    steps,
+  });
   return {
     target,
     protections,
     noted,
-    exported: withRefusals(upgraded, { design: architecture, notes: [...noted, ...upgraded.warnings], protections, previous, decisions }),
+    exported: migration ? { ...withMigrationSteps(reviewed, steps, decisions), migrated: migration.folder } : reviewed,
     plan,
     deployment,
     outputOf: (other) => JSON.stringify(exporter(other, decided)),
-  };
-}
-
-function withUpgrade(architecture: Architecture, built: Exported, previous: string | null, decisions: Decisions): Exported {
-  if (built.kept === null) return built;
-  const last = keptIn(previous);
-  const { kept, losses } = withMovedQueues(architecture, { kept: built.kept, losses: built.losses }, last, decisions);
-  const { notes, ...upgraded } = withChanges(architecture, { files: built.files, kept }, previous, last, decisions);
-  return {
-    ...built,
-    ...upgraded,
-    losses,
-    notes: [...built.notes, ...notes.map(({ component, message }) => `${component}: ${message}`)],
-    warnings: [...built.warnings, ...notes.filter(({ warning }) => warning)],
   };
 }

@@ -8,6 +8,7 @@ import type { Decisions } from '../edits/decisions.js';
 import { ExportRefused } from '../folder/export-lock.js';
 import type { ExportFile } from '../output/files.js';
 import { keptIn, writtenFilesIn } from '../folder/manifest.js';
+import type { MigrationStep } from '../migration/contract.js';
 import type { CoveredProtection } from '../protections/stated.js';
 
 /** A reason to write nothing, other than a loss of data. */
@@ -17,6 +18,8 @@ export interface ExportRefusal {
   readonly component: string;
   /** Whole sentences, with the step. */
   readonly message: string;
+  /** The edit of the design that the message names. */
+  readonly edit?: MigrationStep['edit'];
 }
 
 /** The fields of an export that the review reads or completes. */
@@ -37,6 +40,7 @@ interface Facts {
   /** The manifest of the last export. */
   readonly previous: string | null;
   readonly decisions: Decisions;
+  readonly steps: readonly MigrationStep[];
 }
 
 interface Review extends Facts {
@@ -73,8 +77,8 @@ export function withRefusals<E extends Reviewed>(exported: E, facts: Facts): E {
   };
 }
 
-function requireComponents(names: readonly string[], { design, notes }: Review): void {
-  const unknown = names.find((name) => !componentAt(design, name) && !notes.some(({ component }) => component === name));
+function requireComponents(names: readonly string[], { design, notes, steps }: Review): void {
+  const unknown = names.find((name) => !componentAt(design, name) && ![...notes, ...steps].some(({ component }) => component === name));
   if (unknown !== undefined) throw new ExportRefused(`the design has no component ${unknown}`);
 }
 
