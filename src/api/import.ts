@@ -2,7 +2,6 @@ import { unquoteText } from '../model/index.js';
 import { oneLine, shortList } from '../base/index.js';
 import { commandWords, importSystem, NothingFound, summaryOf, type Imported, type ImportOptions } from '../features/import/index.js';
 import { hasDrawnWords } from '../features/import/design/print.js';
-import { hasMarks } from '../features/import/design/assumptions.js';
 import { noContents } from '../features/import/input/contents.js';
 import type { Disk } from '../features/import/input/disk.js';
 import { ImportError, type Contents } from '../features/import/system.js';
@@ -10,8 +9,6 @@ import { isIn, lostSource, usedFiles, type LostSource } from '../features/import
 import { unanswered, withQuestions } from '../features/import/update/questions.js';
 import { readRecord, recordText, type ImportRecord } from '../features/import/update/record.js';
 import { listRemovals, type Removal } from '../features/import/update/removals.js';
-import { keepsConcurrency } from '../features/import/update/server-sizes.js';
-import { hasEarlierNames } from '../features/import/update/spellings.js';
 import { updateDesign, type Updated } from '../features/import/update/update.js';
 import { valuesOf } from '../features/import/variables/given.js';
 
@@ -101,24 +98,18 @@ export function importDesign(
     const isRecorded = sources.map(plain).join() === record?.sources.join();
     if (record?.rendered === true && isRecorded && !disk.render)
       return { error: `${design} was imported with Helm or Kustomize; add --render to run them again`, canRender: true };
-    // A design of the first release has all deployments of its sources, and keeps them until others are named.
-    const hasAll = isRecorded && record.deployments === undefined && !disk.render;
     const options = {
       // The name of a design is a part of the names in its exports, so an update keeps it.
       title: record === undefined ? titleOf(sources.map(foldersOf)) : recordedTitle(record),
       keepsTitle: record !== undefined,
       reading: existing !== undefined && hasInferredDrawing(record, existing) ? ('inferred' as const) : ('literal' as const),
-      // Marks would take the verdicts from a design of the first release.
-      marks: existing === undefined || hasMarks(record?.design ?? existing),
-      earlierNames: existing !== undefined && hasEarlierNames(record?.design ?? existing),
-      keepsConcurrency: existing !== undefined && keepsConcurrency(record?.design, existing),
-      deployments: hasAll ? ('all' as const) : record?.deployments,
+      deployments: record?.deployments,
       variables: valuesOf(variables, record?.variables),
     };
     const { imported: found, files, referenced } = importAgain(sources, place, design, record, options, contents);
     const openQuestions = unanswered(found.openQuestions, record?.design ?? '', existing ?? '');
     const imported = {
-      ...(options.marks ? asking(found, toRecord, record?.design ?? '', existing ?? '') : found),
+      ...asking(found, toRecord, record?.design ?? '', existing ?? ''),
       openQuestions,
       questions: openQuestions.map(({ text }) => text),
     };
@@ -131,7 +122,7 @@ export function importDesign(
       files,
       referenced,
       unreadable: imported.unreadable.map((file) => file.path),
-      deployments: hasAll ? undefined : imported.deployments,
+      deployments: imported.deployments,
       rendered: place.hasRendered?.() === true,
       variables: new Map(Object.entries(imported.variables)),
       design: imported.text,
@@ -178,9 +169,10 @@ function titleOf([first = [], ...others]: readonly (readonly string[])[]): strin
   return first.slice(1, end < 0 ? undefined : end).findLast((name) => name !== '' && !GENERAL_FOLDER.test(name));
 }
 
-/** True for a design that an earlier release may have imported from a drawing. Its edits refer to the guessed servers and their flows. */
+/** True for a design that may have servers and flows in place of the boxes of a drawing. Its edits refer to these, so an update guesses them too. */
 function hasInferredDrawing(record: ImportRecord | undefined, existing: string): boolean {
-  const hasNoDrawing = record?.files?.every((file) => /\.(?:ya?ml|tf|tfvars|hcl)$/i.test(file)) === true;
+  const files = record?.files ?? [];
+  const hasNoDrawing = files.length > 0 && files.every((file) => /\.(?:ya?ml|tf|tfvars|hcl)$/i.test(file));
   return !hasNoDrawing && !hasDrawnWords(record?.design ?? existing);
 }
 
@@ -229,9 +221,9 @@ function importAgain(
     if (broken) throw refusal(broken.message, broken.path, false);
     // The list of a folder leaves out a link without a target, as if it had been deleted.
     const isListed = (file: string): boolean => sources.some((source) => isIn(plain(source))(file));
-    const link = record.files?.find((file) => isListed(file) && disk.kind(file) === null && isLink?.(file));
+    const link = record.files.find((file) => isListed(file) && disk.kind(file) === null && isLink?.(file));
     if (link !== undefined) throw refusal(`${link} is a link to a file that does not exist`, link, false);
-    const lost = lostSource(record, sources.map(plain), { files, referenced }, result instanceof NothingFound ? '' : result.text);
+    const lost = lostSource(record, sources.map(plain), { files, referenced });
     if (lost) throw refusal(`${lost.path} ${PROBLEMS[lost.content]}`, lost.path, lost.named);
   }
   if (result instanceof NothingFound) throw result;

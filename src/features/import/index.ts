@@ -8,7 +8,7 @@ import { borrowedCalls } from './deployments/borrowed-calls.js';
 import { caveatOf, type Caveat } from './deployments/caveat.js';
 import type { Choice } from './deployments/choose.js';
 import { doubtRedundancy } from './deployments/development.js';
-import { chooseSources, isFoundDrawing } from './deployments/drawings.js';
+import { chooseSources } from './deployments/drawings.js';
 import { addLaptopStores } from './deployments/outside-stores.js';
 import { withParameters } from './deployments/parameters.js';
 import { openValues, setAbsences, type OpenValue } from './design/assumptions.js';
@@ -100,14 +100,8 @@ export interface ImportOptions {
   /** True when the title of a drawing does not replace `title`. */
   readonly keepsTitle?: boolean;
   readonly reading?: Reading;
-  /** False writes assumptions only into comments, as the first release did. */
-  readonly marks?: boolean;
-  /** True writes `replicas` and `replication` in stores. */
-  readonly earlierNames?: boolean;
-  /** True writes `concurrency` for the CPUs and the event loops of servers, as earlier releases did. */
-  readonly keepsConcurrency?: boolean;
-  /** The `deployments` of an earlier import, which are chosen again. `all` merges all deployments. */
-  readonly deployments?: readonly string[] | 'all' | undefined;
+  /** The `deployments` of an earlier import, which are chosen again. */
+  readonly deployments?: readonly string[] | undefined;
   readonly variables?: Values;
 }
 
@@ -197,26 +191,12 @@ function readSources(sources: readonly Source[], disk: Disk, notes: Notes, readi
   ];
 }
 
-/** The sources of all deployments together, as the first release imported them. */
-function allDeployments(found: readonly Source[]): Choice {
-  const sources = found.filter((each) => (each.named || each.format !== 'Terraform variables') && !isFoundDrawing(each));
-  return { sources, stage: undefined, chosen: [], variants: [], others: [] };
-}
-
 /** The design. The notes and errors of this function can still contain secrets. */
 function designOf(
   paths: readonly string[],
   files: Disk & { readonly variables: GivenVariables },
   notes: Notes,
-  {
-    title,
-    keepsTitle = false,
-    reading = 'literal',
-    marks = true,
-    earlierNames = false,
-    keepsConcurrency = false,
-    deployments = [],
-  }: ImportOptions,
+  { title, keepsTitle = false, reading = 'literal', deployments = [] }: ImportOptions,
   shown: (message: string) => string,
 ): Pick<
   Imported,
@@ -237,8 +217,7 @@ function designOf(
   const disk = { ...notingDisk(files, notes.contents.referenced), roots: paths };
   const given = files.variables;
   const diskWith = (values: Values): Disk => ({ ...disk, variables: new GivenVariables(values, given.secrets) });
-  const choice =
-    deployments === 'all' ? allDeployments(found) : chooseSources(found, paths, deployments, readSources, diskWith(given.values), notes);
+  const choice = chooseSources(found, paths, deployments, readSources, diskWith(given.values), notes);
   const systems = readSources(choice.sources, { ...disk, variables: given }, notes, reading);
   const variables = noteVariables(given, choice.stage, notes);
   const search = new EvidenceSearch(paths, files, found);
@@ -254,7 +233,7 @@ function designOf(
     const others = readSources(sources, from, own, reading);
     return search.complete(withoutPicture(mergeSystems(others, own), others).system, stage, own);
   };
-  const isForProduction = marks && (choice.stage ?? given.stage ?? PRODUCTION) === PRODUCTION;
+  const isForProduction = (choice.stage ?? given.stage ?? PRODUCTION) === PRODUCTION;
   const open = isForProduction ? openVariables(given, new Repository(paths, files), files, notes) : [];
   const stageDefault = doubtOpenVariables(
     system,
@@ -271,7 +250,7 @@ function designOf(
   settleOwnMachines(system.components);
   const { development, caveat: written } = caveatOf(choice, [...system.components, ...boxes], paths, files, notes);
   const caveat = shown([stageDefault, written].filter(Boolean).join('. ')) || null;
-  if (development && marks) doubtRedundancy(system.components);
+  if (development) doubtRedundancy(system.components);
   const variants = choice.variants.flatMap((variant) => {
     const own = newNotes();
     const other = systemOf(variant, disk, own);
@@ -291,14 +270,12 @@ function designOf(
   }
   checkProperties(components);
   checkFlows(flows);
-  const environments = keepsConcurrency ? variants : nameServerSizes(components, variants);
+  const environments = nameServerSizes(components, variants);
   const drawn = picture && withWords(components, flows, picture);
   const heading = {
     title: keepsTitle ? title : (picture?.title ?? title),
     stage: choice.stage,
     environments,
-    marks,
-    earlierNames,
     caveat,
     drawn,
   };
@@ -312,7 +289,7 @@ function designOf(
     ranked: notes.questions.ranked({ components: system.components, calls }),
     development,
     caveat,
-    assumptions: marks ? openValues(text, components, flows, nameOf) : [],
+    assumptions: openValues(text, components, flows, nameOf),
     components: [...system.components, ...boxes].map((each) => ({ name: nameOf(each), kind: each.kind, origin: each.origin })),
     calls: calls.map(({ from, to, async = false }) => ({ from: nameOf(from), to: nameOf(to), async })),
     ...(relations.length > 0 && { relations }),

@@ -56,13 +56,13 @@ describe('the assumptions of an import', () => {
     expect(checked.exit).toBe(0);
   });
 
-  test('are not added by an update to a design without marks', async () => {
+  test('are added by an update to a design without marks', async () => {
     const plain = 'users clients { rate: 10/s } // assumed\n';
     const record = JSON.stringify({ version: 1, sources: ['compose.yaml'], design: plain.split('\n') });
     const { spandrel, cwd } = workspace({ 'compose.yaml': compose(3), 'design.arch': plain, 'design.import.json': record });
     expect((await spandrel('import --update design.arch')).exit).toBe(0);
     expect(designIn(cwd)).toContain('replicas: 3');
-    expect(designIn(cwd).replace(/\/\/.*/g, '')).not.toMatch(/assumed|backup/);
+    expect(designIn(cwd)).toMatch(/^defaults: assumed.*rate: assumed 10\/s/ms);
   });
 });
 

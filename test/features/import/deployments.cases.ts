@@ -195,8 +195,8 @@ patches:
 
   test.each([
     [false, 'a'],
-    [true, 'a b'],
-  ])('an update stays with its deployment and its title (older record: %s)', async (isOlder, names) => {
+    [true, 'b'],
+  ])('an update keeps its title, and the deployment that its record names (unnamed: %s)', async (isOlder, names) => {
     const { cwd, spandrel } = workspace({ 'My Shop/docker/compose.yaml': compose('a'), 'My Shop/k8s/b.yaml': '' });
     const [design, record] = ['a.arch', 'a.import.json'].map((name) => path.join(cwd, name)) as [string, string];
     await spandrel('import . -o a.arch');

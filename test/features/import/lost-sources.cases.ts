@@ -12,14 +12,13 @@ const pod = (name: string, image: string): string =>
 const FILES = { 'k8s/api.yaml': pod('api', 'api'), 'k8s/db.yaml': pod('db', 'postgres'), 'k8s/package.json': '{ "name": "shop" }' };
 const FORBIDDEN = 'Error from server (Forbidden): deployments.apps is forbidden\n';
 
-/** A folder with an imported design. `isOlder` removes the fields that the first release did not record. */
-async function project(files: Readonly<Record<string, string>>, sources: string, isOlder = false) {
+/** A folder with an imported design. */
+async function project(files: Readonly<Record<string, string>>, sources: string) {
   const { cwd, spandrel } = workspace(files);
   const read = (name: string): string => readFileSync(path.join(cwd, name), 'utf8');
   const write = (name: string, text: string): void => writeFileSync(path.join(cwd, name), text);
   const remove = (name: string): void => rmSync(path.join(cwd, name));
   expect((await spandrel(`import ${sources} -o a.arch`)).exit).toBe(0);
-  if (isOlder) write('a.import.json', JSON.stringify({ ...JSON.parse(read('a.import.json')), files: undefined, referenced: undefined }));
   /** The refusal of an update, as the command line and the editor get it. */
   const refusal = (paths: string[] = []): string | undefined => {
     const proposal = proposeImport({ folder: cwd, paths, design: 'a.arch', existing: read('a.arch') });
@@ -28,12 +27,12 @@ async function project(files: Readonly<Record<string, string>>, sources: string,
   return { cwd, spandrel, read, write, remove, refusal };
 }
 
-describe.each([false, true])('an update with a lost source (older record: %s)', (isOlder) => {
+describe('an update with a lost source', () => {
   test.each([
     ['k8s', 'delete it'],
     ['k8s/api.yaml ./k8s/db.yaml', 'name the other sources: spandrel import --update a.arch k8s/api.yaml'],
   ])('of %s names the file and changes nothing', async (sources, advice) => {
-    const { spandrel, read, write, remove, refusal } = await project(FILES, sources, isOlder);
+    const { spandrel, read, write, remove, refusal } = await project(FILES, sources);
     const before = [read('a.arch'), read('a.import.json')];
     for (const [text, problem] of [
       ['', 'is empty'],
@@ -57,7 +56,7 @@ describe.each([false, true])('an update with a lost source (older record: %s)', 
   });
 
   test('refuses a folder that lost all its files, and empty standard input', async () => {
-    const { spandrel, remove, refusal } = await project({ ...FILES, 'other/a.yaml': pod('other', 'redis') }, 'k8s other', isOlder);
+    const { spandrel, remove, refusal } = await project({ ...FILES, 'other/a.yaml': pod('other', 'redis') }, 'k8s other');
     remove('other/a.yaml');
     expect(refusal()).toMatch(/^other contains no source.* a\.arch k8s$/);
     expect(await spandrel('import --update a.arch k8s -', '')).toMatchObject({
@@ -66,8 +65,16 @@ describe.each([false, true])('an update with a lost source (older record: %s)', 
     });
   });
 
+  test('asks before it removes a component, if the record lists no files', async () => {
+    const { spandrel, read, write } = await project(FILES, 'k8s');
+    write('a.import.json', JSON.stringify({ ...JSON.parse(read('a.import.json')), files: undefined, referenced: undefined }));
+    write('k8s/db.yaml', '');
+    const before = read('a.arch');
+    expect([(await spandrel('import --update a.arch')).exit, read('a.arch')]).toEqual([3, before]);
+  });
+
   test('accepts a file that was always empty', async () => {
-    const { write, refusal } = await project({ ...FILES, 'empty.yaml': '', 'k8s/empty.yaml': '' }, 'k8s empty.yaml', isOlder);
+    const { write, refusal } = await project({ ...FILES, 'empty.yaml': '', 'k8s/empty.yaml': '' }, 'k8s empty.yaml');
     write('k8s/db.yaml', `${pod('db', 'postgres')}---\n${pod('pages', 'redis')}`);
     expect(refusal()).toBeUndefined();
   });

@@ -121,17 +121,17 @@ app_server chat { // image shop/chat
   const unsized = (text: string): string => text.replace(/.*(?:cpu_share|assumed 2).*\n/g, '');
 
   /** Updates a design twice from sources with 3 CPUs and 6 processes. `recorded` is the result of its last import. */
-  async function updated(recorded: string | null, design: string, more = ''): Promise<{ sizes: string; summary: string }> {
+  async function updated(recorded: string | null, design: string): Promise<{ sizes: string; summary: string }> {
     const { cwd, spandrel } = workspace({
       'compose.yaml': `services:
-  api: { image: shop/api, ports: ['80:80'], cpus: 3${more} }
+  api: { image: shop/api, ports: ['80:80'], cpus: 3 }
   chat: { image: shop/chat, ports: ['81:80'], command: uvicorn app --workers 6 }\n`,
     });
     const [file, record] = [path.join(cwd, 'a.arch'), path.join(cwd, 'a.import.json')];
     writeFileSync(file, design);
     writeFileSync(record, JSON.stringify({ version: 1, sources: ['compose.yaml'], deployments: [], design: recorded?.split('\n') }));
     if (recorded === null) rmSync(record);
-    const { exit, out, err } = await spandrel('import --update a.arch compose.yaml');
+    const { exit, out, err } = await spandrel('import --update a.arch compose.yaml --yes');
     const text = readFileSync(file, 'utf8');
     expect([exit, (await readDesign(text)).errors]).toEqual([0, []]);
     await spandrel('import --update a.arch');
@@ -140,35 +140,29 @@ app_server chat { // image shop/chat
   }
 
   test.each<[string, string | RegExp, string, string]>([
-    ['no edit', '', '', 'concurrency: assumed 3, concurrency: 6'],
-    ['another value', 'concurrency: assumed 2', 'concurrency: 8', 'concurrency: 8, concurrency: 6'],
-    ['a deleted line', /.*assumed 2.*\n/, '', 'concurrency: 6'],
-    ['`cores` in its place', 'concurrency: assumed 2', 'cores: 8', 'cores: 8, concurrency: 6'],
-  ])('keeps the `concurrency` of a released design with %s', async (_, from, to, sizes) => {
-    expect((await updated(RELEASED, RELEASED.replace(from, to))).sizes).toBe(sizes);
+    ['no edit', '', '', 'cores: assumed 3'],
+    ['another value', 'concurrency: assumed 2', 'concurrency: 8', 'concurrency: 8'],
+    ['`cores` in its place', 'concurrency: assumed 2', 'cores: 8', 'cores: 8'],
+  ])('gives the words of today to a released design with %s', async (_, from, to, api) => {
+    expect((await updated(RELEASED, RELEASED.replace(from, to))).sizes).toBe(`${api}, workers: 6, event_loop: on`);
   });
 
-  test('lists a number of processes that both the design and the sources have changed', async () => {
+  test('keeps and lists an edited number of processes', async () => {
     const { sizes, summary } = await updated(RELEASED, RELEASED.replace('concurrency: 4', 'concurrency: 9'));
-    expect(sizes).toBe('concurrency: assumed 3, concurrency: 9');
-    expect(summary).toContain('chat: the sources have `concurrency: 6`; the design keeps `concurrency: 9`');
+    expect(sizes).toBe('cores: assumed 3, concurrency: 9, workers: 6, event_loop: on');
+    expect(summary).toContain('chat: the sources have no concurrency; the design keeps `concurrency: 9`');
   });
 
-  test('adds only what a released design without a record lacks', async () => {
-    expect((await updated(null, RELEASED)).sizes).toBe('concurrency: assumed 2, concurrency: 4');
+  test('keeps the values of a released design without a record', async () => {
+    expect((await updated(null, RELEASED)).sizes).toBe('concurrency: assumed 2, concurrency: 4, workers: 6, event_loop: on');
   });
 
   test.each([
-    ['cores: 8', RELEASED, 'concurrency: 6'],
+    ['cores: 8', RELEASED, 'workers: 6, event_loop: on'],
     ['concurrency: 8', WITH_CORES, 'workers: 6, event_loop: on'],
   ])('adds no other word beside a written `%s`', async (written, text, chat) => {
     const recorded = unsized(text);
     expect((await updated(recorded, recorded.replace('replicas: 1', `$&  ${written}`))).sizes).toBe(`${written}, ${chat}`);
-  });
-
-  test('adds the default of a runtime to a released design, which keeps its `concurrency`', async () => {
-    const { sizes } = await updated(RELEASED, RELEASED, ', command: node server.js');
-    expect(sizes).toBe('concurrency: assumed 3, event_loop: assumed on, concurrency: 6');
   });
 
   test('follows the sources in a design with `cores`', async () => {

@@ -5,11 +5,6 @@ import type { Flow } from './flows.js';
 
 export const ASSUMED_DEFAULTS = 'defaults: assumed';
 
-/** False for a design of the first release, which has assumptions only in comments. */
-export function hasMarks(design: string): boolean {
-  return /^defaults *: *assumed\b/m.test(design);
-}
-
 /** The kinds with the property `backup`, whose data no other store has. */
 export function hasBackups({ kind }: Component): boolean {
   return /^(?:sql|document|graph|wide_column|time_series)_database$|^key_value_store$/.test(kind);

@@ -1,4 +1,3 @@
-import { STORE_SPELLINGS, withName, type Spelling } from '../../../model/index.js';
 import { counted, oneLine, shortList } from '../../../base/index.js';
 import { errorsText } from '../../../analysis/measure/index.js';
 import { ensure, unique } from '../data.js';
@@ -24,10 +23,6 @@ export interface Heading {
   /** The environment that the base design describes. */
   readonly stage: string | undefined;
   readonly environments: readonly Environment[];
-  /** False writes assumptions only into comments, as the first release did. */
-  readonly marks: boolean;
-  /** True writes `replicas` and `replication` in stores, as earlier releases did. */
-  readonly earlierNames: boolean;
   readonly caveat: string | null;
   /** Absent without a drawing that keeps its words. */
   readonly drawn?: Drawn | undefined;
@@ -35,7 +30,7 @@ export interface Heading {
 
 const WITH_WORDS = '// Imported by `spandrel import`, with the words of a drawing.';
 
-/** False for a design in which an earlier release has guessed the servers and the calls of a drawing. */
+/** True for a design that has the boxes and the arrows of a drawing as they are. */
 export function hasDrawnWords(design: string): boolean {
   return design.includes(WITH_WORDS);
 }
@@ -50,15 +45,15 @@ function headingOf(drawn: Drawn | undefined): string {
 export function printDesign(
   components: readonly Component[],
   flows: readonly Flow[],
-  { title, stage, environments, marks, earlierNames, caveat, drawn }: Heading,
+  { title, stage, environments, caveat, drawn }: Heading,
 ): { text: string; nameOf: (owner: Component | Flow) => string } {
   const { tags = [], shapes = [], lines: arrows = [] } = drawn ?? {};
   const all = [...components, ...shapes];
-  const printer = new Printer(all, marks, earlierNames, drawn?.isSketch === true);
+  const printer = new Printer(all, drawn?.isSketch === true);
   printer.nameTags(tags);
   const declared = (own: readonly Component[]): string[] => own.flatMap((component) => printer.component(component));
   const sections = [
-    marks && caveat !== null ? [`// ${caveat.replaceAll('arch-', 'arch ')}.`] : [],
+    caveat === null ? [] : [`// ${caveat.replaceAll('arch-', 'arch ')}.`],
     [headingOf(drawn)],
     title === undefined
       ? []
@@ -66,7 +61,7 @@ export function printDesign(
           `architecture ${snakeCase(title).slice(0, 60).replace(/^\d/, '_$&') || 'design'} ${drawn ? wholeText(withoutSecrets(title)) : quoted(title)}`,
         ],
     drawn?.description === undefined ? [] : [`// About: ${drawn.description.replaceAll('arch-', 'arch ')}`],
-    marks ? [commented(ASSUMED_DEFAULTS, 'unstated properties are not known; delete this line to accept their defaults')] : [],
+    [commented(ASSUMED_DEFAULTS, 'unstated properties are not known; delete this line to accept their defaults')],
     declared(tags),
     unique(all.flatMap(({ region }) => region ?? [])).map((region) => {
       const provider = all.find((each) => each.region === region)?.provider;
@@ -101,6 +96,10 @@ function commented(line: string, note: Note | undefined): string {
   return comment === '' ? line : `${line} // ${comment}`;
 }
 
+function markOf(isAssumed: boolean | undefined): string {
+  return isAssumed === true ? 'assumed ' : '';
+}
+
 function indented(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
@@ -132,8 +131,6 @@ class Printer {
 
   constructor(
     components: readonly Component[],
-    private readonly marks: boolean,
-    private readonly earlierNames: boolean,
     private readonly isSketch: boolean,
   ) {
     const systems = unique(components.flatMap(({ system }) => system ?? [])).filter(Boolean);
@@ -157,7 +154,7 @@ class Printer {
 
   /** Tags have their own namespace. */
   nameTags(tags: readonly Component[]): void {
-    const own = new Printer(tags, this.marks, this.earlierNames, this.isSketch);
+    const own = new Printer(tags, this.isSketch);
     for (const tag of tags) this.names.set(tag, own.name(tag));
   }
 
@@ -177,12 +174,10 @@ class Printer {
     // The comments of a sketch would repeat its words.
     const { origin, guessed } = this.isSketch || kind === 'box' || kind === 'system' ? { origin: '', guessed: false } : component;
     const head = `${kind} ${this.name(component)}${this.title(component, title, name)}`;
-    const properties = [...component.properties]
-      .filter(([, { isAbsent }]) => this.marks || !isAbsent)
-      .map(([key, { value, note, isAssumed }]) => ({
-        line: this.setting(component, key, value, isAssumed),
-        note: this.marks && isAssumed ? besideMark(note) : note,
-      }));
+    const properties = [...component.properties].map(([key, property]) => ({
+      line: this.setting(key, property),
+      note: property.isAssumed ? besideMark(property.note) : property.note,
+    }));
     const system = this.systems.get(component.system ?? '');
     if (system && !isSource(component)) properties.unshift({ line: `system: ${this.name(system)}`, note: undefined });
     if (region !== undefined && !isSource(component) && !isExternal(component))
@@ -218,11 +213,7 @@ class Printer {
     const { name, paths, overrides, missing, added } = environment;
     const lines = [
       ...[...overrides].flatMap(([component, values]) => {
-        const own = [...values].map(([key, property]) =>
-          !property || (property.isAbsent && !this.marks)
-            ? `without ${this.earlierSpelling(component, key)?.alias ?? key}`
-            : this.setting(component, key, property.value, property.isAssumed),
-        );
+        const own = [...values].map(([key, property]) => (property ? this.setting(key, property) : `without ${key}`));
         const inline = `${this.name(component)} { ${own.join('  ')} }`;
         return inline.length <= 115 ? [inline] : [`${this.name(component)} {`, ...indented(own), '}'];
       }),
@@ -234,18 +225,8 @@ class Printer {
       : [commented(`environment ${name} {`, note), ...indented(lines), '}'];
   }
 
-  private earlierSpelling({ kind }: Component, key: string): Spelling | undefined {
-    return this.earlierNames ? STORE_SPELLINGS.find((each) => each.kind === kind && each.property === key) : undefined;
-  }
-
-  private setting(component: Component, key: string, value: Property['value'], isAssumed: boolean | undefined): string {
-    const spelling = this.earlierSpelling(component, key);
-    const [name, text] = withName(spelling?.alias ?? key, spelling, [key, this.value(value)]);
-    return `${name}: ${this.mark(isAssumed)}${text}`;
-  }
-
-  private mark(isAssumed: boolean | undefined): string {
-    return this.marks && isAssumed === true ? 'assumed ' : '';
+  private setting(key: string, { value, isAssumed }: Property): string {
+    return `${key}: ${markOf(isAssumed)}${this.value(value)}`;
   }
 
   private value(value: Property['value']): string {
@@ -289,8 +270,8 @@ class Printer {
         const limit =
           [1, 2, 5, 10].map((step) => step * 10 ** Math.floor(Math.log10(Math.max(needed, 0.01)))).find((each) => each >= needed) ?? needed;
         return [
-          commented(`expect p99(${this.name(flow)}) < ${this.mark(true)}${duration(limit)}`, latency && `traced: ${duration(latency.p99)}`),
-          `expect availability(${this.name(flow)}) >= ${this.mark(true)}99.9%`,
+          commented(`expect p99(${this.name(flow)}) < assumed ${duration(limit)}`, latency && `traced: ${duration(latency.p99)}`),
+          `expect availability(${this.name(flow)}) >= assumed 99.9%`,
         ];
       });
     return [...sections, objectives.length > 0 ? ['// Assumed expectations. Replace them with yours.', ...objectives] : []];
@@ -299,7 +280,7 @@ class Printer {
   private steps(from: Component, steps: readonly Step[]): string[] {
     return steps.flatMap((step, index) => {
       if (!('block' in step)) {
-        const lines = this.chain(this.mark(step.isAssumed) + this.name(from), step);
+        const lines = this.chain(markOf(step.isAssumed) + this.name(from), step);
         // A line continues the most recent call of its component. After a block, it continues the call before the block.
         const returns = index < steps.length - 1 && [...callsIn(from, [step])].some(({ to }) => to === from);
         return returns ? ['repeat 1 {', ...indented(lines), '}'] : lines;
@@ -331,6 +312,6 @@ class Printer {
       others.length === 0 &&
       (note ?? next.note ?? operation ?? options ?? next.spans?.written.network) === undefined &&
       line.length < 70;
-    return continues ? this.chain(line, next) : [commented(line, this.marks ? besideMark(note) : note), ...this.steps(to, steps)];
+    return continues ? this.chain(line, next) : [commented(line, besideMark(note)), ...this.steps(to, steps)];
   }
 }

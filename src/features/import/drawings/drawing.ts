@@ -88,7 +88,7 @@ export interface Drawing {
 /** An asynchronous call in a tag or a technology. Drivers such as `asyncpg` wait for their answer. */
 export const ASYNCHRONOUS = /\basync(?:hronous)?(?![\w-])/i;
 
-/** `literal` keeps a drawing as it is. `inferred` guesses servers and calls, for the designs that earlier releases imported. */
+/** `literal` keeps a drawing as it is. `inferred` guesses servers and calls, for a design that has those in place of boxes. */
 export type Reading = 'literal' | 'inferred';
 
 /** The note on the views of a model. */

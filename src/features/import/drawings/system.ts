@@ -1,4 +1,4 @@
-// Guesses the servers and calls that a drawing stands for. Designs of earlier releases are updated with it, and it ranks the drawings of a folder.
+// Guesses the servers and calls that a drawing stands for. It ranks the drawings of a folder, and updates a design without boxes.
 import { counted, shortList } from '../../../base/index.js';
 import { ensure, unique } from '../data.js';
 import { isExternal, isProgram, isQueue, isRouter, isSource, isStore, setMachineCount } from '../kinds.js';

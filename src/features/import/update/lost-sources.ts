@@ -1,5 +1,4 @@
 import type { Content, Contents } from '../system.js';
-import { outlineOf } from './outline.js';
 import type { ImportRecord } from './record.js';
 
 /** A source that no longer describes its part of the system. An update would remove that part from the design. */
@@ -17,15 +16,12 @@ export function usedFiles(contents: ReadonlyMap<string, Content>): string[] {
 
 /**
  * The first source that became empty, unreadable or unrecognised since the record was written. A file that was deleted from a folder is
- * dropped on purpose. `design` is the new result; it is empty when there is none.
+ * dropped on purpose.
  */
-export function lostSource(record: ImportRecord, sources: readonly string[], contents: Contents, design: string): LostSource | undefined {
+export function lostSource(record: ImportRecord, sources: readonly string[], contents: Contents): LostSource | undefined {
   const { files, referenced } = contents;
-  // An older record does not say which files were used. A file without data is suspected when the design would lose something.
-  const isSuspected = record.files === undefined && losesDeclarations(record.design, design);
-  const suspects = isSuspected ? [...files].filter(([, content]) => content === 'empty' || content === 'text').map(([path]) => path) : [];
   for (const [paths, now] of [
-    [record.files ?? suspects, files],
+    [record.files, files],
     [record.referenced, referenced],
   ] as const) {
     for (const path of paths) {
@@ -34,9 +30,7 @@ export function lostSource(record: ImportRecord, sources: readonly string[], con
     }
   }
   const used = usedFiles(files);
-  const path = sources.find(
-    (source) => !used.some(isIn(source)) && (!record.sources.includes(source) || (record.files?.some(isIn(source)) ?? isSuspected)),
-  );
+  const path = sources.find((source) => !used.some(isIn(source)) && (!record.sources.includes(source) || record.files.some(isIn(source))));
   const content = files.get(path ?? '');
   return path === undefined || content === 'used' ? undefined : { path, content: content ?? 'none', named: true };
 }
@@ -45,9 +39,4 @@ export function lostSource(record: ImportRecord, sources: readonly string[], con
 export function isIn(source: string): (file: string) => boolean {
   if (/^[./]+$/.test(source)) return (file) => !file.startsWith(source === '.' ? '../' : `${source}/../`);
   return (file) => file === source || file.startsWith(`${source}/`);
-}
-
-function losesDeclarations(before: string, after: string): boolean {
-  const kept = outlineOf(after);
-  return [...outlineOf(before).keys()].some((key) => !kept.has(key));
 }

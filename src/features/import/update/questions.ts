@@ -14,7 +14,7 @@ function partsOf({ text }: Asked): { before: string; items: string[]; after: str
   return { before, items: list?.split(', ') ?? [text], after };
 }
 
-/** The records of earlier releases have these words in the same questions. */
+/** Stored designs and records can have these words in the same questions. */
 const EARLIER_ADVICE = /set it in (?:\.env|terraform\.tfvars)|give it a (?:default|fallback)/i;
 
 /** The identity of a question for each item of its list. Lines move, and folders depend on the working directory. */

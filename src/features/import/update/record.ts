@@ -8,13 +8,13 @@ const VERSION = 1;
 /** The file beside a design that the next update needs. In the file, paths are relative to the design. `-` is standard input. */
 export interface ImportRecord {
   readonly sources: readonly string[];
-  /** The files among and below the sources that described a part of the system. Older records lack this list. */
-  readonly files: readonly string[] | undefined;
+  /** The files among and below the sources that described a part of the system. */
+  readonly files: readonly string[];
   /** The files with content that the sources refer to, such as `.env`. */
   readonly referenced: readonly string[];
   readonly unreadable: readonly string[];
-  /** The paths that identify the imported deployments. Older records lack this list, and their designs have all deployments. */
-  readonly deployments: readonly string[] | undefined;
+  /** The paths that identify the imported deployments. */
+  readonly deployments: readonly string[];
   /** True when Helm or Kustomize has rendered a source. It is no permission to run them again. */
   readonly rendered: boolean;
   /** The values of `--var`, without secrets. */
@@ -33,10 +33,10 @@ export function readRecord(file: string, disk: Disk, moved: (path: string) => st
   const paths = (key: string): string[] => texts(record, key).map(moved);
   return {
     sources: paths('sources'),
-    files: at(record, 'files') === undefined ? undefined : paths('files'),
+    files: paths('files'),
     referenced: paths('referenced'),
     unreadable: paths('unreadable'),
-    deployments: at(record, 'deployments') === undefined ? undefined : paths('deployments'),
+    deployments: paths('deployments'),
     rendered: at(record, 'rendered') === true,
     variables: new Map(entries(record, 'variables').map(([name, value]) => [name, text(value)])),
     design: texts(record, 'design').join('\n'),
@@ -50,10 +50,10 @@ export function recordText(
   const stored = {
     version: VERSION,
     sources: sources.map(moved),
-    files: files?.map(moved),
+    files: files.map(moved),
     referenced: referenced.map(moved),
     unreadable: unreadable.map(moved),
-    deployments: deployments?.map(moved),
+    deployments: deployments.map(moved),
     rendered: rendered || undefined,
     variables: variables.size > 0 ? Object.fromEntries(variables) : undefined,
     design: design.split('\n'),

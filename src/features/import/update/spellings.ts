@@ -1,5 +1,5 @@
-import { STORE_SPELLINGS, modelName, spellingOf, textFor } from '../../../model/index.js';
-import { outlineOf, type Item } from './outline.js';
+import { modelName, spellingOf, textFor } from '../../../model/index.js';
+import type { Item } from './outline.js';
 
 /** The properties of a component. Two spellings of one have the same key and the same code, and `name` is the written one. */
 export function comparable(component: Item | undefined, kind: string): (Item & { readonly name: string })[] {
@@ -13,13 +13,6 @@ export function comparable(component: Item | undefined, kind: string): (Item & {
 export function isRespelled({ word, properties }: Item, other: Item | undefined): boolean {
   const others = other?.word === word ? other.properties : [];
   return properties.some(({ key }) => others.some((each) => each.key !== key && modelName([word], each.key) === modelName([word], key)));
-}
-
-/** True when a store of a design has `replicas` or `replication`. */
-export function hasEarlierNames(design: string): boolean {
-  return [...outlineOf(design).values()].some(({ word, properties }) =>
-    properties.some(({ key }) => STORE_SPELLINGS.some(({ kind, alias }) => kind === word && alias === key)),
-  );
 }
 
 /** The text of a property with its other name. It stays as it is when that name cannot state the value. */
