@@ -3,7 +3,7 @@ export interface BaselineEntry {
   /** Path relative to the folder of the baseline file, with slashes. */
   readonly file: string;
   readonly code: string;
-  /** Null for a finding about no component or several. Absent in entries of version 0.1.0, which match any component. */
+  /** Null for a finding about no component or several. An entry without the field matches any component. */
   readonly component?: string | null | undefined;
   /** The message without numbers. It distinguishes findings of one component. */
   readonly message: string;

@@ -5,7 +5,7 @@ import { isConditionFinding } from '../../features/checks/conditions/rule.js';
 import { readTextFile } from '../../platform/files/read.js';
 import { newerFormat, withoutNumbers } from '../../model/index.js';
 import type { BaselineEntry } from './baseline-entry.js';
-import { CURRENT_RULES, inferRules, type KnownRules } from './baseline-rules.js';
+import { CURRENT_RULES } from './baseline-rules.js';
 import { CommandError, type Host } from './host.js';
 import { jsonText, type ReportedFinding } from './output/json.js';
 import { save } from './save.js';
@@ -18,10 +18,10 @@ import { formerCodeOf } from '../../features/checks/former-codes.js';
 export interface Baseline {
   readonly entries: readonly BaselineEntry[];
   /** The rules of the version that wrote it. */
-  readonly rules: KnownRules;
+  readonly rules: readonly string[];
 }
 
-/** The version of the format. Version 0.1.0 reads the same files: it ignores components and rules, and compares messages. */
+/** The version of the format. */
 const VERSION = 1;
 
 const Shape = v.object({
@@ -63,12 +63,13 @@ export async function readBaseline(file: string, label: string): Promise<Baselin
   if (newer !== null) throw new CommandError(newer);
   const read = v.safeParse(Shape, value);
   if (!read.success) throw new CommandError(`${label} is not a baseline: ${v.getDotPath(read.issues[0]) ?? 'it'} is not what it should be`);
-  const { findings: entries, rules } = read.output;
-  return { entries, rules: rules ? { known: rules, doubtful: [] } : inferRules(entries) };
+  // Without a list, all rules count.
+  const { findings: entries, rules = CURRENT_RULES } = read.output;
+  return { entries, rules };
 }
 
 export async function writeBaseline(file: string, { entries, rules }: Baseline, host: Host): Promise<void> {
-  await save(file, jsonText({ version: VERSION, findings: entries, rules: rules.known }), host);
+  await save(file, jsonText({ version: VERSION, findings: entries, rules }), host);
 }
 
 /**
@@ -89,7 +90,7 @@ export function baselineOf(findings: readonly ReportedFinding[], file: string, c
       add({ ...entryOf(finding, file, cwd), environment });
   }
   const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
-  return { entries: sorted.map(([, entry]) => entry), rules: { known: CURRENT_RULES, doubtful: [] } };
+  return { entries: sorted.map(([, entry]) => entry), rules: CURRENT_RULES };
 }
 
 /** Compares the findings of each environment with the entries that apply to it. `only` is the environment when no other was checked. */
@@ -167,7 +168,7 @@ function hasMessage(stored: BaselineEntry, { message }: BaselineEntry): boolean 
   return isFailedExpectation(stored) ? withoutRemarks(identityOf(stored)) === withoutRemarks(message) : stored.message === message;
 }
 
-/** Version 0.4.0 wrote the load and the other remarks of a failure in brackets. */
+/** The load and the remarks in brackets do not identify a failure. */
 function withoutRemarks(message: string): string {
   return message.split(/ \(|, at the peak load/, 1)[0] ?? message;
 }

@@ -237,7 +237,7 @@ async function compare(
   const ofNewRules = new Set(compared.added.filter((each) => each.severity === 'warning' && isOfNewRule(each, baseline.rules)));
   if (ofNewRules.size > 0) {
     // A gate that is off is named also with `--quiet`.
-    const text = newRulesText(codesOf(ofNewRules), baseline.rules, label);
+    const text = newRulesText(codesOf(ofNewRules), label);
     if (options.format === 'github') terminal.line(githubWarning(text));
     else terminal.error(text);
   }
