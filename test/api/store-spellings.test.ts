@@ -8,7 +8,6 @@ import { propertyIds } from '../../src/features/edits/property-names.js';
 import { variablesOf } from '../../src/features/edits/variables.js';
 import { updateDesign } from '../../src/features/import/update/update.js';
 import { componentCopyChange } from '../../src/features/fixes/candidates/statement-text.js';
-import { migratedDesign } from '../../src/features/shards/earlier-design.js';
 import { controlsOf, steppedSizes } from '../../src/features/what-if/controls.js';
 import { detailsOf } from '../../src/hosts/language-server/designs/details.js';
 import { design } from '../catalogue/kinds/design.js';
@@ -197,15 +196,4 @@ describe('a kind with a `replication_factor` of its own', () => {
       expect(edited).toBe(own('replication_factor: 2  replicas: 4'));
     });
   });
-});
-
-test.each([
-  ['sql_database', { replicas: 2, replication: 'semi_sync' }, { replication_factor: 3, acks: 2 }],
-  ['cache', { replicas: 2, takeover: 5, content: 'd' }, { replication_factor: 2, failover: 5, holds: 'd' }],
-  ['message_queue', { replicas: 6, replication: 2 }, { replicas: 6, replication_factor: 2 }],
-])('a %s in the part of a released shard gets the names of the model', async (kind, properties, expected) => {
-  const architecture = await design(`${kind} x`);
-  const components = architecture.components.map((each) => ({ ...each, properties }));
-  expect(migratedDesign({ ...architecture, components }).components[0]?.properties).toEqual(expected);
-  expect(migratedDesign(architecture)).toEqual(architecture);
 });

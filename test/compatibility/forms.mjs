@@ -31,16 +31,6 @@ const FORMATS = {
     formOf: (files) => [...jsonForm(files['imported.import.json']), ...spellingsOf(files['imported.arch'])],
   },
   ...Object.fromEntries(
-    ['sweep', 'simulation'].map((run) => [
-      `${run}-parts`,
-      {
-        names: ['small.arch', `${run}-1.json`, `${run}-2.json`, `${run}-merged.json`],
-        formOf: (files) => jsonForm(files[`${run}-1.json`]),
-        isPacked: run === 'simulation',
-      },
-    ]),
-  ),
-  ...Object.fromEntries(
     EXPORT_TARGETS.map((target) => [
       target,
       { names: ['site.arch', target], formOf: (files) => jsonForm(files[`${target}/.spandrel.json`]), isPacked: true },

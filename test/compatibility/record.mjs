@@ -41,8 +41,6 @@ function writeProject() {
   for (const command of PREPARATION) spandrel(command);
   writeFiles(cwd, {
     'run.json': spandrel('simulate site.arch --scenario store_lost --duration 90s --replications 2 --format json'),
-    'sweep-merged.json': spandrel('merge sweep-1.json sweep-2.json --format json'),
-    'simulation-merged.json': spandrel('merge simulation-1.json simulation-2.json --format json'),
   });
   // Releases up to 0.6 embed the text by default, and have no option for it.
   spandrel(`diagram site.arch -o site.svg${/--source\b/.test(spandrel('diagram --help')) ? ' --source' : ''}`);

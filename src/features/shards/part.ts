@@ -1,5 +1,5 @@
 import { shortList } from '../../base/index.js';
-import { newerFormat, variantText, type Variant } from '../../model/index.js';
+import { variantText, type Variant } from '../../model/index.js';
 import { decode, encode } from './codec.js';
 
 /** One of several equal shares of the work, counted from 1. */
@@ -32,7 +32,7 @@ export interface NamedPart {
 export type Digest = (text: string) => string;
 
 const FORMAT = 'spandrel-part';
-const PART_VERSION = 1;
+const PART_VERSION = 2;
 
 /** The text of a part file: JSON with a checksum. */
 export function partText(part: Part, digest: Digest): string {
@@ -40,8 +40,8 @@ export function partText(part: Part, digest: Digest): string {
   return `{"format":"${FORMAT}","version":${PART_VERSION},"checksum":"${digest(content)}","part":${content}}\n`;
 }
 
-/** Reads a part file, or returns the reason why it is none. */
-export function readPart(file: string, text: string, digest: Digest): Part | string {
+/** Reads a part file that this `version` of Spandrel wrote, or returns the reason why it is none. */
+export function readPart(file: string, text: string, digest: Digest, version: string): Part | string {
   const damaged = `${file} is incomplete or damaged; run its shard again`;
   let stored: { readonly format?: unknown; readonly version?: unknown; readonly checksum?: unknown; readonly part?: unknown } | null;
   try {
@@ -51,11 +51,13 @@ export function readPart(file: string, text: string, digest: Digest): Part | str
     stored = null;
   }
   if (stored?.format !== FORMAT) return `${file} is not a part; \`spandrel simulate --shard\` and \`spandrel sweep --shard\` write parts`;
-  const newer = newerFormat(file, stored.version, PART_VERSION);
-  if (newer !== null) return newer;
   const content = JSON.stringify(stored.part ?? null);
   // The checksum shows that Spandrel wrote the content, so its structure needs no further check.
-  return digest(content) === stored.checksum ? (decode(content) as Part) : damaged;
+  if (digest(content) !== stored.checksum) return damaged;
+  const { spandrel } = Object(stored.part) as Partial<Part>;
+  if (stored.version === PART_VERSION && spandrel === version) return decode(content) as Part;
+  const writer = spandrel === version ? 'another build of Spandrel' : `Spandrel ${spandrel ?? 'of another version'}`;
+  return `${file} was written by ${writer}, and this is ${version}; merge with that one, or run the shards again`;
 }
 
 /** The parts in the order of their shards, or the reason why they are not all the parts of one run. */
@@ -85,7 +87,6 @@ export function orderedParts(parts: readonly NamedPart[]): Part[] | string {
 }
 
 function differenceOf(one: Part, other: Part): string | null {
-  if (one.spandrel !== other.spandrel) return `one was written by Spandrel ${one.spandrel}, the other by ${other.spandrel}`;
   if (one.verb !== other.verb) return `one was written by \`${one.verb}\`, the other by \`${other.verb}\``;
   if (one.design.name !== other.design.name) return `one is of ${one.design.name} and one of ${other.design.name}`;
   const [own, others] = [one, other].map(({ design }) => variantText(design) || 'the base design');

@@ -31,25 +31,13 @@ export async function sharesOfShard(
   return Array.from({ length: threads }, (_, thread) => ({ warmup, lookups, first: first + thread * every, every: every * threads }));
 }
 
-/** The primitives of a network. A sample has one entry for each, by position. */
-const SAMPLED = ['stations', 'stores', 'routers', 'limiters', 'replicaSets', 'logs', 'scalers'] as const;
-
-/**
- * The results of a simulation from the replications of all shards. They equal those of one machine, bit for bit. Null when the parts
- * measured another network, which another version may build from the same design.
- */
-export function joinedResults(architecture: Architecture, settings: SimulationSettings, parts: readonly ShareResult[]): RunResults | null {
+/** The results of a simulation from the replications of all shards. They equal those of one machine, bit for bit. */
+export function joinedResults(architecture: Architecture, settings: SimulationSettings, parts: readonly ShareResult[]): RunResults {
   const run = prepareRun(architecture, settings);
   const simulation =
     run && startSimulation(run.compiled.network, run.experiment, run.options, { warmup: 0, lookups: [], first: 0, every: 1 });
   // A simulation that cannot start returns its error at once.
   if (!run || !(simulation instanceof SteppedSimulation)) return simulateArchitecture(architecture, settings);
-  const { network } = run.compiled;
-  const samples = parts.flatMap((part) => part.samples);
-  if (samples.some(([, sample]) => SAMPLED.some((list) => sample[list].length !== (network[list]?.length ?? 0)))) return null;
-  // The first release simulated a daily curve at its mean, and measured no periods.
-  const { atDailyPeak, periods } = simulation.planned;
-  if ((atDailyPeak || periods.length > 0) && samples.some(([, sample]) => !sample.periods)) return null;
   simulation.join(parts);
   return resultsOfRun(run, simulation.measurements(0), settings);
 }

@@ -52,7 +52,7 @@ export async function savePart<Job, Result>(
 export async function loadParts(files: readonly string[], host: Host): Promise<Part[]> {
   const parts: NamedPart[] = [];
   for (const file of files) {
-    const part = readPart(file, await textOf(file, host), digest);
+    const part = readPart(file, await textOf(file, host), digest, VERSION);
     if (typeof part === 'string') throw new CommandError(part);
     parts.push({ file, part });
   }

@@ -28,7 +28,7 @@ export interface NetworkMeasurements {
   readonly owners: readonly CallMeasure[];
   /** The calls that enter each boundary. Absent when the network has none. */
   readonly boundaries?: readonly CallMeasure[];
-  /** By the `counter` of a call. Absent without a result, and for the shards of earlier releases. */
+  /** By the `counter` of a call. Absent without a result. */
   readonly attempts?: readonly AttemptRates[];
   readonly stations: readonly StationMeasure[];
   readonly stores: readonly StoreMeasure[];
@@ -325,7 +325,7 @@ export interface RunTimeline {
     readonly throughput: readonly number[];
     readonly p99: readonly (number | null)[];
     readonly errors: readonly number[];
-    /** Failures per second. Absent in the shards of earlier releases. */
+    /** Failures per second. */
     readonly failures?: readonly number[];
     /** The sum of the latencies of the answers, per second. Divided by `throughput`, it is their mean. */
     readonly latencySums?: readonly number[];

@@ -127,8 +127,7 @@ export function planSimulation(design: Network, experiment: NetworkExperiment, o
     cautions.push(note);
   };
   if (missesPeak) caution('The run ends before the load has reached the peak of its shape.');
-  // Every period counts as a separate run here, even one that shares the main run. Saved parts of simulations from earlier releases have
-  // the resulting number of replications.
+  // Every period counts as a separate run here, even one that shares the main run.
   const weight = rate * periods.reduce((sum, { until }) => sum + until, duration);
   const affordable = Math.max(1, Math.floor((chosen === null ? AFFORDABLE_EVENTS : 4 * AFFORDABLE_EVENTS) / weight));
   const replications = options.shortcut ? asked : Math.min(asked, affordable);

@@ -28,18 +28,18 @@ export interface ReplicationTimeline {
   readonly throughput: number[][];
   readonly p99: (number | null)[][];
   readonly errors: number[][];
-  /** By flow and step: failures per second. Absent in the shards of earlier releases. */
-  readonly failures?: number[][];
-  /** By flow and step: the sum of the latencies of its answers, per second. Absent in the shards of earlier releases. */
-  readonly latencySums?: number[][];
+  /** By flow and step: failures per second. */
+  readonly failures: number[][];
+  /** By flow and step: the sum of the latencies of its answers, per second. */
+  readonly latencySums: number[][];
   /** By flow and step: failures per second, and mean requests in flight. Only in a run with faults. */
   readonly service?: readonly { readonly failures: number[]; readonly inFlight: number[] }[];
-  /** By owner and step: mean calls in progress. Absent in the shards of earlier releases. */
-  readonly callsInFlight?: number[][];
+  /** By owner and step: mean calls in progress. */
+  readonly callsInFlight: number[][];
   /** By station and step. */
   readonly utilisation: number[][];
   readonly queueLength: number[][];
-  /** By pool and step: mean waiting calls. Absent without pools, and in the shards of earlier releases. */
+  /** By pool and step: mean waiting calls. Absent without pools. */
   readonly poolQueues?: number[][];
   /** By station and step: replicas out of service at the end of the step. Empty for a station without random failures. */
   readonly stopped: number[][];
@@ -47,17 +47,17 @@ export interface ReplicationTimeline {
   readonly instances: number[][];
   /** By log, group and step: consumer lag in messages at the end of the step. */
   readonly lags: number[][][];
-  /** The same for the age of the oldest unfinished message. Absent in the shards of earlier releases. */
-  readonly oldestAges?: number[][][];
-  /** By log and step: published messages. Absent in the shards of earlier releases. */
-  readonly published?: number[][];
+  /** The same for the age of the oldest unfinished message. */
+  readonly oldestAges: number[][][];
+  /** By log and step: published messages. */
+  readonly published: number[][];
   /** Mean number of requests in flight, by step. */
   readonly inFlight: number[];
   /** By step: the ratio of its requests that were simulated. Only in an approximate run (a shortcut). */
   readonly observed?: number[];
   readonly traffic?: TrafficTimeline;
-  /** By step. Absent in the shards of earlier releases. */
-  readonly usage?: readonly CapacityUsage[];
+  /** By step. */
+  readonly usage: readonly CapacityUsage[];
 }
 
 /** Further times at which a replication stops for a measurement. */
@@ -286,10 +286,10 @@ export class ReplicationRun {
       this.failed[flow]! += failed;
       course.throughput[flow]!.push(answered / step);
       course.errors[flow]!.push(answered + failed > 0 ? failed / (answered + failed) : 0);
-      course.failures?.[flow]!.push(failed / step);
+      course.failures[flow]!.push(failed / step);
       course.p99[flow]!.push(kernel.recentQuantile(flow, 0.99));
       const latencySum = kernel.outcome(flow, ANSWER_SECONDS);
-      course.latencySums?.[flow]!.push(Math.max(0, latencySum - this.latencySum[flow]!) / step);
+      course.latencySums[flow]!.push(Math.max(0, latencySum - this.latencySum[flow]!) / step);
       this.latencySum[flow] = latencySum;
       const service = course.service?.[flow];
       if (!service) continue;
@@ -307,15 +307,15 @@ export class ReplicationRun {
       const groups = course.lags[log]!;
       for (let group = 0; group < groups.length; group++) {
         groups[group]!.push(kernel.group(log, group, LAG));
-        course.oldestAges?.[log]![group]!.push(kernel.group(log, group, OLDEST_AGE));
+        course.oldestAges[log]![group]!.push(kernel.group(log, group, OLDEST_AGE));
       }
       const before = this.published[log]!;
       this.published[log] = kernel.log(log, PUBLISHED);
-      course.published?.[log]!.push(this.published[log]! - before);
+      course.published[log]!.push(this.published[log]! - before);
     }
     for (let owner = 0; owner < this.ownerArea.length; owner++) {
       const area = kernel.outcome(this.answered.length + owner, AREA);
-      course.callsInFlight?.[owner]!.push(Math.max(0, area - this.ownerArea[owner]!) / step);
+      course.callsInFlight[owner]!.push(Math.max(0, area - this.ownerArea[owner]!) / step);
       this.ownerArea[owner] = area;
     }
     for (let pool = 0; pool < this.poolArea.length; pool++) {

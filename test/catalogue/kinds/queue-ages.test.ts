@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResults } from '../../../src/catalogue/contracts/metrics/results.js';
 import { answerChart } from '../../../src/features/report/answer-chart.js';
-import { deliveryMeasure } from '../../../src/queueing/simulator/statistics/delivery.js';
 import { figure, simulated, solved, value } from './design.js';
 import { sampled } from '../../support/sample.js';
 
@@ -106,11 +105,6 @@ test('a kind of the design may declare the same names', async () => {
   const results = await solved(`kind inbox extends message_queue { metric oldest_age: number  property delivery_p99: duration = 1s }
     users u { rate: 1/s }  inbox oldest_age { delivery_p99: 2s }  flow f { u -> oldest_age }  expect oldest_age(oldest_age) < 5`);
   expect(verdicts(results)).toEqual([null]);
-});
-
-test('the shards of earlier releases have only the mean', () => {
-  const { latency, oldestAge } = deliveryMeasure([{ mean: 1, latencies: { first: 4352, bins: Uint32Array.of(5000), total: 5000 } }]);
-  expect([latency.mean.value, latency.p50.value, oldestAge.value]).toEqual([1, null, null]);
 });
 
 test('by default, SQS gives up a message after five receives', async () => {

@@ -1,6 +1,5 @@
 import { solve } from '../../../api/solve.js';
 import { removePrototypes } from '../../../model/index.js';
-import { migratedDesign } from '../../../features/shards/earlier-design.js';
 import type { Part } from '../../../features/shards/part.js';
 import { withRunConditions } from '../../../analysis/probe/index.js';
 import { joinedResults } from '../../../features/shards/simulation.js';
@@ -8,7 +7,6 @@ import type { Point, SweepHead } from '../../../features/sweep/sweep.js';
 import { CommandError, type Host } from '../host.js';
 import type { Terminal } from '../output/terminal.js';
 import { loadParts } from '../parts.js';
-import { VERSION } from '../version.js';
 import type { ShardedSimulation, ShardReplications } from './simulate-shard.js';
 import { simulateAndPrint } from './simulate.js';
 import { checkFormat, sweepExit, sweepOutput } from './sweep.js';
@@ -24,8 +22,6 @@ export interface MergeOptions {
 /** `spandrel merge PART…`: prints what the verb of the parts prints on one machine. */
 export async function merge(files: readonly string[], options: MergeOptions, host: Host, terminal: Terminal): Promise<number> {
   const parts = await loadParts(files, host);
-  const writer = parts[0]?.spandrel;
-  if (writer !== VERSION) terminal.note(`The parts were computed by Spandrel ${writer}; this is ${VERSION}.`);
   if (parts[0]?.verb === 'simulate') return mergeSimulation(parts as Part<ShardedSimulation, ShardReplications>[], options, host, terminal);
   const swept = parts as Part<SweepHead, readonly Point[]>[];
   const head = jobOf(swept);
@@ -54,8 +50,8 @@ function mergeSimulation(
   if (options.format === 'csv' || options.format === 'svg')
     throw new CommandError(`a simulation has the formats text, json, junit, markdown and html, and not ${options.format}`);
   const job = jobOf(parts);
-  const architecture = migratedDesign(removePrototypes(job.architecture));
-  const { findings, errorSettings = {} } = job;
+  const architecture = removePrototypes(job.architecture);
+  const { findings, errorSettings } = job;
   const design = { architecture, findings, errorSettings, results: solve(architecture).results, label: (name: string) => name };
   return simulateAndPrint(
     {
@@ -68,18 +64,12 @@ function mergeSimulation(
             architecture,
             settings,
             parts.flatMap(({ result }) => result[run] ?? []),
-          ) ?? refuseOtherModel(parts),
+          ),
           settings,
         ),
     },
     { ...job.options, ...options },
     host,
     terminal,
-  );
-}
-
-function refuseOtherModel([first]: readonly Part[]): never {
-  throw new CommandError(
-    `Spandrel ${first?.spandrel} simulated another queueing network for this design than ${VERSION} does; merge with that version, or run the shards again`,
   );
 }

@@ -27,8 +27,7 @@ export interface ShardOptions {
 export interface ShardedSimulation {
   readonly architecture: Architecture;
   readonly findings: readonly Finding[];
-  /** Absent in the parts of 0.6 and earlier. */
-  readonly errorSettings?: ErrorSettings;
+  readonly errorSettings: ErrorSettings;
   readonly options: Omit<SimulateOptions, 'format' | 'details' | 'fail' | 'strict'>;
 }
 

@@ -24,11 +24,12 @@ export function attemptSample(before: readonly AttemptRates[], after: readonly A
   });
 }
 
-/** The means over the replications, when all have counted their attempts. */
-export function attemptMeasures(samples: readonly Pick<NetworkMeasurements, 'attempts'>[]): Pick<NetworkMeasurements, 'attempts'> {
+/** The means over the replications. */
+export function attemptMeasures(
+  samples: readonly Required<Pick<NetworkMeasurements, 'attempts'>>[],
+): Pick<NetworkMeasurements, 'attempts'> {
   const means: AttemptRates[] = [];
   for (const { attempts } of samples) {
-    if (!attempts) return {};
     for (const [counter, own] of attempts.entries()) addAttempts(means, counter, own, 1 / samples.length);
   }
   return samples.length > 0 ? { attempts: means } : {};

@@ -10,7 +10,6 @@ import * as column from '../kernel/logs/group-columns.js';
 import { LOST_MESSAGES } from '../kernel/logs/partitions.js';
 import { ANSWERED, DEPARTURES, FAILED, INSIDE, RETRIED_TRIES } from '../kernel/call-totals.js';
 
-/** Saved parts of simulations from earlier releases have neither field. */
 export type WorkBalance = Pick<GroupMeasure, 'account' | 'unaccounted'>;
 
 /** The weighted counts of shortcuts have rounding errors: an amount, and a ratio of their sum. */

@@ -14,8 +14,7 @@ export interface DeliverySample {
   readonly mean: number | null;
   /** The times of the processed messages. */
   readonly latencies: Histogram | null;
-  /** Absent in the shards of earlier releases. */
-  readonly undelivered?: {
+  readonly undelivered: {
     /** The ages of the messages that are unfinished at the end. */
     readonly ages: Histogram | null;
     /** Number of the messages that are never processed: dead letters, and expired or lost ones. */
@@ -25,25 +24,21 @@ export interface DeliverySample {
   };
 }
 
-type Recorded = Required<DeliverySample>;
 type Percentile = keyof typeof PERCENTILES;
 
 const withoutInterval = (value: number | null, method: string): MeasuredEstimate => ({ value, ci: null, accuracy: 'simulated', method });
 
-const NOT_RECORDED = withoutInterval(null, 'the version that made this run did not record it');
-
 export function deliveryMeasure(samples: readonly DeliverySample[]): Pick<GroupMeasure, 'latency' | 'oldestAge'> {
-  const isRecorded = samples.every((sample): sample is Recorded => sample.undelivered !== undefined);
-  const of = isRecorded ? percentilesOf(samples) : (): MeasuredEstimate => NOT_RECORDED;
+  const of = percentilesOf(samples);
   const mean = meanEstimate(samples.map((sample) => sample.mean));
   return {
     latency: { mean, p50: of('p50'), p90: of('p90'), p95: of('p95'), p99: of('p99'), p999: of('p999') },
-    oldestAge: isRecorded ? oldestAge(samples) : NOT_RECORDED,
+    oldestAge: oldestAge(samples),
   };
 }
 
 /** A message that is never processed is later than all others. An unfinished one counts with its age where that raises a percentile. */
-function percentilesOf(samples: readonly Recorded[]): (name: Percentile) => MeasuredEstimate {
+function percentilesOf(samples: readonly DeliverySample[]): (name: Percentile) => MeasuredEstimate {
   const ended = latencyMeasure(samples.map(({ latencies, undelivered }) => pooledTimes([latencies], undelivered.never)));
   const all = latencyMeasure(samples.map(({ latencies, undelivered }) => pooledTimes([latencies, undelivered.ages], undelivered.never)));
   const ratios = samples.map(({ latencies, undelivered: { never } }) => (never > 0 ? never / (never + (latencies?.total ?? 0)) : 0));
@@ -60,12 +55,12 @@ function percentilesOf(samples: readonly Recorded[]): (name: Percentile) => Meas
 }
 
 /** The sum of some histograms, with a number of values beyond its last bin. */
-function pooledTimes(histograms: readonly (Histogram | null)[], beyond: number): DeliverySample {
+function pooledTimes(histograms: readonly (Histogram | null)[], beyond: number): Omit<DeliverySample, 'undelivered'> {
   const all = sumOfHistograms(histograms.filter((each) => each !== null));
   return { mean: null, latencies: all.total > 0 ? { ...all, total: all.total + beyond } : null };
 }
 
-function oldestAge(samples: readonly Recorded[]): MeasuredEstimate {
+function oldestAge(samples: readonly DeliverySample[]): MeasuredEstimate {
   const found = meanEstimate(samples.map(({ mean, undelivered }) => (mean === null ? null : undelivered.oldest)));
   return found.ci ? { ...found, ci: [found.ci[0], found.ci[1] + average(samples.map(unseenAge))] } : found;
 }
@@ -74,7 +69,7 @@ function oldestAge(samples: readonly Recorded[]): MeasuredEstimate {
 const TAIL_SAMPLE_SIZE = 100;
 
 /** Seconds that the messages which a shortcut leaves out may add. With an exponential tail, a maximum grows with the logarithm of the count. */
-function unseenAge({ latencies, undelivered: { oldest } }: Recorded): number {
+function unseenAge({ latencies, undelivered: { oldest } }: DeliverySample): number {
   if (!latencies?.weight) return 0;
   const count = Math.max(2, simulatedCountIn(latencies));
   const rank = Math.min(TAIL_SAMPLE_SIZE, count);

@@ -17,17 +17,16 @@ export interface LogSample {
   readonly lost: number;
   readonly underReplicated: number;
   readonly imbalance: number;
-  /** Publications that failed and were not repeated. Absent in saved parts of simulations from earlier releases. */
-  readonly unsent?: number;
+  /** Publications that failed and were not repeated. */
+  readonly unsent: number;
   readonly groups: readonly GroupSample[];
 }
 
 interface GroupSample extends DeliverySample, WorkBalance {
   readonly consumed: number;
   readonly lag: number;
-  /** Absent in the parts of a simulation that an older version has stored. */
-  readonly growth?: number;
-  readonly endsBehind?: boolean;
+  readonly growth: number;
+  readonly endsBehind: boolean;
   readonly wait: number | null;
   readonly duplicates: number;
   readonly deadLetters: number;
@@ -45,7 +44,7 @@ export function logSample(
   kernel: ReplicationEngine,
   seconds: number,
   lags: readonly (readonly number[])[],
-): LogSample {
+): Omit<LogSample, 'unsent'> {
   return {
     published: kernel.log(index, PUBLISHED) / seconds,
     lost: kernel.log(index, LOST_MESSAGES),
@@ -88,7 +87,7 @@ export function logSample(
 export function simulatedLogMeasures(logs: readonly MessageLog[], samples: readonly (readonly LogSample[])[]): readonly LogMeasure[] {
   return logs.map((log, index) => {
     const own = samples.flatMap((sample) => sample[index] ?? []);
-    const unsent = own.flatMap((sample) => sample.unsent ?? []);
+    const unsent = own.map((sample) => sample.unsent);
     return {
       published: meanEstimate(own.map((sample) => sample.published)),
       lost: meanEstimate(own.map((sample) => sample.lost)),
@@ -105,7 +104,7 @@ function groupMeasure(samples: readonly GroupSample[]): GroupMeasure {
   return {
     consumed: meanEstimate(samples.map((sample) => sample.consumed)),
     lag: meanEstimate(samples.map((sample) => sample.lag)),
-    growth: meanEstimate(samples.map((sample) => sample.growth ?? null)),
+    growth: meanEstimate(samples.map((sample) => sample.growth)),
     endsBehind: samples.some((sample) => sample.endsBehind),
     wait: meanEstimate(samples.map((sample) => sample.wait)),
     get latency() {

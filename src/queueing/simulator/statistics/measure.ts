@@ -61,7 +61,7 @@ export function measurementsFromSamples(
     });
   // Anomalies, such as stale reads, come from the consistency check (`ledger`).
   const followed = samples.flatMap(({ anomalies }) => (anomalies ? [anomalies] : []));
-  const usages = samples.flatMap(({ usage }) => usage ?? []);
+  const usages = samples.map(({ usage }) => usage);
   return {
     engine: 'simulator',
     flows: calls.slice(0, flows),
@@ -248,14 +248,10 @@ function faultRunsOf(samples: readonly ReplicationSample[]): Pick<NetworkMeasure
     ({ reactions, course: { throughput, p99, service, utilisation, queueLength, instances, lags, oldestAges } }): FaultRun[] => {
       if (!reactions || !service) return [];
       const flows = service.map((each, flow) => ({ ...each, answers: throughput[flow] ?? [], p99: p99[flow] ?? [] }));
-      return [{ ...reactions, flows, utilisation, queueLength, instances, lags, ...(oldestAges?.length && { oldestAges }) }];
+      return [{ ...reactions, flows, utilisation, queueLength, instances, lags, ...(oldestAges.length > 0 && { oldestAges }) }];
     },
   );
   return faultRuns.length > 0 ? { faultRuns } : {};
-}
-
-function failuresIn({ course }: ReplicationSample, flow: number): readonly number[] | undefined {
-  return course.failures?.[flow] ?? course.service?.[flow]?.failures;
 }
 
 /** Timelines of all replications, averaged by step. */
@@ -266,9 +262,8 @@ export function meanTimelineOf(samples: readonly ReplicationSample[], step: numb
   const averaged = (read: (sample: ReplicationSample) => readonly number[] | undefined): number[] => meansOf(samples.map(read), steps);
   // The ratio comes from the counts of all replications. A mean of their ratios would count a step without requests as one without errors.
   const errorsOf = (flow: number): Pick<RunTimeline['flows'][number], 'errors' | 'failures'> => {
-    if (!samples.every((sample) => failuresIn(sample, flow))) return { errors: averaged(({ course }) => course.errors[flow]) };
     const answers = averaged(({ course }) => course.throughput[flow]);
-    const failures = averaged((sample) => failuresIn(sample, flow));
+    const failures = averaged(({ course }) => course.failures[flow]);
     return { failures, errors: failures.map((failed, at) => (failed > 0 ? failed / (failed + (answers[at] ?? 0)) : 0)) };
   };
   return {
@@ -281,7 +276,7 @@ export function meanTimelineOf(samples: readonly ReplicationSample[], step: numb
         return known.length > 0 ? average(known) : null;
       }),
       ...errorsOf(flow),
-      ...(samples.every(({ course }) => course.latencySums) && { latencySums: averaged(({ course }) => course.latencySums?.[flow]) }),
+      latencySums: averaged(({ course }) => course.latencySums[flow]),
       ...(first.course.service && {
         service: {
           failures: averaged((sample) => sample.course.service?.[flow]?.failures),
@@ -294,15 +289,11 @@ export function meanTimelineOf(samples: readonly ReplicationSample[], step: numb
       queueLength: averaged((sample) => sample.course.queueLength[station]),
       ...(first.course.stopped[station]?.length ? { stopped: averaged((sample) => sample.course.stopped[station]) } : {}),
     })),
-    ...(first.course.callsInFlight && {
-      callsInFlight: first.course.callsInFlight.map((_, owner) => averaged(({ course }) => course.callsInFlight?.[owner])),
-    }),
+    callsInFlight: first.course.callsInFlight.map((_, owner) => averaged(({ course }) => course.callsInFlight[owner])),
     ...(first.course.poolQueues && {
       poolQueues: first.course.poolQueues.map((_, pool) => averaged(({ course }) => course.poolQueues?.[pool])),
     }),
-    ...(first.course.usage && {
-      usage: Array.from({ length: steps }, (_, at) => meanUsage(samples.flatMap(({ course }) => course.usage?.[at] ?? []))),
-    }),
+    usage: Array.from({ length: steps }, (_, at) => meanUsage(samples.flatMap(({ course }) => course.usage[at] ?? []))),
     ...(first.course.traffic && {
       traffic: {
         owners: first.course.traffic.owners.map((_, owner) => ({
@@ -319,12 +310,12 @@ export function meanTimelineOf(samples: readonly ReplicationSample[], step: numb
     ...(first.course.instances.length > 0
       ? { instances: first.course.instances.map((_, scaler) => averaged((sample) => sample.course.instances[scaler])) }
       : {}),
-    ...(first.course.published?.length
-      ? { published: first.course.published.map((_, log) => averaged((sample) => sample.course.published?.[log])) }
+    ...(first.course.published.length > 0
+      ? { published: first.course.published.map((_, log) => averaged((sample) => sample.course.published[log])) }
       : {}),
-    ...(samples.every(({ course }) => course.oldestAges?.length) && {
+    ...(first.course.oldestAges.length > 0 && {
       oldestAges: first.course.lags.map((groups, log) =>
-        groups.map((_, group) => averaged(({ course }) => course.oldestAges?.[log]?.[group])),
+        groups.map((_, group) => averaged(({ course }) => course.oldestAges[log]?.[group])),
       ),
     }),
     ...(first.course.lags.length > 0

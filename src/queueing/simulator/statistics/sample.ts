@@ -59,8 +59,7 @@ import { completionSampleOf, type CompletionSample } from './completion.js';
 /** Measurements of one replication. Rates are per second and ratios refer to finished calls. Null without a measurement. */
 export interface ReplicationSample {
   readonly calls: readonly CallSample[];
-  /** Absent in the shards of earlier releases. */
-  readonly attempts?: readonly AttemptRates[];
+  readonly attempts: readonly AttemptRates[];
   readonly stations: readonly Readonly<
     Record<'arrivalRate' | 'utilisation' | 'queueLength' | 'imbalance', number> & { wait: number | null }
   >[];
@@ -84,12 +83,11 @@ export interface ReplicationSample {
   readonly buffers?: readonly BufferSample[];
   /** Data anomalies, such as stale reads. Only in a run with the consistency check (`ledger`). */
   readonly anomalies?: LedgerSample;
-  /** Absent in the shards of earlier releases. */
-  readonly usage?: CapacityUsage;
+  readonly usage: CapacityUsage;
   readonly course: ReplicationTimeline;
-  /** Only in a run with faults. Absent in the shards of earlier releases. */
+  /** Only in a run with faults. */
   readonly reactions?: FaultReactions;
-  /** The samples of the separately measured parts of the run. Absent in those samples, and in the shards of the first release. */
+  /** The samples of the separately measured parts of the run. Absent in those samples. */
   readonly periods?: readonly ReplicationSample[];
   /** By sliding window and position. Absent without windows. */
   readonly windows?: readonly (readonly WindowSample[])[];
@@ -116,8 +114,8 @@ export interface CallSample {
   readonly latencies: Histogram | null;
   /** Absent when no call timed out. */
   readonly timeouts?: TimeoutSample;
-  /** The calls in flight at the end. Null without any, and absent in the shards of earlier releases. */
-  readonly unfinished?: UnansweredWaits | null;
+  /** The calls in flight at the end. Null without any. */
+  readonly unfinished: UnansweredWaits | null;
   /** Number of simulated requests whose outcome is known. */
   readonly outcomes: number;
   /** Ratios of failures by cause, in the order of `REQUEST_FAILURE_CAUSES`. */

@@ -2,10 +2,9 @@
 // stuck system look fast. The age of each is a lower bound of its latency.
 //
 // The functions add those ages to means and percentiles where they raise them visibly. They also decide which calls hang, and so count as
-// unanswered. A row is a flow or an owner (a component). Shards are saved parts of a divided simulation.
+// unanswered. A row is a flow or an owner (a component).
 import { PERCENTILES, type MeasuredEstimate, type LatencyMeasure } from '../../network/index.js';
 import type { CallCounts } from '../engine.js';
-import { binOf, LatencyBins } from '../kernel/histogram.js';
 import { AGE_SECONDS, SLOWEST_BIN } from '../kernel/call-totals.js';
 import type { SimulationModel } from '../program/model.js';
 import { latencyMeasure } from './estimates.js';
@@ -76,20 +75,9 @@ function unansweredCalls({ outcomes, errors, availability }: CallOutcomes): numb
   return Math.round(outcomes * errors.reduce<number>((rest, ratio) => rest - (ratio ?? 0), 1 - (availability ?? 1)));
 }
 
-/** The shards of earlier releases have only the number of unanswered calls. At best, these were the last arrivals. */
-function agesOf(calls: CallOutcomes): UnansweredWaits | null {
-  const { unfinished, arrivalRate } = calls;
-  if (unfinished !== undefined) return unfinished;
-  const total = unansweredCalls(calls);
-  if (total <= 0) return null;
-  const counts = new LatencyBins();
-  for (let call = 0; call < total; call++) counts.count(binOf((call + 0.5) / arrivalRate));
-  return { waits: { first: 0, bins: counts.bins, total }, seconds: total ** 2 / 2 / arrivalRate };
-}
-
 /** Adds a lower bound to each latency that the calls in flight raise. */
 export function withUnfinished(ended: LatencyMeasure, samples: readonly CallOutcomes[], periods: number): LatencyMeasure {
-  const ages = samples.map(agesOf);
+  const ages = samples.map((sample) => sample.unfinished);
   const unfinished = ages.reduce((sum, each) => sum + (each?.waits.total ?? 0), 0);
   if (unfinished === 0) return ended;
   const merged = samples.map((sample, index) => withWaits(withWaits(sample, sample.timeouts), ages[index]));

@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulateArchitectureShare } from '../../../../src/analysis/probe/simulation/simulate.js';
 import { explainLatency } from '../../../../src/analysis/judge/explain/index.js';
-import { joinedResults } from '../../../../src/features/shards/simulation.js';
 import type { RunResults } from '../../../../src/catalogue/contracts/metrics/results.js';
 import { readResults, runText } from '../../../../src/features/report/index.js';
 import { figure, findings, design, simulated, value } from '../../../catalogue/kinds/design.js';
@@ -189,15 +187,6 @@ test('the scorecard finds the loss of the only consumer of long jobs', { tags: '
   const card = await measureScorecard(await design(queue('engine: sqs', 'time: constant(20s)  concurrency: 600')));
   expect(card.faults.find(({ component }) => component === 'w')).toMatchObject({ objectives: [{ holds: false }], servedAfter: null });
   expect(card.faults.find(({ component }) => component === 'api')).toMatchObject({ objectives: [{ holds: true }] });
-});
-
-test('hanging requests break a latency in a shard without ages', async () => {
-  const architecture = await design(`users u { rate: 50/s } app_server s { time: 2ms } flow f { u -> s }
-    scenario x { duration: 60s  at 30s: pause s  expect p99(f) < 1s }`);
-  const settings = { scenario: 'x', seed: 1, replications: 3 };
-  const part = simulateArchitectureShare(architecture, settings, { warmup: 0, lookups: [], first: 0, every: 1 });
-  for (const [, { calls }] of part.samples) for (const call of calls) Reflect.deleteProperty(call, 'unfinished');
-  expectNear(joinedResults(architecture, settings, [part])?.expectations[0]?.value, 29.4);
 });
 
 describe('a backlog that grows without end', () => {
