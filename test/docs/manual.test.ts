@@ -13,8 +13,6 @@ const written = readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding
   .filter((file) => file.endsWith('.md'))
   .map((file) => file.split(path.sep).join('/'));
 const textOf = (page: string): string => readFileSync(path.join(ROOT, page), 'utf8').replaceAll('\r\n', '\n');
-/** Pages that only keep the addresses of released messages. */
-const FORWARDING = new Set(['reference/batches.md', 'reference/providers.md']);
 const countsOf = (page: string): string[] => textOf(page).match(/\d[\d,]* of \d+(?:,\d+)*/g) ?? [];
 
 /** The Arch examples of a page, each with its first line number. */
@@ -37,7 +35,7 @@ describe('the reference manual', () => {
   });
 
   test('lists each page of a section in the index, under a name that no other section has', () => {
-    const listed = written.filter((page) => !/^(?:kinds\/|rules\/|skills\/|README)/.test(page) && !FORWARDING.has(page));
+    const listed = written.filter((page) => !/^(?:kinds\/|rules\/|skills\/|README)/.test(page));
     expect(listed.filter((page) => !textOf('docs/README.md').includes(`](${page})`))).toEqual([]);
     // The playground also finds a page by its name alone.
     const names = listed.map((page) => path.posix.basename(page));

@@ -8,7 +8,6 @@ import { randomId } from '../../ui/controllers/names.js';
 import { LINK_PREFIX, readLink, writeLink, type LinkedDesign } from '../../features/report/design-link.js';
 import { exampleAddress, MANUAL_INDEX, START_EXAMPLE } from './data.js';
 import { keep, keptAs, type Kept } from './kept.js';
-import { placeInManual } from './manual/moved-pages.js';
 import { notice, showError, type Notice } from './notice.js';
 import { SITE } from './parts.js';
 import { Session } from './session.js';
@@ -57,7 +56,7 @@ const exampleAt = (fragment: string): Found | undefined =>
 function readingPage(fragment: string): Page | null {
   if (fragment === '#/examples') return { section: 'examples' };
   const [matched, name = MANUAL_INDEX, heading = ''] = /^#\/manual(?:\/([^:]*)(?::(.*))?)?$/.exec(fragment) ?? [];
-  return matched === undefined ? null : { section: 'manual', ...placeInManual(name, heading) };
+  return matched === undefined ? null : { section: 'manual', page: name, heading };
 }
 
 /** The design of the current entry, with the edits that were made in other entries. */

@@ -10,7 +10,6 @@ import { chooseOptions, selectedOptions } from './options/choose-options.js';
 import { copyLink } from './sharing/copy-link.js';
 import { panelServices } from './connection/client-services.js';
 import { DesignPanels, PANEL_VIEW } from './panels/design-panels.js';
-import { replaceEarlierPanels } from './panels/earlier-panels.js';
 import { currentDocument } from './documents/documents.js';
 import { designOf } from './documents/main-file.js';
 import { EnvironmentChoice, storedEnvironment } from './documents/environment-choice.js';
@@ -52,7 +51,7 @@ export function activateWith(context: vscode.ExtensionContext, addPlatformFeatur
   const simulations = new Simulations(server, panels);
   const proposals = new Proposals();
   context.subscriptions.push(output, server, panels, simulations, proposals, registerLibrary(server));
-  context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(PANEL_VIEW, panels), replaceEarlierPanels(panels));
+  context.subscriptions.push(vscode.window.registerWebviewPanelSerializer(PANEL_VIEW, panels));
   context.subscriptions.push(reportVisibility(server, panels));
   const environments = new EnvironmentChoice(server, context.workspaceState, panels, output);
   context.subscriptions.push(environments, new ExpectationTests(server, simulations, output), new ObjectiveStatus(server, output));

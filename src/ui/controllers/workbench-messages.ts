@@ -56,11 +56,11 @@ export interface WorkbenchState {
 const State = v.object({
   uri: Text,
   shares: v.optional(SharesShape),
-  pages: v.optional(v.object({ diagram: v.optional(v.unknown()), results: v.optional(v.unknown()) })),
+  pages: v.optional(v.object({ diagram: v.optional(v.unknown()), results: v.optional(v.unknown()) }), {}),
 });
 
-/** Parses the stored state of the webview; null when it names no document. Earlier versions stored only the state of the diagram. */
+/** Parses the stored state of the webview; null when it names no document. */
 export function readWorkbenchState(state: unknown): WorkbenchState | null {
   const read = v.safeParse(State, state);
-  return read.success ? { ...read.output, pages: read.output.pages ?? { diagram: state } } : null;
+  return read.success ? read.output : null;
 }

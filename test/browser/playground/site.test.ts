@@ -387,18 +387,10 @@ scenario quiet "${MARKUP}" { duration: 10s  expect availability(visit) > 99% }
     await expect.poll(linkedText).toBe(before);
   });
 
-  test('opens a page of the manual by an address without its section', async () => {
+  test('opens a page of the manual at the heading in its address', async () => {
     const before = await linkedText();
-    await page.evaluate(() => (window.location.hash = '#/manual/language:flows'));
+    await page.evaluate(() => (window.location.hash = '#/manual/reference/language:flows'));
     await page.locator('article h2#flows:focus').waitFor();
-    await page.goBack();
-    await expect.poll(linkedText).toBe(before);
-  });
-
-  test('opens the section of a chapter by the address of an earlier page', async () => {
-    const before = await linkedText();
-    await page.evaluate(() => (window.location.hash = '#/manual/reference/error-budget'));
-    await page.locator('article h2#the-error-budget:focus').waitFor();
     await page.goBack();
     await expect.poll(linkedText).toBe(before);
   });

@@ -49,10 +49,10 @@ describe('messages of a diagram panel', () => {
     );
   });
 
-  test('a stored state needs a URI, and that of an earlier version belongs to the diagram', () => {
-    const earlier = { uri: 'file:///a/shop.arch', view: null };
-    expect(readWorkbenchState(earlier)).toEqual({ uri: earlier.uri, pages: { diagram: earlier } });
-    const state = { uri: earlier.uri, pages: { diagram: earlier, results: { run: 1 } } };
+  test('a stored state needs a URI', () => {
+    const diagram = { uri: 'file:///a/shop.arch', view: null };
+    expect(readWorkbenchState(diagram)).toEqual({ uri: diagram.uri, pages: {} });
+    const state = { uri: diagram.uri, pages: { diagram, results: { run: 1 } } };
     expect(readWorkbenchState({ ...state, tab: 'latency', pages: { ...state.pages, latency: {} } })).toEqual(state);
     expect(readWorkbenchState({ uri: 5 })).toBeNull();
     expect(readWorkbenchState(undefined)).toBeNull();

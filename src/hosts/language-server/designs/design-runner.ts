@@ -1,5 +1,5 @@
 import { isDeepEqual } from '../../../base/index.js';
-import { isOmission } from '../../../features/checks/conditions/released-codes.js';
+import { isOmission } from '../../../features/checks/conditions/omissions.js';
 import type { Architecture } from '../../../model/index.js';
 import { jobDecoder } from '../../../platform/workers/job-transfer.js';
 import type { Port } from '../../../platform/workers/thread.js';

@@ -1,6 +1,6 @@
 // Builds the rows of the list from the verdicts and the findings that the editor shows.
 import { assumedStructureField } from '../../../analysis/measure/index.js';
-import { isOmission } from '../../../features/checks/conditions/released-codes.js';
+import { isOmission } from '../../../features/checks/conditions/omissions.js';
 import { isFailedExpectation } from '../../../features/checks/index.js';
 import { editorEntries } from '../../../features/checks/joining/index.js';
 import { inReadingOrder } from '../../../features/checks/reading-order.js';

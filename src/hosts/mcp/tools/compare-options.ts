@@ -11,7 +11,7 @@ import type { Workspace } from '../workspace.js';
 /** Characters of a name in the summary, so that the most options fit the smallest answer. */
 const LONGEST_NAME = 40;
 
-/** The released schema requires the lists of a change. */
+/** The schema requires the lists of a change. */
 const NO_CHANGE = { not_judged: [], effects: [], changes: [], expectations: [], metrics: [], new_findings: [], resolved_findings: [] };
 
 /** The tool `compare` with `options`. It has the table of `spandrel compare`. */

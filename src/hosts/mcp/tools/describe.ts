@@ -22,18 +22,6 @@ const PAGES: ReadonlyMap<string, string> = new Map([
   ...RULES.map(({ code }) => [code, `rules/${code}.md`] as const),
 ]);
 
-/** Headings of the language page in earlier releases, each with the topic that has its subject now. */
-const FORMER_TOPICS: ReadonlyMap<string, string> = new Map([
-  ['edits by tools', 'environments in commands'],
-  ['faults of systems', 'systems'],
-  ['load balancers', 'load_balancer'],
-  ['metrics of systems', 'systems'],
-  ['optional calls', 'flows'],
-  ['queues and their consumers', 'message_queue'],
-  ['relations in properties', 'calls in properties'],
-  ['scale to zero', 'autoscaling'],
-]);
-
 let catalogue: Promise<Catalogue> | null = null;
 
 /** The tool `describe`, and the resources. */
@@ -48,8 +36,6 @@ export async function describe({ topic }: Input<'describe'>, manual: URL): Promi
   if (kind) return { markdown: kindPage(kind, kinds) };
   const section = sectionOf(await readFile(new URL(LANGUAGE, manual), 'utf8'), topic);
   if (section !== undefined) return { markdown: section };
-  const successor = FORMER_TOPICS.get(topic.toLowerCase()) ?? FORMER_TOPICS.get(`${topic.toLowerCase()}s`);
-  if (successor !== undefined) return describe({ topic: successor }, manual);
   const guess = (await kindAdvice(topic)) || didYouMean(topic.slice(0, 100), [...PAGES.keys()]);
   throw new CommandError(`There is no topic ${topic.slice(0, 100)}${guess || '; the topics `kinds` and `rules` list all names'}`);
 }

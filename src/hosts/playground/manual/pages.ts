@@ -12,17 +12,9 @@ export function parsed(html: string): HTMLElement {
   return new DOMParser().parseFromString(html, 'text/html').body;
 }
 
-const SECTION = /\b(?:start|guides|concepts|reference|tables|internals)\//;
-
-/** An address may omit the section of its page, as those of version 0.2 do. */
-async function pageHtml(name: string): Promise<string | undefined> {
-  const pages = await manualPages();
-  return pages.get(name) ?? [...pages].find(([page]) => page.replace(SECTION, '') === name)?.[1];
-}
-
 /** The elements of a page, with its pictures and with coloured examples. Null for an unknown page. */
 export async function pageElements(name: string): Promise<Node[] | null> {
-  const html = await pageHtml(name);
+  const html = (await manualPages()).get(name);
   if (html === undefined) return null;
   const [body, part] = [parsed(html), await loadPart('manual')];
   for (const image of body.querySelectorAll('img')) image.src = part[image.dataset.picture ?? ''] ?? '';
