@@ -99,7 +99,6 @@ export function weakness(fields: Partial<Weakness> = {}): Weakness {
     scenario: '',
     isConfirmed: true,
     remedies: null,
-    merged: [],
     ...PLACE,
     ...fields,
   };

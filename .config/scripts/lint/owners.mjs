@@ -234,7 +234,7 @@ export const OWNED_LITERALS = [
     selector: `Literal[value=${RULE_CODE}]:not(${TYPED_CODE})`,
     within: ['src/**'],
     // The type `RuleCode` checks the tables of these two.
-    except: ['src/features/checks/{former-codes,conditions/released-codes}.ts'],
+    except: ['src/features/checks/{former-codes,conditions/omissions}.ts'],
     message: `${SUBJECT} For one particular rule, call \`isFindingOf\`.`,
   },
   {
@@ -260,9 +260,9 @@ export const OWNED_LITERALS = [
       'BinaryExpression[operator=/^[!=]==$/]:matches([left.name="title"], [left.property.name="title"])[right.raw=/^.[a-z]/i]:not([right.raw="null"])',
     ].join(', '),
     except: [
-      // These read the files of users, the messages of other tools, and the baselines of earlier releases.
+      // These read the files of users, the messages of other tools, and stored baselines.
       'src/features/{import/aws/system,import/containers/stores,calibrate/read/names,checks/configuration}.ts',
-      'src/{platform/files/render,hosts/cli/review/api,hosts/cli/baseline,hosts/cli/baseline-rules}.ts',
+      'src/{platform/files/render,hosts/cli/review/api,hosts/cli/baseline}.ts',
       // These print the code between backticks, or break a long line at its punctuation.
       'src/{features/report/document/spans,hosts/playground/editor/findings,hosts/cli/suggestions}.ts',
       // This replaces the names of renamed components, to match the findings of two designs.

@@ -108,6 +108,7 @@ export {
   verdictStatement,
   verdictWording,
   whyText,
+  fillConditions,
   withoutRunAdvice,
   withFullStop,
 } from './verdict-wording/index.js';

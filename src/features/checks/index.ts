@@ -139,7 +139,7 @@ export { withSimulatedFindings } from './simulated-findings.js';
 export type { SuppressedFinding } from './suppressions.js';
 export { demandsAnswers, severitySetting, type Severities } from './severities.js';
 import { memoryLimitRules } from './memory-limits.js';
-import { omissionRules, possibleOmissions } from './conditions/released-codes.js';
+import { omissionRules, possibleOmissions } from './conditions/omissions.js';
 import { unboundedBatchRule } from './unbounded-batches.js';
 import { onceForBothRegions } from './standby-findings.js';
 import { inapplicableWordRules } from './inapplicable-words.js';

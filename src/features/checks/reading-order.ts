@@ -1,7 +1,7 @@
 // The order in which a person or an agent reads findings. JSON, SARIF and baselines have that of `bySeverity`.
 import type { Finding } from '../../model/index.js';
 import { isFailedExpectation } from './expectations.js';
-import { isOmission } from './conditions/released-codes.js';
+import { isOmission } from './conditions/omissions.js';
 import { isOverload } from './overload-codes.js';
 import { unsolvedDesign } from './unsolved.js';
 

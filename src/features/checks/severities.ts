@@ -1,5 +1,5 @@
 import type { Finding, Severity } from '../../model/index.js';
-import { isOmission } from './conditions/released-codes.js';
+import { isOmission } from './conditions/omissions.js';
 import { conditionRule } from './conditions/rule.js';
 import { formerCodeOf } from './former-codes.js';
 

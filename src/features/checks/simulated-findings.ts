@@ -3,7 +3,7 @@ import type { ExpectationResult } from '../../catalogue/contracts/metrics/result
 import { failsOnGuess, failureMessage } from '../../analysis/judge/index.js';
 import { failedExpectation, isCertainFailure, isFailedExpectation } from './expectations.js';
 import { suppress, unusedSuppression } from './suppressions.js';
-import { isOmission, omissionFindings } from './conditions/released-codes.js';
+import { isOmission, omissionFindings } from './conditions/omissions.js';
 import { conditionRule } from './conditions/rule.js';
 import { isDeepEqual } from '../../base/index.js';
 

@@ -128,7 +128,7 @@ export function provenance(figure: MetricValue): string {
 }
 
 /** The symbol of an outcome: ✓, ✗ or ?. */
-export function mark(result: Pick<ExpectationResult, 'passed' | 'conditions' | 'turnsWith'>): string {
+export function mark(result: Pick<ExpectationResult, 'passed' | 'conditions'>): string {
   const { passed } = result;
   return passed === null || failsOnGuess(result) ? '?' : passed ? '✓' : '✗';
 }

@@ -9,7 +9,7 @@ import { AnomaliesShape } from './anomaly-file.js';
 import { StoriesShape } from './story-file.js';
 import type { TitledResults } from './titles.js';
 import type { CaveatType } from '../../catalogue/contracts/scenarios/caveat-types.js';
-import { savedVerdict } from '../../analysis/judge/index.js';
+import { fillConditions, savedVerdict } from '../../analysis/judge/index.js';
 import { instantFaultField } from '../../analysis/measure/index.js';
 
 /** Saved runs contain no longer texts. */
@@ -194,7 +194,7 @@ const ResultsShape = v.object({
         at: number,
         duration: v.nullable(number),
         detected: v.exactOptional(v.nullable(v.object({ alert: Text, after: number }))),
-        notSimulated: v.exactOptional(v.object({ reason: Text, subjects: v.array(Text), from: v.exactOptional(number) })),
+        notSimulated: v.exactOptional(v.object({ reason: Text, subjects: v.array(Text) })),
       }),
     ),
     [],
@@ -286,8 +286,8 @@ export function readResults(value: unknown): TitledResults | null {
   const read = v.safeParse(ResultsShape, value);
   if (!read.success) return null;
   const { bill, strategies, locations, ...results } = read.output;
-  const expectations = results.expectations.map(({ passed, ...estimate }) => savedVerdict({ ...estimate, passed }));
-  // The released format has the name of a fault only as the first word of its statement.
+  const expectations = results.expectations.map(({ passed, ...estimate }) => fillConditions(savedVerdict({ ...estimate, passed })));
+  // The format has the name of a fault only as the first word of its statement.
   const faults = results.faults.map((fault) => ({ ...fault, ...instantFaultField(fault.text.split(' ', 1)[0] ?? '') }));
   return { ...results, expectations, faults, ...(bill && { bill }), ...(strategies && { strategies }), ...(locations && { locations }) };
 }

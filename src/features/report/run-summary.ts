@@ -101,7 +101,7 @@ function losses(results: RunResults): Remark[] {
     const cause = causeOf(faults, from * timeline.step);
     // A fault can begin in the middle of a point.
     const startedAt = formatQuantity(Math.max(from * timeline.step, cause?.at ?? 0), 'duration');
-    // A small loss is no outage, and runs of the first release have none.
+    // A small loss is no outage.
     const end = outage ?? { until: last + 1 < errors.length ? (last + 1) * timeline.step : null };
     const hasRecovered = end.until !== null;
     const causedAt = formatQuantity(cause?.at ?? 0, 'duration');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { editorEntries } from '../../../src/features/checks/joining/index.js';
-import { omissionFindings } from '../../../src/features/checks/conditions/released-codes.js';
+import { omissionFindings } from '../../../src/features/checks/conditions/omissions.js';
 import { design, findings, repaired, solved } from '../../catalogue/kinds/design.js';
 import { workspace } from '../../hosts/cli/run.js';
 import { serverInProcess } from '../../hosts/language-server/in-process.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { omissionFindings } from '../../../src/features/checks/conditions/released-codes.js';
+import { omissionFindings } from '../../../src/features/checks/conditions/omissions.js';
 import { confirmationRunner, type ConfirmationProgress } from '../../../src/hosts/language-server/confirmation/job.js';
 import { design } from '../../catalogue/kinds/design.js';
 

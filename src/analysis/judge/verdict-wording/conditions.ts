@@ -1,16 +1,14 @@
 // Lists the conditions of a verdict as clauses for sentences such as "holds if a read of db takes under 5ms". A condition is a guess, such
 // as a default service time, whose real value could turn a pass into a failure or the reverse.
 //
-// A result normally has them in `conditions`. A run that version 0.4.0 or earlier has saved has only `failsWith` (facts that the design
-// omits) and `turnsWith` (defaults with the thresholds at which the verdict turns). Their clauses are built here.
+// A result has them in `conditions`. A run that was not searched for conditions can have only `failsWith` (facts that the design omits).
 import { formatQuantity } from '../../../model/index.js';
 import type { Condition } from '../../../catalogue/contracts/guesses/condition.js';
-import type { ExpectationResult, OmittedFactType, TurningPoint } from '../../../catalogue/contracts/metrics/results.js';
+import type { ExpectationResult, OmittedFactType } from '../../../catalogue/contracts/metrics/results.js';
 import { DIMENSION_OF } from '../../../catalogue/contracts/metrics/units.js';
-import { defaultValueName } from './default-names.js';
 import { OMITTED_FACT_TYPES } from './omissions.js';
 
-export type ConditionFields = Pick<ExpectationResult, 'passed' | 'conditions' | 'failsWith' | 'turnsWith'>;
+export type ConditionFields = Pick<ExpectationResult, 'passed' | 'conditions' | 'failsWith'>;
 
 type ShownCondition = Pick<Condition, 'text' | 'basis'> & Partial<Condition>;
 
@@ -25,38 +23,13 @@ const OMITTED_FACT_CLAUSES: Readonly<Record<OmittedFactType, string>> = {
 };
 
 /** Returns the tested conditions of a pass or a failure, the likeliest to turn it first. An open verdict has none. */
-export function shownConditions({ passed, conditions, failsWith = {}, turnsWith }: ConditionFields): readonly ShownCondition[] {
+export function shownConditions({ passed, conditions, failsWith = {} }: ConditionFields): readonly ShownCondition[] {
   if (passed === null) return [];
   const tested = conditions?.filter(({ basis }) => basis !== 'untested') ?? [];
   if (tested.length > 0) return tested;
-  // When `conditions` exists and has no tested entry, `turnsWith` is ignored: only unrealistic values turn the verdict.
-  const points = conditions ? undefined : turnsWith;
-  return [
-    ...OMITTED_FACT_TYPES.flatMap((omission) =>
-      passed && failsWith[omission] !== undefined ? { text: OMITTED_FACT_CLAUSES[omission] } : [],
-    ),
-    ...(points ?? []).map((point) => conditionAt(point, passed)),
-    // An empty `turnsWith` means that only several defaults together turn the verdict.
-    ...(points?.length === 0 ? [{ text: `the real values are ${passed ? 'no worse' : 'better'} than the defaults` }] : []),
-  ];
-}
-
-/** Words the range of one default in which the expectation holds, and the question that asks for its real value. */
-function conditionAt(point: TurningPoint, passed: boolean): ShownCondition {
-  const name = defaultValueName(point);
-  const isTime = point.property === undefined;
-  const question = isTime ? `How long does ${name} take?` : `What is ${name}?`;
-  const start = `${name} ${isTime ? 'takes' : 'is'}`;
-  const threshold = point.under ?? point.over;
-  const amount = formatQuantity(threshold ?? point.value, DIMENSION_OF[point.unit ?? 's']);
-  if (threshold === undefined)
-    return {
-      text: passed ? `${start} about ${amount}` : `${name} is ${isTime ? 'faster' : 'better'} than its default of ${amount}`,
-      question,
-    };
-  // A turning point names the side on which the verdict stays. For a failure, the expectation holds on the other side.
-  const isUnder = (point.under !== undefined) === passed;
-  return { text: `${start} ${isUnder ? 'under' : 'over'} ${amount}`, question };
+  return OMITTED_FACT_TYPES.flatMap((omission) =>
+    passed && failsWith[omission] !== undefined ? { text: OMITTED_FACT_CLAUSES[omission] } : [],
+  );
 }
 
 /** The first condition in a few words, for a hint or the head of a row: `time of web ≤ 28ms`. Null when it is no bound of one property. */

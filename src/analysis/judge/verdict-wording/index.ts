@@ -8,6 +8,7 @@ export { assumedFactsText, factsText, unlessText } from './failure-guesses.js';
 export { failingCaseText, failingValueText, omittedFactAdvice, OMITTED_FACT_TYPES, omittedFactText } from './omissions.js';
 export { ifUpText, shortcutText, solvedText, verdictRemarks } from './remarks.js';
 export { withoutRunAdvice } from './reason.js';
+export { fillConditions } from './saved-conditions.js';
 export { failsOnGuess, qualifiedSentence, verdictForm, verdictQualifier, verdictQuestion, verdictSentence } from './sentence.js';
 export { expectationSentence, hasValueToShow, measuredText, metricNameText, outageText, expectationValueText } from './value.js';
 export {

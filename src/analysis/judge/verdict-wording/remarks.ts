@@ -82,7 +82,7 @@ function failureConditionTexts(result: ExpectationResult): (string | null | unde
   const others = shownConditions(result).map(({ text, basis, question }, index) =>
     index === 0 || basis === 'joint' ? question : `it also holds if ${text}`,
   );
-  return [`fails ${unless}`, ...others, result.conditions ? null : assumedText(result)];
+  return [`fails ${unless}`, ...others];
 }
 
 /** States the value that the results assume for the first guess on which the verdict depends. */

@@ -1,6 +1,5 @@
 // Reads and formats the saturation of a component for diagrams and tables. Saturation is the demand on its busiest resource, such as its
-// threads, divided by the capacity, so it can exceed 100%. Stored runs of earlier releases have only the utilisation, which is shown
-// instead.
+// threads, divided by the capacity, so it can exceed 100%. Where it is not known, the utilisation is shown.
 import { shareLabel } from '../../../base/index.js';
 import type { MetricValues, RunResults } from '../../../catalogue/contracts/metrics/results.js';
 

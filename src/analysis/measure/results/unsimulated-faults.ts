@@ -20,7 +20,7 @@ function omittedFaults(
   until: number,
 ): NonNullable<Fault['notSimulated']>[] {
   return faults.flatMap(({ at, notSimulated }) =>
-    notSimulated && (notSimulated.from ?? at) < until && (subject === null || notSimulated.subjects.includes(subject)) ? notSimulated : [],
+    notSimulated && at < until && (subject === null || notSimulated.subjects.includes(subject)) ? notSimulated : [],
   );
 }
 

@@ -26,7 +26,7 @@ export function reportExcesses(
   }
 }
 
-/** The check of a released rule about one kind. It warns of every excess with its code. */
+/** The check of a rule about one kind. It warns of every excess with its code. */
 export function excessCheck(code: RuleCode): (subject: { readonly id: string }, found: ReportFinding, context: RuleContext) => void {
   return ({ id }, found, context) => {
     const own = context.resourceUses().filter(({ component }) => component === id);

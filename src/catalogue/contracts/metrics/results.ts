@@ -306,8 +306,6 @@ export interface Fault {
     readonly reason: string;
     readonly $clauses?: readonly Wording[];
     readonly subjects: readonly string[];
-    /** The second until which the run is complete. Default: the start of the fault. Only runs of version 0.4 have it. */
-    readonly from?: number;
   };
 }
 

@@ -10,7 +10,7 @@ import { overloadedResourceOf } from '../repeated-causes.js';
 import type { Severities } from '../severities.js';
 import { suppress, type SuppressedFinding } from '../suppressions.js';
 import { asking } from './asking.js';
-import { omissionFindings } from './released-codes.js';
+import { omissionFindings } from './omissions.js';
 import { conditionRule } from './rule.js';
 import { ruleOfFinding } from '../rule-lookup.js';
 

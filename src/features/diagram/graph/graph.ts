@@ -190,13 +190,13 @@ export interface SummaryRow extends Pick<DiagramNode, 'icon' | 'family' | 'pictu
 export const PROBLEMS = ['error', 'objective', 'warning'] as const;
 export type Problem = (typeof PROBLEMS)[number];
 
-/** Metrics that the heat bars can show. `utilisation` is the released name of the bars of saturation. */
+/** Metrics that the heat bars can show. `utilisation` is the name of the bars of saturation. */
 export const HEATS = ['utilisation', 'latency', 'errors', 'cost'] as const;
 export type Heat = (typeof HEATS)[number];
 
 /** Values of a component for the heat metrics, in SI units; null when a metric is absent. */
 export interface Measured {
-  /** Absent without a heat bar, and in the graphs of earlier releases. */
+  /** Absent without a heat bar. */
   readonly saturation?: ShownSaturation;
   /** Set when it is full only because it waits for another component. */
   readonly waits?: true;

@@ -51,10 +51,10 @@ interface ComponentTimeline {
   readonly id: string;
   /** Utilisation at each point, 0 to 1. */
   readonly utilisation: readonly (number | null)[];
-  /** Saturation at each point, and the fullest resource of the run. Absent in the runs of earlier releases. */
+  /** Saturation at each point, and the fullest resource of the run. */
   readonly saturation?: readonly (number | null)[];
   readonly resource?: string;
-  /** For a source of several flows: the ratio of all its requests that fail. Absent in the runs of earlier releases. */
+  /** For a source of several flows: the ratio of all its requests that fail. */
   readonly errors?: readonly (number | null)[];
   /** For a queue: the consumer lag at each point. */
   readonly lag?: readonly (number | null)[];

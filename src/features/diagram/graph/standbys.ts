@@ -9,7 +9,7 @@ import type { RunPlayback } from './run-playback.js';
  */
 export function idleStandbys(graph: DiagramGraph, run: RunPlayback | null = null): string[] {
   const standbys = graph.nodes.filter(({ role, container }) => container && role === 'standby');
-  // The calls of a run of an earlier release are unknown.
+  // A run without a record of its calls does not show which standbys are idle.
   if (standbys.length === 0 || (run && !run.calls)) return [];
   const busy = new Set(run?.calls?.flatMap(({ id, rate }) => (rate.some(Boolean) ? id : [])));
   const hasTraffic = ({ id, mode, rate }: DiagramEdge): boolean => (mode === 'sync' || mode === 'async') && (Boolean(rate) || busy.has(id));

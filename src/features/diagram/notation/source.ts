@@ -16,7 +16,6 @@ const END = '</svg>\n';
 /** Embeds the source text in an SVG. Only characters that XML would parse as markup are escaped, so the text is readable in the file. */
 export function withSource(svg: string, { name, text }: Source): string {
   const plain = escapeXml(text).replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&#39;', "'").replaceAll(']]>', ']]&gt;');
-  // Version 0.1.0 expects these two attributes first, in this order.
   const start = `<metadata class="design" data-file="${escapeXml(name)}" data-version="${SOURCE_VERSION}">`;
   return `${svg.slice(0, svg.lastIndexOf(END))}  ${start}\n${plain}</metadata>\n${END}`;
 }

@@ -1,4 +1,4 @@
-// Derives the released field `mechanism` from the confirmed cause of a harm.
+// Derives the field `mechanism` from the confirmed cause of a harm.
 import type { CauseRemoval } from '../../../catalogue/contracts/scenarios/fault-cause.js';
 import type { CrashCause } from '../../../queueing/network/index.js';
 import { isBehindCache } from '../weaknesses/exposure.js';

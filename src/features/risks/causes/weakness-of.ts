@@ -65,7 +65,6 @@ export function weaknessOfFindings(first: Finding, others: readonly Finding[]): 
     scenario: scenarioText({ ...scenario, events, name: freeName(id, stage.architecture) }),
     isConfirmed: run.run?.abortedAt === undefined && run.run?.shortcut?.problem === undefined,
     remedies: null,
-    merged: [],
     file,
     line: start.line + 1,
   };

@@ -8,7 +8,6 @@ import type { Aspect, Scorecard, ScoreLine } from './card.js';
 /** All other mechanisms concern the fault tolerance. */
 const ASPECTS: Readonly<Partial<Record<Mechanism, Aspect>>> = {
   'peak-overload': 'scalability',
-  'scaling-limit': 'scalability',
   'data-loss': 'consistency',
   'wrong-data': 'consistency',
 };

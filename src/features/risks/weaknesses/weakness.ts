@@ -22,8 +22,6 @@ export type Mechanism =
   | 'bad-release'
   | 'poison-message'
   | 'no-reserve'
-  | 'scaling-limit'
-  | 'backlog'
   | 'full-queue'
   | 'full-disk'
   | 'data-loss'
@@ -52,8 +50,6 @@ export interface Weakness {
   readonly why: string;
   /** The measured effect of `scenario` on each flow, the largest first. Empty for harm to data, and without a fault. */
   readonly impacts: readonly Impact[];
-  /** Always absent: a cell of the table has the time until a flow has recovered. */
-  readonly drainSeconds?: number;
   /** For wrong data, its count in `scenario`, with the steps of one case. */
   readonly anomaly?: Anomaly;
   readonly trigger: TriedTrigger;
@@ -65,8 +61,6 @@ export interface Weakness {
   readonly isConfirmed: boolean;
   /** The fixes. Null when their search did not run or finish. */
   readonly remedies: readonly WeaknessFix[] | null;
-  /** Always empty: each weakness has an entry of its own. */
-  readonly merged: readonly Weakness[];
   readonly file: string;
   readonly line: number;
 }

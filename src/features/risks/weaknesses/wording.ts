@@ -22,8 +22,6 @@ export const MECHANISM_LABELS: Readonly<Record<Mechanism, string>> = {
   rebalances: 'Repeated rebalances',
   'poison-message': 'Poison message',
   'no-reserve': 'No reserve',
-  'scaling-limit': 'Limit of autoscaling',
-  backlog: 'Backlog',
   'full-queue': 'Full queue',
   'full-disk': 'Full disk',
   'data-loss': 'Data loss',

@@ -101,7 +101,7 @@ const ENDPOINT_COLUMNS = ['work_share', 'p99', 'errors', 'throughput', 'mean', '
 const SYSTEM_COLUMNS = ['availability', 'p99', 'cost', 'throughput'];
 const COMPONENT_COLUMNS = ['saturation', 'p99', 'errors', 'throughput', 'utilisation', 'queue_length', 'mean', 'cost'];
 
-/** Runs of earlier releases have no saturation. */
+/** Without any saturation, the utilisation comes first. */
 function componentColumns({ components }: RunResults): readonly string[] {
   const hasSaturation = Object.values(components).some(({ metrics }) => metrics.saturation);
   return hasSaturation ? COMPONENT_COLUMNS : [...new Set(['utilisation', ...COMPONENT_COLUMNS.slice(1)])];

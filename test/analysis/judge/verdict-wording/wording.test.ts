@@ -4,6 +4,7 @@ import {
   expectationCountText,
   expectationSentence,
   expectationValueText,
+  fillConditions,
   overallOutcome,
   verdictStatement,
   verdictWording,
@@ -134,20 +135,6 @@ test.each<[string, ExpectationResult, string, string[]]>([
   ['not known: the run is short; raise `duration`', { ...OPEN, reason: 'the run is short; raise `duration`' }, 'not known', []],
   ['not known: b is lost', { ...OPEN, ...reasonFields(advised('a is busy', 'wait')), reason: 'b is lost' }, 'not known', []],
   ['not known: it holds apart from outages of pay, whose `availability` is not stated', { ...OPEN, holdsIfUp: ['pay'] }, 'not known', []],
-  // The fields of a run that 0.4.0 has saved.
-  [
-    'holds if a read of db takes under 2ms',
-    { ...FAST, turnsWith: [{ ...READ, under: 0.002 }] },
-    'holds if',
-    ['the results assume 1ms for a read of db'],
-  ],
-  [
-    'fails unless a read of db takes under 500us',
-    { ...SLOW, turnsWith: [{ ...READ, over: 0.0005 }] },
-    'fails unless',
-    ['How long does a read of db take?', 'the results assume 1ms for a read of db'],
-  ],
-  ['holds if the real values are no worse than the defaults', { ...FAST, turnsWith: [] }, 'holds if', []],
   [
     'holds if users wait for every answer',
     { ...FAST, failsWith: { timeout: 10 } },
@@ -156,6 +143,22 @@ test.each<[string, ExpectationResult, string, string[]]>([
   ],
 ])('a verdict reads "%s"', (sentence, result, form, details) => {
   expect(verdictWording(result)).toEqual({ form, sentence, details });
+});
+
+test.each([
+  [
+    'holds if a read of db takes under 2ms',
+    { ...FAST, turnsWith: [{ ...READ, under: 0.002 }] },
+    ['How long does a read of db take? The results assume 1ms'],
+  ],
+  [
+    'fails unless a read of db takes under 500us; 1ms is assumed',
+    { ...SLOW, turnsWith: [{ ...READ, over: 0.0005 }] },
+    ['How long does a read of db take?'],
+  ],
+  ['holds if the real values are no worse than the defaults', { ...FAST, turnsWith: [] }, []],
+])('a verdict that 0.4.0 has saved reads "%s"', (sentence, saved, details) => {
+  expect(verdictWording(fillConditions(saved))).toMatchObject({ sentence, details });
 });
 
 test('a count names the passes with a condition', () => {

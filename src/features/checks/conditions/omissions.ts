@@ -1,4 +1,4 @@
-// The conditions that `failsWith` reports keep their released codes. Their fixes are the answers of their guesses.
+// The rules for the conditions that `failsWith` reports. Their fixes are the answers of their guesses.
 import { continued, worded, type Architecture, type Expectation, type Finding, type Fix, type Related } from '../../../model/index.js';
 import { omittedChoices, awaitedDeliveriesOf, typicalNetworkOf, unroutedServersOf } from '../../../analysis/probe/index.js';
 import {
