@@ -6,8 +6,6 @@ export interface OwnConstruct {
 
 /** The entry `cdk` of a configuration file. */
 export interface CdkSettings {
-  /** Without it, a new folder gets constructs, and an earlier one keeps its layout. */
-  readonly layout?: 'constructs' | 'flat' | undefined;
   readonly constructs?: Readonly<Partial<Record<CdkRole, OwnConstruct>>>;
 }
 

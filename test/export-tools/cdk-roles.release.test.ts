@@ -1,41 +1,28 @@
-/** The layouts of the CDK, and roles with the constructs of a company. */
+/** Roles of the CDK with the constructs of a company. */
 import { expect, test } from 'vitest';
 import { divide } from '../../src/features/export/targets/cdk/division.js';
 import { CONSTRUCTS } from '../../src/features/export/targets/cdk/generated/library.js';
 import { cdkFiles } from '../../src/features/export/targets/cdk/index.js';
-import { layoutOf, ROLES } from '../../src/features/export/targets/cdk/roles.js';
+import { listReplacements, ROLES } from '../../src/features/export/targets/cdk/roles.js';
 import { NO_PREVIOUS_EXPORT } from '../../src/catalogue/plan-parts/previous-export.js';
 import type { Plan } from '../../src/catalogue/aws-resources/plan.js';
 import type { ExportFile } from '../../src/features/export/output/files.js';
 import { planned } from '../features/export/planned.js';
 import { isCampaign } from '../support/campaign.js';
-import { sampled } from '../support/sample.js';
 import { checkTypes, synthesise, writeProject, type Project } from './cdk/check.js';
 import { designs } from './designs.js';
 import type { CdkSettings } from '../../src/model/cdk-settings.js';
 
 function projectOf(name: string, plan: Plan, settings: CdkSettings, own: readonly ExportFile[] = []): Project {
-  return writeProject(name, [...cdkFiles(plan, '', divide(plan, NO_PREVIOUS_EXPORT), layoutOf(settings, null)), ...own], plan);
+  return writeProject(name, [...cdkFiles(plan, '', divide(plan, NO_PREVIOUS_EXPORT), listReplacements(settings)), ...own], plan);
 }
 
 const chosen = (await designs()).filter(({ name }) => isCampaign || ['shop', 'traffic', 'events'].includes(name));
 
-test.each(sampled('layouts of the CDK', chosen, 1, ({ name }) => name))(
-  '$name has the same templates in both layouts',
-  async ({ name, plan }) => {
-    const [flat, short] = await synthesise([projectOf(`${name}-flat`, plan, { layout: 'flat' }), projectOf(`${name}-short`, plan, {})]);
-    expect(flat!.error).toBeNull();
-    expect(short).toEqual(flat);
-  },
-);
-
-test('the stacks compile in the flat layout, and with only the interface of each role', async () => {
+test('the stacks compile with only the interface of each role', async () => {
   const constructs = Object.fromEntries([...ROLES].map(([role, { file }]) => [role, { source: `./lib/own/${file}.ts` }]));
   const own = Object.entries(CONSTRUCTS).map(([file, text]) => ({ path: `lib/own/${file}.ts`, text }));
-  const projects = chosen.flatMap(({ name, plan }) => [
-    projectOf(`${name}-own`, plan, { constructs }, own),
-    projectOf(`${name}-flat`, plan, { layout: 'flat' }),
-  ]);
+  const projects = chosen.map(({ name, plan }) => projectOf(`${name}-own`, plan, { constructs }, own));
   expect((await checkTypes(projects)).stdout).toBe('');
 });
 

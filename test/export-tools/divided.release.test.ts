@@ -9,7 +9,6 @@ import { design, example } from '../features/export/design.js';
 import { everything } from '../features/export/every.js';
 import { cdkFiles } from '../../src/features/export/targets/cdk/index.js';
 import { isReader } from '../../src/features/export/targets/cdk/managed.js';
-import { layoutOf } from '../../src/features/export/targets/cdk/roles.js';
 import type { Division } from '../../src/features/export/targets/cdk/scope.js';
 import { exportArchitecture, type ExportFile } from '../../src/features/export/index.js';
 import { plan } from '../../src/catalogue/aws-plan/plan.js';
@@ -34,10 +33,7 @@ const projectsOf = new Map<string, { readonly planned: Plan; readonly projects: 
     );
     // Neighbouring services are in different stacks, so that each type of call crosses stacks in both directions.
     const divided: Division = { nested: new Set(keys), parts: new Map(keys.map((key, index) => [key, 1 + (index % 3)])) };
-    return [
-      name,
-      { planned, projects: [UNDIVIDED, divided].map((division) => cdkFiles(planned, '', division, layoutOf({}, null))) },
-    ] as const;
+    return [name, { planned, projects: [UNDIVIDED, divided].map((division) => cdkFiles(planned, '', division, [])) }] as const;
   }),
 );
 if (isExhaustive) {

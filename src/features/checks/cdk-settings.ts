@@ -8,13 +8,10 @@ const textOf = (value: ValueNode | undefined): string | undefined => (value?.typ
 
 /** Reads the entry `cdk` of a configuration file. */
 export function readCdkSettings(node: ValueNode, reader: SettingReader): CdkSettings {
-  const entries = reader.entriesOfObject('cdk', node, ['layout', 'constructs']);
-  const written = entries.get('layout');
-  const layout = (['constructs', 'flat'] as const).find((each) => each === textOf(written));
-  if (written && !layout) reader.warn(written, '`layout` is `"constructs"` or `"flat"`');
-  const constructs = entries.get('constructs');
+  // Stored files can have `layout`, which has no effect.
+  const constructs = reader.entriesOfObject('cdk', node, ['layout', 'constructs']).get('constructs');
   const roles = constructs ? [...reader.entriesOfObject('constructs', constructs, CDK_ROLES)] : [];
-  return { layout, constructs: Object.fromEntries(roles.map(([role, value]) => [role, constructOf(role, value, reader)])) };
+  return { constructs: Object.fromEntries(roles.map(([role, value]) => [role, constructOf(role, value, reader)])) };
 }
 
 function constructOf(role: string, value: ValueNode, reader: SettingReader): OwnConstruct {

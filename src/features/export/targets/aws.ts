@@ -32,7 +32,7 @@ import { protectsOnAws } from '../protections/aws.js';
 import type { DataLoss } from '../edits/data-loss.js';
 import { withLinkVariables } from '../programs/application/aws-links.js';
 import { findReplacedStores } from './cdk/replaced-stores.js';
-import { layoutOf, roleNotes } from './cdk/roles.js';
+import { listReplacements, roleNotes } from './cdk/roles.js';
 import { withStandIns } from './aws-parts/stand-ins/index.js';
 import { isTerraformCode, terraformExport } from './terraform/folder-export.js';
 import { withVpc } from './terraform/roles/folder.js';
@@ -115,18 +115,14 @@ function awsExport(
     return { plan: planned, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes, ...more]), losses };
   };
   if (division) {
-    const layout = layoutOf(decisions.cdk ?? {}, manifest);
-    const project = cdkFiles(planned, sections, division, layout);
-    const replaced = findReplacedStores(planned, layout, { manifest, earlier, stores: edited.stores }, decisions);
+    const replacements = listReplacements(decisions.cdk);
+    const project = cdkFiles(planned, sections, division, replacements);
+    const replaced = findReplacedStores(planned, replacements, { manifest, earlier, stores: edited.stores }, decisions);
     const kept = { ...withDivision(planned.kept, division), ...edit.kept, ...replaced.kept, retained: [], places: [], providers: [] };
-    const exported = (files: readonly ExportFile[]): AwsExport => ({
-      ...finished(files, kept, roleNotes(planned.name, layout, project, manifest)),
+    return {
+      ...finished(project, kept, roleNotes(planned.name, replacements, project, manifest)),
       losses: [...losses, ...replaced.losses],
-    });
-    if (layout.isFlat === layout.wasFlat) return exported(project);
-    // Only texts of one layout show the changed settings.
-    const compared = exported(cdkFiles(planned, sections, division, { ...layout, isFlat: layout.wasFlat }));
-    return { ...compared, files: [...project.filter(isCdkCode), ...compared.files.filter((file) => !isCdkCode(file))] };
+    };
   }
   const { files, comparable, kept, ...own } = terraformExport(
     planned,
@@ -138,10 +134,6 @@ function awsExport(
   const written =
     comparable === files ? compared.files : [...files.filter(isTerraformCode), ...compared.files.filter((file) => !isTerraformCode(file))];
   return { ...compared, files: written, losses: [...losses, ...own.losses] };
-}
-
-function isCdkCode({ path }: ExportFile): boolean {
-  return path.startsWith('lib/') || path === 'package.json';
 }
 
 /** A design of which nothing runs on AWS has no such export. */

@@ -31,17 +31,9 @@ import {
   type Statement,
 } from './code.js';
 import { managedName } from './managed.js';
-import { sourceComment, tagged, type Scope } from './scope.js';
+import type { Scope } from './scope.js';
 import { camel, pascal } from '../../output/javascript.js';
 import { bySize } from './environment-size.js';
-import { groupBy } from '../../../../base/index.js';
-
-const OPERATORS = {
-  GreaterThanThreshold: 'GREATER_THAN_THRESHOLD',
-  GreaterThanOrEqualToThreshold: 'GREATER_THAN_OR_EQUAL_TO_THRESHOLD',
-  LessThanThreshold: 'LESS_THAN_THRESHOLD',
-  LessThanOrEqualToThreshold: 'LESS_THAN_OR_EQUAL_TO_THRESHOLD',
-} as const;
 
 /** Statements for the alarms of a region and their SNS topics. */
 export function alarmStatements(scope: Scope, region: RegionPlan): Statement[] {
@@ -100,10 +92,9 @@ function topicStatements(severity: Severity, isAtEdge: boolean): Statement[] {
   ];
 }
 
-/** One construct for the alarms that share their resource and their topic. The flat layout has one for each alarm. */
+/** One construct for the alarms that share their resource and their topic. */
 function callsOf(scope: Scope, region: RegionPlan, alarms: readonly AlarmPlan[], isAtEdge: boolean): Statement[] {
-  if (scope.isFlat) return alarms.flatMap((alarm) => statementsOf(scope, region, alarm, isAtEdge));
-  const groups = groupBy(alarms, ({ origin, watches, severity, reading, part, parts }) =>
+  const groups = Map.groupBy(alarms, ({ origin, watches, severity, reading, part, parts }) =>
     JSON.stringify([origin.key, watches, severity, reading.namespace, part, parts]),
   );
   const counts = new Map<string, number>();
@@ -132,18 +123,15 @@ function callsOf(scope: Scope, region: RegionPlan, alarms: readonly AlarmPlan[],
 }
 
 function conditionOf(region: RegionPlan, alarm: AlarmPlan): Code {
-  const { reading, comparison, threshold, periods, periodSeconds } = alarm;
+  const { reading, comparison, threshold, periods, periodSeconds, withoutData } = alarm;
   const sign = (comparison.startsWith('Less') ? '<' : '>') + (comparison.includes('Equal') ? '=' : '');
   return inline([
     ['when', [valueOf(reading), sign, bySize('config', smallThreshold(region, alarm), threshold)]],
     ['periods', periods === 5 ? undefined : periods],
     ['seconds', periodSeconds === 60 ? undefined : periodSeconds],
-    ...missingData(alarm),
+    ['firesWithoutData', withoutData === 'breaching' || undefined],
+    ['keepsStateWithoutData', (withoutData && withoutData !== 'breaching') || undefined],
   ]);
-}
-
-function missingData({ withoutData }: AlarmPlan): (readonly [string, Given])[] {
-  return withoutData ? [[withoutData === 'breaching' ? 'firesWithoutData' : 'keepsStateWithoutData', true]] : [];
 }
 
 function valueOf(reading: AlarmPlan['reading']): Given {
@@ -162,59 +150,6 @@ function valueOf(reading: AlarmPlan['reading']): Given {
 function dimensionsCode(region: RegionPlan, alarm: AlarmPlan): Code {
   if (alarm.parts === null) return inline(dimensions(region, alarm, alarm.part));
   return object(alarm.parts.map((part) => [part, inline(dimensions(region, alarm, part))] as const));
-}
-
-function statementsOf(scope: Scope, region: RegionPlan, alarm: AlarmPlan, isAtEdge: boolean): Statement[] {
-  const { reading, origin } = alarm;
-  const name = `${camel(alarm.key)}Alarm`;
-  scope.recordConstruct(origin, `${pascal(alarm.key)}Alarm`);
-  const { parts } = alarm;
-  const props = object([
-    ['topic', path(topicName(alarm.severity, isAtEdge))],
-    ['description', alarm.description],
-    ['namespace', reading.namespace],
-    ['dimensions', dimensionsCode(region, alarm)],
-    [
-      'metric',
-      reading.is === 'metric'
-        ? inline([
-            ['name', reading.name],
-            ['statistic', reading.statistic],
-          ])
-        : undefined,
-    ],
-    [
-      'share',
-      reading.is === 'share'
-        ? inline([
-            ['part', reading.part],
-            ['of', reading.of],
-          ])
-        : undefined,
-    ],
-    ['sum', reading.is === 'sum' ? reading.part : undefined],
-    ['query', reading.is === 'query' ? reading.query : undefined],
-    ['comparison', path(`cloudwatch.ComparisonOperator.${OPERATORS[alarm.comparison]}`)],
-    ['threshold', bySize('config', smallThreshold(region, alarm), alarm.threshold)],
-    ['period', call('Duration.seconds', alarm.periodSeconds)],
-    ['periods', alarm.periods],
-    ...missingData(alarm),
-  ]);
-  return [
-    GAP,
-    sourceComment(origin),
-    ...(isAtEdge ? [] : scope.createNestedStack(alarm.watches)),
-    constant(
-      name,
-      create(
-        parts === null ? 'Alarm' : 'Alarms',
-        isAtEdge ? path('edgeAlarms') : scope.scopeOf(alarm.watches),
-        `${pascal(alarm.key)}Alarm`,
-        props,
-      ),
-    ),
-    tagged(name, origin),
-  ];
 }
 
 /** The CloudWatch dimensions of a component, or of one of its parts. */

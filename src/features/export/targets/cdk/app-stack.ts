@@ -6,7 +6,7 @@ import type { RegionPlan, ServicePlan } from '../../../../catalogue/aws-resource
 import { scalingPolicies } from '../../../../catalogue/aws-resources/scaling-policies.js';
 import type { ExportFile } from '../../output/files.js';
 import { alarmStatements } from './alarms.js';
-import { balancerName, createBalancer, forwardStatements } from './balancer.js';
+import { balancerCall, balancerName, targetCalls } from './balancer.js';
 import { orderAfterSenders } from './closed-origins.js';
 import { cdnStatements, remoteBuckets } from './cdns.js';
 import { recordStatements } from './domains.js';
@@ -29,7 +29,7 @@ import {
 import { apisOf, grantsOf, loginsOf, managedPath, needsData, secretsOf } from './callers.js';
 import { externalStatements } from './external-services.js';
 import { functionStatements, scheduleStatements } from './functions.js';
-import { createGateway, gatewayTargets, routeStatements } from './gateways.js';
+import { createGateway, routeStatements } from './gateways.js';
 import { telemetryProps } from './telemetry.js';
 import { connectProps, healthCommandCode, imageCode, programProps, secretVariableStatements } from './program.js';
 import { usesEdge } from './edge-stack.js';
@@ -45,12 +45,10 @@ import { sourceComment, printStack, tagged, sourceLocation, unpackNetwork, type 
 import { camel, pascal } from '../../output/javascript.js';
 import { bySize, takesOver, tasks } from './environment-size.js';
 import { scalingStatements } from './scaling.js';
-import { signInStatements } from './sign-in.js';
 import { leaseStatements } from './leases.js';
 import { fargateWeights, usesFargateSpot } from '../../../../catalogue/aws-resources/spot-capacity.js';
 import type { MachinePlan } from '../../../../catalogue/plan-parts/container-sizes.js';
 import { eventStatements } from './bucket-events.js';
-import { balancerCall, targetCalls } from './balancer-call.js';
 
 /** True if a region has anything for the stack `app`: services, load balancers, functions or alarms. */
 export function hasApp(region: RegionPlan): boolean {
@@ -96,11 +94,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ]),
     ...externalStatements(region),
     // Containers need the addresses of load balancers, gateways and CDNs, and these forward to services. So they come first, and their targets later.
-    ...region.balancers.flatMap((balancer) => [
-      GAP,
-      sourceComment(balancer.origin),
-      ...(scope.isFlat ? createBalancer : balancerCall)(scope, region, balancer),
-    ]),
+    ...region.balancers.flatMap((balancer) => [GAP, sourceComment(balancer.origin), ...balancerCall(scope, region, balancer)]),
     ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...createGateway(scope, each)]),
     ...cdnsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...cdnStatements(scope, each)]),
     ...functionsOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...functionStatements(scope, region, each)]),
@@ -110,13 +104,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
     ...region.services.flatMap(({ origin, after }) =>
       after.map((first) => perform(call(`${camel(origin.key)}Service.service.node.addDependency`, path(`${camel(first)}Service.service`)))),
     ),
-    ...(scope.isFlat ? region.balancers : []).flatMap((balancer) => [
-      GAP,
-      sourceComment(balancer.origin),
-      ...signInStatements(scope.plan, balancer),
-      ...forwardStatements(region, balancer, gatewayTargets(region)),
-    ]),
-    ...orderAfterSenders(region, (each) => (scope.isFlat ? `${camel(each.origin.key)}Listener` : `${balancerName(each)}.listener`)),
+    ...orderAfterSenders(region, balancerName),
     ...joinStatements(region),
     ...region.services.flatMap((service) => scalingStatements(region, service)),
     ...gatewaysOf(region).flatMap((each) => [GAP, sourceComment(each.origin), ...routeStatements(scope, region, each)]),
@@ -183,7 +171,7 @@ export function appStack(scope: Scope, region: RegionPlan): ExportFile {
       ['LogBucket', `${scope.pathToLib(region)}constructs/log-bucket`],
       ['NamesStack', `${scope.pathToLib(region)}names-stack`],
       [network.className, network.module],
-      ...['Alarm', 'Alarms', 'AlertTopic', 'allowAlarms'].map((name) => [name, `${scope.pathToLib(region)}constructs/alarms`] as const),
+      ...['AlertTopic', 'allowAlarms'].map((name) => [name, `${scope.pathToLib(region)}constructs/alarms`] as const),
       ['EdgeAlarms', `${scope.pathToLib(region)}constructs/edge-alarms`],
       ...['CognitoSignIn', 'OidcSignIn'].map((name) => [name, `${scope.pathToLib(region)}constructs/sign-in`] as const),
       ['Gateway', `${scope.pathToLib(region)}constructs/gateway`],
@@ -338,6 +326,6 @@ function serviceStatements(scope: Scope, region: RegionPlan, service: ServicePla
     tagged(name, origin),
     ...secretVariableStatements(scope.plan, region, service, name),
     ...leaseStatements(region, service),
-    ...(scope.isFlat ? [] : targetCalls(region, origin.key)),
+    ...targetCalls(region, origin.key),
   ];
 }

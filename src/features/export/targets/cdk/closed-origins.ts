@@ -21,13 +21,13 @@ export function createOriginToken({ plan }: Scope, region: RegionPlan): Statemen
 }
 
 /** Deploys the distributions of a region before its listeners require their token. */
-export function orderAfterSenders(region: RegionPlan, listenerOf: (balancer: BalancerPlan) => string): Statement[] {
+export function orderAfterSenders(region: RegionPlan, nameOf: (balancer: BalancerPlan) => string): Statement[] {
   const distributions = listTokenSenders(region).map((cdn) => path(`${managedName(cdn)}.distribution`));
   const closed = region.balancers.filter(({ isCdnOnly }) => isCdnOnly);
   if (distributions.length === 0 || closed.length === 0) return [];
   return [
     GAP,
     comment('CloudFront must send the token before a listener requires it.'),
-    ...closed.map((balancer) => perform(call(`${listenerOf(balancer)}.node.addDependency`, ...distributions))),
+    ...closed.map((balancer) => perform(call(`${nameOf(balancer)}.listener.node.addDependency`, ...distributions))),
   ];
 }

@@ -11,7 +11,7 @@ import { constructOf, managedName, storeCode, storeIn, storePath, storesOf } fro
 import { dataIn, dataParts, partName, lastNetworkStack } from './stack-parts.js';
 import { callingRegions } from './peerings.js';
 import { fileCopiesOf, followerOf, needsSource, earlyReplicas, secretCopy, sourceClasses, sourceType } from './recovery.js';
-import { acknowledge, sourceComment, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
+import { sourceComment, printStack, tagged, sourceLocation, unpackNetwork, type Scope } from './scope.js';
 import { camel, pascal } from '../../output/javascript.js';
 import { bySize } from './environment-size.js';
 import { RDS_PRODUCTS } from '../../../../catalogue/providers/aws/rds-engines.js';
@@ -52,7 +52,6 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
   const fileCopies = fileCopiesOf(contents).map((name) => `readonly ${name}: FileSystem`);
   const callers = callingRegions(scope.plan, contents);
   const network = lastNetworkStack(scope, region);
-  const isolated: Code = inline([['subnetGroupName', 'isolated']]);
   const body: Statement[] = [
     ...(follower && replicatesSecrets(contents)
       ? [
@@ -87,7 +86,7 @@ function dataStack(scope: Scope, region: RegionPlan, part: number, more: number 
       tagged(`${camel(cache.origin.key)}Cache`, cache.origin),
     ]),
     GAP,
-    ...(databases.length > 0 ? databaseBasics(scope, isolated) : []),
+    ...(databases.length > 0 ? [constant('common', call('databaseBasics', path('this'), path('network'), path('props.config')))] : []),
     ...databases.flatMap((database) => databaseStatements(scope, database, follower)),
     ...(made.some(({ is }) => is === 'bucket')
       ? [
@@ -238,43 +237,6 @@ function cacheCode(cache: CachePlan): Code {
   return create(cacheClass(cache), path('this'), pascal(key), object(props.filter(([name]) => !cache.follows || !INHERITED.has(name))));
 }
 
-function databaseBasics({ isFlat }: Scope, isolated: Code): Statement[] {
-  if (!isFlat) return [constant('common', call('databaseBasics', path('this'), path('network'), path('props.config')))];
-  const policy = 'service-role/AmazonRDSEnhancedMonitoringRole';
-  return [
-    constant(
-      'databaseSubnets',
-      create(
-        'rds.SubnetGroup',
-        path('this'),
-        'DatabaseSubnets',
-        object([
-          ['description', 'Databases'],
-          ['vpc', path('network.vpc')],
-          ['vpcSubnets', isolated],
-        ]),
-      ),
-    ),
-    constant(
-      'monitoringRole',
-      create(
-        'iam.Role',
-        path('this'),
-        'DatabaseMonitoring',
-        object([
-          ['assumedBy', create('iam.ServicePrincipal', 'monitoring.rds.amazonaws.com')],
-          ['managedPolicies', [call('iam.ManagedPolicy.fromAwsManagedPolicyName', policy)]],
-        ]),
-      ),
-    ),
-    acknowledge(
-      'monitoringRole',
-      `AwsSolutions-IAM4[Policy::arn:<AWS::Partition>:iam::aws:policy/${policy}]`,
-      'AWS maintains this managed policy for this purpose.',
-    ),
-  ];
-}
-
 /** The names of an engine and of the class of its versions in the CDK. */
 const CDK_ENGINES: Readonly<Record<DatabasePlan['engine'], readonly [engine: string, versions: string]>> = {
   postgres: ['postgres', 'PostgresEngineVersion'],
@@ -299,22 +261,11 @@ function instanceTypeOf(instanceClass: string): string {
   return instanceClass.replace(/^db\./, '');
 }
 
-/** The props that `databaseBasics` of the library returns. */
-const COMMON = new Set(['vpc', 'subnetGroup', 'key', 'monitoringRole', 'logsKey', 'logRetention', 'deletionProtection']);
-
-function ownProps({ isFlat }: Scope, database: DatabasePlan): Parameters<typeof object>[0] {
-  const all = instanceProps(database);
-  return isFlat ? all : [{ spread: path('common') }, ...all.filter(([name]) => !COMMON.has(name))];
-}
-
-/** Common properties of primary databases and cross-region replicas. */
-function instanceProps(database: DatabasePlan): readonly (readonly [string, Given | undefined])[] {
+/** Common properties of primary databases and cross-region replicas. `common` has those that all databases of a stack share. */
+function instanceProps(database: DatabasePlan): Parameters<typeof object>[0] {
   return [
-    ['vpc', path('network.vpc')],
-    ['subnetGroup', path('databaseSubnets')],
+    { spread: path('common') },
     ['securityGroup', path(`groups.${camel(database.origin.key)}`)],
-    ['key', path('network.dataKey')],
-    ['monitoringRole', path('monitoringRole')],
     ['engine', engineCode(database)],
     [
       'instanceType',
@@ -327,11 +278,8 @@ function instanceProps(database: DatabasePlan): readonly (readonly [string, Give
     ['backupDays', database.backupDays],
     ['parameters', parameters(database)],
     ['logs', database.logs],
-    ['logsKey', path('network.logsKey')],
-    ['logRetention', path('props.config.logRetention')],
     ['iamAuthentication', database.iamAuthentication],
     ['insightsDays', database.insights ? BASELINE.insightsDays : undefined],
-    ['deletionProtection', path('props.config.deletionProtection')],
   ];
 }
 
@@ -346,20 +294,20 @@ function databaseStatements(scope: Scope, database: DatabasePlan, follower: Regi
   return [
     GAP,
     sourceComment(origin),
-    constant(name, follows ? replicaCode(scope, database, follows) : databaseCode(scope, database, secretReplicas)),
+    constant(name, follows ? replicaCode(database, follows) : databaseCode(database, secretReplicas)),
     tagged(name, origin),
     ...createUsers(scope, database, secretReplicas),
   ];
 }
 
-function replicaCode(scope: Scope, database: DatabasePlan, source: Followed): Code {
+function replicaCode(database: DatabasePlan, source: Followed): Code {
   const { key } = database.origin;
   const followed = ['source', path(`props.source.databases.${camel(source.key)}`)] as const;
-  return create('DatabaseFollower', path('this'), pascal(key), object([followed, ...ownProps(scope, database)]));
+  return create('DatabaseFollower', path('this'), pascal(key), object([followed, ...instanceProps(database)]));
 }
 
 /** `secretReplicas` are the other regions that read its secrets. */
-function databaseCode(scope: Scope, database: DatabasePlan, secretReplicas: readonly Code[]): Code {
+function databaseCode(database: DatabasePlan, secretReplicas: readonly Code[]): Code {
   const { key } = database.origin;
   const firstShard = database.layout === 'sharded' ? 'Shard1' : 'Primary';
   return create(
@@ -367,7 +315,7 @@ function databaseCode(scope: Scope, database: DatabasePlan, secretReplicas: read
     path('this'),
     pascal(key),
     object([
-      ...ownProps(scope, database),
+      ...instanceProps(database),
       ['licenseModel', RDS_PRODUCTS[database.engine].isLicensed ? path('rds.LicenseModel.LICENSE_INCLUDED') : undefined],
       ['databaseName', database.databaseName ?? undefined],
       ['username', database.username],

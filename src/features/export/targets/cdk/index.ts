@@ -24,7 +24,7 @@ import { storeCode } from './managed.js';
 import { namesStack } from './names-stack.js';
 import { networkStacks } from './network-stack.js';
 import { lastNetworkStack } from './stack-parts.js';
-import { configFile, contextFile, ignoreFile, packageFile, tagsFile, tsconfigFile } from './project.js';
+import { contextFile, ignoreFile, packageFile, tagsFile, tsconfigFile } from './project.js';
 import { canBeSmall } from '../../../../catalogue/aws-plan/small-environment.js';
 import { earlyReplicas, replicasStack } from './recovery.js';
 import { Scope, type Division } from './scope.js';
@@ -35,12 +35,12 @@ import { externalSettings } from './external-services.js';
 import { testFile } from './test-file.js';
 import { authenticationSteps } from './authentication.js';
 import { oidcSteps } from './sign-in.js';
-import { packagesOf, type Layout } from './roles.js';
+import { packagesOf, type Replacement } from './roles.js';
 import { settingsFile } from './settings-file.js';
 
 /** Prints a plan as an AWS CDK project in TypeScript. `sections` are those on cost and on the design for its README, and `division` assigns components to stacks. */
-export function cdkFiles(plan: Plan, sections: string, division: Division, layout: Layout): ExportFile[] {
-  const scope = new Scope(plan, division, layout.isFlat);
+export function cdkFiles(plan: Plan, sections: string, division: Division, replacements: readonly Replacement[]): ExportFile[] {
+  const scope = new Scope(plan, division);
   const stacks = [
     ...(plan.domains.length > 0 ? [namesStack(scope)] : []),
     ...plan.regions.flatMap((region) => [
@@ -54,12 +54,12 @@ export function cdkFiles(plan: Plan, sections: string, division: Division, layou
     ...(plan.regions.some(usesEdge) ? [edgeStack(scope)] : []),
   ];
   const wiring = [stacksFile(scope), ...connectionsFiles(plan)];
-  const config = layout.isFlat ? configFile(plan) : settingsFile(plan);
-  const constructs = constructFiles([config, ...wiring, ...stacks], layout.replacements);
+  const config = settingsFile(plan);
+  const constructs = constructFiles([config, ...wiring, ...stacks], replacements);
   const context = contextFile(plan);
   const later = lastSteps(plan, { email: '`alertEmail` in `cdk.json`', outputs: '…AlertsTopic', siteOutputs });
   return [
-    packageFile(plan, packagesOf(layout, constructs)),
+    packageFile(plan, packagesOf(replacements, constructs)),
     context,
     tsconfigFile(),
     ...(plan.system === undefined ? [appFile(plan)] : systemFiles(plan, plan.system)),

@@ -7,7 +7,7 @@ import { findReplacedCode, markCode, wordsOf, type CodeMark } from '../../edits/
 import { textsIn } from '../../folder/manifest.js';
 import { cacheClass, databaseClass } from './data-stack.js';
 import { constructOf } from './managed.js';
-import { constructPath, importOf, ROLES, type Layout } from './roles.js';
+import { constructPath, importOf, ROLES, type Replacement } from './roles.js';
 
 interface History {
   readonly manifest: string | null;
@@ -29,7 +29,7 @@ const LOSS = {
 /** The stores that another construct can destroy, and the entries for the next manifest. */
 export function findReplacedStores(
   plan: Plan,
-  { replacements }: Layout,
+  replacements: readonly Replacement[],
   { manifest, earlier, stores }: History,
   decisions: Decisions,
 ): { losses: DataLoss[]; kept: Pick<PreviousExport, 'constructs'> } {

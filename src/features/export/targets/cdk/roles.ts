@@ -1,7 +1,6 @@
 // The constructs that a company can replace with its own. The file of such a role keeps its interface, and the stacks stay the same.
 import { packageOf, type CdkRole, type CdkSettings, type OwnConstruct } from '../../../../model/cdk-settings.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
-import { ExportRefused } from '../../folder/export-lock.js';
 import type { ExportFile } from '../../output/files.js';
 import { writtenFilesIn } from '../../folder/manifest.js';
 import { quote } from '../../output/javascript.js';
@@ -31,28 +30,15 @@ export const ROLES: ReadonlyMap<CdkRole, Role> = new Map([
 
 export type Replacement = Role & OwnConstruct;
 
-export interface Layout {
-  readonly isFlat: boolean;
-  /** The layout of the last export into the folder. */
-  readonly wasFlat: boolean;
-  readonly replacements: readonly Replacement[];
-}
-
 export const constructPath = (file: string): string => `lib/constructs/${file}.ts`;
 
-/** A folder keeps its layout unless the settings name another one. */
-export function layoutOf({ layout, constructs = {} }: CdkSettings, manifest: string | null): Layout {
-  const written = writtenFilesIn(manifest);
-  const config = written.get('lib/config.ts');
-  const wasFlat = config !== undefined && !(config.text?.includes('./constructs/settings') ?? written.has(constructPath('settings')));
-  const isFlat = layout ? layout === 'flat' : wasFlat;
-  if (isFlat && constructs.load_balancer) throw new ExportRefused('the role load_balancer needs "layout": "constructs" in .archrc.json');
-  const replacements = [...ROLES].flatMap(([name, role]) => (constructs[name] ? { ...role, ...constructs[name] } : []));
-  return { isFlat, wasFlat, replacements };
+/** The roles that the settings replace. */
+export function listReplacements({ constructs = {} }: CdkSettings = {}): Replacement[] {
+  return [...ROLES].flatMap(([name, role]) => (constructs[name] ? { ...role, ...constructs[name] } : []));
 }
 
 /** The packages of the replacements that a project uses, with their versions. */
-export function packagesOf({ replacements }: Layout, files: readonly ExportFile[]): Record<string, string> {
+export function packagesOf(replacements: readonly Replacement[], files: readonly ExportFile[]): Record<string, string> {
   const entries = replacements.flatMap(({ file, source, version = '' }) => {
     const name = packageOf(source);
     return name !== undefined && files.some(({ path }) => path === constructPath(file)) ? [[name, version] as const] : [];
@@ -75,7 +61,12 @@ export function replaced(text: string, { name, source }: Replacement): string {
 }
 
 /** Warns when a role gets another construct, and names each replaced role as not judged. */
-export function roleNotes(component: string, { replacements }: Layout, files: readonly ExportFile[], manifest: string | null): PlanNote[] {
+export function roleNotes(
+  component: string,
+  replacements: readonly Replacement[],
+  files: readonly ExportFile[],
+  manifest: string | null,
+): PlanNote[] {
   const written = writtenFilesIn(manifest);
   const textOf = (file: string): string | undefined => files.find(({ path }) => path === constructPath(file))?.text;
   const sourceIn = (text: string | null): string | undefined => / as Own \} from (.*);/.exec(text ?? '')?.[1];

@@ -32,8 +32,6 @@ export class Scope {
   constructor(
     readonly plan: Plan,
     private readonly division: Division,
-    /** True for the stacks of earlier versions, which their owners may have edited. Both layouts have the same templates. */
-    readonly isFlat: boolean,
   ) {}
 
   /** Number of the network and data stacks of a component. */
@@ -120,7 +118,6 @@ export function acknowledge(name: string, id: string, reason: string): Statement
 /** Modules of aws-cdk-lib by their import names. */
 const MODULES: ReadonlyMap<string, string> = new Map([
   ['acm', 'aws-certificatemanager'],
-  ['cloudwatch', 'aws-cloudwatch'],
   ['ec2', 'aws-ec2'],
   ['dynamodb', 'aws-dynamodb'],
   ['efs', 'aws-efs'],

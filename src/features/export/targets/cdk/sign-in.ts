@@ -1,7 +1,7 @@
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { BalancerPlan, Plan } from '../../../../catalogue/aws-resources/plan.js';
 import { signInDomains } from '../../../../catalogue/aws-plan/sign-in.js';
-import { call, constant, create, object, path, sum, type Code, type Statement } from './code.js';
+import { constant, create, object, path, sum, type Statement } from './code.js';
 import { camel, pascal } from '../../output/javascript.js';
 
 /** Statements for the authentication of a load balancer. */
@@ -16,11 +16,6 @@ export function signInStatements({ project }: Plan, balancer: BalancerPlan): Sta
     ['domainNames', signInDomains(balancer).map((key) => path(`config.domains.${camel(key)}`))],
   ]);
   return [constant(name, create('CognitoSignIn', path('this'), `${pascal(origin.key)}SignIn`, props))];
-}
-
-/** A listener action, after the authentication if the load balancer has one. */
-export function afterSignIn({ origin, signIn }: BalancerPlan, action: Code): Code {
-  return signIn ? call(`${camel(origin.key)}SignIn.before`, action) : action;
 }
 
 /** The lines of the README on the secrets with the settings of OIDC providers. */

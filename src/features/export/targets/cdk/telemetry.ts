@@ -1,6 +1,6 @@
-import type { Plan, RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
+import type { RegionPlan, ServicePlan } from '../../../../catalogue/aws-resources/plan.js';
 import type { TelemetryStore } from '../../../../catalogue/aws-resources/telemetry.js';
-import { collectorLines, endpointPattern, telemetryStoresOf } from '../../programs/application/sidecars.js';
+import { collectorLines } from '../../programs/application/sidecars.js';
 import { managedPath } from './callers.js';
 import { choice, inline, method, object, path, sum, type Code } from './code.js';
 import { camel } from '../../output/javascript.js';
@@ -31,22 +31,4 @@ export function telemetryProps(region: RegionPlan, { telemetry }: ServicePlan): 
     ['hasTraces', traces !== null],
     ['collector', lines.length > 0 ? lines : undefined],
   ]);
-}
-
-/** The lines of `lib/config.ts` for the URLs of the stores, each with its line break. */
-export function telemetryLines(plan: Plan): { readonly fields: string; readonly values: string } {
-  const lines = (line: (setting: string, store: TelemetryStore) => string): string =>
-    telemetryStoresOf(plan)
-      .map((store) => line(settingOf(store), store))
-      .join('');
-  return {
-    fields: lines(
-      (setting, { port }) =>
-        `  /** A URL such as http://host:${port}. Without it, CloudWatch Logs or X-Ray gets the data. */\n  readonly ${setting}?: string;\n`,
-    ),
-    values: lines(
-      (setting, store) =>
-        `    ${setting}: text(context('${setting}') ?? '', '${setting}', ${String(new RegExp(endpointPattern(store)))}),\n`,
-    ),
-  };
 }

@@ -1,5 +1,4 @@
 // The groups of required texts in the context that only some designs have.
-import { groupBy } from '../../../../base/index.js';
 import type { Plan } from '../../../../catalogue/aws-resources/plan.js';
 import { ARCHIVE_PATTERN, archiveOf, exampleArchive } from '../../programs/application/archives.js';
 import { programsOf } from '../../programs/application/aws-endpoints.js';
@@ -17,8 +16,7 @@ import { camel } from '../../output/javascript.js';
 export interface TextSetting {
   readonly group: string;
   readonly key: string;
-  /** This and `pattern` are the same within a group. */
-  readonly description: string;
+  /** The same within a group. */
   readonly pattern: string;
   /** The value in the design. */
   readonly value?: string | null;
@@ -33,14 +31,12 @@ export function textSettingsOf(plan: Plan): ReadonlyMap<string, readonly TextSet
       .map((program) => ({
         group: 'archives',
         key: camel(program.origin.key),
-        description: 'Zip archives of functions: a file, a folder, or s3://BUCKET/KEY with a new key for each release.',
         pattern: ARCHIVE_PATTERN,
         example: exampleArchive(program),
       })),
     ...externalServicesOf(plan).map(({ origin, url }) => ({
       group: 'externalUrls',
       key: camel(origin.key),
-      description: 'Base URLs of external services.',
       pattern: URL_PATTERN,
       value: url,
       example: EXAMPLE_URL,
@@ -48,13 +44,12 @@ export function textSettingsOf(plan: Plan): ReadonlyMap<string, readonly TextSet
     ...externalSecretsOf(plan).map(({ secret, code }) => ({
       group: 'externalSecrets',
       key: camel(secret),
-      description: 'ARNs of the secrets with their API keys, in the region of the callers.',
       pattern: `^arn:aws:secretsmanager:[a-z0-9-]+:${SECRET_PATTERN}`,
       example: exampleSecret(code),
     })),
     ...plan.regions.flatMap(authenticationInputsOf).map((input) => ({ ...input, key: camel(input.origin.key) })),
   ];
-  return groupBy(all, ({ group }) => group);
+  return Map.groupBy(all, ({ group }) => group);
 }
 
 /** The entries of each group. Values that the design does not have are empty, or examples. */

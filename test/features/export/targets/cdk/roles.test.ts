@@ -13,14 +13,6 @@ const exported = (cdk: CdkSettings, last?: Exported): Exported =>
 const textOf = ({ files }: Exported, path: string): string | undefined => files.find((file) => file.path === path)?.text;
 const OWN = { constructs: { sql_database: { source: '@acme/cdk/rds', version: '^2.0.0' } } };
 
-test('a folder keeps its layout, and another one changes no setting', () => {
-  const flat = exported({ layout: 'flat' });
-  expect(textOf(exported({}, flat), 'lib/app-stack.ts')).toContain('new elbv2.ApplicationLoadBalancer(');
-  const adopted = exported({ layout: 'constructs' }, flat);
-  expect(adopted.warnings).toEqual([]);
-  expect(textOf(exported({}, adopted), 'lib/app-stack.ts')).toContain('new LoadBalancer(');
-});
-
 test('a replaced role has its package, and none of the code that only its class needed', () => {
   const own = exported(OWN);
   expect(textOf(own, 'package.json')).toContain('"@acme/cdk": "^2.0.0"');
@@ -69,11 +61,12 @@ test.each([
   [{ constructs: { sql_databse: { source: './db' } } }, 'did you mean `sql_database`'],
   [{ constructs: { cache: { source: "x'; run()" } } }, 'needs a `source`'],
   [{ constructs: { cache: { source: '@acme/cdk' } } }, 'needs a `version`'],
-  [{ layout: 'modules' }, '`layout` is'],
 ])('%j is an error', async (settings, reason) => {
   expect((await read(settings)).findings).toMatchObject([{ severity: 'error', message: expect.stringContaining(reason) }]);
 });
 
-test('flat stacks have no construct for a load balancer', () => {
-  expect(() => exported({ layout: 'flat', constructs: { load_balancer: { source: './lb' } } })).toThrow('needs "layout"');
+test.each(['flat', 'constructs'])('a stored configuration with the layout %s opens, and keeps its other settings', async (layout) => {
+  const { cdk, findings } = await read({ layout, ...OWN });
+  expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+  expect(exported(cdk!).files).toEqual(exported(OWN).files);
 });
