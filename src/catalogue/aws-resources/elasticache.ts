@@ -23,6 +23,8 @@ export function nodeTypeOf(view: Cache, shards: number, allowsTiering: boolean, 
   );
 }
 
+const VALKEY_PORT = 6379;
+
 /** Retention of the snapshots of a cache with persistence, in days. */
 const SNAPSHOT_DAYS = 7;
 
@@ -47,7 +49,8 @@ export function valkeyPlan(view: Cache, policyOn: (nodeType: string) => string, 
     engine: 'valkey',
     version: '8.0',
     family: 'valkey8',
-    port: 6379,
+    port: VALKEY_PORT,
+    inputs: { port: VALKEY_PORT },
     ...nodes,
     multiAz: replicas > 0 && zones.length > 1,
     parameters: [

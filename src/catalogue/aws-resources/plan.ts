@@ -417,6 +417,8 @@ export interface CachePlan extends Paired {
   readonly replicas: number;
   readonly multiAz: boolean;
   readonly parameters: readonly Parameter[];
+  /** Values that both exports pass unchanged. `maintenance_window` is that variable of the Terraform module, and the prop `maintenanceWindow` in the CDK. */
+  readonly inputs: Readonly<Record<string, string | number | boolean | undefined>>;
   /** Retention of snapshots in days; 0 for no snapshots. */
   readonly snapshots: number;
   /** False for a cache whose entries all exist elsewhere too. */

@@ -214,7 +214,7 @@ function cacheCode(cache: CachePlan): Code {
     ['version', cache.version],
     ['family', cache.family],
     ['nodeType', bySize('props.config', smallNode(cache), cache.nodeType)],
-    ['port', cache.port],
+    ...Object.entries(cache.inputs).map(([name, value]) => [camel(name), value] as const),
   ] as const;
   const props: readonly (readonly [string, Given | undefined])[] =
     cache.engine === 'memcached'

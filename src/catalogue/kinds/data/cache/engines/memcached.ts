@@ -83,13 +83,15 @@ function plan(view: Cache, context: PlanContext): CachePlan {
   noteZone(component, 'ElastiCache', context);
   if (view.encryption === 'at_rest' || view.encryption === 'both')
     context.note(component, 'Memcached keeps values only in memory, so ElastiCache encrypts them only in transit.');
+  const port = 11211;
   return {
     origin: context.originOf(component),
     engine: 'memcached',
     version: '1.6.22',
     family: 'memcached1.6',
     nodeType: nodeTypeOf(view, view.shards, false, context),
-    port: 11211,
+    port,
+    inputs: { port },
     clustered: false,
     shards: Math.min(60, view.shards),
     replicas: 0,

@@ -29,6 +29,9 @@ export interface CacheProps {
   readonly holdsData?: boolean;
 }
 
+/** The props that a secondary group takes from its primary. */
+export type Inherited = 'version' | 'family' | 'nodeType' | 'shards' | 'clustered' | 'parameters';
+
 /** The interface of the role `cache`. */
 export interface CacheRole extends Construct {
   /** Host name, without the port. */
@@ -36,6 +39,22 @@ export interface CacheRole extends Construct {
   /** ID of the replication group, for alarms. */
   readonly groupId: string;
   readonly token: secretsmanager.ISecret;
+}
+
+/** The settings of every replication group, also of a secondary one in another region. */
+export function groupSettings(props: Omit<CacheProps, Inherited>, token: secretsmanager.ISecret): elasticache.CfnReplicationGroupProps {
+  return {
+    replicationGroupDescription: props.description,
+    port: props.port,
+    cacheSubnetGroupName: props.subnetGroup.ref,
+    securityGroupIds: [props.securityGroup.securityGroupId],
+    kmsKeyId: props.key.keyArn,
+    multiAzEnabled: props.multiAz && !props.small,
+    authToken: token.secretValue.unsafeUnwrap(),
+    snapshotRetentionLimit: props.snapshotDays,
+    // The design sets the version.
+    autoMinorVersionUpgrade: false,
+  };
 }
 
 /** An encrypted Valkey replication group. Clients authenticate with a token. */
@@ -48,7 +67,6 @@ export class Cache extends Construct implements CacheRole {
   constructor(scope: Construct, id: string, props: CacheProps) {
     super(scope, id);
     const replicas = props.small ? 0 : props.replicas;
-    const multiAz = props.multiAz && !props.small;
     this.token = new secretsmanager.Secret(this, 'Token', {
       description: 'Token of ' + id,
       encryptionKey: props.key,
@@ -60,26 +78,17 @@ export class Cache extends Construct implements CacheRole {
       properties: props.parameters,
     });
     const group = new elasticache.CfnReplicationGroup(this, 'Group', {
-      replicationGroupDescription: props.description,
+      ...groupSettings(props, this.token),
       engine: 'valkey',
       engineVersion: props.version,
       cacheNodeType: props.nodeType,
-      port: props.port,
       cacheParameterGroupName: parameters.ref,
-      cacheSubnetGroupName: props.subnetGroup.ref,
-      securityGroupIds: [props.securityGroup.securityGroupId],
       transitEncryptionEnabled: true,
       transitEncryptionMode: 'required',
       atRestEncryptionEnabled: true,
-      kmsKeyId: props.key.keyArn,
       ...(props.clustered ? { numNodeGroups: props.shards, replicasPerNodeGroup: replicas } : { numCacheClusters: 1 + replicas }),
       ...(props.nodeType.includes('.r6gd.') && { dataTieringEnabled: true }),
       automaticFailoverEnabled: replicas > 0 || props.clustered,
-      multiAzEnabled: multiAz,
-      authToken: this.token.secretValue.unsafeUnwrap(),
-      snapshotRetentionLimit: props.snapshotDays,
-      // The design sets the version.
-      autoMinorVersionUpgrade: false,
     });
     // Without this policy, another number of shards replaces the group.
     if (props.clustered) group.cfnOptions.updatePolicy = { useOnlineResharding: true };
@@ -90,7 +99,7 @@ export class Cache extends Construct implements CacheRole {
       { id: 'AwsSolutions-AEC5', reason: 'The security group admits only the callers, so the default port is safe.' },
       { id: 'AwsSolutions-SMG4', reason: 'Clients must receive a new token first, so rotation is manual.' },
     );
-    if (!multiAz) {
+    if (!props.multiAz || props.small) {
       Validations.of(this).acknowledge({
         id: 'AwsSolutions-AEC4',
         reason: 'Its nodes are in a single zone, as in the design or in a small environment.',

@@ -3,7 +3,7 @@ import * as elasticache from 'aws-cdk-lib/aws-elasticache';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
 import { PASSWORD_LENGTH } from '../constants';
-import { Cache, type CacheProps, type CacheRole } from './cache';
+import { Cache, type CacheProps, type CacheRole, groupSettings, type Inherited } from './cache';
 
 export interface GlobalCacheProps extends CacheProps {
   /** The node type before the first resize. ElastiCache rejects a new one for a member, so the datastore then gets `nodeType`. */
@@ -25,7 +25,7 @@ export class GlobalCache extends Cache {
   }
 }
 
-export interface CacheReplicaProps extends Omit<CacheProps, 'version' | 'family' | 'nodeType' | 'shards' | 'clustered' | 'parameters'> {
+export interface CacheReplicaProps extends Omit<CacheProps, Inherited> {
   readonly source: GlobalCache;
 }
 
@@ -44,18 +44,10 @@ export class CacheReplica extends Construct implements CacheRole {
       generateSecretString: { excludePunctuation: true, passwordLength: PASSWORD_LENGTH },
     });
     const group = new elasticache.CfnReplicationGroup(this, 'Group', {
-      replicationGroupDescription: props.description,
+      ...groupSettings(props, this.token),
       globalReplicationGroupId: props.source.datastoreId,
-      port: props.port,
-      cacheSubnetGroupName: props.subnetGroup.ref,
-      securityGroupIds: [props.securityGroup.securityGroupId],
-      kmsKeyId: props.key.keyArn,
       numCacheClusters: 1 + replicas,
       automaticFailoverEnabled: replicas > 0,
-      multiAzEnabled: props.multiAz && !props.small,
-      authToken: this.token.secretValue.unsafeUnwrap(),
-      snapshotRetentionLimit: props.snapshotDays,
-      autoMinorVersionUpgrade: false,
     });
     if (props.snapshotDays > 0 || props.holdsData) group.applyRemovalPolicy(RemovalPolicy.SNAPSHOT);
     this.groupId = group.ref;
