@@ -4,13 +4,14 @@ import type { MigratedFolder } from '../folder/folder.js';
 import { manifestText, readManifest, type Written } from '../folder/manifest.js';
 import type { ExportTarget } from '../output/target-names.js';
 import type { TargetExport } from '../targets/exporter.js';
+import { migrateCdkProject } from './cdk.js';
 import type { MigratedPart, MigratePart, MigrationRequest, MigrationStep } from './contract.js';
 import { readOldFolder } from './old-folder.js';
 
 /** The parts for each target, in the order in which they run. */
 const PARTS: Readonly<Record<ExportTarget, readonly MigratePart[]>> = {
   terraform: [],
-  cdk: [],
+  cdk: [migrateCdkProject],
   compose: [],
   kubernetes: [],
   monitoring: [],

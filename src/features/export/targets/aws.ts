@@ -117,7 +117,7 @@ function awsExport(
   if (division) {
     const replacements = listReplacements(decisions.cdk);
     const project = cdkFiles(planned, sections, division, replacements);
-    const replaced = findReplacedStores(planned, replacements, { manifest, earlier, stores: edited.stores }, decisions);
+    const replaced = findReplacedStores(planned, replacements, { earlier, stores: edited.stores }, decisions);
     const kept = { ...withDivision(planned.kept, division), ...edit.kept, ...replaced.kept, retained: [], places: [], providers: [] };
     return {
       ...finished(project, kept, roleNotes(planned.name, replacements, project, manifest)),

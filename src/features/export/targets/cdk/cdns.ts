@@ -102,7 +102,7 @@ export function cdnStatements(scope: Scope, plan: CdnPlan): Statement[] {
           ['replicaDomain', replicaDomain(scope, each)],
           ['timeout', each.timeout ?? undefined],
           ['grpc', each.grpc || undefined],
-          ['viewerHost', each.getsViewerHost || undefined],
+          ['viewerHost', each.on === 'balancer' || undefined],
           ['token', each.getsToken && ORIGIN_TOKEN],
           ['viewerAddress', each.getsViewerAddress],
           ['cachedPaths', each.cachedPaths ? cachedPaths(each) : undefined],

@@ -135,12 +135,11 @@ export function scheduleStatements(scope: Scope, region: RegionPlan, plan: Sched
 /** The properties of a schedule that name its target. */
 function targetOf(
   { services, managed }: RegionPlan,
-  { origin, target: key, starts, run }: SchedulePlan,
+  { origin, target: key, run }: SchedulePlan,
 ): (readonly [string, Given | undefined])[] | null {
   if (services.some((each) => each.origin.key === key))
     return [
       ['tasks', path(`${camel(key)}Service`)],
-      ['count', starts],
       ['variables', run ? fields(runVariables(run)) : undefined],
     ];
   const target = managed.find((each) => each.origin.key === key);

@@ -396,7 +396,6 @@ function propsOf(scope: Scope, region: RegionPlan, store: Store): Props {
     case 'users':
       return [
         ['mfa', store.mfa],
-        ['threatProtection', store.threatProtection || undefined],
         ['tokenValidity', call('Duration.minutes', store.tokenMinutes)],
         ['signed', store.signed || undefined],
         ['signUp', store.signUp === 'open' || undefined],

@@ -11,7 +11,6 @@ import { object } from './code.js';
 import { textContext } from './text-settings.js';
 import { printCode } from './print.js';
 import { cdnsOf } from './managed.js';
-import { hasAccountInputs } from '../../../../catalogue/aws-plan/network-needs.js';
 import { replicaBuckets } from './recovery.js';
 import { hasTakeOverSetting } from './environment-size.js';
 import { camel } from '../../output/javascript.js';
@@ -87,7 +86,8 @@ export function tsconfigFile(): ExportFile {
         skipLibCheck: true,
         noEmit: true,
       },
-      include: ['bin', 'lib', 'test'],
+      // The compiler follows their imports, and so skips a file in lib that is no longer part of the export.
+      include: ['bin', 'test'],
     }),
   };
 }
@@ -144,13 +144,11 @@ export function contextFile(plan: Plan): ExportFile {
       watch: { include: ['**'], exclude: ['README.md', 'cdk*.json', 'tsconfig.json', 'package*.json', 'node_modules', 'test'] },
       context: {
         environment: plan.environment,
-        ...(hasAccountInputs(plan) && {
-          account: '',
-          assumeRoleArn: '',
-          permissionsBoundary: '',
-          namePrefix: '',
-          existing: Object.fromEntries(cidrs.map(([name]) => [name, {}])),
-        }),
+        account: '',
+        assumeRoleArn: '',
+        permissionsBoundary: '',
+        namePrefix: '',
+        existing: Object.fromEntries(cidrs.map(([name]) => [name, {}])),
         deletionProtection: true,
         ...(canBeSmall(plan) && { small: false }),
         logRetentionDays: 365,

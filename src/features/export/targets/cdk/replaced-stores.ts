@@ -4,13 +4,11 @@ import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-e
 import type { DataLoss } from '../../edits/data-loss.js';
 import type { Decisions } from '../../edits/decisions.js';
 import { findReplacedCode, markCode, wordsOf, type CodeMark } from '../../edits/replaced-code.js';
-import { textsIn } from '../../folder/manifest.js';
 import { cacheClass, databaseClass } from './data-stack.js';
 import { constructOf } from './managed.js';
-import { constructPath, importOf, ROLES, type Replacement } from './roles.js';
+import { importOf, type Replacement } from './roles.js';
 
 interface History {
-  readonly manifest: string | null;
   readonly earlier: PreviousExport;
   /** The stores of the new export. */
   readonly stores: readonly ExportedStore[];
@@ -30,7 +28,7 @@ const LOSS = {
 export function findReplacedStores(
   plan: Plan,
   replacements: readonly Replacement[],
-  { manifest, earlier, stores }: History,
+  { earlier, stores }: History,
   decisions: Decisions,
 ): { losses: DataLoss[]; kept: Pick<PreviousExport, 'constructs'> } {
   const classes = listClasses(plan);
@@ -38,12 +36,12 @@ export function findReplacedStores(
   const carries = (name: string, key: string): boolean => name === 'Network' || name === classes.get(key);
   const markOf: MarkOf = (key) =>
     markCode(replacements.filter(({ name }) => carries(name, key)).map(({ source, version }) => ({ source: importOf(source), version })));
-  const deployedMarkOf = earlier.constructs ? readMarks(earlier.constructs) : readMarksFromFiles(manifest, carries);
+  const deployedMarkOf = readMarks(earlier.constructs ?? []);
   const { components, marks } = findReplacedCode({ before: earlier.stores ?? [], after: stores, deployedMarkOf, markOf }, decisions);
-  const constructs = [...marks].map(([key, mark]) => `${key}=${wordsOf(mark).join('.')}`);
+  const constructs = [...marks].map(([key, mark]) => markEntry(key, mark));
   return {
     losses: components.map((component) => ({ component, ...LOSS })),
-    kept: replacements.length + constructs.length > 0 ? { constructs } : {},
+    kept: constructs.length > 0 ? { constructs } : {},
   };
 }
 
@@ -58,20 +56,12 @@ function listClasses({ regions }: Plan): Map<string, string> {
   );
 }
 
+/** An entry of `PreviousExport.constructs`. */
+export function markEntry(key: string, mark: CodeMark): string {
+  return `${key}=${wordsOf(mark).join('.')}`;
+}
+
 function readMarks(entries: readonly string[]): MarkOf {
   const marks = new Map(entries.map((entry) => entry.split(/[=.]/)).map(([key, sources = '', majors]) => [key, { sources, majors }]));
   return (key) => marks.get(key);
-}
-
-/** In a manifest without the entries, the file of each role shows the construct of the last export, but not its version. */
-function readMarksFromFiles(manifest: string | null, carries: (name: string, key: string) => boolean): MarkOf {
-  const texts = textsIn(manifest);
-  const imported = [...ROLES.values()].flatMap(({ name, file }) => {
-    const source = / as Own \} from ['"](.*)['"];/.exec(texts.get(constructPath(file)) ?? '')?.[1];
-    return source === undefined ? [] : { name, source };
-  });
-  return (key) => {
-    const mark = markCode(imported.filter(({ name }) => carries(name, key)));
-    return mark && { ...mark, majors: undefined };
-  };
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CdkSettings } from '../../../../../src/model/cdk-settings.js';
 import { draftOf, type Exported } from '../../../../../src/features/export/index.js';
-import { withTexts } from '../../../../../src/features/export/folder/manifest.js';
 import { design } from '../../design.js';
 import { manifestOf } from '../../edits/rounds.js';
 import { shop } from '../../planned.js';
@@ -41,13 +40,6 @@ test('only another major version of a construct is a loss', () => {
   const at = (version: string): Exported =>
     exported({ constructs: { sql_database: { ...OWN.constructs.sql_database, version } } }, exported(OWN));
   expect(['^2.4.0', '^3.0.0'].map(at).map(lostIn)).toEqual([[], ['db']]);
-});
-
-test('the files show the constructs of a manifest that does not list them', () => {
-  const own = exported(OWN);
-  const { constructs: _, ...kept } = own.kept!;
-  const manifest = withTexts(manifestOf({ ...own, kept }), new Map(own.files.map(({ path, text }) => [path, text])));
-  expect([OWN, {}].map((cdk) => lostIn(draftOf(architecture, 'cdk', manifest, { cdk }).exported))).toEqual([[], ['db']]);
 });
 
 const read = (cdk: object): Promise<Configuration> =>

@@ -35,9 +35,7 @@ interface TaskTarget {
       readonly capacityProvider?: string;
     };
   };
-  /** Tasks of each run. */
-  readonly count: number;
-  /** Further environment variables of these tasks. */
+  /** Further environment variables of the task of each run. */
   readonly variables?: Record<string, string>;
 }
 
@@ -97,7 +95,7 @@ function taskCommand(target: TaskTarget): string[] {
     'ecs run-task --cluster ' + cluster.clusterArn,
     '--task-definition ' + task.taskDefinitionArn,
     capacityProvider ? '--capacity-provider-strategy capacityProvider=' + capacityProvider + ',weight=1' : '--launch-type FARGATE',
-    '--count ' + String(target.count),
+    '--count 1',
     '--propagate-tags TASK_DEFINITION',
     "--network-configuration '" + JSON.stringify(networkOf(target)) + "'",
     ...(overrides === undefined ? [] : ["--overrides '" + overrides + "'"]),
@@ -141,7 +139,7 @@ function taskTarget(role: iam.Role, target: TaskTarget): Target {
     input: overridesOf(target),
     ecsParameters: {
       taskDefinitionArn: task.taskDefinitionArn,
-      taskCount: target.count,
+      taskCount: 1,
       ...(capacityProvider ? { capacityProviderStrategy: [{ capacityProvider, weight: 1 }] } : { launchType: 'FARGATE' }),
       propagateTags: 'TASK_DEFINITION',
       networkConfiguration: networkOf(target),

@@ -72,8 +72,8 @@ export interface ServiceProps {
   readonly logins?: Logins;
   /** KMS keys of the secrets that other deployments own. */
   readonly secretKeys?: string[];
-  /** Memory that /tmp and each writable path can take. Without it they are on the disk, and belong to root. */
-  readonly tmpfsMiB?: number;
+  /** Memory that /tmp and each writable path can take. */
+  readonly tmpfsMiB: number;
   /** Empty folders, beside /tmp. */
   readonly writable?: string[];
   readonly writableRoot?: boolean;
@@ -146,7 +146,6 @@ export class Service extends Construct implements ServiceRole {
     program.checkNames([...Object.keys(environment), ...secrets.map(([name]) => name)]);
     if (secrets.length > 0) props.dataKey.grantDecrypt(executionRole);
     const folders = [WRITABLE_PATH, ...(props.writable ?? [])];
-    const volumes = props.tmpfsMiB ? [] : folders.map((path, index) => ({ name: index === 0 ? 'tmp' : 'writable-' + String(index), path }));
     const task = new ecs.TaskDefinition(this, 'Task', {
       compatibility: props.capacityProvider ? ecs.Compatibility.MANAGED_INSTANCES : ecs.Compatibility.FARGATE,
       networkMode: ecs.NetworkMode.AWS_VPC,
@@ -158,17 +157,14 @@ export class Service extends Construct implements ServiceRole {
         cpuArchitecture: props.cpuArchitecture,
         operatingSystemFamily: ecs.OperatingSystemFamily.LINUX,
       },
-      volumes: [
-        ...volumes.map(({ name }) => ({ name })),
-        ...(props.mounts ?? []).map(({ name, files }) => ({
-          name,
-          efsVolumeConfiguration: {
-            fileSystemId: files.fileSystemId,
-            transitEncryption: 'ENABLED',
-            authorizationConfig: { iam: 'ENABLED', accessPointId: files.accessPointId },
-          },
-        })),
-      ],
+      volumes: (props.mounts ?? []).map(({ name, files }) => ({
+        name,
+        efsVolumeConfiguration: {
+          fileSystemId: files.fileSystemId,
+          transitEncryption: 'ENABLED',
+          authorizationConfig: { iam: 'ENABLED', accessPointId: files.accessPointId },
+        },
+      })),
     });
     const container = task.addContainer(props.name, {
       image: ecs.ContainerImage.fromRegistry(program.releasedImage ?? image),
@@ -192,7 +188,7 @@ export class Service extends Construct implements ServiceRole {
       logging: logDriver(logGroup, props.name, props.telemetry),
     });
     if (props.telemetry) addSidecars(container, logGroup, props.telemetry);
-    for (const { name, path } of [...volumes, ...(props.mounts ?? [])]) {
+    for (const { name, path } of props.mounts ?? []) {
       container.addMountPoints({ sourceVolume: name, containerPath: path, readOnly: false });
     }
     allowDecryption(executionRole, props.secretKeys);
@@ -278,8 +274,8 @@ export class Service extends Construct implements ServiceRole {
 }
 
 /** Mounts a tmpfs at each path. Unlike a volume, it takes a mode, so a user without root can write to it. */
-function inMemory(scope: Construct, paths: string[], size?: number): ecs.LinuxParameters | undefined {
-  if (!size || paths.length === 0) return undefined;
+function inMemory(scope: Construct, paths: string[], size: number): ecs.LinuxParameters | undefined {
+  if (paths.length === 0) return undefined;
   const linux = new ecs.LinuxParameters(scope, 'Linux');
   // The enum of the CDK has no options with a value.
   const mountOptions = TMPFS_MOUNT_OPTIONS as ecs.TmpfsMountOption[];

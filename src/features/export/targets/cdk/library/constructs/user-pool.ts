@@ -5,8 +5,6 @@ import { Managed } from './managed';
 
 export interface UserPoolProps {
   readonly mfa: boolean;
-  /** Uses the Plus plan with threat protection. The Essentials plan costs less. */
-  readonly threatProtection?: boolean;
   readonly tokenValidity: Duration;
   /** True if sign-in and password resets need IAM credentials. */
   readonly signed?: boolean;
@@ -31,8 +29,7 @@ export class UserPool extends Managed {
   constructor(scope: Construct, id: string, props: UserPoolProps) {
     super(scope, id);
     const pool = new cognito.UserPool(this, 'Users', {
-      featurePlan: props.threatProtection ? cognito.FeaturePlan.PLUS : cognito.FeaturePlan.ESSENTIALS,
-      ...(props.threatProtection && { standardThreatProtectionMode: cognito.StandardThreatProtectionMode.FULL_FUNCTION }),
+      featurePlan: cognito.FeaturePlan.ESSENTIALS,
       mfa: props.mfa ? cognito.Mfa.REQUIRED : cognito.Mfa.OPTIONAL,
       mfaSecondFactor: { otp: true, sms: false },
       signInAliases: { email: true },
@@ -78,12 +75,7 @@ export class UserPool extends Managed {
     this.links.USER_POOL_ID = pool.userPoolId;
     new CfnOutput(this, 'UserPoolId', { value: pool.userPoolId, description: 'ID of the user pool.' });
     new CfnOutput(this, 'ClientId', { value: client.userPoolClientId, description: 'ID of the app client.' });
-    if (!props.threatProtection) {
-      Validations.of(pool).acknowledge({
-        id: 'AwsSolutions-COG8',
-        reason: 'The design has no threat protection.',
-      });
-    }
+    Validations.of(pool).acknowledge({ id: 'AwsSolutions-COG8', reason: 'The design has no threat protection.' });
     if (!props.mfa) {
       Validations.of(pool).acknowledge({
         id: 'AwsSolutions-COG2',
