@@ -32,6 +32,8 @@ export interface Project {
   readonly out?: string;
   /** The file to run. Default: `bin/app.ts`. */
   readonly entry?: string;
+  /** Set for the code of an earlier release, whose APIs the installed CDK may deprecate. */
+  readonly allowsDeprecated?: boolean;
 }
 
 export interface Synthesis {
@@ -42,8 +44,8 @@ export interface Synthesis {
   readonly templates: readonly Template[];
 }
 
-/** Writes a project into a folder, with example values for its settings. */
-export function writeProject(name: string, files: readonly ExportFile[], plan: Plan): Project {
+/** Writes files into an empty folder below the installed packages, and returns its path. */
+export function writeFiles(name: string, files: readonly ExportFile[]): string {
   const folder = path.join(workshop, name);
   rmSync(folder, { recursive: true, force: true });
   for (const file of files) {
@@ -51,6 +53,12 @@ export function writeProject(name: string, files: readonly ExportFile[], plan: P
     mkdirSync(path.dirname(target), { recursive: true });
     writeFileSync(target, file.text);
   }
+  return folder;
+}
+
+/** Writes a project into a folder, with example values for its settings. */
+export function writeProject(name: string, files: readonly ExportFile[], plan: Plan): Project {
+  const folder = writeFiles(name, files);
   const { context } = JSON.parse(files.find((file) => file.path === 'cdk.json')!.text) as {
     context: Record<string, Record<string, string>>;
   };
@@ -113,8 +121,9 @@ export function ownTests({ folder }: Project): Project {
 /** Checks the types of several projects at once, because reading the types of the CDK takes most of the time. */
 export async function checkTypes(projects: readonly Project[]): Promise<Ran> {
   const [first] = projects;
-  const { compilerOptions: own } = JSON.parse(readFileSync(path.join(first!.folder, 'tsconfig.json'), 'utf8')) as {
+  const { compilerOptions: own, include: parts } = JSON.parse(readFileSync(path.join(first!.folder, 'tsconfig.json'), 'utf8')) as {
     compilerOptions: object;
+    include: string[];
   };
   // The projects import only the core from `aws-cdk-lib`. Its index also has all services, a million lines.
   const compilerOptions = {
@@ -122,7 +131,7 @@ export async function checkTypes(projects: readonly Project[]): Promise<Ran> {
     paths: { 'aws-cdk-lib': [path.join(oracle, 'node_modules/aws-cdk-lib/core/index.d.ts')] },
   };
   const config = path.join(workshop, 'tsconfig.json');
-  const include = projects.flatMap(({ folder }) => ['bin', 'lib', 'test'].map((part) => path.join(folder, part)));
+  const include = projects.flatMap(({ folder }) => parts.map((part) => path.join(folder, part)));
   writeFileSync(config, JSON.stringify({ compilerOptions, include }));
   return run(process.execPath, [path.join(oracle, '../../node_modules/typescript/bin/tsc'), '-p', config, '--pretty', 'false'], oracle);
 }
@@ -138,7 +147,7 @@ let synthesiser: Synthesiser | undefined;
 function startSynthesiser(): Synthesiser {
   const child = spawn(process.execPath, [...LEAST_PROCESSOR_TIME, '--import', 'tsx', path.join(oracle, 'cdk/synth.cjs')], {
     cwd: oracle,
-    env: { PATH: process.env.PATH, HOME: process.env.HOME, JSII_DEPRECATED: 'fail', JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION: '1' },
+    env: { PATH: process.env.PATH, HOME: process.env.HOME, JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION: '1' },
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const waiting: { resolve(line: string): void; reject(error: Error): void }[] = [];

@@ -7,8 +7,9 @@ const readline = require('node:readline');
 // The tests of a project run at once, and throw. A process of their own would start the validation again.
 require('node:test').test = (_name, body) => body();
 
-function synthesise({ folder, context, out = 'cdk.out', entry = 'bin/app.ts' }) {
+function synthesise({ folder, context, out = 'cdk.out', entry = 'bin/app.ts', allowsDeprecated = false }) {
   const outdir = path.join(folder, out);
+  process.env.JSII_DEPRECATED = allowsDeprecated ? 'quiet' : 'fail';
   process.env.CDK_OUTDIR = outdir;
   process.env.CDK_CONTEXT_JSON = JSON.stringify(context);
   const said = [];

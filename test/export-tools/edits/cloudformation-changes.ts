@@ -5,7 +5,7 @@ import { UNPROTECTED } from '../../features/export/edits/table.js';
 import type { Template } from '../cdk/facts.js';
 import { References } from '../cdk/references.js';
 
-const WITH_DATA = new RegExp(
+export const WITH_DATA = new RegExp(
   '^AWS::(?:RDS::DBInstance|ElastiCache::ReplicationGroup|DynamoDB::(?:Global)?Table|S3::Bucket|EFS::FileSystem|EC2::Volume|SQS::Queue|Kinesis::Stream|' +
     'AmazonMQ::Broker|MSK::(?:Cluster|Topic)|(?:RDS|DocDB|Neptune)::DBCluster|Cassandra::Keyspace|OpenSearchService::Domain|Backup::BackupVault|Cognito::UserPool|(?:APS|Grafana)::Workspace)$',
 );
@@ -43,7 +43,10 @@ function fixedProperties({ Type, UpdatePolicy }: any, schemas: Schemas): readonl
   return Type === 'AWS::ElastiCache::ReplicationGroup' && !UpdatePolicy?.UseOnlineResharding ? [...listed, 'NumNodeGroups'] : listed;
 }
 
-function resourcesOf(templates: readonly Template[]): Map<string, any> {
+/** The resources by `STACK/ID`, with resolved references. */
+export type Resources = ReadonlyMap<string, any>;
+
+export function resourcesOf(templates: readonly Template[]): Resources {
   const references = new References(templates);
   return new Map(
     templates.flatMap(({ stack, Resources }) =>
@@ -52,13 +55,8 @@ function resourcesOf(templates: readonly Template[]): Map<string, any> {
   );
 }
 
-/** The changes between two sets of templates, each with the logical ID of its resource. */
-export function changesBetween(
-  first: readonly Template[],
-  second: readonly Template[],
-  schemas: Schemas,
-): (readonly [name: string, change: string])[] {
-  const [before, after] = [resourcesOf(first), resourcesOf(second)];
+/** The resources that CloudFormation replaces, as `STACK/ID`. */
+export function findReplaced(before: Resources, after: Resources, schemas: Schemas): string[] {
   const valueAt = (resource: any, at: string): string =>
     JSON.stringify(at.split('/').reduce((value, step) => value?.[step], resource.Properties) ?? null);
   // A replaced resource has a new physical ID, which changes the properties that refer to it.
@@ -72,6 +70,17 @@ export function changesBetween(
       ));
   for (let found = [...after].filter(isReplaced); found.length > 0; found = [...after].filter(isReplaced))
     replaced.push(...found.map(([id]) => id));
+  return replaced;
+}
+
+/** The changes between two sets of templates, each with the logical ID of its resource. */
+export function changesBetween(
+  first: readonly Template[],
+  second: readonly Template[],
+  schemas: Schemas,
+): (readonly [name: string, change: string])[] {
+  const [before, after] = [resourcesOf(first), resourcesOf(second)];
+  const replaced = findReplaced(before, after, schemas);
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((id) => {
     const [was, now] = [before.get(id), after.get(id)];
     const action = !was ? 'create' : !now ? 'delete' : replaced.includes(id) ? 'replace' : 'update';

@@ -1,0 +1,104 @@
+/** The CDK project of each release against the same folder after today's export, both synthesised by the installed CDK. */
+import { expect, test } from 'vitest';
+import { draftOf } from '../../src/features/export/index.js';
+import { exportOver, recordOf, RELEASES } from '../compatibility/upgrades/folders.js';
+import { design } from '../features/export/design.js';
+import { checkTypes, synthesise, writeFiles, writeProject, type Project } from './cdk/check.js';
+import { findReplaced, resourcesOf, WITH_DATA, type Resources, type Schemas } from './edits/cloudformation-changes.js';
+
+const RECORDS = RELEASES.flatMap((release) => [release, `portal/${release}`]);
+
+/** It has the flat layout, most types of stores, and files that are no longer exported. */
+const IN_CI = 'portal/0.1';
+
+const isGuarded = (type: string): boolean => WITH_DATA.test(type) || /^AWS::(?:KMS::Key|SecretsManager::Secret)$/.test(type);
+
+/** The properties that differ between releases, and that no resource schema of CloudFormation lists as create-only. */
+const UPDATED_IN_PLACE: Readonly<Record<string, readonly string[]>> = {};
+
+/** Any other property counts as a replacement, of its resource and of those that refer to it. */
+function assumeReplacements(...deployments: Resources[]): Schemas {
+  const byType = Map.groupBy(
+    deployments.flatMap((resources) => [...resources.values()]),
+    ({ Type }) => Type as string,
+  );
+  return new Map(
+    [...byType].map(([type, all]) => {
+      const names = new Set(all.flatMap(({ Properties = {} }) => Object.keys(Properties)));
+      return [type, [...names.difference(new Set(['Tags', ...(UPDATED_IN_PLACE[type] ?? [])]))]];
+    }),
+  );
+}
+
+/** The stores, keys and secrets that a deployment deletes or replaces. Another stack or logical ID is a deletion. */
+function listLost(before: Resources, after: Resources): string[] {
+  const replaced = findReplaced(before, after, assumeReplacements(before, after));
+  return [...before].flatMap(([id, { Type }]) => (isGuarded(Type) && (!after.has(id) || replaced.includes(id)) ? id : []));
+}
+
+async function writeProjects(name: string): Promise<{ old: Project; migrated: Project }> {
+  const record = recordOf(name);
+  const architecture = await design(record.design, name.startsWith('portal') ? 'portal.arch' : 'library.arch');
+  const filesOf = (texts: Iterable<[string, string]>) => [...texts].map(([path, text]) => ({ path, text }));
+  const folder = new Map(Object.entries(record.cdk!));
+  const { isWritten, decision } = await exportOver(folder, architecture, 'cdk');
+  expect({ isWritten, reasons: decision.reasons }).toEqual({ isWritten: true, reasons: [] });
+  const { plan } = draftOf(architecture, 'cdk', folder.get('.spandrel.json')!);
+  const migrated = writeProject(`migrated-${name.replace('/', '-')}`, filesOf(folder), plan!);
+  const { context } = JSON.parse(record.cdk!['cdk.json']!);
+  const old = {
+    folder: writeFiles(`old-${name.replace('/', '-')}`, filesOf(Object.entries(record.cdk!))),
+    context: withInputs(context, migrated.context),
+    allowsDeprecated: true,
+  };
+  return { old, migrated };
+}
+
+/** The context of an old project, with the inputs of the migrated one. Its feature flags stay its own. */
+function withInputs(own: Record<string, any>, given: Record<string, any>): Record<string, unknown> {
+  const inputs = Object.entries(given).filter(([name]) => !name.startsWith('@aws-cdk'));
+  const merged = inputs.map(([name, value]) => [name, typeof value === 'object' ? { ...own[name], ...value } : value]);
+  // Early releases also asked for the domain of each origin.
+  const domains = Object.keys({ ...own.domains, ...given.domains }).map((name) => [name, given.domains[name] ?? 'example.com']);
+  return { ...own, ...Object.fromEntries(merged), domains: Object.fromEntries(domains) };
+}
+
+async function deploymentsOf(name: string): Promise<{ before: Resources; after: Resources }> {
+  const { old, migrated } = await writeProjects(name);
+  const [first, second] = await synthesise([old, migrated]);
+  for (const { error, said } of [first!, second!]) expect(error, `${error} ${said}`).toBeNull();
+  return { before: resourcesOf(first!.templates), after: resourcesOf(second!.templates) };
+}
+
+for (const name of RECORDS)
+  test(`the project of ${name} keeps every store, key and secret`, { tags: name === IN_CI ? [] : ['release'] }, async () => {
+    const { before, after } = await deploymentsOf(name);
+      (await import('node:fs')).writeFileSync(
+        `/tmp/t/golden/dump-${name.replace('/', '-')}.json`,
+        JSON.stringify([[...before], [...after]]),
+      );
+    expect([...before.values()].filter(({ Type }) => isGuarded(Type)).length).toBeGreaterThan(5);
+    expect(listLost(before, after)).toEqual([]);
+  });
+
+test('the comparison finds another logical ID, another fixed property, and a replaced key', () => {
+  const deployment = (id: string, engine: string, keySpec: string): Resources =>
+    new Map([
+      ['network/Key', { Type: 'AWS::KMS::Key', Properties: { KeySpec: keySpec } }],
+      [id, { Type: 'AWS::RDS::DBInstance', Properties: { Engine: engine, KmsKeyId: 'network/Key' } }],
+    ]);
+  const before = deployment('data/Db', 'postgres', 'A');
+  const edits = [
+    before,
+    deployment('app/Db', 'postgres', 'A'),
+    deployment('data/Db', 'mysql', 'A'),
+    deployment('data/Db', 'postgres', 'B'),
+  ];
+  expect(edits.map((after) => listLost(before, after))).toEqual([[], ['data/Db'], ['data/Db'], ['network/Key', 'data/Db']]);
+});
+
+test('each migrated project compiles beside the files that it no longer needs', { tags: 'release' }, async () => {
+  const projects: Project[] = [];
+  for (const name of RECORDS) projects.push((await writeProjects(name)).migrated);
+  expect((await checkTypes(projects)).stdout).toBe('');
+});
