@@ -1,3 +1,4 @@
+import type { Change } from './finding.js';
 import type { Pin, PinDirection } from './pins.js';
 
 /** A change of the design that is made in the diagram. The language turns it into a text edit. */
@@ -25,5 +26,7 @@ export type DesignEdit =
     }
   /** Removes the pin of a card, or all pins for null. */
   | { readonly edit: 'unpin'; readonly view: string | null; readonly level: string; readonly card: string | null }
+  /** Makes the changes of a fix that was computed for the present text. */
+  | { readonly edit: 'fix'; readonly changes: readonly Change[] }
   /** Sets a property from text. An empty text removes the property. */
   | { readonly edit: 'set'; readonly component: string; readonly property: string; readonly value: string };

@@ -68,6 +68,10 @@ function editOfChange(change: DesignEdit, architecture: Architecture, services: 
       const edit = setTitle(part, change.title, documents);
       return edit ? { ok: true, edit, component: part.id } : NOT_IN_TEXT;
     }
+    case 'fix': {
+      const planned = planEdit(change.changes, architecture, documents);
+      return planned ? { ok: true, edit: planned.edit, component: null } : NOT_IN_TEXT;
+    }
     case 'set': {
       const { component } = change;
       const part = declarationAt(architecture, component);

@@ -5,7 +5,6 @@ import { viewsOf } from '../contracts/view.js';
 import { BASELINE } from './security-defaults.js';
 import { isBudget } from './budget.js';
 import type { PlannedResource } from '../aws-resources/cloud-kind.js';
-import type { KeptBehaviour } from '../aws-resources/kept-behaviour.js';
 import type { PlanNote } from '../plan-parts/note.js';
 import { alarmText } from '../aws-resources/texts.js';
 import { shorten, slug } from '../plan-parts/names.js';
@@ -51,7 +50,6 @@ export interface AlarmContext {
   /** Adds a note on a condition without an alarm. */
   readonly note: (about: string, message: string, warning?: 'action') => void;
   readonly falseAlarms: FalseAlarms;
-  readonly behaviour: KeptBehaviour;
 }
 
 /** The alarms of a design, each with the key of its component. */
@@ -81,18 +79,11 @@ function merged(first: DesignedAlarm, second: DesignedAlarm): DesignedAlarm {
   };
 }
 
-/** True for a false alarm, which gets a note. An earlier folder keeps it, because its owner was told to edit the threshold. */
-function isLeftOut(
-  { key, origin, severity, ofSharedEntry = [] }: AlarmPlan,
-  { falseAlarms, behaviour, find, note }: AlarmContext,
-): boolean {
+/** True for a false alarm, which gets a note. */
+function isLeftOut({ key, origin, severity, ofSharedEntry = [] }: AlarmPlan, { falseAlarms, find, note }: AlarmContext): boolean {
   const cause = falseAlarms.get(key);
   const owner = find(origin.component);
   if (cause === undefined || !owner) return false;
-  if (behaviour.earlier(owner, 'false_alarms') !== undefined) {
-    behaviour.keep(owner, 'false_alarms', 'on', 'alarms that fire without a fault');
-    return false;
-  }
   for (const { text, metric, entry } of ofSharedEntry) {
     const message = `There is no alarm for \`${text}\`, because it would fire without a fault: ${cause}. Write an \`alert\` on \`${metric}(${entry})\` for one.`;
     note(owner.id, message, severity === 'page' ? 'action' : undefined);

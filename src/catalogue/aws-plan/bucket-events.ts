@@ -69,7 +69,6 @@ function eventOf(
     context.note(border.outside(origin) ? callee : bucket, detachedText(other), 'broken');
     return null;
   }
-  if (context.behaviour.keepsManual(bucket, 'no notifications, which would replace your own')) return null;
   context.note(bucket, `EventBridge passes its changes to \`${to}\`, at least once and in any order. \`cost()\` leaves these events out.`);
   if (replicatesTo.length > 0)
     context.note(bucket, 'Its replica sends no events, also after a failover: each copied object would be one.', 'action');
@@ -111,12 +110,7 @@ function patternOf({ prefix, suffix }: KeyFilter): BucketEventPlan['keys'][numbe
 }
 
 function sendsRecords(bucket: Component, { to, rows }: Calls, context: PlanContext): boolean {
-  const written = rows.flatMap(({ call }) => call.options.envelope ?? []);
-  if (written.includes(true)) return false;
-  if (written.length === 0 && context.behaviour.earlier(bucket, 'events') !== undefined) {
-    context.behaviour.keep(bucket, 'events', 'eventbridge', `the events of EventBridge for \`${to}\`, instead of the \`Records\` of S3`);
-    return false;
-  }
+  if (rows.some(({ call }) => call.options.envelope === true)) return false;
   context.note(
     bucket,
     `\`${to}\` gets the \`Records\` of S3, always with the name \`ObjectCreated:Put\`. Their key is that of EventBridge, so test one with \`+\` or \`%\`. For the event of EventBridge, write \`envelope: on\` on the call.`,

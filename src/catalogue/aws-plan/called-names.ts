@@ -33,7 +33,6 @@ function withCalledNames({ regions, domains }: Parts, border: Border, context: P
   });
 }
 
-/** Null in an earlier folder whose owner would have to set a new input. */
 function hostOf(balancer: BalancerPlan, domains: readonly DomainPlan[], context: PlanContext): HostName | null {
   const { origin, certificate } = balancer;
   const component = context.find(origin.component.replace(/@.*/, ''));
@@ -41,11 +40,6 @@ function hostOf(balancer: BalancerPlan, domains: readonly DomainPlan[], context:
   const named = domainOf(balancer, domains);
   if (named) return named;
   if (certificate?.from === 'domains') return null;
-  if (context.behaviour.earlier(component, 'address') !== undefined) {
-    const what = 'its DNS name on AWS as the address for programs, which no certificate covers';
-    context.behaviour.keep(component, 'address', 'aws', what);
-    return null;
-  }
   context.note(
     component,
     `Programs call it with TLS, so they need a name that its certificate covers. Set one as \`${origin.key}_domain\` in Terraform, or under \`domains\` in the CDK, and create its DNS record. If the design has a \`dns\` for the load balancer, the export does both.`,

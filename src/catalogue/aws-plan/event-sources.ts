@@ -60,7 +60,9 @@ function sourceOf(plan: FunctionPlan, { key, topic, origin, is }: Feed, context:
   const source = {
     key,
     topic,
-    ...batchOf(consumer, is, writtenBatch(plan, queue, consumer, context), context),
+    // Without a `batch`, the metrics, the timeout and the bill of a function count one message for each invocation.
+    ...(writtenBatch(plan, queue, consumer, context) ?? { batchSize: 1 }),
+    reportsFailures: is !== 'broker' && is !== 'kafka',
     concurrency: null,
     stream: null,
   };
@@ -77,7 +79,7 @@ function sourceOf(plan: FunctionPlan, { key, topic, origin, is }: Feed, context:
     return { ...source, queue: name, concurrency: 1 };
   }
   const start = planStart(consumer, queue, topic ?? key, context);
-  return { ...source, stream: { start, retries: streamRetries(queue, consumer, context) } };
+  return { ...source, stream: { start, retries: deliveriesOnAws(queue, engineOf(queue), consumer) - 1 } };
 }
 
 /** From `LATEST`, Lambda can miss records while it creates or updates the event source. Another start replaces the event source. */
@@ -90,7 +92,7 @@ function planStart(consumer: Component, queue: Queue, source: string, context: P
   context.note(
     consumer,
     recording(
-      { name: `start_${source}`, value: start, effect: 'replay', unrecorded: context.wasExported(queue.component) ? 'LATEST' : start },
+      { name: `start_${source}`, value: start, effect: 'replay', unrecorded: start },
       `A new event source for \`${queue.id}\` ${effect}. With the CDK, delete the old event source mapping before you deploy the new one.`,
     ),
   );
@@ -119,35 +121,6 @@ function writtenBatch({ timeoutSeconds }: FunctionPlan, queue: Queue, consumer: 
       'action',
     );
   return { batchSize, window: { queue: queue.id, seconds } };
-}
-
-/** Without a `batch`, the metrics, the timeout and the bill of a function count one message for each invocation. */
-function unwrittenBatch(consumer: Component, is: Feed['is'], behaviour: PlanContext['behaviour']): Batch {
-  if (is === 'broker') return { batchSize: 1 };
-  const setting = is === 'queue' ? 'queue_batch' : 'stream_batch';
-  const batchSize = Number(behaviour.earlier(consumer, setting) ?? 1);
-  if (batchSize > 1)
-    behaviour.keep(consumer, setting, batchSize, `batches of ${batchSize} messages, while its metrics count one for each invocation`);
-  return { batchSize };
-}
-
-function batchOf(
-  consumer: Component,
-  is: Feed['is'],
-  written: Batch | null,
-  { behaviour }: PlanContext,
-): Batch & Pick<SourcePlan, 'reportsFailures'> {
-  const batch = written ?? unwrittenBatch(consumer, is, behaviour);
-  if (is === 'broker' || is === 'kafka') return { ...batch, reportsFailures: false };
-  const reportsFailures = behaviour.earlier(consumer, 'partial_failures') === undefined;
-  if (!reportsFailures) behaviour.keep(consumer, 'partial_failures', 'off', 'event sources that ignore `batchItemFailures`');
-  return { ...batch, reportsFailures };
-}
-
-function streamRetries(queue: Queue, consumer: Component, { behaviour }: PlanContext): number {
-  const retries = deliveriesOnAws(queue, engineOf(queue), consumer) - 1;
-  const isWritten = queue.max_receives !== undefined || queue.delivery === 'at_most_once';
-  return isWritten ? retries : behaviour.number(consumer, 'stream_retries', retries, (kept) => `${kept} retries of a failed record`);
 }
 
 /** Without this limit, Lambda receives more messages than the function may process, and each throttled one counts as delivered. */

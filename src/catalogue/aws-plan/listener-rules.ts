@@ -4,7 +4,7 @@ import { hash } from '../plan-parts/names.js';
 import type { BalancerPlan, TargetPlan } from '../aws-resources/plan.js';
 import { rankOf, rulesOf, wildcardPath, type RequestMatch } from '../plan-parts/request-match.js';
 
-/** The priorities in use. ELB has 1 to 50,000, and version 0.1 used those up to 1,000. */
+/** The priorities in use. ELB has 1 to 50,000, and those up to 1,000 stay free for other rules. */
 const PRIORITIES = { first: 1001, count: 49_000, perRank: 120 };
 
 interface ListenerRule {

@@ -1,8 +1,9 @@
 import { isKind, type Component } from '../../model/index.js';
 import { isInNetwork, type ManagedPlan } from '../aws-resources/managed-services.js';
 import type { AccessRule, Origin, Plan, RegionPlan } from '../aws-resources/plan.js';
+import type { StoreType } from '../plan-parts/exported-stores.js';
+import { disrupting, type NoteText } from '../plan-parts/note.js';
 import type { PreviousExport } from '../plan-parts/previous-export.js';
-import type { KeptExtras } from './kept-extras.js';
 import { engineOfComponent } from '../kinds/engine-registry.js';
 import { providerOf } from '../../model/index.js';
 
@@ -34,19 +35,37 @@ interface Design {
   readonly name: string;
   /** The components that a function calls, and that get no resources. */
   readonly leftOutCallees: (caller: Origin) => readonly Component[];
-  readonly note: (component: string, message: string) => void;
+  readonly note: (component: string, message: NoteText) => void;
 }
 
-/**
- * Decides which functions run in a VPC, and which regions have a VPC and NAT gateways. Those of an earlier export stay: allow lists can have the
- * addresses of the NAT gateways, and retained stores block the deletion of a VPC.
- */
+/** The stores that are outside of every VPC. */
+const WITHOUT_VPC: readonly StoreType[] = [
+  'table',
+  'bucket',
+  'volume',
+  'queue',
+  'fifo_queue',
+  'stream',
+  'keyspace',
+  'backup',
+  'copies',
+  'users',
+  'metrics',
+  'boards',
+];
+
+const LEAVES_VPC =
+  'It leaves the VPC, because it calls nothing there. It no longer reaches private addresses, and loses the fixed outgoing addresses of the NAT gateways. Check the allow lists of its callees.';
+const LOSES_VPC = 'Its VPC is deleted, because no component needs it. Move your own resources out of it first.';
+
+/** Decides which functions run in a VPC, and which regions have a VPC and NAT gateways. The loss of a VPC that the last export had needs consent. */
 export class NetworkNeeds {
   private readonly listed = new Set<string>();
+  /** The IDs of the functions outside a VPC, by their keys. */
+  private readonly outside = new Map<string, string>();
 
   constructor(
     private readonly previous: PreviousExport,
-    private readonly extras: KeptExtras,
     private readonly design: Design,
   ) {}
 
@@ -61,44 +80,41 @@ export class NetworkNeeds {
     );
     const access = region.access.filter(({ from }) => from.party !== 'component' || !outside.has(from.key));
     // Only containers and functions open connections to the internet.
-    const hasNat = services.length > 0 || functions.length > outside.size || this.extras.keeps(name, key, 'nat');
+    const hasNat = services.length > 0 || functions.length > outside.size;
     const isNeeded = hasNat || balancers.length + caches.length + databases.length > 0 || managed.some(isInNetwork);
-    if (!isNeeded && !this.keeps(name, key, 'It keeps its VPC from an earlier export.'))
-      return { ...region, managed, access, hasNat, vpc: 'none' };
-    const isOwn = this.had(key, 'own');
-    this.listed.add(`${key}=vpc`);
-    if (isOwn) this.listed.add(`${key}=own`);
-    return { ...region, managed, access, hasNat, vpc: isOwn ? 'own' : 'optional' };
+    if (isNeeded || this.holdsStores(region)) {
+      this.listed.add(key);
+      return { ...region, managed, access, hasNat, vpc: 'optional' };
+    }
+    const isOwn = this.previous.system === undefined && !this.previous.hasGivenVpc;
+    if (isOwn && this.had(key)) this.design.note(name, disrupting(LOSES_VPC));
+    return { ...region, managed, access, hasNat, vpc: 'none' };
   }
 
-  /** The entries for the next manifest. */
-  entries(): string[] {
-    return [...this.listed].sort();
+  /** Notes the functions that leave their VPC, and returns the entries for the next manifest. */
+  finish(): string[] {
+    for (const [key, component] of this.outside)
+      if (this.had(key) && !this.listed.has(key)) this.design.note(component, disrupting(LEAVES_VPC));
+    return [...this.listed].map((key) => `${key}=vpc`).sort();
   }
 
   private runsInVpc(origin: Origin, access: readonly AccessRule[]): boolean {
     const { component, key, variablePrefix } = origin;
     const isInside =
       access.some(({ from, to }) => from.party === 'component' && from.key === key && to.party !== 'internet') ||
-      !this.design.leftOutCallees(origin).every(hasPublicEndpoint) ||
-      // The replica of a function in a standby region has the entry of that function.
-      this.keeps(component, variablePrefix, 'It stays in the VPC of an earlier export, behind NAT gateways.');
-    if (isInside) this.listed.add(`${variablePrefix}=vpc`);
+      !this.design.leftOutCallees(origin).every(hasPublicEndpoint);
+    // The replica of a function in a standby region has the entry of that function.
+    if (isInside) this.listed.add(variablePrefix);
+    else if (key === variablePrefix) this.outside.set(key, component);
     return isInside;
   }
 
-  private keeps(component: string, key: string, what: string): boolean {
-    if (!this.had(key, 'vpc')) return false;
-    this.design.note(
-      component,
-      `${what} The design does not need that. To change it, delete \`${key}=vpc\` from .spandrel.json and export again.`,
-    );
-    return true;
+  /** A store that has left the design is retained, and blocks the deletion of its VPC. */
+  private holdsStores({ key, code }: RegionPlan): boolean {
+    return this.had(key) && (this.previous.stores ?? []).some(({ region, type }) => region === code && !WITHOUT_VPC.includes(type));
   }
 
-  private had(key: string, what: 'vpc' | 'own'): boolean {
-    const { networks, components, home } = this.previous;
-    // A manifest without the list is from a version that ran everything in its own VPC.
-    return networks?.includes(`${key}=${what}`) ?? (key === home || components.some((each) => each.key === key));
+  private had(key: string): boolean {
+    return this.previous.networks?.includes(`${key}=vpc`) ?? false;
   }
 }

@@ -73,6 +73,5 @@ function nameOf({ origin, signIn }: BalancerPlan, cdns: readonly CdnPlan[], cont
     );
     return null;
   }
-  if (context.behaviour.keepsManual(component, 'your certificate and your DNS record for CloudFront')) return null;
   return { domain, subdomain: `${shorten(kebab(origin.key), KEY_LENGTH)}-origin` };
 }

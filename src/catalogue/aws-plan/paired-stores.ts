@@ -34,9 +34,6 @@ export function unpaired<T extends Paired>(store: T): Omit<T, keyof Paired> {
 
 function earlierSettings({ region, store }: PlacedStore, earlier: PreviousExport): StoreSettings | undefined {
   const type = 'is' in store ? store.is : 'valkey';
-  // Version 0.1 listed neither stores nor extras.
-  if (!earlier.stores?.length && !earlier.extras)
-    return earlier.components.some(({ key }) => key === store.origin.variablePrefix) ? {} : undefined;
   return earlier.stores?.find((each) => isSameStore(each, { key: store.origin.key, type, region: region.code }))?.settings;
 }
 

@@ -28,7 +28,6 @@ import { FunctionOrder } from './function-order.js';
 import { withoutUnusedHealthChecks } from './unused-health-checks.js';
 import { cloudKindOf, phaseOf } from '../kinds/registry.js';
 import { withEntries } from './gateway-entries.js';
-import { KeptExtras } from './kept-extras.js';
 import { NetworkNeeds, inGivenNetwork } from './network-needs.js';
 import type { PlannedResource, PlanContext } from '../aws-resources/cloud-kind.js';
 import { firstIdOf, namesToKeep, matchPreviousExport, type MatchedComponents } from '../plan/stable-names.js';
@@ -51,8 +50,6 @@ import { withSharedGroups } from './shared-groups.js';
 import { isSameStore } from '../plan-parts/exported-stores.js';
 import { queuesOnBrokers } from '../kinds/messaging/message_queue/brokers.js';
 import { RegionalTypes } from './regional-types.js';
-import { isEarlierSize, KeptSizes } from '../plan/kept-sizes.js';
-import { earlierBehaviour, KeptBehaviour } from '../aws-resources/kept-behaviour.js';
 import { overriddenCopies, withOverridesInPrimary } from './standby-overrides.js';
 import { environmentName, projectName } from './name-prefixes.js';
 import { withBucketEvents } from './bucket-events.js';
@@ -90,8 +87,6 @@ class Planner {
   );
 
   private readonly matched: MatchedComponents;
-  private readonly extras: KeptExtras;
-  private readonly sizes: KeptSizes;
   private readonly types: RegionalTypes;
   private readonly border: Border;
 
@@ -116,8 +111,6 @@ class Planner {
       );
     for (const note of listProxyCallNotes(architecture, 'aws')) this.noteAbout(note.component, note);
     this.matched = matchPreviousExport(architecture, kept, this.keys);
-    this.extras = new KeptExtras(kept, this.noteAbout);
-    this.sizes = new KeptSizes(kept.sizes, (key) => kept.components.some((each) => each.key === key), this.noteAbout, 'types' in kept);
     this.types = new RegionalTypes(architecture, kept, this.noteAbout);
     this.byId = new Map(architecture.components.map((component) => [component.id, component]));
     this.traffic = withPlacedFirewalls(traffic, this.byId, this.note);
@@ -136,7 +129,6 @@ class Planner {
       take: (name) => this.keys.take(name),
       note: this.noteAbout,
       falseAlarms: this.falseAlarms,
-      behaviour: this.context.behaviour,
     };
   }
 
@@ -158,7 +150,7 @@ class Planner {
   plan(): Plan {
     const { architecture } = this;
     const { planned, calls } = this.writtenRegions();
-    recordEntryRegions(planned, this.sites, this.kept, this.context);
+    recordEntryRegions(planned, this.kept, this.context);
     const around = { design: this.whole, border: this.border, context: this.context, earlier: this.kept };
     const copied = withWrittenCopies(planned, around);
     const { replicas, calls: forwarded, ...withStandbys } = this.withStandbyRegions({ regions: copied, domains: this.all('domain') });
@@ -196,7 +188,7 @@ class Planner {
       zonesOf: (id) => regions.filter(({ origin }) => origin?.component === id).map(zonesToKeep)[0] ?? null,
     });
     const design = { architecture, edges: this.traffic.edges, origins: this.origins, keys: this.keys, home, note: this.noteAbout };
-    const networks = new NetworkNeeds(this.kept, this.extras, {
+    const networks = new NetworkNeeds(this.kept, {
       name: architecture.name,
       leftOutCallees: this.leftOutCallees,
       note: this.noteAbout,
@@ -209,11 +201,8 @@ class Planner {
       kept: {
         ...names,
         ...(environment !== null && { environment }),
-        networks: networks.entries(),
+        networks: networks.finish(),
         types: this.types.entries(),
-        extras: this.extras.entries(),
-        sizes: this.sizes.entries(),
-        behaviour: this.context.behaviour.entries(),
       },
       name: architecture.name,
       title: withVariant(architecture.title, architecture),
@@ -419,7 +408,6 @@ class Planner {
         const spread = typeof zones === 'number' ? usedZones.slice(0, Math.max(1, zones)) : usedZones;
         return { key, code, network: network.zones, zones: pinned === undefined ? spread : [pinned] };
       },
-      behaviour: new KeptBehaviour(earlierBehaviour(this.kept), (component) => originOf(component).key, this.note),
       design: this.design,
       queuesOn: ({ id }) =>
         (queuesOnBrokers(this.architecture).get(id) ?? []).flatMap((queue) => (queue.id === id ? [] : originOf(queue.component).key)),
@@ -431,14 +419,7 @@ class Planner {
       },
       hadStore: (component, type) => {
         const store = { key: originOf(component).key, type, region: this.sites.of(component).code };
-        const { stores = [], extras } = this.kept;
-        // Version 0.1 listed neither stores nor extras.
-        return stores.some((each) => isSameStore(each, store)) || (!extras && this.matched.known.has(component.id));
-      },
-      wasExported: ({ id }) => this.matched.known.has(id),
-      keeps: (component, extra) => {
-        const { key } = originOf(component);
-        return isEarlierSize(extra) ? this.sizes.keeps(component.id, key, extra) : this.extras.keeps(component.id, key, extra);
+        return this.kept.stores?.some((each) => isSameStore(each, store)) ?? false;
       },
       find: (id) => (id === undefined ? null : (this.byId.get(id) ?? null)),
       callsTo: (id) => edges.filter((edge) => edge.to === id),

@@ -22,9 +22,7 @@ export function planAnalytics(
       component,
       'Hadoop is exported as Hive on EMR Serverless, with Tez and S3. There is no HDFS, and plain MapReduce jobs do not run.',
     );
-  const node = nodeSizeOf(view);
-  const differs = node.cores !== view.cores || node.memory !== view.memory;
-  const { cores, memory } = differs && context.keeps(component, 'size') ? view : node;
+  const { cores, memory } = nodeSizeOf(view);
   return {
     as: 'managed',
     plan: {

@@ -4,10 +4,8 @@ import type { KindName } from '../contracts/generated/kinds.js';
 import type { ManagedPlan } from './managed-services.js';
 import type { BalancerPlan, DomainPlan, Origin, RegionResource } from './plan.js';
 import { explaining, type PlanNote, type NoteText } from '../plan-parts/note.js';
-import { type EarlierSize, type Extra } from '../plan-parts/previous-export.js';
 import type { Edge } from '../plan-parts/traffic-edge.js';
 import type { StoreSettings, StoreType } from '../plan-parts/exported-stores.js';
-import type { KeptBehaviour } from './kept-behaviour.js';
 
 /** The AWS resources of a component. Null when it has none. */
 export type PlannedResource =
@@ -62,11 +60,6 @@ export interface PlanContext {
   previous(component: Component, type: StoreType): StoreSettings;
   /** True if an earlier export has this store. */
   hadStore(component: Component, type: StoreType): boolean;
-  /** True if the design of an earlier export has this component. */
-  wasExported(component: Component): boolean;
-  /** True if a component keeps a resource or a size of an earlier export. Ask only when the design differs from it. */
-  keeps(component: Component, extra: Extra | EarlierSize): boolean;
-  readonly behaviour: KeptBehaviour;
   /** The whole design, for its load. */
   readonly design: Architecture;
   /** The keys of the other queues whose messages a component stores. */

@@ -4,7 +4,7 @@ import { isKind, type Component } from '../../model/index.js';
 import { scalingTargets } from '../contracts/scaling-targets.js';
 import { viewOf } from '../contracts/view.js';
 import { taskSizeOnMachine } from './offerings.js';
-import { programOf, sqlUrlsOf, type ContainerProgram } from '../contracts/program.js';
+import { programOf, type ContainerProgram } from '../contracts/program.js';
 import { connectNote, planConnect, type ConnectPlan } from './service-connect.js';
 import { scheduledTask } from './scheduled-task.js';
 import { isAccelerated } from '../providers/aws/instance-types.js';
@@ -15,7 +15,7 @@ import { isInMemory } from '../contracts/deployment/in-memory.js';
 import { DEFAULT_TASK, LARGEST_TASK, machineOf, taskSizeOfType, requestedTaskSize, type TaskSize } from '../plan-parts/container-sizes.js';
 import { isScheduled, processOf } from '../plan-parts/process.js';
 import { ownHealthPath } from '../plan-parts/health-path.js';
-import { tmpfsOf } from './writable-folders.js';
+import { tmpfsSizeOf } from './writable-folders.js';
 import { planSpot } from './spot-capacity.js';
 import { explaining, omitting } from '../plan-parts/note.js';
 
@@ -66,10 +66,10 @@ export function planService(view: ServiceView, context: PlanContext): PlannedRes
   const size = machine ? taskSizeOnMachine(machine) : sizeOf(view, context);
   const plan: ServicePlan = {
     origin: context.originOf(component),
-    program: keepsBareUrls(component, program, context) ? { ...program, hasBareUrls: true } : program,
+    program,
     port: program.port,
     ...size,
-    ...tmpfsOf(component, size, context),
+    tmpfs: tmpfsSizeOf(size),
     machine,
     ...planSpot(component, machine, context),
     count: replicaRange(view).initial,
@@ -113,13 +113,6 @@ function ownCheckOf(
     );
   if (mayNotListen) return { mayNotListen };
   return path !== undefined && protocol === 'http' && QUOTABLE_PATH.test(path) ? { healthPath: path } : {};
-}
-
-/** The parameter for TLS can replace the settings of a deployed program, so the folder of an earlier version stays without it. */
-function keepsBareUrls(component: Component, program: ContainerProgram, { behaviour, find }: PlanContext): boolean {
-  if (behaviour.earlier(component, 'sql_urls') === undefined || sqlUrlsOf(program, find).length === 0) return false;
-  behaviour.keep(component, 'sql_urls', 'bare', 'the `url` of its database without the parameter that turns on TLS');
-  return true;
 }
 
 export function plannedProgram(component: Component, context: PlanContext): ContainerProgram {

@@ -16,11 +16,7 @@ export function nodeTypeOf(view: Cache, shards: number, allowsTiering: boolean, 
   const allows = (type: string): boolean => allowsTiering || !hasDataTiering(type);
   // A deployed cache can keep another number of shards than the design has.
   const sharded = { ...view.component, properties: { ...view.component.properties, shards } };
-  return exportedType(
-    sharded,
-    { what: 'a node type of ElastiCache', service: 'ElastiCache', allows, earlierMemory: view.capacity / shards },
-    context,
-  );
+  return exportedType(sharded, { what: 'a node type of ElastiCache', service: 'ElastiCache', allows }, context);
 }
 
 const VALKEY_PORT = 6379;

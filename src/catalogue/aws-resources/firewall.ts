@@ -29,13 +29,12 @@ export type Audience = 'network' | 'internet' | 'cdn';
 
 /** The web ACL of a component: with the managed rules for a `waf` in front of it, and with a rule for a `rate_limit`. */
 export function firewallOf(view: ProtectedComponent, audience: Audience, context: PlanContext): FirewallPlan | null {
-  const isPublic = audience !== 'network';
   const wafs = context.wafsBefore(view.id).flatMap((id) => context.find(id) ?? []);
   const [waf] = wafs.map((component) => viewOf<'waf'>(component));
   if (wafs.length > 1)
     context.note(view.component, `AWS allows one WAF in front of it: \`${waf?.id ?? ''}\`. The others are not exported.`);
   const limit = view.rate_limit ?? waf?.rate_limit;
-  const managedRules = waf !== undefined || ((isPublic || limit !== undefined) && context.keeps(view.component, 'firewall'));
+  const managedRules = waf !== undefined;
   const settings = { managedRules, counts: waf?.mode === 'count', uploads: managedRules && takesUploads(view, context) };
   if (limit === undefined) return managedRules ? { rate: null, ...settings } : null;
   if (view.rate_limit !== undefined && waf?.rate_limit !== undefined)
@@ -92,13 +91,10 @@ function clientsOf(
 }
 
 /** True if a flow through the component has large requests, or writes to storage. */
-function takesUploads({ id, component }: ProtectedComponent, context: PlanContext): boolean {
-  if (writesFiles(id, context)) return true;
-  if (!context.callsTo(id).some(({ calls }) => calls.some(({ size }) => size.request > FIREWALL_BODY_SIZE.formula))) return false;
-  if (context.behaviour.earlier(component, 'large_bodies') === undefined) return true;
-  context.behaviour.keep(component, 'large_bodies', 'blocked', 'the rule of its WAF that blocks large bodies');
-  context.note(component, 'Its WAF still blocks bodies above 8 KiB, and the design has larger requests.', 'broken');
-  return false;
+function takesUploads({ id }: ProtectedComponent, context: PlanContext): boolean {
+  return (
+    writesFiles(id, context) || context.callsTo(id).some(({ calls }) => calls.some(({ size }) => size.request > FIREWALL_BODY_SIZE.formula))
+  );
 }
 
 function writesFiles(id: string, context: PlanContext): boolean {

@@ -14,8 +14,6 @@ export interface Site {
   readonly key: string;
   readonly component: Component | null;
   readonly code: string;
-  /** The code that its title or its name is, or else the default. A folder that does not record its regions has this one. */
-  readonly literalCode: string;
   /** The second number of its CIDR block. */
   readonly number: number;
   readonly network: NetworkPlan;
@@ -133,8 +131,7 @@ function findBuiltCode(region: Component): string {
 
 function emptySite(keys: Keys): Site {
   const zones = zoneNames(DEFAULT_REGION).slice(0, 3);
-  const codes = { code: DEFAULT_REGION, literalCode: DEFAULT_REGION };
-  return { key: keys.take('home'), component: null, ...codes, number: 0, network: networkOf(0, zones), usedZones: zones };
+  return { key: keys.take('home'), component: null, code: DEFAULT_REGION, number: 0, network: networkOf(0, zones), usedZones: zones };
 }
 
 function siteOf(component: Component, number: number, key: string, previousZones: number, note: Note): Site {
@@ -156,9 +153,7 @@ function siteOf(component: Component, number: number, key: string, previousZones
       `It keeps its network in ${zones.length} zones, because stores can be in all of them. Services run in ${used.length}.`,
       'kept',
     );
-  const resolution = resolveRegion(component);
-  const literalCode = resolution.is === 'resolved' && !resolution.isLiteral ? DEFAULT_REGION : code;
-  return { key, component, code, literalCode, number, network: networkOf(number, zones), usedZones: used };
+  return { key, component, code, number, network: networkOf(number, zones), usedZones: used };
 }
 
 /**

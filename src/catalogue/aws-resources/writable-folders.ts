@@ -1,22 +1,13 @@
 // The folders that a container on ECS can write to. An empty volume of Fargate belongs to root, and only a tmpfs takes a mode.
-import type { Component } from '../../model/index.js';
 import type { TaskSize } from '../plan-parts/container-sizes.js';
-import type { PlanContext } from './cloud-kind.js';
 import type { ServicePlan } from './plan.js';
 
 /** Every user can write. Without `exec`, the JVM and others cannot load the libraries that they unpack there. */
 export const TMPFS_OPTIONS = ['exec', 'mode=1777'];
 
 /** Half of the memory, as in Linux. A full folder then fails a write before the task is killed. */
-export function tmpfsOf(component: Component, { memory }: TaskSize, { behaviour }: PlanContext): Pick<ServicePlan, 'tmpfs'> {
-  if (behaviour.earlier(component, 'tmp') === undefined) return { tmpfs: Math.floor(memory / 2) };
-  behaviour.keep(
-    component,
-    'tmp',
-    'disk',
-    '`/tmp` on the disk, which only root can write to unless the image has a `VOLUME` there. A tmpfs is open to every user, but counts as memory',
-  );
-  return {};
+export function tmpfsSizeOf({ memory }: TaskSize): number {
+  return Math.floor(memory / 2);
 }
 
 interface WritableFolders {

@@ -21,7 +21,7 @@ export interface SensitiveSetting {
   readonly effect: 'deletion' | 'lock' | 'replay' | 'login' | 'address' | 'stop';
   /** The change of a recorded value that needs no consent. `raised` and `lowered` compare numbers. */
   readonly harmlessIf?: 'raised' | 'lowered' | 'changed';
-  /** The value in a folder without a record of the setting. Without it, such a folder always needs consent. */
+  /** The value that counts for an exported component without a record of the setting. Without it, such a component always needs consent. */
   readonly unrecorded?: string | number;
 }
 
@@ -39,25 +39,24 @@ export interface PlanNote {
   readonly hazard?: Hazard;
   /** The message says what a deployment does, and is shown only when the setting needs consent. */
   readonly sensitive?: SensitiveSetting;
+  /** Set for a change from the last export that needs consent. Like the message of a sensitive setting, it is shown only then. */
+  readonly isDisruptive?: true;
   /** Set if the export leaves out a part of the design. */
   readonly isOmission?: true;
   /**
    * Set if the user must know it before the export is written: a store keeps a setting of an earlier export, a deployment needs an action, or the
    * export cannot carry a flow. `unjudged` is code of the user in place of exported code. A `step` is an action without which no flow passes the component.
-   * `inherited` is a harmful default of an earlier version, which the folder keeps.
    */
-  readonly warning?: 'kept' | 'action' | 'step' | 'broken' | 'unjudged' | 'inherited';
+  readonly warning?: 'kept' | 'action' | 'step' | 'broken' | 'unjudged';
   /** Ranks a warning. Without it, a warning ranks as an outage. */
   readonly harm?: Harm;
-  /** Set for a change that an upgrade makes. Only the export that makes it has the note, so the notes of the README lack it. */
-  readonly isUpgrade?: true;
   /** Set for a setting that the migration of a folder drops. Only that export has the note, and no README has it. */
   readonly isMigration?: true;
 }
 
 type NoteContent = Pick<
   PlanNote,
-  'message' | 'properties' | 'lacks' | 'via' | 'cause' | 'hazard' | 'sensitive' | 'isOmission' | 'isUpgrade'
+  'message' | 'properties' | 'lacks' | 'via' | 'cause' | 'hazard' | 'sensitive' | 'isOmission' | 'isDisruptive'
 >;
 
 /** The message of a note, with the facts that later steps need. */
@@ -93,14 +92,14 @@ export function omitting(text: NoteText): NoteText {
   return { ...noteContent(text), isOmission: true };
 }
 
-/** A note on a change that an upgrade makes. */
-export function upgrading(text: NoteText): NoteText {
-  return { ...noteContent(text), isUpgrade: true };
+/** A note on a change that can break a running deployment. */
+export function disrupting(text: NoteText): NoteText {
+  return { ...noteContent(text), isDisruptive: true };
 }
 
-/** False for the record of a sensitive setting. */
-export function isShown({ sensitive }: PlanNote): boolean {
-  return sensitive === undefined;
+/** False for the record of a sensitive setting, and for a disruptive change. */
+export function isShown({ sensitive, isDisruptive }: PlanNote): boolean {
+  return sensitive === undefined && !isDisruptive;
 }
 
 export function noteContent(text: NoteText): NoteContent {

@@ -16,7 +16,7 @@ export interface PreviousExport {
   /** Key of the home region, whose resource names do not contain the region; null when it was removed. */
   readonly home: string | null;
   readonly components: readonly PreviousComponent[];
-  /** The resources with data. Version 0.1 did not list them. */
+  /** The resources with data. */
   readonly stores?: readonly ExportedStore[];
   /** For each export that changed stores, their states before it. The oldest is first. */
   readonly history?: readonly (readonly EarlierState[])[];
@@ -30,7 +30,7 @@ export interface PreviousExport {
   readonly places?: readonly string[];
   /** The current and earlier aliases of the Terraform provider, as `ALIAS@REGION`. */
   readonly providers?: readonly string[];
-  /** The regions and functions with a VPC, as `KEY=vpc`, and the regions without an input for it, as `KEY=own`. Versions up to 0.2 did not list them. */
+  /** The regions and functions with a VPC, as `KEY=vpc`. */
   readonly networks?: readonly string[];
   /** The earlier and current places of the callers of Terraform modules, as `service:KEY=api,module.api`. A folder without the list stays flat. */
   readonly modules?: readonly string[];
@@ -40,22 +40,18 @@ export interface PreviousExport {
   readonly constructs?: readonly string[];
   /** Set if the folder creates no VPC. */
   readonly hasGivenVpc?: true;
-  /** The types in place of default machine types, as `KEY@REGION:SERVICE:DEFAULT=TYPE`. Releases without a table of types did not list them. */
+  /** The types in place of default machine types, as `KEY@REGION:SERVICE:DEFAULT=TYPE`. */
   readonly types?: readonly string[];
   /** The extras that the folder keeps, as `KEY=EXTRA`. Version 0.1 built all of them, and did not list them. */
   readonly extras?: readonly string[];
   /** The sizes that the folder keeps, as `KEY=SIZE`. Versions up to 0.2 built all of them, and did not list them. */
   readonly sizes?: readonly string[];
-  /** The unwritten behaviour that the folder keeps, as `KEY.SETTING=VALUE`. For a folder without the list, it is read from the exported texts. */
-  readonly behaviour?: readonly string[];
   /** The terms of an earlier contract that programs keep, as `KEY=TERM`. Without the list, they keep all. */
   readonly contract?: readonly string[];
-  /** The generated variables of each program on AWS, as `KEY=NAME,NAME`. In a folder without the list, programs get all variables. */
+  /** The generated variables of each program on AWS, as `KEY=NAME,NAME`. */
   readonly variables?: readonly string[];
   /** The version of Spandrel, and a hash of the values that the design writes. They tell an upgrade from an edit. */
   readonly written?: string;
-  /** The settings that changed without an edit of the design, as `COMPONENT: SENTENCE`. They stay until the user deletes them. */
-  readonly changes?: readonly string[];
   /** The Kubernetes namespace. It stays the same when the architecture is renamed. */
   readonly namespace?: string;
   /** The regions with a Kubernetes cluster. */
@@ -69,9 +65,6 @@ export interface PreviousExport {
   /** The missing protections that the user has accepted, as `KEY.PROTECTION`. */
   readonly accepted?: readonly string[];
 }
-
-/** A resource with a price that version 0.1 exported without a need of the design. */
-export type Extra = 'firewall' | 'masters' | 'nat' | 'threat_protection';
 
 /** A machine size, or a number of read replicas, that versions up to 0.2 chose apart from the metrics. `type` and `version` are written values that a release misjudged. */
 export type EarlierSize = 'size' | 'readers' | 'type' | 'version';

@@ -31,8 +31,6 @@ export interface Destination {
   readonly failover?: 'split' | 'one list';
   /** True if it reads path parameters from the rule that selects it. */
   readonly readsParameters?: boolean;
-  /** True if it got the requests without a rule in an earlier export. */
-  readonly isKeptDefault?: boolean;
   /** True if the proxy names it as the target of the flows that name none. */
   readonly isStatedDefault?: boolean;
   /** Its own targets, if it is a proxy too. */
@@ -125,18 +123,6 @@ function limitedToRoutes(declared: readonly Candidate[]): Destination[] {
   });
 }
 
-/** The ID of the default of versions up to 0.5.0, if it is a function whose routes exclude some requests. */
-export function formerDefaultFunction(all: readonly Destination[], components: readonly Component[]): string | undefined {
-  const declared = candidatesOf(all, withJoinedSplit(all), components);
-  const former = defaultOf(declared);
-  return former && limitedToRoutes(declared).includes(former) ? former.id : undefined;
-}
-
-/** The message for the upgrade that ends the requests of that function outside its routes. */
-export function describeClosedFunction(id: string): string {
-  return `The function \`${id}\` now gets only the requests that its routes name. In the last export, it also got those that no rule selects. If it needs them, write a flow for each path, or \`route: "/*"\` in one of its flows.`;
-}
-
 function noteUnmatched(fallback: Destination | undefined, declared: readonly Candidate[], note: Note): void {
   const isFunction = declared.some(({ destination, component }) => destination === fallback && isKind(component, 'function'));
   const hasPaths = declared.some(({ destination }) => pathsOf(destination).length > 0);
@@ -191,7 +177,7 @@ interface Candidate {
 const NARROW_KINDS = ['api_gateway', 'function', 'identity_provider', 'object_storage'];
 
 /** Zero for a server, or its load balancer. */
-export function narrownessOf(component: Component): number {
+function narrownessOf(component: Component): number {
   return NARROW_KINDS.findIndex((kind) => isKind(component, kind)) + 1;
 }
 
@@ -218,7 +204,6 @@ function defaultOf(declared: readonly Candidate[]): Destination | undefined {
   const buckets = ranked.flatMap(({ destination, component }) => (isKind(component, 'object_storage') ? destination : []));
   return (
     having(all, isEveryPage) ??
-    all.find(({ isKeptDefault }) => isKeptDefault) ??
     // A bucket has an index page only as the default.
     having(buckets, isRoot) ??
     all.find((each) => lacksPath(each) && (!buckets.includes(each) || each.isStatedDefault === true || buckets.length === all.length)) ??
@@ -226,12 +211,6 @@ function defaultOf(declared: readonly Candidate[]): Destination | undefined {
     having(all, isRoot) ??
     all[0]
   );
-}
-
-/** The ID of the default of versions up to 0.3.0, in which the order of the flows decided. */
-export function defaultByFlowOrder(destinations: readonly Destination[]): string | undefined {
-  const all = withJoinedSplit(destinations);
-  return (having(all, isEveryPage) ?? all.find(lacksPath) ?? having(all, (match) => !isPortable(match) || isRoot(match)) ?? all[0])?.id;
 }
 
 /** The rules for the flows of a destination that have no path. */

@@ -4,12 +4,12 @@ import { recording, type NoteText } from './note.js';
 
 type Warn = (message: NoteText, warning: 'broken') => void;
 
-/** Records a single run. A folder can have repeated the schedule, unless `wasSingle`; then the end of its runs needs consent. */
-export function recordSingleRun({ every, isSingleByDefault }: RunSchedule, wasSingle: () => boolean, note: (text: NoteText) => void): void {
+/** Records a single run. A folder without that record can have repeated the schedule, so the end of its runs needs consent. */
+export function recordSingleRun({ every, isSingleByDefault }: RunSchedule, note: (text: NoteText) => void): void {
   if (every !== null) return;
   note(
     recording(
-      { name: 'runs', value: 'once', effect: 'stop', unrecorded: isSingleByDefault && !wasSingle() ? 'repeated' : 'once' },
+      { name: 'runs', value: 'once', effect: 'stop', unrecorded: isSingleByDefault ? 'repeated' : 'once' },
       'Its last export repeats it, and this one runs it only when you start it. Write `every` to repeat it, or `once: on` to confirm the single run.',
     ),
   );

@@ -10,7 +10,7 @@ import { obstacleWords } from './wording.js';
 export interface ExportObstacle {
   /** It stays the same when an edit moves the obstacle or changes its numbers. */
   readonly id: string;
-  /** Its own cause, and then those that follow from it. Empty for an obstacle outside of the design, such as a default that a folder keeps. */
+  /** Its own cause, and then those that follow from it. Empty for an obstacle outside of the design. */
   readonly causes: readonly ConsequenceCause[];
   /** Names are between backticks. */
   readonly title: string;

@@ -22,7 +22,9 @@ const code = (text: string): string => `\`${text}\``;
 /** `consequences` has the cause first, and then its results. */
 export function obstacleWords(consequences: readonly Consequence[], design: Architecture): Required<Words> {
   const [first, ...results] = consequences;
-  const { title, advice, reason } = first?.cause ? wordsOf(first.cause, design) : { title: titleWithoutCause(first), advice: null };
+  const { title, advice, reason } = first?.cause
+    ? wordsOf(first.cause, design)
+    : { title: 'The deployment differs from the design', advice: null };
   const sentences = [
     reason ?? first?.message ?? '',
     ...results.map(({ message }) => message),
@@ -30,12 +32,6 @@ export function obstacleWords(consequences: readonly Consequence[], design: Arch
     ...(first?.cause?.type === 'left out' ? first.cause.notes : []).map(({ component, message }) => `${code(component)}: ${message}`),
   ];
   return { title, advice, reason: [...new Set(sentences)].join(' ') };
-}
-
-function titleWithoutCause(consequence: Consequence | undefined): string {
-  return consequence?.about === 'inherited'
-    ? 'The folder keeps a setting that exposes the system'
-    : 'The deployment differs from the design';
 }
 
 function wordsOf(cause: ConsequenceCause, design: Architecture): Words {

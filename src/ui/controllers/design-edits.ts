@@ -63,6 +63,8 @@ function describeEdit(change: DesignEdit, { component }: EditResult & { ok: true
       return `Unpinned ${change.card ?? 'all cards'}`;
     case 'title':
       return `Changed the title of ${change.component}`;
+    case 'fix':
+      return 'Applied the fix';
     case 'set':
       return change.value.trim() === ''
         ? `Removed ${change.property} from ${change.component}`

@@ -5,7 +5,7 @@ import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import type { PlanNote } from '../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
 import { plan } from '../../../catalogue/aws-plan/plan.js';
-import { falseAlarmsOf } from '../judgement/differences/false-alarms.js';
+import { falseAlarmsOf } from './false-alarms.js';
 import { versionWarnings } from '../../../catalogue/aws-plan/engine-version.js';
 import { ExportRefused } from '../folder/export-lock.js';
 import { fixedSettings } from './fixed-settings.js';
@@ -13,8 +13,6 @@ import { deployableStores, historyAfter, keysOf, withoutLastChange } from './his
 import { lossesBetween } from './losses.js';
 import { manualSteps } from './manual-steps.js';
 import { describeReleases, findRebuiltStores, findReleasedStores } from './releases.js';
-import { withDataRoles } from './released-data-roles.js';
-import { withShardOrder } from './released-shard-order.js';
 import { findMisroutingRenames } from './renamed-queues.js';
 import { recordRetentionTimes } from './retention-times.js';
 import { storesIn, withRemoved } from './stores.js';
@@ -48,7 +46,7 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
     const planned = plan(architecture, earlier);
     return { earlier, plan: planned, stores: storesIn(planned, tool) };
   };
-  let current = attempt(withShardOrder(withDataRoles(last, architecture), architecture, tool));
+  let current = attempt(last);
   const known = [last, { ...current.plan.kept, stores: current.stores }];
   const keysFor = (component: string): Set<string> => {
     const keys = keysOf(component, known);
@@ -85,10 +83,9 @@ export function assess(architecture: Architecture, tool: Tool, last: PreviousExp
   const unaccepted = after.filter(({ key }) => !accepted.has(key));
   const planned = falseAlarms.size > 0 ? plan(architecture, earlier, falseAlarms) : current.plan;
   return {
-    plan: { ...planned, notes: [...planned.notes.filter(({ isUpgrade }) => !isUpgrade), ...recordRetentionTimes(planned)] },
+    plan: { ...planned, notes: [...planned.notes, ...recordRetentionTimes(planned)] },
     earlier,
     notes: [
-      ...planned.notes.filter(({ isUpgrade }) => isUpgrade),
       ...versionWarnings(current.plan, tool),
       ...manualSteps(earlier.stores ?? [], after),
       ...notes,

@@ -86,9 +86,7 @@ export function fixedSettings(
   { fixed = [], components }: PreviousExport,
 ): { readonly fixed: string[]; readonly notes: PlanNote[] } {
   const after = settingsOf(plan, tool);
-  // Earlier versions used HTTP for every service, and did not list it.
-  const unlisted = fixed.some((entry) => entry.includes('=connect_')) ? [] : components.map(({ key }) => `${key}=connect_http`);
-  const notes = [...fixed, ...unlisted].flatMap((entry): PlanNote[] => {
+  const notes = fixed.flatMap((entry): PlanNote[] => {
     const [, key, of, value = ''] = /^(\w+)=([a-z]+)_(\w+)$/.exec(entry) ?? [];
     const now = after.find((each) => each.origin.key === key && each.of === of);
     if (!now) {

@@ -111,7 +111,11 @@ function reviewHazards({ notes, protections, decisions, last, keyOf, isNamed }: 
 function reviewSettings(review: Review): { refusals: ExportRefusal[]; losses: DataLoss[]; notes: string[]; entries: string[] } {
   const { decisions, last, keyOf, isNamed } = review;
   const result: ReturnType<typeof reviewSettings> = { refusals: [], losses: [], notes: [], entries: [] };
-  for (const { component, message, sensitive } of review.notes) {
+  for (const { component, message, sensitive, isDisruptive } of review.notes) {
+    if (isDisruptive && !isNamed(component, decisions.notDeployed)) {
+      if (isNamed(component, decisions.acceptChange)) result.notes.push(`${component}: ${message} This change is accepted.`);
+      else result.refusals.push({ type: 'change', component, message });
+    }
     if (!sensitive) continue;
     const start = `${keyOf(component)}.${sensitive.name}=`;
     const recorded = last.sensitive?.find((entry) => entry.startsWith(start));

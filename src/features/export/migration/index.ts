@@ -6,12 +6,17 @@ import type { ExportTarget } from '../output/target-names.js';
 import type { TargetExport } from '../targets/exporter.js';
 import { migrateCdkProject } from './cdk.js';
 import type { MigratedPart, MigratePart, MigrationRequest, MigrationStep } from './contract.js';
-import { readOldFolder } from './old-folder.js';
+import { dropSettings } from './dropped-settings.js';
+import { readOldFolder, withoutOldLists } from './old-folder.js';
+import { migrateRecords } from './records.js';
+import { migrateStores } from './stores.js';
+
+const ON_AWS = [migrateRecords, migrateStores, dropSettings];
 
 /** The parts for each target, in the order in which they run. */
 const PARTS: Readonly<Record<ExportTarget, readonly MigratePart[]>> = {
-  terraform: [],
-  cdk: [migrateCdkProject],
+  terraform: [...ON_AWS],
+  cdk: [...ON_AWS, migrateCdkProject],
   compose: [],
   kubernetes: [],
   monitoring: [],
@@ -35,7 +40,7 @@ export function migrateFolder(text: string | null, request: MigrationRequest): M
   const next = stored.next && withUsualPaths(stored.next);
   const old = readOldFolder(manifestText(last, next, stored.version));
   const parts: MigratedPart[] = [];
-  let kept: MigratedPart['kept'] = old.kept;
+  let kept = withoutOldLists(old.kept);
   for (const migratePart of PARTS[request.target]) {
     const part = migratePart(old, kept, request);
     parts.push(part);

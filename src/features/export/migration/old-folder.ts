@@ -1,6 +1,7 @@
 // A folder with a manifest of version 1, which all releases up to 0.6.0 wrote.
 import * as v from 'valibot';
 import type { PreviousExport } from '../../../catalogue/plan-parts/previous-export.js';
+import type { Architecture } from '../../../model/index.js';
 import { listOf } from '../folder/manifest-schema.js';
 import { keptIn, pathsIn, requireValid, textsIn } from '../folder/manifest.js';
 
@@ -30,7 +31,8 @@ const STAMPS_UP_TO = { '0.3.0': /^0\.(?:[12]\.\d+|3\.0) /, '0.4.0': /^0\.(?:[1-3
 export type Release = keyof typeof STAMPS_UP_TO;
 
 export interface OldFolder {
-  readonly kept: PreviousExport & v.InferOutput<typeof OldLists>;
+  readonly kept: PreviousExport &
+    Readonly<Partial<Record<'behaviour' | 'contract' | 'extras' | 'sizes' | 'modules', readonly string[]>>> & { readonly written?: string };
   readonly paths: readonly string[];
   /** The exported texts. Where the manifest has none, as in 0.1, the text of the folder stands in, with the edits of its owner. */
   readonly texts: ReadonlyMap<string, string>;
@@ -51,4 +53,9 @@ export function readOldFolder(manifest: string | null): OldFolder {
 
 export function withoutOldLists(kept: PreviousExport): PreviousExport {
   return Object.fromEntries(Object.entries(kept).filter(([name]) => !Object.hasOwn(OldLists.entries, name))) as unknown as PreviousExport;
+}
+
+/** True if the kind of a listed component extends one of some standard kinds. */
+export function hasKind(design: Architecture, kind: string, ...standard: readonly string[]): boolean {
+  return design.catalogue.kinds.some(({ name, lineage }) => name === kind && lineage.some((each) => standard.includes(each)));
 }

@@ -16,7 +16,7 @@ export class Notes {
     this.seen.add(line);
     this.noted.push(note);
     if (!isShown(note)) return;
-    if (!note.isUpgrade) this.notes.push(line);
+    this.notes.push(line);
     if (warning) this.warnings.push(note);
   };
 }

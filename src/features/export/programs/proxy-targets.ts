@@ -7,20 +7,9 @@ import {
   type HttpVersion,
   type OwnTimeouts,
 } from '../../../catalogue/plan-parts/proxy-calls.js';
-import { upgrading } from '../../../catalogue/plan-parts/note.js';
 import { matchOf } from '../../../catalogue/plan-parts/request-match.js';
-import type { KeptContract } from '../../../catalogue/plan/kept-contract.js';
 import type { NeutralPlan } from '../../../catalogue/plan/types.js';
-import {
-  defaultByFlowOrder,
-  describeClosedFunction,
-  formerDefaultFunction,
-  routed,
-  routedByConnection,
-  type Destination,
-  type Note,
-  type Routed,
-} from '../../../catalogue/plan-parts/routing.js';
+import { routed, routedByConnection, type Destination, type Note, type Routed } from '../../../catalogue/plan-parts/routing.js';
 import { viewOf } from '../../../catalogue/contracts/view.js';
 import { engineOf } from '../../../catalogue/kinds/edge/load_balancer/engines/index.js';
 import { foreignHealthPaths } from '../../../catalogue/plan-parts/health-path.js';
@@ -39,7 +28,6 @@ export interface ProxyTarget extends Routed<Destination> {
 
 export interface ProxyContext {
   readonly plan: NeutralPlan;
-  readonly contract: KeptContract;
   readonly note: Notes['note'];
 }
 
@@ -53,15 +41,11 @@ export function proxyTargets<D extends Destination & Pick<ProxyTarget, 'port'>>(
 ): (D & ProxyTarget)[] {
   const balancer = isKind(component, 'load_balancer') ? viewOf<'load_balancer'>(component) : null;
   const isHttp = !balancer || layerOf(balancer) === 'l7';
-  const { plan, contract } = context;
-  const mayShare = (ids: readonly string[]): boolean =>
-    contract.sharesTargets(
-      component.id,
-      ids.flatMap((id) => plan.parts.get(id) ?? []),
-    );
-  const weighted =
-    balancer && (isHttp || onLayer4 === 'one list') ? withWeights(behind, balancer, plan.architecture, mayShare, note) : behind;
-  const targets = isHttp ? routedByRequest(weighted, context, note) : routedOnLayer4(behind, weighted, note);
+  const { plan } = context;
+  const weighted = balancer && (isHttp || onLayer4 === 'one list') ? withWeights(behind, balancer, plan.architecture, note) : behind;
+  const targets = isHttp
+    ? routed(weighted, 'segments and methods', plan.architecture.components, note)
+    : routedOnLayer4(behind, weighted, note);
   const check = balancer && healthCheckOf(balancer);
   if (check?.protocol === 'http') {
     const servers = targets.flatMap((target) => {
@@ -88,22 +72,6 @@ function routedOnLayer4<D extends Destination>(all: readonly D[], weighted: read
   const joined = weighted.slice(1).filter(({ failover }) => failover === 'one list');
   const others = weighted.filter((each) => !joined.includes(each));
   return [...routedByConnection(others, note), ...joined.map((each) => ({ ...each, matches: [], isDefault: false }))];
-}
-
-/** The folder of an earlier version keeps its default target. */
-function routedByRequest<D extends Destination>(all: readonly D[], { plan, contract }: ProxyContext, note: Note): Routed<D>[] {
-  const { components } = plan.architecture;
-  const earlier = plan.parts.get(defaultByFlowOrder(all) ?? '');
-  const byOrder = earlier && contract.had(earlier, 'default') ? earlier : undefined;
-  const marked = all.map((each) => ({ ...each, isKeptDefault: each.id === byOrder?.id }));
-  const former = plan.parts.get(formerDefaultFunction(marked, components) ?? '');
-  if (former && contract.had(former, 'unmatched')) note(upgrading(describeClosedFunction(former.id)), 'action');
-  const targets = routed(marked, 'segments and methods', components, note);
-  if (byOrder && targets.some(({ id, isDefault }) => isDefault && id === byOrder.id)) {
-    const usual = routed(all, 'segments and methods', components, () => undefined).find(({ isDefault }) => isDefault);
-    if (usual?.id !== byOrder.id) contract.keeps(byOrder, 'default');
-  }
-  return targets;
 }
 
 function ownTimeouts(component: Component): OwnTimeouts {

@@ -1,19 +1,15 @@
 import { runsElsewhere } from '../../../catalogue/aws-plan/aws-part.js';
 import { isLeftOut } from '../../../catalogue/aws-plan/deployed/calls.js';
 import { costOf } from '../../../catalogue/aws-plan/fixed-cost.js';
-import { memoiseByObject } from '../../../base/index.js';
+import { solvedOnce } from '../edits/solved-as-deployed.js';
 import { Entry } from '../../../base/store.js';
 import { isKind, type Architecture } from '../../../model/index.js';
-import { solveArchitecture } from '../../../analysis/judge/index.js';
 import { designWith } from '../../../catalogue/plan/deployed-design.js';
 import { withoutNodesValues } from '../../../catalogue/plan/built-part.js';
 import type { Plan } from '../../../catalogue/aws-resources/plan.js';
 import { plain, table } from '../output/markdown.js';
 import { operatingModelOf } from '../../../catalogue/contracts/deployment/operating-model.js';
 import { designedId } from '../../../catalogue/aws-plan/deployed/resources.js';
-
-/** The exports of a design and their judgements share its results. */
-export const solvedOnce = memoiseByObject(solveArchitecture);
 
 interface Estimates {
   readonly components: readonly { readonly id: string; readonly usd: number | null; readonly isLowerBound: boolean }[];

@@ -25,8 +25,7 @@ import { quotaNotes } from '../../../catalogue/aws-plan/resource-quotas.js';
 import { callLimitNotes } from '../../../catalogue/aws-plan/call-limits.js';
 import { vpcLinkNotes } from './cdk/gateways.js';
 import { zoneNotes } from './aws-parts/account-zones.js';
-import { findUnlistedLosses } from '../edits/unlisted-stores.js';
-import { lastExportIn, withChanges } from '../edits/upgrade.js';
+import { keptIn } from '../folder/manifest.js';
 import type { Exporter, ExportRequest } from './exporter.js';
 import { protectsOnAws } from '../protections/aws.js';
 import type { DataLoss } from '../edits/data-loss.js';
@@ -34,7 +33,7 @@ import { withLinkVariables } from '../programs/application/aws-links.js';
 import { findReplacedStores } from './cdk/replaced-stores.js';
 import { listReplacements, roleNotes } from './cdk/roles.js';
 import { withStandIns } from './aws-parts/stand-ins/index.js';
-import { isTerraformCode, terraformExport } from './terraform/folder-export.js';
+import { terraformExport } from './terraform/folder-export.js';
 import { withVpc } from './terraform/roles/folder.js';
 import { withDerivedVariables } from '../programs/application/aws-references.js';
 import { withNeededVariables } from '../programs/application/needed-variables.js';
@@ -62,15 +61,14 @@ function awsExport(
   { previous: manifest, decisions, system, standInFiles }: ExportRequest,
 ): AwsExport {
   refuseOtherProviders(architecture);
-  const last = { ...lastExportIn(manifest, tool, decisions), ...(system !== undefined && { system }) };
+  const last = { ...keptIn(manifest), ...(system !== undefined && { system }) };
   const {
     plan: assessed,
     earlier,
-    losses: listedLosses,
+    losses,
     ...edit
   } = assess(architecture, tool, tool === 'terraform' ? withVpc(last, decisions.terraform) : last, decisions);
-  const edited = { design: architecture, plan: assessed, stores: edit.kept.stores ?? [] };
-  const losses = [...listedLosses, ...findUnlistedLosses(edited, last, manifest, decisions)];
+  const { stores = [] } = edit.kept;
   const { plan: resources, files: standIns } = standInFiles
     ? withStandIns(assessed, playedPart(withoutStandbys(architecture)), tool, standInFiles)
     : { plan: assessed, files: [] };
@@ -107,33 +105,29 @@ function awsExport(
       ],
     }),
   );
-  const linked = withLinkVariables(fitted, playedPart(withoutStandbys(architecture)), earlier, decisions);
-  const planned = withNeededVariables(withDerivedVariables(linked, architecture), architecture, earlier, decisions);
+  const linked = withLinkVariables(fitted, playedPart(withoutStandbys(architecture)));
+  const planned = withNeededVariables(withDerivedVariables(linked, architecture), architecture, earlier);
   const sections = [costSection(planned, architecture), ...documentationSection(withoutStandbys(architecture))].join('\n\n');
-  const finished = (files: readonly ExportFile[], kept: PreviousExport, more: readonly PlanNote[] = []): AwsExport => {
-    const { notes, ...upgraded } = withChanges(architecture, { files: [...files, ...standIns], kept }, manifest, earlier, decisions);
-    return { plan: planned, ...upgraded, ...notesOf([...planned.notes, ...edit.notes, ...notes, ...more]), losses };
-  };
+  const finished = (
+    files: readonly ExportFile[],
+    kept: PreviousExport,
+    own: Pick<AwsExport, 'losses'> & { notes: readonly PlanNote[] },
+  ): AwsExport => ({
+    plan: planned,
+    files: [...files, ...standIns],
+    kept,
+    ...notesOf([...planned.notes, ...edit.notes, ...own.notes]),
+    losses: [...losses, ...own.losses],
+  });
   if (division) {
     const replacements = listReplacements(decisions.cdk);
     const project = cdkFiles(planned, sections, division, replacements);
-    const replaced = findReplacedStores(planned, replacements, { earlier, stores: edited.stores }, decisions);
+    const replaced = findReplacedStores(planned, replacements, { earlier, stores }, decisions);
     const kept = { ...withDivision(planned.kept, division), ...edit.kept, ...replaced.kept, retained: [], places: [], providers: [] };
-    return {
-      ...finished(project, kept, roleNotes(planned.name, replacements, project, manifest)),
-      losses: [...losses, ...replaced.losses],
-    };
+    return finished(project, kept, { notes: roleNotes(planned.name, replacements, project, manifest), losses: replaced.losses });
   }
-  const { files, comparable, kept, ...own } = terraformExport(
-    planned,
-    sections,
-    { manifest, earlier, stores: edited.stores, released: edit.released },
-    decisions,
-  );
-  const compared = finished(comparable, { ...planned.kept, ...edit.kept, ...kept }, own.notes);
-  const written =
-    comparable === files ? compared.files : [...files.filter(isTerraformCode), ...compared.files.filter((file) => !isTerraformCode(file))];
-  return { ...compared, files: written, losses: [...losses, ...own.losses] };
+  const { files, kept, ...own } = terraformExport(planned, sections, { manifest, earlier, stores, released: edit.released }, decisions);
+  return finished(files, { ...planned.kept, ...edit.kept, ...kept }, own);
 }
 
 /** A design of which nothing runs on AWS has no such export. */

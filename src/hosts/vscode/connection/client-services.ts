@@ -64,7 +64,7 @@ function documentVersions(): string {
   return open.map(({ uri, version }) => `${uri.toString()} ${version}`).join('\n');
 }
 
-function toEdit({ changes = {} }: TextEdits): vscode.WorkspaceEdit {
+export function toEdit({ changes = {} }: TextEdits): vscode.WorkspaceEdit {
   const edit = new vscode.WorkspaceEdit();
   for (const [file, edits] of Object.entries(changes)) {
     for (const { range, newText } of edits) edit.replace(vscode.Uri.parse(file), toRange(range), newText);

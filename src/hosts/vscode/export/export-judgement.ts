@@ -31,7 +31,7 @@ const SHOW = 'Show Obstacles';
 
 /** Names the worst difference of a written export. Nearly every export adds some cost, which the summary names. */
 export function warnAboutDeployment(consequences: readonly Consequence[], showObstacles: (() => unknown) | null): void {
-  const [first, ...more] = consequences.filter(({ about, isBlocking }) => about === 'alarm' || (isBlocking && about !== 'cost'));
+  const [first, ...more] = consequences.filter(({ about, isBlocking }) => isBlocking && about !== 'cost');
   if (!first) return;
   const rest = more.length > 0 ? ` The README of the export has ${more.length} more.` : '';
   const buttons = showObstacles && [first, ...more].some(({ cause }) => cause) ? [SHOW] : [];

@@ -11,9 +11,11 @@ import {
 } from '../../../features/export/judgement/gate.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
 import { isMergeable, type Conflict } from '../../../features/export/folder/reconcile.js';
+import type { Change } from '../../../model/index.js';
 import { showWarning } from '../notifications.js';
 
 const KEEP = 'Do Not Export';
+const EDIT_DESIGN = 'Keep the Settings in the Design';
 const NOT_DEPLOYED = 'Not Deployed…';
 
 const ACCEPTING: Readonly<Record<AcceptableType, { readonly title: string; readonly placeHolder: string }>> = {
@@ -22,11 +24,11 @@ const ACCEPTING: Readonly<Record<AcceptableType, { readonly title: string; reado
   change: { title: 'Accept Change', placeHolder: 'Select the components that may get these changes' },
 };
 
-/** Shows why an export is refused. Returns a decision that needs another export, or undefined when the user cancels. */
+/** Shows why an export is refused. Returns a decision or changes of the design, which need another export, or undefined when the user cancels. */
 export async function askAboutRefusal(
   { losses, refusals, warnings }: Exported,
   reasons: readonly RefusalReason[],
-): Promise<Decisions | undefined> {
+): Promise<Decisions | { readonly changes: readonly Change[] } | undefined> {
   const detail = [
     ...losses.map(({ component, message, protection, migration }) => `${component}: ${message}\n${protection}\n${migration}`),
     ...refusals.map(describeReason),
@@ -34,14 +36,21 @@ export async function askAboutRefusal(
   const needsEdit = reasons.some(({ type }) => !Object.hasOwn(ACCEPTED_BY, type));
   const acceptable = needsEdit ? [] : listAcceptable(reasons);
   const undeployed = needsEdit ? [] : [...losses, ...refusals.filter(({ type }) => type === 'change')];
+  const changes = refusals.flatMap(({ edit }) => edit?.changes ?? []);
   const buttonOf = (type: AcceptableType): string => `${ACCEPTING[type].title}…`;
   // The first button is the default. VS Code moves a button that replaces Cancel, so the safe one is an ordinary button.
-  const buttons = [KEEP, ...acceptable.map(([type]) => buttonOf(type)), ...(undeployed.length > 0 ? [NOT_DEPLOYED] : [])];
+  const buttons = [
+    KEEP,
+    ...(changes.length > 0 ? [EDIT_DESIGN] : []),
+    ...acceptable.map(([type]) => buttonOf(type)),
+    ...(undeployed.length > 0 ? [NOT_DEPLOYED] : []),
+  ];
   const text =
     losses.length > 0
       ? `A deployment of this export loses the data of ${componentsOf(losses).join(', ')}.`
       : `The export is refused because of ${componentsOf(refusals).join(', ')}.`;
   const answer = await showWarning(text, { modal: true, detail: detail.replaceAll('`', '') }, ...buttons);
+  if (answer === EDIT_DESIGN) return { changes };
   if (answer === NOT_DEPLOYED) return pickNotDeployed([...undeployed, ...keptIn(warnings)]);
   const accepted = acceptable.find(([type]) => buttonOf(type) === answer);
   if (!accepted) return undefined;
@@ -59,7 +68,7 @@ export async function askAboutKeptSettings({ warnings }: Exported): Promise<Deci
 }
 
 function keptIn(warnings: Exported['warnings']): Exported['warnings'] {
-  return warnings.filter(({ warning }) => warning === 'kept' || warning === 'inherited');
+  return warnings.filter(({ warning }) => warning === 'kept');
 }
 
 async function pickNotDeployed(all: readonly { readonly component: string }[]): Promise<Decisions | undefined> {

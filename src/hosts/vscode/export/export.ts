@@ -4,7 +4,8 @@ import { writeExport, type WriteOptions, type WrittenExport } from '../../../api
 import { counted, shortList } from '../../../base/index.js';
 import type { Comparison, Unfinished } from '../../../features/export/folder/folder.js';
 import { describeReason, type ExportDecision } from '../../../features/export/judgement/gate.js';
-import { EXPORT } from '../../../protocol/designs.js';
+import type { Change } from '../../../model/index.js';
+import { EDIT, EXPORT } from '../../../protocol/designs.js';
 import { fileName } from '../documents/documents.js';
 import { configuredChoices } from './export-choices.js';
 import { HOW_TO_RESOLVE, openConflicts } from './export-conflicts.js';
@@ -16,6 +17,7 @@ import { chooseLayout } from './export-layout.js';
 import { askAboutFiles, askAboutKeptSettings, askAboutRefusal } from './export-questions.js';
 import { platform } from '../platform.js';
 import type { Proposals } from '../documents/proposals.js';
+import { toEdit } from '../connection/client-services.js';
 import type { Server } from '../connection/server.js';
 import type { Decisions, Exported } from '../../../features/export/index.js';
 import { messageOf } from '../../../ui/controllers/services.js';
@@ -138,7 +140,7 @@ export async function exportArchitecture(
   };
   try {
     if (parsedArgument.success) return await exportSilently(run, parsedArgument.output);
-    const outcome = await exportToChosen(run, chosen, destination, proposals);
+    const outcome = await exportToChosen(run, chosen, destination, { server, proposals });
     if (outcome && outcome.written.length > 0) rememberFolder(destination, outcome.folder);
     return outcome;
   } catch (error) {
@@ -171,31 +173,37 @@ async function exportToChosen(
   run: Run,
   chosen: ChosenFolder,
   destination: Destination,
-  proposals: Proposals,
+  services: Pick<ExportServices, 'server' | 'proposals'>,
 ): Promise<ExportOutcome | undefined> {
   const decisions = await chooseLayout(chosen, destination);
-  return decisions && exportWithQuestions(run, chosen.folder, destination, proposals, decisions);
+  return decisions && exportWithQuestions(run, chosen.folder, destination, services, decisions);
 }
 
 async function exportWithQuestions(
   run: Run,
   folder: vscode.Uri,
   destination: Destination,
-  proposals: Proposals,
+  services: Pick<ExportServices, 'server' | 'proposals'>,
   decisions: Decisions,
 ): Promise<ExportOutcome | undefined> {
   const again = (into: vscode.Uri, decided: Decisions): Promise<ExportOutcome | undefined> =>
-    exportWithQuestions(run, into, destination, proposals, decided);
+    exportWithQuestions(run, into, destination, services, decided);
+  const design = await vscode.workspace.openTextDocument(destination.design);
+  const { version } = design;
   const draft = await run(folder, { decisions, dryRun: true, isDraft: true });
   if (draft.decision.outcome === 'refused') {
     const decided = await askAboutRefusal(draft.exported, draft.decision.reasons);
-    return decided ? again(folder, withDecided(decisions, decided)) : outcomeOf(folder, draft);
+    if (!decided) return outcomeOf(folder, draft);
+    if (!('changes' in decided)) return again(folder, withDecided(decisions, decided));
+    // The changes have positions in the text of the draft.
+    if (design.version === version) await applyChanges(services.server, design.uri, decided.changes);
+    return again(folder, decisions);
   }
   const preview = await run(folder, { decisions, dryRun: true });
   if (preview.decision.outcome === 'refused') return again(folder, decisions);
   const answer = await askAboutFiles(nameOf(folder), preview.comparison, (paths) => {
     const texts = new Map([...preview.exported.files, ...preview.comparison.write].map(({ path, text }) => [path, text]));
-    return proposals.show(
+    return services.proposals.show(
       destination.title,
       folder,
       paths.map((path) => ({ path, text: texts.get(path) ?? '' })),
@@ -205,7 +213,7 @@ async function exportWithQuestions(
   if (answer === undefined || answer === 'resolve') return outcomeOf(folder, preview);
   if (answer === 'another folder') {
     const other = await browse(folder, destination);
-    return other && exportToChosen(run, other, destination, proposals);
+    return other && exportToChosen(run, other, destination, services);
   }
   // The design and the files can change while a question is open. The answers do not cover new refusals and conflicts.
   const before = activeText();
@@ -218,6 +226,12 @@ async function exportWithQuestions(
     .then((later) => later && again(folder, withDecided(decisions, later)))
     .catch((error: unknown) => (error instanceof vscode.CancellationError ? undefined : showError(messageOf(error))));
   return outcomeOf(folder, result);
+}
+
+async function applyChanges(server: Server, design: vscode.Uri, changes: readonly Change[]): Promise<void> {
+  const result = await server.request(EDIT, { uri: design.toString(), change: { edit: 'fix', changes } });
+  if (!result.ok) throw new Error(result.error);
+  if (!(await vscode.workspace.applyEdit(toEdit(result.edit)))) throw new Error(`${fileName(design)} could not be edited.`);
 }
 
 function withDecided(decisions: Decisions, decided: Decisions): Decisions {

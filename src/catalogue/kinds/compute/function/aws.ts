@@ -158,8 +158,7 @@ function asyncRetriesOf({ id, component }: ComponentView<'function'>, context: P
     return calls.filter((call) => caller && invokesAsynchronously(caller, call)).map(({ options }) => options.retries);
   });
   if (written.length === 0) return null;
-  if (written.every((each) => each === undefined))
-    return context.behaviour.number(component, 'async_retries', ASYNC_RETRIES, (kept) => `${kept} \`retries\` of asynchronous calls`);
+  if (written.every((each) => each === undefined)) return ASYNC_RETRIES;
   const retries = written.map((each) => each ?? ASYNC_RETRIES);
   const exported = Math.min(ASYNC_RETRIES, Math.max(...written.map((each) => each ?? 0)));
   if (retries.some((each) => each !== exported))

@@ -3,7 +3,7 @@ import { cloudKind, type PlannedResource, type PlanContext } from '../../../aws-
 import type { SchedulePlan } from '../../../aws-resources/managed-services.js';
 import { cronFields } from '../../../contracts/cron.js';
 import { scheduleOf } from '../../../contracts/schedule.js';
-import { recordSingleRun, runNote, warnOfKeptTasks } from '../../../plan-parts/runs.js';
+import { recordSingleRun, runNote } from '../../../plan-parts/runs.js';
 import { isKind, type Component } from '../../../../model/index.js';
 import { isScheduled } from '../../../plan-parts/process.js';
 import { caused, lacking, omitting, type NoteText } from '../../../plan-parts/note.js';
@@ -19,12 +19,8 @@ export const scheduleOnAws = cloudKind<'schedule'>({
 });
 
 const MINUTE = 60;
-/** The highest `TaskCount` of an ECS target. */
-const MAX_TASKS = 10;
 /** Our estimate. */
 const DELIVERY: SchedulePlan['delivery'] = { retries: 3, seconds: 60 * MINUTE };
-/** The time of a single run in version 0.4.0, which its owner changes to start it. */
-const NEVER = 'at(2099-01-01T00:00:00)';
 
 const OWN_SCHEDULER =
   ' For jobs in Redis or RabbitMQ, the usual answer is a scheduler in the worker, such as Celery beat or Sidekiq-cron. It needs no resource, but the export cannot confirm it.';
@@ -98,34 +94,19 @@ function startsOf(view: ComponentView<'schedule'>, target: Component, context: P
     );
     return { starts: 1, run: null };
   }
-  if (context.behaviour.earlier(component, 'tasks') === undefined) {
-    note(runNote(run, target.id));
-    return { starts: 1, run };
-  }
-  const starts = Math.min(run.count, MAX_TASKS);
-  context.behaviour.keep(component, 'tasks', 'per_request', `${starts} tasks for each run, instead of one task with \`RUN_COUNT\``);
-  warnOfKeptTasks(run, starts, starts, note);
-  return { starts, run: null };
+  note(runNote(run, target.id));
+  return { starts: 1, run };
 }
 
 function timingOf(view: ComponentView<'schedule'>, context: PlanContext): Pick<SchedulePlan, 'expression' | 'everySeconds'> {
   const { component } = view;
   const note = context.note.bind(context, component);
   const schedule = scheduleOf(view);
-  const hadTime = context.behaviour.earlier(component, 'start') !== undefined;
   if (schedule.every !== null) return timesOf(view, schedule.every, note);
-  recordSingleRun(schedule, () => hadTime, note);
-  if (!hadTime) {
-    const output = `${context.originOf(component).key}_start_command`;
-    note(`It is a single run. Start it with the command in its output: \`${output}\` in Terraform, \`StartCommand\` in the CDK.`, 'step');
-    return { expression: null, everySeconds: null };
-  }
-  context.behaviour.keep(component, 'start', 'at', 'a one-time schedule instead of a command');
-  note(
-    `It is a single run, so its EventBridge schedule has the time \`${NEVER}\`. To start it, set a time in the near future there, in UTC.`,
-    'step',
-  );
-  return { expression: NEVER, everySeconds: null };
+  recordSingleRun(schedule, note);
+  const output = `${context.originOf(component).key}_start_command`;
+  note(`It is a single run. Start it with the command in its output: \`${output}\` in Terraform, \`StartCommand\` in the CDK.`, 'step');
+  return { expression: null, everySeconds: null };
 }
 
 /** `rate(…)`, or `cron(…)` when the design gives a time of day (docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html). */

@@ -68,7 +68,7 @@ export function sortedAsTextOf(view: Database, context: PlanContext): number {
     const prefix = context.originOf(view.component).variablePrefix.toUpperCase();
     noteKept(
       view.component,
-      `the order ${shardOrder(view.shards, sortedAsText).join(', ')} of its shards in \`${prefix}_HOSTS\`, because the application finds its rows by position. \`${prefix}_N_CREDENTIALS\` belongs to the Nth host; up to version 0.2, it belonged to shard N`,
+      `the order ${shardOrder(view.shards, sortedAsText).join(', ')} of its shards in \`${prefix}_HOSTS\`, because the application finds its rows by position. \`${prefix}_N_CREDENTIALS\` belongs to the Nth host`,
       context,
     );
   }

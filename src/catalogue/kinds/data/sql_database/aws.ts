@@ -201,15 +201,11 @@ function readersOf(view: Database, { followers, standbys }: MachineRoles, contex
     );
     return 0;
   }
-  const wanted = Math.min(MAX_REPLICAS, followers);
-  if (wanted < followers)
+  const readers = Math.min(MAX_REPLICAS, followers);
+  if (readers < followers)
     context.note(component, `RDS supports at most ${MAX_REPLICAS} read replicas per instance: ${MAX_REPLICAS} instead of ${followers}.`);
-  if (isAurora(engineOf(view).aws)) return wanted;
+  if (standbys === 0 || isAurora(engineOf(view).aws)) return readers;
   const isAsync = (view.acks ?? 1) === 1;
-  // Up to version 0.2, only a synchronous replica became the standby.
-  const earlier = Math.min(MAX_REPLICAS, view.replication_factor - 1) - (isAsync || view.read_from !== 'primary' ? 0 : 1);
-  const readers = earlier !== wanted && context.keeps(component, 'readers') ? earlier : wanted;
-  if (standbys === 0) return readers;
   const rest = readers > 0 ? ` The ${readers === 1 ? 'read replica follows' : `${readers} read replicas follow`} asynchronously.` : '';
   const standby = readers < view.replication_factor - 1 ? 'one of the replicas is' : 'each primary also has';
   context.note(
@@ -240,10 +236,8 @@ function versionOf(
   const written = view.version ?? facts.version;
   const form = facts.versionForm ?? /^\d{1,2}(?:\.\d{1,5}){0,3}(?:\.v\d)?$/;
   const isListed = versionsOf(engine).includes(written);
-  // Version 0.1 built the default in place of a version such as `5.7.44-rds.20260624`, and listed no stores.
-  const keepsDefault = (): boolean => previousOf(view, context).version === undefined && context.keeps(view.component, 'version');
-  const usable = (form.test(written) && written.split('.').length >= facts.versionParts.least) || (isListed && !keepsDefault());
-  if (!usable && !isListed)
+  const usable = (form.test(written) && written.split('.').length >= facts.versionParts.least) || isListed;
+  if (!usable)
     context.note(
       view.component,
       caused(

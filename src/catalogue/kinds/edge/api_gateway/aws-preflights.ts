@@ -11,7 +11,6 @@ export function answersPreflights(view: Gateway, routes: readonly RoutePlan[], c
   if (context.isPrivate(id) || context.callsTo(id).every(({ from }) => from !== null)) return false;
   if (authentication === 'none') return answersWithoutAuthorizer(view, routes, context);
   if (authentication !== 'oidc' && authentication !== 'api_key') return false;
-  if (context.behaviour.keepsManual(component, 'an authorizer that rejects the CORS preflights of browsers')) return false;
   context.note(component, WITHOUT_INTEGRATION);
   return true;
 }
@@ -22,19 +21,9 @@ const WITHOUT_INTEGRATION =
 
 /** Servers that get every method answer for themselves, and can then allow cookies. So do the targets of a written `OPTIONS` route. */
 function answersWithoutAuthorizer({ id, component }: Gateway, routes: readonly RoutePlan[], context: PlanContext): boolean {
-  const { behaviour } = context;
   const hasOwnAnswer = context.callsFrom(id).some(({ calls }) => calls.some(({ route }) => route?.method === 'OPTIONS'));
   const reachServers = routes.every(({ on, matches }) => on === 'balancer' && matches.every(({ method }) => method === null));
   if (hasOwnAnswer || reachServers) return false;
-  if (behaviour.earlier(component, 'preflights') !== undefined) {
-    behaviour.keep(
-      component,
-      'preflights',
-      'off',
-      'an API without CORS, which a page of another origin can call only if your code answers its preflights',
-    );
-    return false;
-  }
   context.note(
     component,
     'It answers CORS preflights for any origin, without cookies, and replaces the CORS headers of your code. To answer them yourself, add a flow with a `route` such as "OPTIONS /*".',

@@ -4,7 +4,6 @@ import type { GatewayPlan } from '../../../aws-resources/managed-services.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
 import { viewOf } from '../../../contracts/view.js';
 import { peakRateAt, roundRateUp } from '../../../contracts/primitives/rate-limit.js';
-import { isDeepEqual } from '../../../../base/index.js';
 import { explaining } from '../../../plan-parts/note.js';
 import { GATEWAY_REQUESTS } from './limits.js';
 
@@ -36,7 +35,7 @@ function limitedTo(limit: number, { burst }: ComponentView<'api_gateway'>): Gate
 /** The throttle for all clients together as a multiple of their peak load. Our estimate. */
 const RESERVE = 4;
 
-/** The throttle in place of a limit per client. Versions up to 0.2 applied that limit to all clients, which stays until the limit is edited. */
+/** The throttle in place of a limit per client. */
 function sharedThrottle(
   view: ComponentView<'api_gateway'>,
   perClient: number,
@@ -48,16 +47,6 @@ function sharedThrottle(
   const peak = peakRateAt(context.design, view.id, perClient);
   const rate = Math.min(quota, Math.max(own.rate, roundRateUp(RESERVE * peak)));
   const usual = { rate, burst: Math.min(ACCOUNT.burst, Math.max(own.burst, Math.round(rate))) };
-  if (own.rate < quota && !isDeepEqual(own, usual) && Number(context.behaviour.earlier(component, 'throttle')) === own.rate) {
-    context.behaviour.keep(component, 'throttle', own.rate, `a throttle of ${own.rate}/s for all clients together`);
-    if (peak > own.rate)
-      context.note(
-        component,
-        `Its kept throttle of ${own.rate}/s is below its peak load of up to ${roundRateUp(peak)}/s. A new folder gets ${rate}/s.`,
-        'kept',
-      );
-    return own;
-  }
   context.note(
     component,
     `Each route has a throttle of ${rate}/s for all clients together: the larger of \`rate_limit\` and ${RESERVE} times the peak load, within the quota of the account.`,

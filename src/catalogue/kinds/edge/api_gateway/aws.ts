@@ -5,14 +5,13 @@ import { kebab, slug } from '../../../plan-parts/names.js';
 import type { GatewayPlan, RoutePlan } from '../../../aws-resources/managed-services.js';
 import { GATEWAY_CLIENT_HEADER } from '../../../aws-resources/firewall.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
-import { warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import { routed, warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
 import { withoutFinalSlash } from '../../../plan-parts/request-match.js';
 import { isSocket } from '../../../contracts/connection-protocol.js';
 import { authorizationOf } from './aws-authorization.js';
 import { answersPreflights } from './aws-preflights.js';
 import { withParameterNames } from './aws-parameters.js';
 import { throttleOf } from './aws-throttle.js';
-import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { caused, explaining, lacking, omitting } from '../../../plan-parts/note.js';
 
 type Gateway = ComponentView<'api_gateway'>;
@@ -37,7 +36,7 @@ function planGateway(view: Gateway, context: PlanContext): PlannedResource {
   const note: Note = (message, warning) => {
     context.note(component, message, warning);
   };
-  const targets = routedOnAws(targetsOf(view, context, note), 'segments and methods', component, context);
+  const targets = routed(targetsOf(view, context, note), 'segments and methods', context.components, note);
   const routes = withParameterNames(targets, note).map((target): RoutePlan => {
     const { to, on, matches, isDefault, clientHeader } = target;
     noteProtocols(target, note);
@@ -84,15 +83,6 @@ function payloadFormatOf(view: Gateway, routes: readonly RoutePlan[], context: P
     return '2.0';
   }
   if ((written ?? (view.api_type === 'rest' ? 'v1' : 'v2')) === 'v2') return '2.0';
-  if (written === undefined && context.behaviour.earlier(component, 'payload_format') !== undefined) {
-    context.behaviour.keep(
-      component,
-      'payload_format',
-      'v2',
-      'the payload format 2.0 for its functions, instead of the event of a REST API',
-    );
-    return '2.0';
-  }
   context.note(
     component,
     'Its functions get the payload format 1.0, which has the fields of a REST API. Header names can be in lower case.',

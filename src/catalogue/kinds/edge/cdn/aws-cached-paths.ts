@@ -1,22 +1,15 @@
 // Flows are samples of an application. Its other pages, such as a sign-in form, often send no cache headers and must not be cached.
-import type { Component } from '../../../../model/index.js';
-import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnOriginPlan } from '../../../aws-resources/managed-services.js';
 import { isPortable, matchOf, samplesOf, selects, type RequestMatch } from '../../../plan-parts/request-match.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 
 /** The routes of the `cached` requests of a service. Null if CloudFront may cache all its paths. */
-export function cachedPathsOf(cdn: Component, cached: readonly EdgeCall[], context: PlanContext): CdnOriginPlan['cachedPaths'] {
+export function cachedPathsOf(cached: readonly EdgeCall[]): CdnOriginPlan['cachedPaths'] {
   const isUnlimited = cached.some(({ route }) => {
     const match = matchOf(route);
     return !match || !isPortable(match) || match.segments.length === 0;
   });
   if (isUnlimited) return null;
-  context.behaviour.noteClosed(
-    cdn,
-    'cached_paths',
-    'CloudFront no longer caches the paths of a service that no flow names, because such a page can be personal. To cache every path, write `route: "GET /*"` in a flow that reads.',
-  );
   return cached.flatMap(({ route }) => matchOf(route) ?? []);
 }
 

@@ -4,11 +4,10 @@ import { listTargetsOfOrigin, VIEWER_ADDRESS_HEADER } from '../../../aws-resourc
 import type { CdnOriginPlan, CdnPlan } from '../../../aws-resources/managed-services.js';
 import { kebab, slug } from '../../../plan-parts/names.js';
 import { flowsOf, noteShorterTimeouts, timeoutOf } from '../../../plan-parts/proxy-calls.js';
-import { warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
+import { routed, warningFor, type Destination, type Note } from '../../../plan-parts/routing.js';
 import type { EdgeCall } from '../../../plan-parts/traffic-edge.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
-import { routedOnAws } from '../../../aws-resources/kept-routes.js';
-import { isOptIn, noteSharing } from './aws-sharing.js';
+import { noteSharing } from './aws-sharing.js';
 import { callsOfCdn, keyHeadersOf, requestsOf } from './aws-cache-key.js';
 import { cachedPathsOf, uncachedPathsOf } from './aws-cached-paths.js';
 import { isChangingCall } from '../../../contracts/data-calls.js';
@@ -42,7 +41,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
     );
   const sources = all.filter((each) => !remote.includes(each));
   const ofCdn = callsOfCdn(view, context);
-  const targets = routedOnAws(sources, 'wildcards', view.component, context);
+  const targets = routed(sources, 'wildcards', context.components, note);
   const service = targets.find(({ on }) => on !== 'bucket');
   if (service && targets[0]?.on === 'bucket')
     note(
@@ -54,7 +53,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
     const { key } = context.originOf(component);
     const [domain] = context.domainsOf(id);
     const cached = cachedRequests(source, incoming(view, context), note);
-    const cachedPaths = on === 'bucket' || calls.length === 0 || view.ttl === 0 ? null : cachedPathsOf(view.component, cached, context);
+    const cachedPaths = on === 'bucket' || calls.length === 0 || view.ttl === 0 ? null : cachedPathsOf(cached);
     return {
       key: context.newKey(`${context.originOf(view.component).key}_${key}`),
       to: key,
@@ -64,7 +63,7 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       matches,
       cachedPaths,
       uncachedPaths: uncachedPathsOf(calls, cachedPaths),
-      getsViewerHost: on === 'balancer' && forwardsHost(view, context),
+      getsViewerHost: on === 'balancer',
       ...(on !== 'bucket' && planAdmission(source, context, note)),
       timeout: on === 'bucket' ? null : readTimeout(source, note),
       grpc: on === 'balancer' && calls.some(({ protocol }) => protocol === 'grpc'),
@@ -72,7 +71,8 @@ export function originsOf(view: Cdn, context: PlanContext): Pick<CdnPlan, 'home'
       spare: null,
     };
   });
-  const caching = { origins, isOptIn: isOptIn(view, origins, context) };
+  // With a service among its origins, CloudFront caches only the public routes for the TTL.
+  const caching = { origins, isOptIn: origins.some(({ on }) => on !== 'bucket') };
   noteSharing(view, caching, note);
   return { home: context.originOf(home.component).key, ...caching, keyHeaders: keyHeadersOf(ofCdn, note) };
 }
@@ -91,17 +91,6 @@ function planAdmission({ id, on }: Source, context: PlanContext, note: Note): Pi
     ...(balancers.some(({ isCdnOnly }) => isCdnOnly) && { getsToken: true }),
     ...(balancers.some(({ firewall }) => firewall?.rate?.header === VIEWER_ADDRESS_HEADER) && { getsViewerAddress: true }),
   };
-}
-
-/**
- * The certificate of a load balancer needs no change for this: CloudFront accepts the name of the origin or the forwarded host
- * (docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/http-502-bad-gateway.html).
- */
-function forwardsHost({ component }: Cdn, { behaviour }: PlanContext): boolean {
-  if (behaviour.earlier(component, 'host') === undefined) return true;
-  const what = 'the name of the load balancer in the `Host` header, so an application can reject forms and build links that bypass the CDN';
-  behaviour.keep(component, 'host', 'origin', what);
-  return false;
 }
 
 /** The bucket of a site has its index page only at the root. Without the right to list it, CloudFront gets 403 for a missing object. */

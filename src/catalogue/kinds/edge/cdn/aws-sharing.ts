@@ -1,23 +1,11 @@
-// The default TTL of services, and the notes on the responses that CloudFront shares.
+// The notes on the responses that CloudFront shares.
 import { listed } from '../../../../base/index.js';
 import { allBehaviours, unsharedFlows, type CacheBehaviour } from '../../../aws-resources/cache-behaviours.js';
-import type { PlanContext } from '../../../aws-resources/cloud-kind.js';
 import type { CdnPlan } from '../../../aws-resources/managed-services.js';
 import type { ComponentView } from '../../../contracts/behaviour.js';
 import type { Note } from '../../../plan-parts/routing.js';
 
 type Cdn = ComponentView<'cdn'>;
-
-/** True if an origin is a service. CloudFront then caches only its public routes for the TTL. */
-export function isOptIn({ id, component }: Cdn, origins: CdnPlan['origins'], { behaviour }: PlanContext): boolean {
-  if (origins.every(({ on }) => on === 'bucket')) return false;
-  behaviour.noteClosed(
-    component,
-    'service_ttl',
-    `CloudFront now caches only the public routes of a service for the \`ttl\`, and removes \`Set-Cookie\` there, so that visitors cannot get the same session. Invalidate \`/*\` after the deployment. To cache a response, write \`${id}: read\` in its flow. A sign-in page needs a flow of its own with a \`route\`.`,
-  );
-  return true;
-}
 
 const quoted = (names: readonly string[]): string => listed([...new Set(names)].map((name) => `\`${name}\``));
 

@@ -30,11 +30,6 @@ function signUpOf({ id, component, sign_up: signUp }: Provider, context: PlanCon
   }
   if (isSet(component, 'sign_up')) return signUp;
   context.note(component, 'Only administrators create users. With `sign_up: open`, anyone can register.');
-  context.behaviour.noteClosed(
-    component,
-    'sign_up',
-    'Visitors can no longer register. In the last export, anyone could register and get a token, so review the accounts. If users register themselves, write `sign_up: open`.',
-  );
   return 'closed';
 }
 

@@ -31,7 +31,6 @@ function planUsers(view: ComponentView<'identity_provider'>, context: PlanContex
       'It is private, and its Cognito endpoint is public, so sign-in needs IAM credentials: callers use `AdminInitiateAuth`. Only administrators create users and reset passwords.',
       'action',
     );
-  const threatProtection = context.keeps(component, 'threat_protection');
   return {
     as: 'managed',
     plan: {
@@ -40,7 +39,7 @@ function planUsers(view: ComponentView<'identity_provider'>, context: PlanContex
       port: null,
       mfa: view.mfa,
       tokenMinutes,
-      threatProtection,
+      threatProtection: false,
       signed,
       ...accountsOf(view, context),
     },

@@ -44,15 +44,6 @@ export function withPreflightRules<D extends Routed<Destination>>(
       shared.push(`\`${taken.target.id}\` gets all CORS preflights of \`${path}\`, and must also allow the methods of \`${owner.id}\`.`);
     else owner.matches.push(match);
   }
-  if (rulesOf(added).length > rulesOf(targets).length && context.behaviour.earlier(balancer, 'preflights') !== undefined) {
-    context.behaviour.keep(
-      balancer,
-      'preflights',
-      'off',
-      'rules that send the CORS preflights of a `route` with a method to another target',
-    );
-    return targets;
-  }
   for (const message of shared) context.note(balancer, message);
   return added;
 }

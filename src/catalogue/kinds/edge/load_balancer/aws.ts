@@ -8,13 +8,19 @@ import { foreignHealthPaths, healthPath, ownHealthPath } from '../../../plan-par
 import { kebab, slug } from '../../../plan-parts/names.js';
 import { isService } from '../../../aws-resources/container-service.js';
 import type { BalancerPlan, TargetHealth, TargetPlan } from '../../../aws-resources/plan.js';
-import { warningFor, routedByConnection, type Destination, type Note, type Routed } from '../../../plan-parts/routing.js';
+import {
+  warningFor,
+  routed as routedByRequest,
+  routedByConnection,
+  type Destination,
+  type Note,
+  type Routed,
+} from '../../../plan-parts/routing.js';
 import { idleTimeoutOf, needsHttp2, noteClientProtocols, targetVersion, type Front } from './aws-connections.js';
 import { fixedSharesNote, withWeights } from './split.js';
 import { hasMutualTls, signInOf } from './aws-sign-in.js';
 import { withPreflightRules } from './aws-preflights.js';
 import { healthCheckOf, layerOf, CHECK_ON_AWS, MIN_INTERVAL_ON_AWS } from './settings.js';
-import { routedOnAws } from '../../../aws-resources/kept-routes.js';
 import { explaining, lacking, omitting, recording } from '../../../plan-parts/note.js';
 
 type Balancer = ComponentView<'load_balancer'>;
@@ -48,7 +54,7 @@ function planBalancer(view: Balancer, context: PlanContext): PlannedResource {
   const encrypted = listener.protocol === 'HTTPS' || listener.protocol === 'TLS';
   const domains = context.domainsOf(view.id);
   const routed = application
-    ? routedOnAws(withSplit(view, behind, context, note), 'wildcards and methods', component, context)
+    ? routedByRequest(withSplit(view, behind, context, note), 'wildcards and methods', context.components, note)
     : routedByConnection(behind, note);
   const front: Front = {
     listener,
@@ -139,8 +145,8 @@ function servicesBehind({ id, component }: Balancer, context: PlanContext, note:
   });
 }
 
-function withSplit(view: Balancer, behind: readonly Behind[], { design, behaviour }: PlanContext, note: Note): readonly Behind[] {
-  const weighted = withWeights(behind, view, design, () => behaviour.sharesTargets(view.component), note);
+function withSplit(view: Balancer, behind: readonly Behind[], { design }: PlanContext, note: Note): readonly Behind[] {
+  const weighted = withWeights(behind, view, design, note);
   const count = weighted.filter(({ weight }) => weight !== undefined).length;
   if (count <= MAX_GROUPS) {
     const fixed = fixedSharesNote(weighted);

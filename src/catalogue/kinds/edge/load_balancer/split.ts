@@ -25,7 +25,6 @@ export function withWeights<D extends Destination>(
   all: readonly D[],
   view: ComponentView<'load_balancer'>,
   architecture: Architecture,
-  mayShare: (ids: readonly string[]) => boolean,
   note: Note,
 ): readonly D[] {
   const group = targetGroupOf(view, architecture);
@@ -40,10 +39,6 @@ export function withWeights<D extends Destination>(
   if (inferred.length > 0) {
     const names = ids.map((id) => `\`${id}\``).join(', ');
     const advice = `Write \`targets: [${inferred.join(', ')}]\` if they run the same application, and otherwise a flow for each.`;
-    if (!mayShare(ids)) {
-      note(`It keeps the routing of an earlier export, but the results assume that ${names} share all requests. ${advice}`, 'action');
-      return all;
-    }
     note(`It treats ${names} as interchangeable, because they have the same callees. ${advice}`, 'action');
   }
   return withShares(all, members, replicaSharesOf(view, ids, architecture)).map((each) =>

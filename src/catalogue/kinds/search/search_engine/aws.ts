@@ -21,8 +21,6 @@ export const searchEngineOnAws = cloudKind<'search_engine'>({
   },
 });
 
-const GIB = 2 ** 30;
-
 function planSearch(view: ComponentView<'search_engine'>, context: PlanContext): PlannedResource {
   const { component } = view;
   const { unsupported, substitute } = engineOf(view).aws;
@@ -52,8 +50,7 @@ function planSearch(view: ComponentView<'search_engine'>, context: PlanContext):
   if (storage !== size)
     context.note(component, `OpenSearch supports ${limits.least} to ${limits.most} GiB per node here: ${storage} instead of ${size} GiB.`);
   const cause = dedicatedMastersCause(view);
-  const dedicated = dedicatedMasters(nodes, view);
-  const masters = dedicated > 0 && (cause !== null || context.keeps(component, 'masters')) ? dedicated : 0;
+  const masters = cause === null ? 0 : dedicatedMasters(nodes, view);
   if (cause === 'master_eligible' && masters !== view.master_eligible)
     context.note(
       component,
@@ -75,7 +72,7 @@ function planSearch(view: ComponentView<'search_engine'>, context: PlanContext):
   return { as: 'managed', plan };
 }
 
-/** Roles can only be mapped from inside the VPC, which no deployment reaches. So only a domain of an earlier version has them. */
+/** Roles can only be mapped from inside the VPC, which no deployment reaches. So only a domain that was deployed with them has them. */
 function mapsRoles({ component }: ComponentView<'search_engine'>, context: PlanContext): boolean {
   if (context.hadStore(component, 'search') && !context.previous(component, 'search').iamOnly) {
     context.note(
@@ -87,19 +84,18 @@ function mapsRoles({ component }: ComponentView<'search_engine'>, context: PlanC
   }
   context.note(
     component,
-    'Callers sign their requests, and IAM admits them to all indexes. Queries need `POST`, so a reader can also write. If you have deployed it from a CDK export of Spandrel 0.2, export into that folder again: a new folder deletes the IAM role of its administrators.',
+    'Callers sign their requests, and IAM admits them to all indexes. Queries need `POST`, so a reader can also write.',
   );
   return false;
 }
 
-function instanceOf({ component, heap }: ComponentView<'search_engine'>, context: PlanContext): string {
+function instanceOf({ component }: ComponentView<'search_engine'>, context: PlanContext): string {
   return exportedType(
     component,
     {
       what: 'a node type of OpenSearch with gp3 volumes',
       service: 'OpenSearch',
       allows: hasSearchVolume,
-      earlierMemory: Math.min(64 * GIB, 2 * heap),
     },
     context,
   );

@@ -58,7 +58,7 @@ function planOldVersions({ component, snapshots, versioning }: Bucket, expiratio
   context.note(
     component,
     recording(
-      { name: 'old_versions', value: days, effect: 'deletion', harmlessIf: 'raised', unrecorded: usual },
+      { name: 'old_versions', value: days, effect: 'deletion', harmlessIf: 'raised', unrecorded: days },
       `S3 would delete its overwritten and deleted objects after ${counted(days, 'day')}. \`keep\` of \`snapshots\` sets a longer time.`,
     ),
   );

@@ -10,7 +10,6 @@ import { isOverloaded } from '../../../../catalogue/contracts/metrics/resource.j
 import type { ExpectationResult, RunResults } from '../../../../catalogue/contracts/metrics/results.js';
 import { meetsLimit } from '../../../../catalogue/contracts/scenarios/expectations.js';
 import { formatQuantity, type Architecture, type Expectation, type Scenario } from '../../../../model/index.js';
-import { solvedOnce } from '../../readme/cost.js';
 import { gapBehind } from './gap-reach.js';
 import { changeTexts } from './change-text.js';
 import { overlappingRuns } from './overlapping-runs.js';
@@ -20,8 +19,7 @@ import { addedByPolling } from '../../../../catalogue/aws-plan/stream-polling.js
 import type { DeployedChange, Deployment } from '../../../../catalogue/plan/deployed-design.js';
 import { viewAt, viewsOf } from '../../../../catalogue/contracts/view.js';
 import { placeIn } from '../../../../catalogue/kinds/recovery/backup-places.js';
-import { solvedAsDeployed } from './solved-as-deployed.js';
-import { falseAlarms } from './false-alarms.js';
+import { solvedAsDeployed, solvedOnce } from '../../edits/solved-as-deployed.js';
 import { judgedTarget, type JudgedTarget } from './judged-target.js';
 
 /** The share of its requests that a flow without an expectation may lose. */
@@ -92,7 +90,6 @@ export async function asDeployed(design: Architecture, built: Plan | Deployment,
       ...judged.flatMap(({ changed }) => changed),
       ...lostRequests(pair),
       ...(target.plan ? overlappingRuns(target.plan, design, deployed.architecture, after) : []),
-      ...(target.plan ? falseAlarms(target.plan, after) : []),
       ...addedCost(pair, verdicts),
     ],
     changes: deployed.changes,

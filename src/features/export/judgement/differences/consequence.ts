@@ -3,8 +3,8 @@ import type { ConsequenceCause } from './consequence-cause.js';
 
 /** A difference between the design and its deployment that the user must see first. */
 export interface Consequence {
-  /** `protection` is one that the design states and the export lacks. `unknown` is an expectation without a verdict as deployed. `inherited` is a harmful default that the folder keeps. */
-  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'alarm' | 'cost' | 'inherited';
+  /** `protection` is one that the design states and the export lacks. `unknown` is an expectation without a verdict as deployed. */
+  readonly about: 'protection' | 'flow' | 'verdict' | 'unknown' | 'cost';
   readonly harm: Harm;
   /** Absent for one that no edit of the design removes. */
   readonly cause?: ConsequenceCause;

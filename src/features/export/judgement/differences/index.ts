@@ -58,15 +58,6 @@ export function withDifferences(design: Architecture, draft: Draft, judgement?: 
   const broken = exported.warnings.filter(({ warning, hazard }) => hazard ?? (warning === 'broken' || warning === 'unjudged'));
   const consequences = byHarm([
     ...unprotected,
-    ...exported.warnings
-      .filter(({ warning }) => warning === 'inherited')
-      .map(({ component, message, harm = 'outage' }): Consequence => ({
-        about: 'inherited',
-        harm,
-        message: `\`${component}\`: ${message}`,
-        restates: [{ component, message }],
-        isBlocking: false,
-      })),
     ...requiredSteps(design, exported.warnings),
     ...broken.map((note): Consequence => ({
       about: subjectOf(note),
@@ -154,8 +145,7 @@ function firstSection(
 ): string[] {
   const bullets = (start: string, sentences: readonly string[] = []): string[] => sentences.map((each) => start + markdownSentence(each));
   const warnings = consequences.map(
-    ({ about, message, isBlocking }) =>
-      `- ${isBlocking || about === 'inherited' || about === 'protection' ? '**Warning.** ' : ''}${markdownSentence(message)}`,
+    ({ about, message, isBlocking }) => `- ${isBlocking || about === 'protection' ? '**Warning.** ' : ''}${markdownSentence(message)}`,
   );
   const verdict = (place: string): string[] => {
     if (!judged) return [];

@@ -4,14 +4,10 @@ import type { Architecture } from '../../../../model/index.js';
 import { withConnected } from '../../../../catalogue/aws-resources/connected.js';
 import type { Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { neutralPlan } from '../../../../catalogue/plan/index.js';
-import { KeptContract } from '../../../../catalogue/plan/kept-contract.js';
 import type { Link, Part, Workload } from '../../../../catalogue/plan/types.js';
 import { kebab } from '../../../../catalogue/plan-parts/names.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
-import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
-import type { Decisions } from '../../edits/decisions.js';
 import { LAMBDA_VARIABLE_BYTES } from '../../../../catalogue/aws-plan/resource-quotas.js';
-import { isStandIn } from '../stand-in/workloads.js';
 import { takenNames } from '../../targets/terraform/program.js';
 import { aliasesOf } from './aliases.js';
 import { isFunction, regionalHost, type ProgramPlan } from './aws-endpoints.js';
@@ -19,32 +15,19 @@ import { variableBytes } from './aws-programs.js';
 import { linkVariables } from './containers.js';
 import { variableName } from './contract.js';
 
-export function withLinkVariables(
-  plan: Plan,
-  design: Architecture,
-  earlier: PreviousExport,
-  { notDeployed = [], standIns }: Decisions,
-): Plan {
+export function withLinkVariables(plan: Plan, design: Architecture): Plan {
   const { workloads } = neutralPlan(design, new Map(plan.kept.components.map(({ id, key }) => [id, kebab(key)])));
   const notes: PlanNote[] = [];
-  const exported = new Set(earlier.components.map(({ key }) => kebab(key)));
-  const contract = new KeptContract(
-    earlier,
-    ({ id, name, component }) => exported.has(name) && !notDeployed.includes(id) && !(standIns && isStandIn(component)),
-    (component, message) => notes.push({ component, message }),
-  );
   const firstIds = new Map(plan.kept.components.map(({ id, firstId = id }) => [id, firstId]));
   const asFirst = (part: Part): Part => ({ ...part, component: { ...part.component, id: firstIds.get(part.id) ?? part.component.id } });
   // Where a variable has one name, that name must outlast a rename of the callee.
   const linksOf = ({ links }: Workload): readonly Link[] =>
-    earlier.variables
-      ? links.map((link) => ({ ...link, variables: link.variables.map((each) => ({ ...each, of: asFirst(each.of) })) }))
-      : links;
+    links.map((link) => ({ ...link, variables: link.variables.map((each) => ({ ...each, of: asFirst(each.of) })) }));
   const linked = <P extends ProgramPlan>(region: RegionPlan, caller: P): P => {
     // A copy in a standby region has the ID of its original before the `@`.
     const workload = workloads.get(caller.origin.component.replace(/@.*/, ''));
     const added = workload ? missingVariables(plan, region, caller, linksOf(workload)) : [];
-    if (!workload || added.length === 0 || contract.keeps(workload, 'variables')) return caller;
+    if (!workload || added.length === 0) return caller;
     const env = [...added, ...caller.program.env];
     const next = { ...caller, program: { ...caller.program, env, linked: namesOf(added, linksOf(workload)) } };
     if (!isFunction(next) || variableBytes(plan, region, next) <= LAMBDA_VARIABLE_BYTES) return next;
@@ -57,7 +40,7 @@ export function withLinkVariables(
     services: region.services.map((each) => linked(region, each)),
     managed: region.managed.map((each) => (each.is === 'function' ? linked(region, each) : each)),
   }));
-  return { ...plan, regions, notes: [...plan.notes, ...notes], kept: { ...plan.kept, contract: contract.entries() } };
+  return { ...plan, regions, notes: [...plan.notes, ...notes] };
 }
 
 /** Each added variable, with its alias if that was added too. */

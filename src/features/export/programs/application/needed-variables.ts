@@ -1,5 +1,5 @@
 // Leaves out the generated variables that a program on AWS does not read: second names, and those that its references replace.
-import { shortList } from '../../../../base/index.js';
+import { listed } from '../../../../base/index.js';
 import type { Plan, RegionPlan } from '../../../../catalogue/aws-resources/plan.js';
 import { programOf } from '../../../../catalogue/contracts/program.js';
 import { componentAt } from '../../../../catalogue/contracts/view.js';
@@ -7,8 +7,6 @@ import { serverOf } from '../../../../catalogue/plan/program-faults.js';
 import type { PlanNote } from '../../../../catalogue/plan-parts/note.js';
 import type { PreviousExport } from '../../../../catalogue/plan-parts/previous-export.js';
 import { referencesOf, type Architecture, type Attribute, type Component } from '../../../../model/index.js';
-import type { Decisions } from '../../edits/decisions.js';
-import { MANIFEST } from '../../folder/manifest.js';
 import { programSteps } from '../take-over-steps.js';
 import { generatedVariables } from '../../targets/terraform/program.js';
 import { isFunction, type ProgramPlan } from './aws-endpoints.js';
@@ -33,10 +31,9 @@ const REPLACED: Partial<Record<Attribute, readonly string[]>> = {
   stream: LOCATION,
 };
 
-/** The folder of an earlier release has no list of variables, and its programs keep all. A deployed program loses none without a step of the user. */
-export function withNeededVariables(plan: Plan, design: Architecture, earlier: PreviousExport, { notDeployed = [] }: Decisions): Plan {
-  if (!earlier.variables) return plan;
-  const deployed = new Map(earlier.variables.map((entry) => entry.split('=')).map(([key, names = '']) => [key, names.split(',')]));
+/** The end of a variable that a deployed program had needs consent, because its image may read it. */
+export function withNeededVariables(plan: Plan, design: Architecture, { variables = [] }: PreviousExport): Plan {
+  const deployed = new Map(variables.map((entry) => entry.split('=')).map(([key, names = '']) => [key, names.split(',')]));
   const entries: string[] = [];
   const notes: PlanNote[] = [];
   const reduced = <P extends ProgramPlan>(region: RegionPlan, caller: P): P => {
@@ -45,17 +42,11 @@ export function withNeededVariables(plan: Plan, design: Architecture, earlier: P
     const component = componentAt(design, id.replace(/@.*/, ''));
     // A stand-in reads the variables of all its callees.
     if (!component || caller.standIn) return caller;
-    const { names, unread } = variablesOf(plan, region, caller, component, design);
-    const had = notDeployed.includes(component.id) ? [] : (deployed.get(key) ?? []);
-    const kept = unread.filter((name) => had.includes(name));
-    const omitted = unread.filter((name) => !kept.includes(name));
+    const { names, unread: omitted } = variablesOf(plan, region, caller, component, design);
     const given = names.filter((name) => !omitted.includes(name));
     entries.push(`${key}=${given.toSorted().join(',')}`);
-    if (kept.length > 0)
-      notes.push({
-        component: id,
-        message: `It keeps ${shortList(kept.map((name) => `\`${name}\``))}, which the deployed image may read. To leave out the variables that \`env\` replaces, delete \`${key}=…\` from \`variables\` in ${MANIFEST}.`,
-      });
+    const lost = omitted.filter((name) => deployed.get(key)?.includes(name));
+    if (lost.length > 0) notes.push({ component: component.id, message: describeLostVariables(lost), isDisruptive: true });
     if (omitted.length === 0) return caller;
     return { ...caller, program: { ...caller.program, omitted, env: caller.program.env.filter(([name]) => !omitted.includes(name)) } };
   };
@@ -65,6 +56,10 @@ export function withNeededVariables(plan: Plan, design: Architecture, earlier: P
     managed: region.managed.map((each) => (each.is === 'function' ? reduced(region, each) : each)),
   }));
   return { ...plan, regions, notes: [...plan.notes, ...notes], kept: { ...plan.kept, variables: entries.sort() } };
+}
+
+export function describeLostVariables(names: readonly string[]): string {
+  return `It no longer gets ${listed(names.map((name) => `\`${name}\``))}. If its image reads such a variable, set it in \`env\`.`;
 }
 
 /** The generated variables of a program, and those of them that it does not read. */

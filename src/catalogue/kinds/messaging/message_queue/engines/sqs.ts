@@ -175,13 +175,7 @@ function whyNotDeadLetter(view: Queue, deadLetters: Queue, context: PlanContext)
 function visibilityTimeout(view: Queue, context: PlanContext): number {
   const { component, visibility_timeout: written } = view;
   const consumers = consumersOnAws(view, context);
-  if (written === undefined) {
-    const safe = safeVisibility(consumers);
-    const earlier = Math.min(VISIBILITY.most, Number(context.behaviour.earlier(component, 'visibility_timeout') ?? 0));
-    if (earlier > safe)
-      context.behaviour.keep(component, 'visibility_timeout', earlier, `a \`visibility_timeout\` of ${earlier} s instead of ${safe} s`);
-    return Math.max(earlier, safe);
-  }
+  if (written === undefined) return safeVisibility(consumers);
   const timeouts = consumers.flatMap((each) => (isKind(each, 'function') ? viewOf<'function'>(each).timeout : []));
   const seconds = Math.min(VISIBILITY.most, Math.ceil(Math.max(written, ...timeouts)));
   if (seconds > Math.ceil(written))

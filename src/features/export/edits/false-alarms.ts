@@ -1,12 +1,11 @@
 // Alarms of one flow that the other flows of its entry raise.
-import { Entry } from '../../../../base/store.js';
-import { deployedDesign } from '../../../../catalogue/aws-plan/deployed/design.js';
-import type { AlarmPlan, Plan } from '../../../../catalogue/aws-resources/plan.js';
-import type { RunResults } from '../../../../catalogue/contracts/metrics/results.js';
-import { metricText } from '../../../../catalogue/contracts/metrics/value-text.js';
-import { meetsLimit } from '../../../../catalogue/contracts/scenarios/expectations.js';
-import type { Architecture } from '../../../../model/index.js';
-import type { Consequence } from './consequence.js';
+import { Entry } from '../../../base/store.js';
+import { deployedDesign } from '../../../catalogue/aws-plan/deployed/design.js';
+import type { AlarmPlan, Plan } from '../../../catalogue/aws-resources/plan.js';
+import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
+import { metricText } from '../../../catalogue/contracts/metrics/value-text.js';
+import { meetsLimit } from '../../../catalogue/contracts/scenarios/expectations.js';
+import type { Architecture } from '../../../model/index.js';
 import { solvedAsDeployed } from './solved-as-deployed.js';
 
 /** Returns the cause of each alarm that fires although its flows meet their limits, by the key of the alarm. */
@@ -25,18 +24,6 @@ export function falseAlarmsOf(design: Architecture, plan: Plan): Map<string, str
   });
   entry?.write(causes);
   return new Map(causes);
-}
-
-/** Warns of the false alarms that an earlier folder keeps. */
-export function falseAlarms(plan: Plan, results: RunResults): Consequence[] {
-  const messages = sharedAlarmsOf(plan).flatMap((alarm) => {
-    const cause = causeOf(alarm, results);
-    const conditions = cause === null ? [] : (alarm.ofSharedEntry ?? []);
-    return conditions.map(
-      ({ text }) => `The alarm for \`${text}\` fires without a fault: ${cause}. Change its threshold in the exported files.`,
-    );
-  });
-  return [...new Set(messages)].map((message) => ({ about: 'alarm', harm: 'outage', message, isBlocking: false }));
 }
 
 function sharedAlarmsOf({ regions }: Plan): AlarmPlan[] {

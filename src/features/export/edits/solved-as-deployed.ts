@@ -1,7 +1,10 @@
-import { isDeepEqual } from '../../../../base/index.js';
-import type { RunResults } from '../../../../catalogue/contracts/metrics/results.js';
-import type { Architecture } from '../../../../model/index.js';
-import { solvedOnce } from '../../readme/cost.js';
+import { solveArchitecture } from '../../../analysis/judge/index.js';
+import { isDeepEqual, memoiseByObject } from '../../../base/index.js';
+import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
+import type { Architecture } from '../../../model/index.js';
+
+/** The exports of a design and their judgements share its results. */
+export const solvedOnce = memoiseByObject(solveArchitecture);
 
 const lastDeployed = new WeakMap<Architecture, Architecture>();
 
