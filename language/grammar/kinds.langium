@@ -9,8 +9,9 @@ TypeDeclaration returns TypeDeclaration: 'type' name=ID '=' type=Type;
 
 KindMember returns KindMember: PropertyDeclaration | MetricDeclaration | OperationDeclaration | PartDeclaration | Member;
 
+// Stored designs can have `deprecated "text"` before a property. It has no effect.
 PropertyDeclaration returns PropertyDeclaration:
-    ('deprecated' deprecated=STRING)? 'property' name=KEY ':' type=Type ('=' default=Value)?;
+    ('deprecated' STRING)? 'property' name=KEY ':' type=Type ('=' default=Value)?;
 
 MetricDeclaration returns MetricDeclaration: 'metric' name=KEY ':' type=Type;
 

@@ -25,7 +25,6 @@ interface TypeDeclaration {
 }
 type KindMember = PropertyDeclaration | MetricDeclaration | OperationDeclaration | PartDeclaration | Member;
 interface PropertyDeclaration {
-    deprecated?: string
     name?: string
     type?: Type
     default?: Value

@@ -114,7 +114,6 @@ export class Catalogues {
       get doc() {
         return texts().doc;
       },
-      deprecated: property.deprecated ?? null,
       declaredBy: declaredBy(property),
     };
   }

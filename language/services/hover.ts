@@ -179,14 +179,9 @@ export class ArchHover implements HoverProvider {
     }
     return sections(
       block(text),
-      this.deprecation(declaration),
       this.comment(declaration),
       explanation ? `**Default of ${code(by)}:** ${explanation}` : null,
     );
-  }
-
-  private deprecation({ deprecated }: PropertyDeclaration): string | null {
-    return deprecated === undefined ? null : `**Deprecated**: ${doc(deprecated)}`;
   }
 
   /** The verdict of an expectation, and the engine that gave it. Null while the text has errors. */

@@ -134,11 +134,9 @@ function addTokens(node: AstNode, accept: (token: Token) => void): void {
     const tokenType = type ?? (target && typeOf(target));
     if (tokenType === undefined) continue;
     const isLibraryName = target !== undefined && isLibrary(AstUtils.getDocument(target).uri);
-    const isDeprecated = target !== undefined && 'deprecated' in target && target.deprecated !== undefined;
     addNameTokens(node, property, tokenType, accept, [
       ...(isLibraryName ? [SemanticTokenModifiers.defaultLibrary] : []),
       ...ofConstant(target),
-      ...(isDeprecated ? [SemanticTokenModifiers.deprecated] : []),
     ]);
   }
 }

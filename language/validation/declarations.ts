@@ -23,7 +23,7 @@ import type { Report } from './report.js';
 import { checkTechnology } from './technology.js';
 import { keyIn } from '../references/spellings.js';
 import { SAME, likenessOfSpelling } from '../vocabulary/likeness.js';
-import { notationFix, suggestionFix } from './exact-fixes.js';
+import { suggestionFix } from './exact-fixes.js';
 
 const LABELS: Readonly<Record<NamedStatement['$type'], string>> = {
   Constant: 'constant',
@@ -238,7 +238,7 @@ function checkTypeNames(declared: KindDeclaration | TypeDeclaration, symbols: Vi
   }
 }
 
-/** Reports properties that are set twice in one body, and deprecated properties. */
+/** Reports properties that are set twice in one body. */
 export function checkProperties(properties: readonly Property[], scopes: ArchScopeProvider, report: Report): void {
   const seen = new Map<string, string>();
   for (const property of properties) {
@@ -253,16 +253,6 @@ export function checkProperties(properties: readonly Property[], scopes: ArchSco
     seen.set(key, name);
     if (property.assumed && !HOLD_ASSUMPTIONS.has(property.$container.$type))
       report.error('assumed-place', '`assumed` marks a value of a component, a flow or a call', { node: property, property: 'assumed' });
-    const replacement = property.declaration?.ref?.deprecated;
-    if (replacement === undefined) continue;
-    const where = { node: property, property: 'declaration' };
-    const fixes = scopes.ownerTable(property)?.properties.has(replacement) ? [notationFix(where, replacement)] : [];
-    report.warning(
-      'deprecated',
-      `\`${name}\` is deprecated: ${fixes.length > 0 ? `use \`${replacement}\`` : replacement}`,
-      where,
-      ...fixes,
-    );
   }
 }
 

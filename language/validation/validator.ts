@@ -55,7 +55,6 @@ export function diagnosticOf(finding: Finding): Diagnostic {
         message,
       })),
     }),
-    ...(finding.code === 'deprecated' ? { tags: [2 as const] } : {}),
     ...(finding.code === 'unused-constant' ? { tags: [1 as const] } : {}),
     data,
   };

@@ -42,8 +42,6 @@ export interface PropertyDeclaration {
   /** The reason for the new default, where a kind changes an inherited one. Null for a property as it was declared. */
   readonly defaultDoc: string | null;
   readonly doc: string;
-  /** The replacement of a deprecated property. Null when the property is not deprecated. */
-  readonly deprecated: string | null;
   /** The kind that declares it. */
   readonly declaredBy: string;
 }
@@ -61,7 +59,7 @@ export type Default = Value | undefined;
 /** A sweep over `hops` replaces these. */
 const RETIRED_METRICS: ReadonlySet<string> = new Set(['p99_one_hop', 'p99_two_hops', 'p99_three_hops']);
 
-/** False for a released metric that designs and JSON results keep, and that no list for people shows. */
+/** False for a retired metric. An expectation can name it, but no list and no JSON output has it. */
 export function isOfferedMetric(name: string): boolean {
   return !RETIRED_METRICS.has(name);
 }

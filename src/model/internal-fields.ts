@@ -1,4 +1,5 @@
 // Results cross threads and are stored as plain data, so a fact that only our code reads is a field too. No released format has it.
+import { isOfferedMetric } from './catalogue.js';
 
 /** Each name starts with `$`, which no name in a design can. The page of the JSON formats leaves out such fields too. */
 const INTERNAL_FIELDS: ReadonlySet<string> = new Set([
@@ -17,7 +18,7 @@ const INTERNAL_FIELDS: ReadonlySet<string> = new Set([
   '$areGuessesTested',
 ]);
 
-/** Returns plain data without its internal fields, at any depth. It keeps the order of the keys, and copies only the parts that change. */
+/** Returns plain data without its internal fields and retired metrics, at any depth. It keeps the order of the keys, and copies only the parts that change. */
 export function withoutInternalFields<T>(data: T): T {
   return typeof data === 'object' && data !== null ? (released(data) as T) : data;
 }
@@ -42,11 +43,16 @@ function releasedObject(data: Readonly<Record<string, unknown>>): object {
     const value = data[key];
     if (INTERNAL_FIELDS.has(key)) copy ??= releasedFields(data, keys);
     else if (typeof value === 'object' && value !== null) {
-      const own = released(value);
+      const own = released(key === 'metrics' ? withoutRetiredMetrics(value) : value);
       if (own !== value) (copy ??= releasedFields(data, keys))[key] = own;
     }
   }
   return copy ?? data;
+}
+
+function withoutRetiredMetrics(metrics: object): object {
+  const names = Array.isArray(metrics) ? [] : Object.keys(metrics);
+  return names.every(isOfferedMetric) ? metrics : releasedFields(metrics as Record<string, unknown>, names.filter(isOfferedMetric));
 }
 
 /** A table without a prototype stays one, because a design can name a component `__proto__`. */

@@ -152,8 +152,8 @@ function propertyTable(properties: readonly PropertyDeclaration[], { lineage }: 
   return [
     '| Property | Type | Default | |',
     '| --- | --- | --- | --- |',
-    ...properties.map(({ name, type, default: value, doc, deprecated }) => {
-      const meaning = deprecated === null ? `${doc} ${defaultClassText(lineage, name) ?? ''}` : `**Deprecated**: ${deprecated}`;
+    ...properties.map(({ name, type, default: value, doc }) => {
+      const meaning = `${doc} ${defaultClassText(lineage, name) ?? ''}`;
       return `| \`${name}\` | ${code(type)} | ${value === null ? '' : code(value)} | ${cell(meaning)} |`;
     }),
     '',
@@ -173,7 +173,7 @@ function metricTable(metrics: readonly MetricDeclaration[]): string[] {
 function exampleOf(kind: KindDeclaration): string | null {
   if (kind.abstract || !kind.lineage.includes('component')) return null;
   const written = kind.properties
-    .filter(({ declaredBy, default: value, deprecated }) => declaredBy === kind.name && value !== null && deprecated === null)
+    .filter(({ declaredBy, default: value }) => declaredBy === kind.name && value !== null)
     .filter(({ default: value }) => value !== null && value.length < 40)
     .slice(0, 3)
     .map(({ name, default: value }) => `  ${name}: ${value ?? ''}`);

@@ -1,18 +1,7 @@
 import { taggedOffers, tagOffers } from './tags.js';
 import type { LangiumDocument, MaybePromise } from 'langium';
 import type { CompletionProvider } from 'langium/lsp';
-import {
-  CompletionItemKind,
-  CompletionItemTag,
-  InsertTextFormat,
-  type Command,
-  type CompletionItem,
-  type CompletionList,
-  type Position,
-  type Range,
-  type CompletionParams,
-  type InitializeParams,
-} from 'vscode-languageserver';
+import { CompletionItemKind, InsertTextFormat, type Command, type CompletionItem, type CompletionList, type Position, type Range, type CompletionParams, type InitializeParams } from 'vscode-languageserver';
 import type { ArchLanguageServices } from '../all-services.js';
 import type { FieldType } from '../../generated/ast.js';
 import { entryFlows } from '../../references/composites.js';
@@ -397,7 +386,6 @@ export class ArchCompletion implements CompletionProvider {
       // An editor shows the detail only for the selected item, and the description for every item. A name alone does not tell a cache from
       // a server.
       ...(offer.description !== undefined && { labelDetails: { description: offer.description } }),
-      ...(offer.deprecated === true && { tags: [CompletionItemTag.Deprecated] }),
       ...(offer.from && importDetails(document, offer.from)),
       ...(offer.filterText !== undefined && { filterText: offer.filterText }),
       ...(this.#suggest && asSnippet && asksForValue(snippet) && { command: this.#suggest }),

@@ -54,7 +54,7 @@ export function kindSnippet(
     // The default of an engine is better than that of its kind.
     if (engine !== undefined && (key === 'engine' || key in engineDefaultsOf([table.kind.name ?? ''], engine))) return [];
     const declaration = table.properties.get(key);
-    const value = declaration && declaration.deprecated === undefined ? values.next(key, declaration, proposed) : null;
+    const value = declaration ? values.next(key, declaration, proposed) : null;
     return value === null ? [] : [`${key}: ${value}`];
   });
   if (runtime) properties.push(...values.ofRuntime(runtime));

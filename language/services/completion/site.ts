@@ -216,7 +216,6 @@ function inBody(body: Body, words: readonly string[], written: readonly string[]
       return words.at(-2) === 'kind' ? { at: 'words', words: ['extends'] } : { at: 'nothing' };
     case 'property':
     case 'metric':
-    case 'deprecated':
     case 'type':
       if (last === ':' || last === '|' || (first === 'type' && last === '=')) return { at: 'type' };
       if (last === '=' && first !== 'metric')

@@ -138,7 +138,6 @@ export class StatementOffers {
         node: declaration,
         ...(ofEngine === undefined && isProperty(setting) && { setting }),
         rank: distance <= 0 || usual.includes(name) ? 0 : Math.min(distance, 3),
-        deprecated: declaration.deprecated !== undefined,
       });
     }
     return offers;

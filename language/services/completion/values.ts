@@ -38,7 +38,6 @@ export interface Offer {
   readonly from?: ArchDocument;
   /** Offers are sorted by rank. Those with the same rank keep their order. */
   readonly rank: number;
-  readonly deprecated?: boolean;
 }
 
 /** Offers the values that a shape allows. */

@@ -56,6 +56,6 @@ const signatureOf = memoiseByObject((kind: KindDeclaration): KindDeclaration => 
   source: NO_SOURCE,
 }));
 
-function withoutComments({ name, type, default: value, deprecated, declaredBy }: PropertyDeclaration): PropertyDeclaration {
-  return { name, type, default: value, defaultDoc: null, doc: '', deprecated, declaredBy };
+function withoutComments({ name, type, default: value, declaredBy }: PropertyDeclaration): PropertyDeclaration {
+  return { name, type, default: value, defaultDoc: null, doc: '', declaredBy };
 }

@@ -32,7 +32,6 @@ const kind = (name: string, family: string, properties: readonly (readonly [stri
     default: value,
     defaultDoc: null,
     doc: '',
-    deprecated: null,
     declaredBy: name,
   })),
   metrics: [],

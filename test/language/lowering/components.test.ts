@@ -39,17 +39,13 @@ kind fastest extends fast { speed: 100  memory: 4GiB }
   test('can be set only once', async () => {
     expect(await problems('cache c { ttl: 5m  ttl: 6m }')).toEqual(['duplicate-property at ttl']);
   });
-  test('are reported with their replacement when they are deprecated', async () => {
-    const kind =
-      'kind k extends component {\n  deprecated "lifetime" property ttl: duration\n  deprecated "nothing: it did nothing" property x: number\n  property lifetime: duration\n}\n';
-    const { findings, architecture: sound } = await read(`${kind}k a { ttl: 5m  x: 3 }`);
-    expect(findings.map(({ code, severity, message, fixes }) => [code, severity, message, fixes.length])).toEqual([
-      ['deprecated', 'warning', '`ttl` is deprecated: use `lifetime`', 1],
-      ['deprecated', 'warning', '`x` is deprecated: nothing: it did nothing', 0],
-    ]);
-    expect(sound?.catalogue.kinds.find(({ name }) => name === 'k')?.properties.find(({ name }) => name === 'ttl')?.deprecated).toBe(
-      'lifetime',
-    );
+  test('keep their value after the word `deprecated` of a stored design', async () => {
+    const text = 'kind k extends component {
+  deprecated "lifetime" property ttl: duration
+}
+k a { ttl: 5m }';
+    expect(await problems(text)).toEqual([]);
+    expect(component(await architecture(text), 'a').properties.ttl).toBe(300);
   });
 });
 
@@ -163,7 +159,6 @@ describe('the catalogue', () => {
       default: 'red',
       defaultDoc: null,
       doc: 'Its colour.',
-      deprecated: null,
       declaredBy: 'thing',
     });
     expect(thing?.properties.find(({ name }) => name === 'ttl')).toMatchObject({
@@ -215,12 +210,11 @@ describe('suppressions', () => {
     ]);
   });
   test('apply to warnings of the language as well, and are then removed from the architecture', async () => {
-    const text =
-      'kind k extends component {\n  deprecated "b" property a: number\n  property b: number\n}\n// arch-ignore deprecated: next year\nk x { a: 3 }\n';
+    const text = 'kind k extends component {\n  // arch-ignore unknown-type: a word\n  property a: duratoin\n}';
     const { findings, architecture: a } = await read(text);
     expect(findings).toEqual([]);
     expect(a?.suppressions).toEqual([]);
-    expect(await problems(text.replace('ignore deprecated', 'ignore something'))).toEqual(['deprecated at a']);
+    expect(await problems(text.replace('ignore unknown-type', 'ignore something'))).toEqual(['unknown-type at duratoin']);
   });
   test('are reported and have no effect without a reason', async () => {
     const { findings, architecture: a } = await read('// arch-ignore spof\n// arch-ignore\ncache c');

@@ -1,6 +1,6 @@
 import { standardCatalogue } from '../../../../language/index.js';
 import { LIBRARY } from '../../../catalogue/contracts/generated/library.js';
-import { conditionalWordsText, withOfferedWords, ownPropertiesFirst, type KindDeclaration } from '../../../model/index.js';
+import { isOfferedMetric, conditionalWordsText, withOfferedWords, ownPropertiesFirst, type KindDeclaration } from '../../../model/index.js';
 import { CommandError } from '../host.js';
 import { jsonText } from '../output/json.js';
 import type { JsonFormats } from '../output/json-formats.js';
@@ -49,16 +49,15 @@ function kindJson(kind: KindDeclaration): JsonFormats['kinds']['kinds'][number] 
     abstract: kind.abstract,
     family: kind.family,
     doc: kind.doc,
-    properties: [...kind.properties, ...kind.aliases].map(({ name, type, default: value, defaultDoc, doc, deprecated, declaredBy }) => ({
+    properties: [...kind.properties, ...kind.aliases].map(({ name, type, default: value, defaultDoc, doc, declaredBy }) => ({
       name,
       type,
       default: value,
       defaultDoc,
       doc,
-      deprecated,
       declaredBy,
     })),
-    metrics: kind.metrics.map(({ name, dimension, doc, declaredBy }) => ({ name, unit: UNIT_OF[dimension], doc, declaredBy })),
+    metrics: kind.metrics.filter(({ name }) => isOfferedMetric(name)).map(({ name, dimension, doc, declaredBy }) => ({ name, unit: UNIT_OF[dimension], doc, declaredBy })),
     operations: kind.operations,
     parts: kind.parts,
   };
@@ -77,8 +76,7 @@ function printKind(kind: KindDeclaration, classOf: (property: string) => string 
     for (const property of ownPropertiesFirst(kind)) {
       const value = property.default === null ? '' : style.detail(` = ${property.default}`);
       terminal.line(`  ${style.name(property.name)}: ${property.type}${value}`);
-      const doc =
-        property.deprecated === null ? `${property.doc} ${classOf(property.name) ?? ''}`.trim() : `Deprecated: ${property.deprecated}`;
+      const doc = `${property.doc} ${classOf(property.name) ?? ''}`.trim();
       if (doc !== '') terminal.lines(paragraphLines(doc, width, '      '));
       if (property.defaultDoc !== null)
         terminal.lines(paragraphLines(`${property.default ?? ''}: ${property.defaultDoc}`, width, '      '));

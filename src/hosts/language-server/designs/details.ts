@@ -61,7 +61,7 @@ function propertiesOf(
   const spelled = kind
     ? ownPropertiesFirst(kind).map((each) => kind.aliases.find(({ name }) => name === ownName(component, each.name)) ?? each)
     : [];
-  const properties = spelled.filter(({ name, deprecated }) => (deprecated === null && !foreign.includes(name)) || written.has(name));
+  const properties = spelled.filter(({ name }) => !foreign.includes(name) || written.has(name));
   const isDerived = (name: string): boolean =>
     !written.has(name) && !omitted.some(({ property }) => property === name) && derivationOf(component, name, architecture) !== null;
   const rows = properties.map(({ name, type, doc, defaultDoc, default: value }) => ({

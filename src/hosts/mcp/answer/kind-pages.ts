@@ -10,7 +10,7 @@ export function kindList(kinds: readonly KindDeclaration[]): string {
 }
 
 export function sharedPage(kinds: readonly KindDeclaration[]): string {
-  const of = (kind: string): PropertyDeclaration[] => kinds.filter(({ name }) => name === kind).flatMap(settable);
+  const of = (kind: string): PropertyDeclaration[] => kinds.filter(({ name }) => name === kind).flatMap(({ properties }) => properties);
   return [
     '# Shared properties',
     'The page of a kind names those that it has, and its own defaults.',
@@ -28,7 +28,7 @@ export function kindPage(declared: KindDeclaration, kinds: readonly KindDeclarat
   const kind = withOfferedWords(declared);
   const { name, doc, metrics, operations, parts } = kind;
   const isCommon = (declaredBy: string): boolean => declaredBy !== name && (declaredBy === 'placed' || declaredBy === 'component');
-  const topics = Map.groupBy(settable(kind), (property) => {
+  const topics = Map.groupBy(kind.properties, (property) => {
     const parent = kinds.find((each) => each.name === property.declaredBy);
     if (parent?.properties.find((each) => each.name === property.name)?.default !== property.default) return name;
     if (isCommon(parent.name) || EXPORTED.has(property.name)) return 'shared';
@@ -58,10 +58,6 @@ export function kindPage(declared: KindDeclaration, kinds: readonly KindDeclarat
 
 function firstSentence(doc: string): string {
   return /^.*?\.(?=\s|$)/.exec(oneLine(doc))?.[0] ?? oneLine(doc);
-}
-
-function settable({ properties }: KindDeclaration): PropertyDeclaration[] {
-  return properties.filter(({ deprecated }) => deprecated === null);
 }
 
 function propertyLine({ name, type, default: value, doc, defaultDoc }: PropertyDeclaration): string {
