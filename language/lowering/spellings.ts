@@ -1,14 +1,5 @@
 import type { AstNode } from 'langium';
-import {
-  convertedText,
-  copyTable,
-  valueFor,
-  textFor,
-  type Component,
-  type Spelling,
-  type Value,
-  type WrittenProperty,
-} from '../../src/model/index.js';
+import { convertedText, copyTable, valueFor, type Component, type Spelling, type Value, type WrittenProperty } from '../../src/model/index.js';
 import type { KindTable } from '../references/kinds.js';
 import { defaultName, spellingIn, spellingsOf, otherName } from '../references/spellings.js';
 import type { Report } from '../validation/report.js';
@@ -24,18 +15,17 @@ export function withoutAliases<T extends Pick<Component, 'properties' | 'written
     const value = source === alias && given !== undefined ? valueFor(property, spelling, given) : undefined;
     const text = value === given ? undefined : convertedText(spelling, value);
     properties = copyTable(value === undefined ? others : { ...others, [property]: value });
-    written = written.map((each) => (each.name === alias ? { ...withText(each, spelling, text), name: property, alias } : each));
+    written = written.map((each) => (each.name === alias ? { ...withText(each, text), name: property, alias } : each));
   }
   return { ...lowered, properties, written };
 }
 
-function withText(written: WrittenProperty, spelling: Spelling, text: string | undefined): WrittenProperty {
+function withText(written: WrittenProperty, text: string | undefined): WrittenProperty {
   if (text === undefined) return written;
-  const isLiteral = textFor(spelling.property, spelling, written.text) === text;
   return {
     ...written,
     text,
-    ...(!isLiteral && { aliasText: written.text }),
+    aliasText: written.text,
     ...(written.expression && { expression: { ...written.expression, result: text } }),
   };
 }

@@ -20,7 +20,7 @@ import {
 import { priceOfChanges, priceText } from '../features/edits/price.js';
 import { editsOfSized, sizedDesigns, type SizedDesign } from '../features/edits/restructured.js';
 import { whiteboardLines } from '../features/report/whiteboard-text.js';
-import { declarationAt, settingText, type Architecture, type Change, type Fix } from '../model/index.js';
+import type { Architecture, Change, Fix } from '../model/index.js';
 
 /**
  * The sizes of all components, with the table of their arithmetic in `details`. When another structure is cheaper, the first fix has it and
@@ -70,7 +70,7 @@ function fixOf(design: SizedDesign, before: RunResults, remarks: readonly string
   );
   const edits = [...Map.groupBy(draft.edits, ({ component }) => component)].map(
     ([id, own]) =>
-      `Edit of ${id}: ${own.map(({ property, value }) => settingText(declarationAt(draft.written, id), property, value)).join(', ')}`,
+      `Edit of ${id}: ${own.map(({ property, value }) => `\`${property}: ${value}\``).join(', ')}`,
   );
   const open = draft.solved().expectations.filter(({ passed }) => passed !== true);
   const unmet = draft.solved().expectations.filter((_, index) => isBeyondExpectedLimit(draft, index));

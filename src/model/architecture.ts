@@ -176,7 +176,7 @@ export interface WrittenProperty {
   readonly name: string;
   /** The name in the file, when that is another spelling. `name` and `text` are then translated. */
   readonly alias?: string;
-  /** The calculation or the reference in the file, when `text` is its translated result. */
+  /** The text of the value in the file, when `text` is its translation. */
   readonly aliasText?: string;
   /** The text of the value. */
   readonly text: string;

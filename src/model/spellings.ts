@@ -1,7 +1,9 @@
 // Other spellings of properties. The language translates them when it builds a component, so no other code reads an alias.
+// An edit writes the name that it is given, in place of either spelling.
 import type { Component, WrittenProperty } from './architecture.js';
 import { parseQuantity } from './quantity.js';
 import type { Value } from './value.js';
+import { withoutKind } from './redeclared.js';
 
 /** Undefined when the other spelling has no such value. */
 type Convert = (value: Value) => Value | undefined;
@@ -42,18 +44,6 @@ function modes(acks: Readonly<Record<string, Value>>): Omit<Spelling, 'kind'> {
   };
 }
 
-/** `replicas` and `replication` in stores. A text with one of them gets the other too, instead of a mix of two vocabularies. */
-export const STORE_SPELLINGS: readonly Spelling[] = [
-  { kind: 'sql_database', ...WITHOUT_PRIMARY },
-  { kind: 'document_database', ...WITHOUT_PRIMARY },
-  { kind: 'graph_database', ...WITHOUT_PRIMARY },
-  { kind: 'search_engine', ...WITHOUT_PRIMARY },
-  { kind: 'cache', ...COPIES },
-  { kind: 'key_value_store', ...COPIES },
-  { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
-  { kind: 'storage', ...modes({ async: 1, sync: 'all', chain: 'chain' }) },
-];
-
 export const SPELLINGS: readonly Spelling[] = [
   { kind: 'cache', alias: 'content', property: 'holds' },
   { kind: 'cdn', alias: 'content', property: 'holds' },
@@ -67,7 +57,14 @@ export const SPELLINGS: readonly Spelling[] = [
   { kind: 'wide_column_database', alias: 'N', property: 'replication_factor' },
   { kind: 'message_queue', alias: 'replication', property: 'replication_factor' },
   { kind: 'analytics_cluster', alias: 'replication', property: 'replication_factor' },
-  ...STORE_SPELLINGS,
+  { kind: 'sql_database', ...WITHOUT_PRIMARY },
+  { kind: 'document_database', ...WITHOUT_PRIMARY },
+  { kind: 'graph_database', ...WITHOUT_PRIMARY },
+  { kind: 'search_engine', ...WITHOUT_PRIMARY },
+  { kind: 'cache', ...COPIES },
+  { kind: 'key_value_store', ...COPIES },
+  { kind: 'sql_database', ...modes({ async: 1, semi_sync: 2, sync: 'all' }) },
+  { kind: 'storage', ...modes({ async: 1, sync: 'all', chain: 'chain' }) },
 ];
 
 /** The row that has a name as its alias or as its property. */
@@ -113,16 +110,9 @@ export function writtenAs(component: Component, name: string): WrittenProperty |
   return component.written.findLast((each) => each.name === property);
 }
 
-/** The name of a property in the text of a component, or the name that an edit gives it. */
-export function ownName({ lineage, written, redeclared }: Component, name: string): string {
-  const spelling = spellingOf(lineage, name);
-  if (!spelling) return name;
-  // A value that an analysis has added has no place of its own.
-  const stated = written.filter(({ source, valueSource }) => source !== valueSource);
-  const own = stated.findLast((each) => each.name === spelling.property);
-  if (own) return own.alias ?? own.name;
-  const isPaired = STORE_SPELLINGS.includes(spelling) && stated.some((each) => STORE_SPELLINGS.some(({ alias }) => alias === each.alias));
-  return isPaired || redeclared?.includes(spelling.property) ? spelling.alias : spelling.property;
+/** The name under which a user finds a property in the text of a component. */
+export function ownName(component: Component, name: string): string {
+  return writtenAs(component, name)?.alias ?? name;
 }
 
 export type PropertyText = readonly [name: string, text: string];
@@ -133,22 +123,18 @@ export function withName(other: string, spelling: Spelling | undefined, [name, t
   return converted === undefined ? [name, text] : [other, converted];
 }
 
-/** A new value in the spelling that the component has, if that spelling can state it. */
+/** A value of the model as the statement of a component counts it, such as the value for a constant that the statement uses. */
 export function inOwnSpelling(component: Component, name: string, text: string): PropertyText {
-  return withName(ownName(component, name), spellingOf(component.lineage, name), [name, text]);
+  const written = writtenAs(component, name);
+  return withName(written?.alias ?? written?.name ?? name, spellingOf(component.lineage, name), [name, text]);
 }
 
-/** The same for a new component. */
+/** A property and its value in the spelling of the model, if that can state the value. */
 export function inModelSpelling(lineage: readonly string[], name: string, text: string): PropertyText {
   return withName(modelName(lineage, name), spellingOf(lineage, name), [name, text]);
 }
 
-/** A value for a message about a component: `` `acks: all` ``. */
-export function settingText(component: Component | null, name: string, text: string): string {
-  return `\`${(component ? inOwnSpelling(component, name, text) : [name, text]).join(': ')}\``;
-}
-
 /** A statement as the file has it. */
-export function asWritten(component: Component, { name, alias = name, text, aliasText }: WrittenProperty): PropertyText {
-  return aliasText === undefined ? inOwnSpelling(component, name, text) : [alias, aliasText];
+export function asWritten({ name, alias = name, text, aliasText = text }: WrittenProperty): PropertyText {
+  return [withoutKind(alias), aliasText];
 }

@@ -10,17 +10,7 @@ import {
   URI,
 } from 'langium';
 import type { TextEdit, WorkspaceEdit } from 'vscode-languageserver';
-import {
-  withoutKind,
-  declarationAt,
-  inOwnSpelling,
-  writtenAs,
-  type Architecture,
-  type Change,
-  type Component as Part,
-  type Position,
-  type Span,
-} from '../../../src/model/index.js';
+import { withoutKind, declarationAt, writtenAs, type Architecture, type Change, type Component as Part, type Position, type Span } from '../../../src/model/index.js';
 import { isComponent, isProperty, type Component } from '../../generated/ast.js';
 
 /**
@@ -73,14 +63,13 @@ export function workspaceEdit(
       const isNextRemoved = changes.some((each) => each.change === 'remove' && each.component === id && each.property === next?.name);
       add(part.source.file, removalOf(document, written.source, isNextRemoved ? undefined : next?.source));
     } else if (written) {
-      const [name, value] = inOwnSpelling(part, change.property, change.value);
-      // The new value is a decision, so the mark `assumed` goes.
+      const { property: name, value } = change;
+      // The new value is a decision, so the mark `assumed` goes. Another spelling goes too, because it can count differently.
       const isWhole = written.assumed ?? name !== (written.alias ?? written.name);
       const { file, start, end } = isWhole ? written.source : written.valueSource;
       add(file, { range: { start, end }, newText: isWhole ? `${withoutKind(name)}: ${value}` : value });
     } else {
-      const [property, value] = inOwnSpelling(part, change.property, change.value);
-      additions.set(part.id, [...(additions.get(part.id) ?? []), { property, value }]);
+      additions.set(part.id, [...(additions.get(part.id) ?? []), change]);
     }
   }
 

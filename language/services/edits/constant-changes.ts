@@ -1,17 +1,5 @@
 import { AstUtils, type LangiumDocuments } from 'langium';
-import {
-  declarationAt,
-  fieldText,
-  isBefore,
-  parseQuantity,
-  setField,
-  isInherited,
-  modelName,
-  writtenAs,
-  type Architecture,
-  type Change,
-  type Span,
-} from '../../../src/model/index.js';
+import { inOwnSpelling, declarationAt, fieldText, isBefore, parseQuantity, setField, isInherited, modelName, writtenAs, type Architecture, type Change, type Span } from '../../../src/model/index.js';
 import { isConstant, isKindDeclaration, type Constant, type Document, type Quantity, type Value } from '../../generated/ast.js';
 import { changesIn } from '../../references/environments.js';
 import { referencesOf } from '../../references/visit.js';
@@ -35,10 +23,11 @@ export function throughConstants(change: Change, architecture: Architecture, doc
   if (part && change.change === 'set' && isInherited(part, modelName(part.lineage, change.property))) return unchanged;
   const written = part && change.change === 'set' ? writtenAs(part, change.property) : undefined;
   // The constant is a value of the spelling in the text.
-  if (written && change.change === 'set' && change.property !== (written.alias ?? written.name)) return unchanged;
+  const [name, ownText] = part && change.change === 'set' ? inOwnSpelling(part, change.property, change.value) : [];
+  if (written && name !== (written.alias ?? written.name)) return unchanged;
   const range = change.change === 'replace' ? change.source : written?.valueSource;
   if (!range) return unchanged;
-  let text = change.change === 'set' ? change.value : change.text;
+  let text = change.change === 'set' ? (ownText ?? change.value) : change.text;
   let isDone = false;
   const changes: Change[] = [];
   const constants: string[] = [];
@@ -58,6 +47,7 @@ export function throughConstants(change: Change, architecture: Architecture, doc
     text = field === undefined ? (constant.name ?? '') : setField(text, field, constant.name ?? '');
     isDone = text === (record ?? use).$cstNode?.text;
   }
+  if (constants.length === 0) return unchanged;
   if (!isDone) changes.push(change.change === 'set' ? { ...change, value: text } : { ...change, text });
   return { changes, constants };
 }

@@ -1,7 +1,7 @@
 import type { LangiumDocuments } from 'langium';
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import { listed, oneLine } from '../../../src/base/index.js';
-import { isBefore, declarationAt, inOwnSpelling, type Architecture, type Change } from '../../../src/model/index.js';
+import { isBefore, type Architecture, type Change } from '../../../src/model/index.js';
 import { spanOf } from '../../validation/report.js';
 import { workspaceEdit } from './changes.js';
 import { throughConstants } from './constant-changes.js';
@@ -31,7 +31,7 @@ export function planEdit(
   assignments: readonly string[] = [],
 ): PlannedEdit | null {
   const redirected = (architecture ? forBothRegions(changes, architecture) : changes).map((change) =>
-    architecture ? throughConstants(respelled(change, architecture), architecture, documents) : { changes: [change], constants: [] },
+    architecture ? throughConstants(change, architecture, documents) : { changes: [change], constants: [] },
   );
   const direct = redirected.flatMap((each) => each.changes);
   const placed = architecture
@@ -50,14 +50,6 @@ export function planEdit(
     lostExpressions: [...new Set(lost.map(({ $cstNode }) => oneLine($cstNode?.text ?? '')))],
     scope: architecture && scopeOf(direct, architecture, documents),
   };
-}
-
-function respelled(change: Change, architecture: Architecture): Change {
-  if (change.change !== 'set') return change;
-  const part = declarationAt(architecture, change.component);
-  if (!part) return change;
-  const [property, value] = inOwnSpelling(part, change.property, change.value);
-  return { ...change, property, value };
 }
 
 function scopeOf(changes: readonly Change[], architecture: Architecture, documents: LangiumDocuments): PlannedEdit['scope'] {

@@ -1,17 +1,4 @@
-import {
-  ownName,
-  settingText,
-  type Architecture,
-  type CallStep,
-  type Change,
-  type Component,
-  type Finding,
-  type Fix,
-  type ResourceReference,
-  type Severity,
-  type Span,
-  type Wording,
-} from '../../model/index.js';
+import { ownName, type Architecture, type CallStep, type Change, type Component, type Finding, type Fix, type ResourceReference, type Severity, type Span, type Wording } from '../../model/index.js';
 import type { StationDemand, VisitRates } from '../../queueing/network/index.js';
 import type { ComponentView } from './behaviour.js';
 import type { ResourceUse, TimedResourceUse } from './capacity/resource-use.js';
@@ -250,7 +237,7 @@ export function setProperty<P extends string>(component: Component, property: P,
 export function setAnyProperty(component: Component, property: string, value: string): Fix {
   const verb = component.written.some((written) => written.name === property) ? 'Set' : 'Add';
   return {
-    title: `${verb} ${settingText(component, property, value)}`,
+    title: `${verb} \`${property}: ${value}\``,
     changes: [{ change: 'set', component: component.id, property, value }],
   };
 }

@@ -1,6 +1,6 @@
 import { atProperty, removeProperty, rule, type Rule } from '../../catalogue/contracts/rule.js';
 import { effectiveDefaultsOf } from '../../catalogue/kinds/derived-defaults.js';
-import { ownName } from '../../model/index.js';
+import { inOwnSpelling } from '../../model/index.js';
 
 export const effectiveDefault: Rule = rule(
   'component/default-has-effect',
@@ -18,7 +18,7 @@ export const effectiveDefault: Rule = rule(
     for (const { property, text, omitted } of effectiveDefaultsOf(component, architecture))
       found(
         atProperty({ component }, property),
-        `\`${ownName(component, property)}: ${text}\` of ${component.name} equals the default, but changes the results: without it, ${omitted}`,
+        `\`${inOwnSpelling(component, property, text).join(': ')}\` of ${component.name} equals the default, but changes the results: without it, ${omitted}`,
         { ...removeProperty(component, property), interactive: true },
       );
   },

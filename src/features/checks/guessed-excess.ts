@@ -12,7 +12,7 @@ import { machineSizeOf } from '../../catalogue/contracts/deployment/machine.js';
 import { DIMENSION_OF } from '../../catalogue/contracts/metrics/units.js';
 import type { RuleContext } from '../../catalogue/contracts/rule.js';
 import { defaultTimeText, isSet } from '../../catalogue/contracts/stated-values.js';
-import { quantityLiteral, settingText, type Answer, type Finding } from '../../model/index.js';
+import { quantityLiteral, type Answer, type Finding } from '../../model/index.js';
 import { asking } from './conditions/asking.js';
 import { figuresOfCalculation } from '../../catalogue/contracts/capacity/calculation.js';
 
@@ -80,7 +80,7 @@ function answersOf(turning: readonly TurningGuess[], context: RuleContext): Answ
       const { component, property } = guess.origin;
       const value = quantityLiteral(valueOf(guess), DIMENSION_OF[guess.figure.unit], 7);
       return {
-        text: `${settingText(owner, property, value)} for ${component}`,
+        text: `\`${property}: ${value}\` for ${component}`,
         changes: settingAnswer(owner, property, value, false).changes,
       };
     });

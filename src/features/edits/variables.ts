@@ -1,20 +1,6 @@
 import { sizeRangesOf } from '../../catalogue/kinds/registry.js';
 import { listed } from '../../base/index.js';
-import {
-  countName,
-  copyTable,
-  fieldText,
-  isInherited,
-  isKind,
-  withComponents,
-  inOwnSpelling,
-  ownName,
-  writtenAs,
-  type Architecture,
-  type Change,
-  type Component,
-  type Fields,
-} from '../../model/index.js';
+import { countName, copyTable, fieldText, isInherited, isKind, withComponents, inOwnSpelling, writtenAs, type Architecture, type Change, type Component, type Fields } from '../../model/index.js';
 import { hasFixedSizes } from '../../catalogue/contracts/bill.js';
 import { kindHasProperty } from '../../catalogue/contracts/declarations.js';
 import type { RunResults } from '../../catalogue/contracts/metrics/results.js';
@@ -175,33 +161,27 @@ function variableOf(component: Component, range: SizeRange, architecture: Archit
     return typeof value !== 'number' || (value >= lowest && (most === '' || value <= Number(most) + uncounted));
   });
   const isRaised = sizes[0] !== range.sizes[0];
-  const floor = isRaised ? `the text needs at least ${inPart(String(lowest))}` : range.floor;
+  const floor = isRaised ? `the text needs at least ${lowest - uncounted}` : range.floor;
   const passed = (size: SizeChoice): SizeChoice => ({
     ...size,
     text: inPart(size.text),
     settings: size.settings.map((each) => ({ ...each, text: inPart(each.text) })),
   });
-  return spelled({
+  return {
     ...range,
+    id: `${statement.id}.${name}`,
     sizes: parameter === null ? sizes : sizes.map(passed),
     floor,
     components: [component.id],
     written: 0,
     statement,
     parameter,
-  });
+  };
 }
 
 /** The name of a size in the text. */
-export function nameOf({ statement, parameter, name }: Omit<Variable, 'id'>): string {
-  return parameter ?? ownName(statement, name);
-}
-
-/** Gives the id and the texts the spelling of the statement. The name and the settings stay those of the model. */
-export function spelled(variable: Omit<Variable, 'id'>): Variable {
-  const { statement, name, parameter } = variable;
-  const sizes = variable.sizes.map((size) => ({ ...size, text: inOwnSpelling(statement, parameter ?? name, size.text)[1] }));
-  return { ...variable, id: `${statement.id}.${nameOf(variable)}`, sizes };
+export function nameOf({ parameter, name }: Variable): string {
+  return parameter ?? name;
 }
 
 /** The smallest count that has each replica, shard or node that a scenario names. The numbers of followers leave out the primary. */

@@ -55,7 +55,7 @@ export interface ComparedGuess extends RangedDefault {
 
 export type OptionFinding = Pick<Finding, 'code' | 'severity' | 'message' | 'advised' | 'source'>;
 
-/** The property and its values are spelled as in the text. `from` is null for a default. */
+/** `from` is null for a default. */
 export interface SizeEdit {
   readonly component: string;
   readonly property: string;

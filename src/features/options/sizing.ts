@@ -4,7 +4,7 @@ import { isDeepEqual } from '../../base/index.js';
 import { SkippedCandidates } from '../../base/skipped-candidates.js';
 import { hasFixedSizes } from '../../catalogue/contracts/bill.js';
 import { componentAt } from '../../catalogue/contracts/view.js';
-import { inOwnSpelling, writtenAs, type Architecture, type Scenario } from '../../model/index.js';
+import { writtenAs, type Architecture, type Scenario } from '../../model/index.js';
 import { sized } from '../edits/sized.js';
 import type { CostCurve, SizeEdit } from './comparison.js';
 import { priceGapsOf, type PriceGap } from './price-gaps.js';
@@ -74,10 +74,7 @@ export function withSizes(written: Architecture, { changes }: Sizing): { design:
   const edits = draft.edits.flatMap(({ component: id, property: name, value }) => {
     const component = componentAt(written, id);
     if (!component) return [];
-    const before = writtenAs(component, name);
-    const [spelt, to] = inOwnSpelling(component, name, value);
-    const from = before ? (before.aliasText ?? inOwnSpelling(component, name, before.text)[1]) : null;
-    return { component: id, property: spelt, from, to };
+    return { component: id, property: name, from: writtenAs(component, name)?.text ?? null, to: value };
   });
   return { design: draft.design, edits };
 }

@@ -1,18 +1,4 @@
-import {
-  formatQuantity,
-  quantityLiteral,
-  calledName,
-  isInherited,
-  withoutStandbys,
-  inOwnSpelling,
-  ownName,
-  type Architecture,
-  type Component,
-  type Dimension,
-  type FaultEvent,
-  type Flow,
-  assignmentTexts,
-} from '../../model/index.js';
+import { formatQuantity, quantityLiteral, calledName, isInherited, withoutStandbys, type Architecture, type Component, type Dimension, type FaultEvent, type Flow, assignmentTexts } from '../../model/index.js';
 import type { Scenario, Span, Target, Value } from '../../model/index.js';
 import { assumedIn, assumedInFlow } from './assumptions.js';
 import { callText, flatCalls, plainConnections, shareOf, type CallSettings, type FlatCall } from './calls.js';
@@ -75,20 +61,11 @@ function componentEdits(sides: Sides): Edit[] {
         kind,
         components: [id],
         flows: [],
-        properties: properties.map((each) => spelled(each, current ?? part)),
+        properties,
         ...place,
       };
     })
     .filter(isEdit);
-}
-
-/** A change in the spelling of a component, if that can state both values. */
-function spelled(change: PropertyChange, component: Component): PropertyChange {
-  const name = ownName(component, change.name);
-  const [before, after] = [change.before, change.after].map((text) => (text === null ? null : inOwnSpelling(component, change.name, text)));
-  return [before, after].some((each) => each && each[0] !== name)
-    ? change
-    : { name, before: before?.[1] ?? null, after: after?.[1] ?? null };
 }
 
 function propertyChanges(old: Component, current: Component, { before, after, matching }: Sides): PropertyChange[] {

@@ -19,14 +19,14 @@ const SMALLER: readonly number[] = [0.125, 0.25, 0.5];
 /** The search for the cheapest design leaves out sizes that are unsafe or only cost more. A what-if may try them. */
 function widened(variable: Variable, architecture: Architecture): Variable {
   const { text: written } = sizeOf(variable, variable.written);
-  const [name = '', field] = (variable.parameter === null ? nameOf(variable) : variable.name).split('.');
+  const [name = '', field] = variable.name.split('.');
   const valueOf = (text: string): number => {
     const quantity = parseQuantity(text);
     return 'error' in quantity ? NaN : quantity.value;
   };
   if (Number.isNaN(valueOf(written))) return variable;
-  const { properties = [], aliases = [] } = kindDeclarationOf(architecture, variable.statement) ?? {};
-  const { type = '' } = [...properties, ...aliases].find((each) => each.name === (variable.parameter ?? name)) ?? {};
+  const { properties = [] } = kindDeclarationOf(architecture, variable.statement) ?? {};
+  const { type = '' } = properties.find((each) => each.name === (variable.parameter ?? name)) ?? {};
   const [, least = 1, most = Infinity] = /^integer (\d+)\.\.(\d+)?$/.exec(type) ?? [];
   const texts = /^\d+$/.test(written)
     ? countRange({

@@ -7,7 +7,7 @@ import { leaseAround } from '../../../catalogue/contracts/leases.js';
 import { viewAt } from '../../../catalogue/contracts/view.js';
 import { hasStandby } from '../../../catalogue/kinds/data/cache/content.js';
 import { engineOf } from '../../../catalogue/kinds/data/cache/engines/index.js';
-import { isKind, settingText, type Architecture, type Component } from '../../../model/index.js';
+import { isKind, type Architecture, type Component } from '../../../model/index.js';
 import { precedes, transactionOf, type CallSite } from '../call-sites/call-sites.js';
 import { mergesWritesLater } from '../call-sites/store-guarantees.js';
 import { protectionByOption, protectionByProperty, describedCallText, type RecordProtection } from './protection.js';
@@ -31,7 +31,7 @@ export function againstRivalPolls(effect: CallSite, architecture: Architecture):
 
 /** Proposes synchronous replication. */
 function synchronousReplication(database: Component): RecordProtection {
-  const title = `Set ${settingText(database, 'acks', 'all')} on ${database.id}`;
+  const title = `Set \`acks: all\` on ${database.id}`;
   return { ...protectionByProperty('durability', database.id, 'acks', 'all'), title };
 }
 

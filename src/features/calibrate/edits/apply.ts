@@ -1,16 +1,7 @@
 // Writes calibrated values into the text of a design.
 import { applyEdits, format } from '../../../../language/index.js';
 import { isDeepEqual } from '../../../base/index.js';
-import {
-  asWritten,
-  declarationAt,
-  inOwnSpelling,
-  type Architecture,
-  type CallStep,
-  type Change,
-  type Position,
-  type WrittenProperty,
-} from '../../../model/index.js';
+import type { Architecture, CallStep, Change, Position, WrittenProperty } from '../../../model/index.js';
 import { callRowsOf } from '../../../catalogue/contracts/call-table.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { callOptionsEdit } from '../../fixes/candidates/candidate-edit.js';
@@ -74,13 +65,8 @@ export async function withValues(design: DesignText, values: readonly NewValue[]
   return { text: inFormOf(original, annotated(design.edited(changes), written, design.architecture, architecture)), edits, architecture };
 }
 
-/** An edit in the spelling of its component. */
 function textsOf(value: NewValue, architecture: Architecture): Pick<ValueEdit, 'property' | 'before' | 'after'> {
-  const written = writtenOf(value, architecture);
-  const component = value.of.type === 'component' ? declarationAt(architecture, value.of.name) : null;
-  if (!component) return { property: value.property, before: written?.text ?? null, after: value.text };
-  const [property, after] = inOwnSpelling(component, value.property, value.text);
-  return { property, before: written ? asWritten(component, written)[1] : null, after };
+  return { property: value.property, before: writtenOf(value, architecture)?.text ?? null, after: value.text };
 }
 
 /** The changes for the values that have a place in the text. The options of one call are written together. */

@@ -1,17 +1,15 @@
 import { shortList } from '../../../base/index.js';
-import { inOwnSpelling, type Architecture, type Finding } from '../../../model/index.js';
+import type { Architecture, Finding } from '../../../model/index.js';
 import type { Rule } from '../../../catalogue/contracts/rule.js';
 import { titleFor } from '../offered-fix.js';
 import { isQuestion } from '../questions.js';
-import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Join } from './join.js';
 
 /**
  * Joins the warnings and notes of one rule in a file with `defaults: assumed`, for people to read. Errors, questions, and the findings that a baseline or a review
  * compares, stay apart.
  */
-export function equalJoin(architecture: Architecture, rules: readonly Rule[]): Join | null {
-  const { assumedDefaults } = architecture;
+export function equalJoin({ assumedDefaults }: Architecture, rules: readonly Rule[]): Join | null {
   if (!assumedDefaults) return null;
   const files = new Set(assumedDefaults.map(({ file }) => file));
   const titles = new Map<string, string>(rules.filter((rule) => !isQuestion(rule)).map(({ code, title }) => [code, title]));
@@ -20,11 +18,11 @@ export function equalJoin(architecture: Architecture, rules: readonly Rule[]): J
       severity !== 'error' && !question && files.has(source.file) && titles.has(code)
         ? `${code} ${severity} ${assumed} ${source.file}`
         : null,
-    summaryOf: (first, group) => summaryOf(first, group, titles.get(first.code) ?? '', architecture),
+    summaryOf: (first, group) => summaryOf(first, group, titles.get(first.code) ?? ''),
   };
 }
 
-function summaryOf(first: Finding, group: readonly Finding[], title: string, architecture: Architecture): Finding {
+function summaryOf(first: Finding, group: readonly Finding[], title: string): Finding {
   const { code, severity, source, assumed, reminder } = first;
   const names = [...new Set(group.flatMap(({ component }) => component ?? []))];
   const places = names.length === group.length ? shortList(names, 4) : `${group.length} places`;
@@ -36,9 +34,7 @@ function summaryOf(first: Finding, group: readonly Finding[], title: string, arc
     );
   const changes = new Map(group.flatMap(({ fixes }) => fixes[0]?.changes ?? []).map((change) => [JSON.stringify(change), change]));
   const setting = hasSameFix && fix.changes[0]?.change === 'set' ? fix.changes[0] : undefined;
-  const changed = setting && componentAt(architecture, setting.component);
-  const property = changed ? inOwnSpelling(changed, setting.property, setting.value)[0] : undefined;
-  const request = property === undefined ? 'Confirm it for each' : `Confirm \`${property}\` of each`;
+  const request = setting ? `Confirm \`${setting.property}\` of each` : 'Confirm it for each';
   const message = `${title}: ${places}`;
   return {
     code,

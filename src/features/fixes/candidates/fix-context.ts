@@ -7,16 +7,7 @@ import { deploymentOf } from '../../../catalogue/contracts/deployment/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import { changesOf, writtenText } from '../../../model/assignments.js';
-import {
-  isOpenToFixes,
-  isBefore,
-  isKind,
-  property,
-  inOwnSpelling,
-  type Architecture,
-  type CallStep,
-  type Flow,
-} from '../../../model/index.js';
+import { isOpenToFixes, isBefore, isKind, property, type Architecture, type CallStep, type Flow } from '../../../model/index.js';
 import {
   distinctWrittenCalls,
   SERVICE_CHANGES,
@@ -84,8 +75,7 @@ export function editsOnComponent(
   const isNew = changes.some(
     (each) => each.change === 'set' && (writtenText(component, each.property) ?? property(component, each.property)) !== each.value,
   );
-  const spelled = Object.fromEntries(Object.entries(values).map(([name, text]) => inOwnSpelling(component, name, text)));
-  return applies && isNew ? [{ title: editTitleOf(spelled, id), changes, condition }] : [];
+  return applies && isNew ? [{ title: editTitleOf(values, id), changes, condition }] : [];
 }
 
 export function settingLevers(site: FixContext, id: string, values: PropertyTexts, condition?: string): FixLever[] {

@@ -1,5 +1,5 @@
 // The text of new components, and of the calls to them.
-import { isKind, asWritten, inOwnSpelling, type CallStep, type Change, type Component, type Range } from '../../../model/index.js';
+import { isKind, asWritten, type CallStep, type Change, type Component, type Range } from '../../../model/index.js';
 import type { PropertyTexts } from './candidate-edit.js';
 import type { FixContext } from './fix-context.js';
 
@@ -43,13 +43,12 @@ const PERSONAL: ReadonlySet<string> = new Set(['description', 'links', 'url', 'e
 /** A second component with the written properties of the first. */
 export function componentCopyChange(original: Component, name: string, values: PropertyTexts = {}): Change {
   const written = original.written
-    .filter((each) => !PERSONAL.has(each.name))
+    .filter((each) => !PERSONAL.has(each.name) && !(each.alias && each.name in values))
     .map((each) => {
-      const [own, text] = asWritten(original, each);
+      const [own, text] = asWritten(each);
       return [own, `${each.assumed ? 'assumed ' : ''}${text}`] as const;
     });
-  const added = Object.entries(values).map(([property, text]) => inOwnSpelling(original, property, text));
-  return statementBeside(original, original.kind, name, Object.fromEntries([...written, ...added]));
+  return statementBeside(original, original.kind, name, { ...Object.fromEntries(written), ...values });
 }
 
 /** A text, a comment, an operation or a value after a colon, or a path. */

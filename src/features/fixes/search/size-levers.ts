@@ -8,17 +8,7 @@ import {
 } from '../../../analysis/probe/index.js';
 import { fullestResourceOf, saturationOf, saturationOnType } from '../../../analysis/measure/index.js';
 import { groupSize, isShared } from '../../../catalogue/kinds/messaging/message_queue/members.js';
-import {
-  isOpenToFixes,
-  ownName,
-  fieldText,
-  isKind,
-  property,
-  quantityLiteral,
-  inOwnSpelling,
-  type Component,
-  type Fields,
-} from '../../../model/index.js';
+import { isOpenToFixes, fieldText, isKind, property, quantityLiteral, type Component, type Fields } from '../../../model/index.js';
 import { componentAt, viewAt } from '../../../catalogue/contracts/view.js';
 import { changesOf, writtenText } from '../../edits/design-text.js';
 import { changesFor, variablesOf, type Variable } from '../../edits/variables.js';
@@ -132,7 +122,7 @@ function leverOf(variable: Variable, type: 'ladder' | 'cuts'): FixLever {
   const options = (type === 'cuts' ? indexes.slice(0, written).reverse() : indexes.slice(written + 1)).map((index): CandidateEdit => {
     const { settings = [], text = '' } = sizes[index] ?? {};
     const values =
-      settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? ownName(statement, name)}: ${text}`];
+      settings.length > 1 ? settings.map((each) => `${nameOf(each)}: ${each.text}`) : [`${parameter ?? name}: ${text}`];
     return { title: titleOf(statement, values), changes: changesFor([variable], [index]) };
   });
   return { component: components[0] ?? statement.id, key: id, type, options };
@@ -171,14 +161,14 @@ function limitLever(
     .map(({ count, all }) => ({
       title: titleOf(
         component,
-        all.map(([each, text]) => inOwnSpelling(component, each, text).join(': ')),
+        all.map((setting) => setting.join(': ')),
       ),
       changes: changesOf(
         all.map(([each, text]) => ({ component, text, ...(each === name ? { property: own, field } : { property: each }) })),
       ),
       condition: condition?.(component.id) ?? conditionAt?.(component, count),
     }));
-  return { component: component.id, key: `${component.id}.${ownName(component, name)}`, type: 'ladder', options };
+  return { component: component.id, key: `${component.id}.${name}`, type: 'ladder', options };
 }
 
 /** The most consumers, as a multiple of those that the worst moment keeps busy. More hardly shorten a lag. */

@@ -12,7 +12,7 @@ import { callsInSteps } from '../../../catalogue/contracts/call-graph.js';
 import { isMessageTime } from '../../../catalogue/contracts/metrics/message-times.js';
 import type { RuleContext } from '../../../catalogue/contracts/rule.js';
 import { failedCallsIn } from './failed-calls.js';
-import { declarationAt, settingText, type Architecture, type Change, type Scenario } from '../../../model/index.js';
+import type { Architecture, Change, Scenario } from '../../../model/index.js';
 import { withDoubt } from '../../checks/capacity-doubts.js';
 import { contextOf } from '../../checks/context.js';
 import type { DesignText } from '../../edits/design-text.js';
@@ -114,12 +114,12 @@ async function sizingAt(
     }
     if (next.length === 0) break;
     const all = merged([...changes, ...next.flatMap((change) => asAutoscalingChanges(change, context, scenario))]);
-    if (!design.canEdit(all)) return { option: optionOf(all, design.architecture), architecture: null };
+    if (!design.canEdit(all)) return { option: optionOf(all), architecture: null };
     const edited = (await design.load(all)).architecture;
     if (!edited) break;
     [architecture, changes] = [edited, all];
   }
-  return changes.length === 0 ? null : { option: optionOf(changes, design.architecture), architecture };
+  return changes.length === 0 ? null : { option: optionOf(changes), architecture };
 }
 
 /** True when the backlog of an overload can break a limit of the scenario on the time of messages. A bottleneck before it may still hide that. */
@@ -153,7 +153,7 @@ async function sizingForLoad(
   if (edits.length === 0 || missesExpectation(draft, written.expectations.indexOf(expectation))) return null;
   const { architecture } = await design.load(edits);
   if (!architecture) return null;
-  const sizes = draft.edits.length > 0 ? [optionOf(draft.edits, architecture)] : [];
+  const sizes = draft.edits.length > 0 ? [optionOf(draft.edits)] : [];
   return { option: { ...joinedEdit([...structure, ...sizes]), approach: 'tune', sizesForLoad: true }, architecture };
 }
 
@@ -183,11 +183,11 @@ function merged(changes: readonly Change[]): Change[] {
   );
 }
 
-function optionOf(changes: readonly Change[], architecture: Architecture): CandidateEdit {
+function optionOf(changes: readonly Change[]): CandidateEdit {
   const values = changes.filter((each) => each.change === 'set');
   const settings = [...Map.groupBy(values, ({ component }) => component)].map(([id, own]) =>
     fixTitleWithPlace(
-      own.map((each) => settingText(declarationAt(architecture, id), each.property, each.value.replaceAll(/\s+/g, ' '))).join(', '),
+      own.map((each) => `\`${each.property}: ${each.value.replaceAll(/\s+/g, ' ')}\``).join(', '),
       id,
     ),
   );

@@ -1,7 +1,7 @@
 /** The environments that inherit the edits of a base design. */
 import { solveCandidate } from '../../../analysis/judge/index.js';
 import { isDeepEqual, listed, oneLine } from '../../../base/index.js';
-import { asWritten, ownName, type Architecture, type Change } from '../../../model/index.js';
+import { asWritten, type Architecture, type Change } from '../../../model/index.js';
 import { runGapOf } from '../../../analysis/measure/index.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
 import type { Edit, Obstacle } from '../answer.js';
@@ -79,7 +79,7 @@ function inheritedSizes(variables: readonly Variable[], choice: Choice, before: 
         const written = was?.written.findLast(({ name }) => name === property);
         if (!was || written?.environment !== undefined || (now && isDeepEqual(was.properties[property], now.properties[property])))
           continue;
-        const [name, text] = written ? asWritten(was, written) : [variable.parameter ?? ownName(variable.statement, own)];
+        const [name, text] = written ? asWritten(written) : [property];
         const value = text === undefined ? sizeOf(variable, variable.written).text : withOldConstants(text, before, after);
         sizes.set(`${component} ${property}`, { variable, component, property: name, value });
       }

@@ -4,20 +4,12 @@ import { hasFixedSizes } from '../../../catalogue/contracts/bill.js';
 import { presentSize, machineSizeOf, machineSizeWith } from '../../../catalogue/contracts/deployment/machine.js';
 import { countRange, type SizeChoice } from '../../../catalogue/contracts/sizing.js';
 import { componentAt } from '../../../catalogue/contracts/view.js';
-import {
-  fieldText,
-  formatQuantity,
-  parseQuantity,
-  inOwnSpelling,
-  type Architecture,
-  type Component,
-  type Fields,
-} from '../../../model/index.js';
+import { fieldText, formatQuantity, parseQuantity, type Architecture, type Component, type Fields } from '../../../model/index.js';
 import { checkArchitecture } from '../../checks/index.js';
 import { isOverload, SIZE_FOR_LOAD } from '../../checks/overload-codes.js';
 import type { DesignText } from '../../edits/design-text.js';
 import { isEditableIn, sized } from '../../edits/sized.js';
-import { isNamedBy, spelled, type Choice, type Variable } from '../../edits/variables.js';
+import { isNamedBy, type Choice, type Variable } from '../../edits/variables.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import type { SkippedCandidates } from '../../../base/skipped-candidates.js';
 import { groupsFailingInRuns, withLastingRuns } from './run-loads.js';
@@ -92,8 +84,8 @@ function partsOf(component: Component, change: SizeChange): { readonly variable:
       ? counts(name, written, Number(value)).map((each) => (name === 'workers' ? withNeedsOfWorkers(component, each) : each))
       : [{ text: writtenSize(component, change), settings: [] }, size];
     const place = { components: [component.id], statement: component, parameter: null };
-    const variable = spelled({ ...place, name, sizes, written: 0, floor: 'it only rises' });
-    return value === String(written) ? [] : [{ variable, value: inOwnSpelling(component, name, value)[1] }];
+    const variable = { ...place, id: `${component.id}.${name}`, name, sizes, written: 0, floor: 'it only rises' };
+    return value === String(written) ? [] : [{ variable, value }];
   };
   if (!isMinMaxProperty(change.property)) return part(change.property, change.value, before);
   return ['min', 'max'].flatMap((field) => {

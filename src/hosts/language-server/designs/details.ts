@@ -24,7 +24,7 @@ export function detailsOf(architecture: Architecture, results: RunResults | null
   const component = declarationAt(architecture, id);
   if (!component) return null;
   const kind = architecture.catalogue.kinds.find(({ name }) => name === component.kind);
-  const written = new Map(component.written.map((each) => asWritten(component, each)));
+  const written = new Map(component.written.map(asWritten));
   const metrics = Object.entries((results?.components[id] ?? results?.systems?.[component.id])?.metrics ?? {});
   return {
     component: id,

@@ -1,4 +1,4 @@
-import { countName, isKind, inOwnSpelling, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
+import { countName, isKind, type Architecture, type Component, type PropertyDeclaration } from '../../../model/index.js';
 import type { RunResults } from '../../../catalogue/contracts/metrics/results.js';
 import { notesWithoutMissingMetrics, assumptionsOf, assumptionsText } from '../../../analysis/measure/index.js';
 import { entriesByWorkload } from '../../../catalogue/contracts/stated-values.js';
@@ -29,7 +29,7 @@ export function assumptions(architecture: Architecture, results: RunResults, com
       .map(({ name, default: value }) =>
         name === 'time' && component.properties.workload !== undefined
           ? 'time of its workload'
-          : inOwnSpelling(component, name, value ?? '').join(': '),
+          : `${name}: ${value ?? ''}`,
       )
       .concat(entriesByWorkload(component).map((name) => `time of its workload for ${name}`))
       .join(', ');
